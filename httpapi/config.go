@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"context"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -46,6 +47,8 @@ type Config struct {
 	Recorders    Recorders           // reads recordings of screen shares
 	// VideoStored is called after the upload of a video, to make its thumbnail; may be nil.
 	VideoStored func(ctx context.Context, id protocol.FileID) error
+	// WriteBackup writes an archive of the whole server.
+	WriteBackup func(ctx context.Context, to io.Writer) error
 
 	PublicURL     string     // scheme and host at which browsers reach this server; empty: taken from each request
 	CORSOrigins   []string   // origins whose pages may read responses and use cookies

@@ -49,6 +49,7 @@ type Server struct {
 
 	// Each transferSlots limits how many transfers run at the same time, on the node and per user.
 	exports   *transferSlots
+	backups   *transferSlots
 	uploads   *transferSlots
 	downloads *transferSlots
 
@@ -100,6 +101,7 @@ func New(cfg Config) *Server {
 		s.docs = sync.OnceValue(func() *apiDocs { return newAPIDocs(s.cfg) })
 	}
 	s.exports = newTransferSlots(maxExports /* per node */, maxExports /* per user */, errManyExports)
+	s.backups = newTransferSlots(maxBackupDownloads, maxBackupDownloads, errManyExports)
 	s.uploads = newTransferSlots(nodeUploads, userUploads, errManyUploads)
 	s.lifetime, s.endLifetime = context.WithCancel(context.Background())
 	s.downloads = newTransferSlots(nodeDownloads, userDownloads, errManyDownloads)
@@ -191,6 +193,7 @@ func (s *Server) specialHandler(op *protocol.Operation) handler {
 		protocol.OnboardingGet.Name:     s.serveSetupStatus,
 		protocol.OnboardingSetup.Name:   s.setUp,
 		protocol.AccountExport.Name:     s.exportAccount,
+		protocol.BackupDownload.Name:    s.downloadBackup,
 		protocol.FileUpload.Name:        s.uploadHandler(op, s.receiveFile),
 		protocol.UploadAppend.Name:      s.uploadHandler(op, s.appendToUpload),
 		protocol.UploadFinish.Name:      s.finishUpload,

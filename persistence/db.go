@@ -48,6 +48,7 @@ type DB struct {
 	pages    pageCache // recently read pages of messages
 	seen     seenUsers // users whose last_seen is not stored yet
 	health   healthChecks
+	isCopy   atomic.Bool // set by LoadRestoreOptions
 
 	dataKey     []byte                                                              // set by UnlockSecrets
 	addEmailJob atomic.Pointer[func(context.Context, pgx.Tx, protocol.AnyID) error] // set by EnableEmail

@@ -34,7 +34,7 @@ func (k EmailKind) limits() emailLimits {
 		return emailLimits{lifetime: 24 * time.Hour, window: 24 * time.Hour, perAccount: 10, perServer: 500}
 	case EmailPasswordReset: // links outlast the window, so whoever uses up the limit leaves the user a working link
 		return emailLimits{lifetime: time.Hour, window: time.Hour, perAccount: 3}
-	case EmailLowDisk:
+	case EmailBackupProblem, EmailLowDisk:
 		return emailLimits{lifetime: 24 * time.Hour, window: 24 * time.Hour, perAccount: 1}
 	default:
 		return emailLimits{lifetime: 24 * time.Hour, window: time.Hour, perAccount: 10}
@@ -133,6 +133,9 @@ func (db *DB) queueEmail(ctx context.Context, tx pgx.Tx, to EmailRecipient, kind
 // BeginEmailAttempt returns a queued email, and stores the hash of the token for its link in place of an earlier
 // attempt's. It returns nil if the email was sent, revoked or deleted, or has expired.
 func (db *DB) BeginEmailAttempt(ctx context.Context, id protocol.AnyID, tokenHash [32]byte) (*Email, error) {
+	if db.IsCopy() {
+		return nil, db.EndEmailAttempt(ctx, id, EmailRefused, CopySendsNoEmail)
+	}
 	return readRowOrNil(ctx, db, "read queued email", scanLeadingFields[Email], beginEmailAttempt, id, tokenHash[:])
 }
 

@@ -52,6 +52,14 @@ var (
 	endSubscriptions      = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id = ANY ($2::uuid[])`)
 	endOtherSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id IS DISTINCT FROM $2`)
 
+	// sweepSubscriptions deletes the subscriptions of expired sessions, so it must run before sweepRefreshTokens. Those that
+	// have outlasted a logout, or were imported, end with the user's last session.
+	sweepSubscriptions = query(`
+		DELETE FROM push_subscription s USING refresh_token expired
+		WHERE expired.user_id = s.user_id AND expired.expires_at < $1 AND NOT EXISTS (
+			SELECT FROM refresh_token live WHERE live.user_id = s.user_id AND live.expires_at >= $1
+				AND (live.family_id = s.session_id OR expired.family_id IS DISTINCT FROM s.session_id))`)
+
 	selectSubscriptions = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
 
 	// selectDelivery returns a Delivery of the notification $1 to the subscription $2, if the user may still read it.

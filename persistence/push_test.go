@@ -161,3 +161,25 @@ func TestSubscribeWhileSessionEnds(t *testing.T) {
 	}
 	l.wantSubscribed("after the refusal")
 }
+
+func TestSubscriptionsExpireWithSessions(t *testing.T) {
+	t.Parallel()
+	l := newLogins(t)
+	sweepLater := func() {
+		l.now = protocol.InstantOf(l.now.Time().Add(40 * time.Minute))
+		if err := l.db.SweepSessions(t.Context(), l.now); err != nil {
+			t.Fatal(err)
+		}
+	}
+	l.open(1, "laptop", "a")
+	sweepLater()
+	l.open(2, "phone", "b")
+	l.open(3, "office", "c")
+	if err := l.db.LogOut(t.Context(), l.ada, []protocol.SessionID{{3}}, nil, l.now); err != nil {
+		t.Fatal(err)
+	}
+	sweepLater()
+	l.wantSubscribed("after one session has expired", "b", "c")
+	sweepLater()
+	l.wantSubscribed("after the last session has expired")
+}

@@ -159,6 +159,31 @@ CREATE TABLE automod_rule (
 );
 CREATE INDEX automod_rule_community_id_idx ON automod_rule USING btree (community_id);
 
+-- 00146_backup.sql
+CREATE TABLE backup_run (
+    id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    kind text NOT NULL,
+    name text NOT NULL,
+    started_at timestamp with time zone NOT NULL DEFAULT now(),
+    is_running boolean NOT NULL,
+    error text NOT NULL DEFAULT ''::text,
+    files bigint NOT NULL,
+    missing_files bigint NOT NULL,
+    is_stored boolean NOT NULL DEFAULT false,
+    PRIMARY KEY (id),
+    CHECK (kind = ANY (ARRAY['SCHEDULED'::text, 'MANUAL'::text, 'COMMAND'::text, 'DOWNLOAD'::text]))
+);
+
+-- 00146_backup.sql
+CREATE TABLE backup_series (
+    singleton boolean NOT NULL DEFAULT true,
+    id uuid NOT NULL DEFAULT gen_random_uuid(),
+    created_at timestamp with time zone NOT NULL DEFAULT now(),
+    other_series integer NOT NULL DEFAULT 0,
+    PRIMARY KEY (singleton),
+    CHECK (singleton)
+);
+
 -- 00102_bot.sql
 CREATE TABLE bot (
     user_id uuid NOT NULL,
@@ -863,6 +888,7 @@ CREATE TABLE instance_settings (
     allows_publishing boolean NOT NULL DEFAULT false,
     public_contact text NOT NULL DEFAULT ''::text,
     trash_days integer NOT NULL DEFAULT 14,
+    backs_up_to_data_folder boolean NOT NULL DEFAULT true,
     PRIMARY KEY (id),
     UNIQUE (singleton),
     CHECK (default_storage_quota_bytes >= 0),

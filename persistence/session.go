@@ -220,7 +220,7 @@ func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token pr
 func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	for _, sweep := range []string{
-		sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents,
+		sweepSubscriptions, sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents,
 		sweepChallenges, sweepReauthentications, sweepDeletedNonces,
 	} {
 		b.Queue(sweep, now)

@@ -37,6 +37,8 @@ var (
 
 // The server and the connection.
 var (
+	ReasonBackupRunning      = defineReason("BACKUP_RUNNING")
+	ReasonBackupSetting      = defineReason("BACKUP_SETTING")
 	ReasonDeadlineExceeded   = defineReason("DEADLINE_EXCEEDED")
 	ReasonDiskFull           = defineReason("DISK_FULL")
 	ReasonMalformedBody      = defineReason("MALFORMED_BODY")

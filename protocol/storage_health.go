@@ -11,14 +11,17 @@ const (
 	OwnershipOwn     Ownership = "OWN"
 	OwnershipPending Ownership = "PENDING" // Postgres has a new address, and the old one may still be using the storage
 	OwnershipForeign Ownership = "FOREIGN"
+	OwnershipCopy    Ownership = "COPY"    // a test copy owns no storage
 	OwnershipUnknown Ownership = "UNKNOWN" // the storage or the database did not answer
 )
 
 // StorageHealth has what the server's owners must know about its disks and its storage of files.
 type StorageHealth struct {
-	Ownership   Ownership `json:"ownership" enum:"OWN,PENDING,FOREIGN,UNKNOWN"`
+	Ownership   Ownership `json:"ownership" enum:"OWN,PENDING,FOREIGN,COPY,UNKNOWN"`
 	KeptOrphans int       `json:"keptOrphans"` // files that the database doesn't know, and that only the operator can delete
 	LowDisks    []LowDisk `json:"lowDisks"`    // at most one for each node
+
+	Backups BackupHealth `json:"backups" enum:"OK,PENDING,NONE,FAILED,OVERDUE,OFF"`
 }
 
 // LowDisk is a disk that is running out of space.

@@ -106,6 +106,9 @@ func (s *Service) sendTestEmail(c command[protocol.SendTestEmail]) (protocol.Tes
 	if s.cfg.Email == nil {
 		return protocol.TestEmailResult{}, protocol.ErrEmailNotConfigured
 	}
+	if s.cfg.DB.IsCopy() {
+		return protocol.TestEmailResult{Answer: persistence.CopySendsNoEmail}, nil
+	}
 	ctx, cancel := context.WithTimeout(c, testEmailTimeout)
 	defer cancel()
 	return s.cfg.Email.SendTest(ctx, emailRecipient(c.Caller.UserID, protocol.SetEmail(c.Req))), nil

@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/service/job"
 	"github.com/rookery-chat/rookery/actors/service/sso"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -49,6 +50,8 @@ type Config struct {
 	PasskeyDomain string // passkeys of other domains no longer work
 
 	HasWebClient bool // this node serves the built-in one, which has the page for desktop logins
+
+	Backups *backup.Scheduler
 
 	Version string // of the server
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // storageFlags are the flags that say where a server stores its data.
@@ -26,20 +27,25 @@ const allowMissingFlag = "allow-missing"
 func backupCommand() *cli.Command {
 	return withConfig(cli.Command{
 		Name: "backup", Usage: "back up the database and all files to an archive, even while the server is running",
-		ArgsUsage: "FILE | - | verify FILE",
+		ArgsUsage: "FILE | - | verify SOURCE | list DESTINATION",
 		Flags: []cli.Flag{
 			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of uploaded files that are known to be lost", HideDefault: true},
 			&cli.BoolFlag{Name: "replace", Usage: "replace FILE even if it is another server's archive"},
+			backupNameFlag(),
 		},
 	}, backUp, storageFlags...)
 }
 
-// backUp implements "rookery backup". The argument is a file, "-" for standard output, or "verify" and a file.
+// backUp implements "rookery backup". The argument is a file, "-" for standard output, or a subcommand with its argument.
 func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	args := command.Args()
 	switch {
 	case args.Len() == 2 && args.First() == "verify":
 		return verifyBackup(ctx, cfg, command, args.Get(1))
+	case args.Len() == 2 && args.First() == "list":
+		return listBackups(ctx, command.Root().Writer, args.Get(1))
+	case args.First() == "list":
+		return fmt.Errorf("backup list needs a directory or the URL of a bucket, %w", errUsage)
 	case args.Len() != 1 || args.First() == "verify" || args.First() == "":
 		return fmt.Errorf("backup needs one file, or - for standard output, or verify and a file, %w", errUsage)
 	}
@@ -60,6 +66,7 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 		if err != nil {
 			return err
 		}
+		summary.Record(ctx, db.DB, protocol.BackupByCommand)
 		return printSummary(os.Stderr, "backed up", summary)
 	}
 	summary, err := createFile(file, func(to io.Writer) (*backup.Summary, error) {
@@ -73,6 +80,7 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err != nil {
 		return err
 	}
+	summary.Record(ctx, db.DB, protocol.BackupByCommand)
 	return printSummary(command.Root().Writer, "backed up to "+file, summary)
 }
 
@@ -179,12 +187,15 @@ func archivePath(name string) (string, error) {
 
 // printSummary prints what an archive contains and what it lacks. The output begins with headline, such as "backed up".
 func printSummary(out io.Writer, headline string, s *backup.Summary) error {
-	archivedFiles := s.Files - s.Missing
+	archivedFiles := s.Files - s.Missing - s.Lost
 	_, err := fmt.Fprintf(out, "%s: users %d, messages %d, files %d, as of %s\n",
 		headline, s.Users(), s.Rows("message"), archivedFiles, s.Created.Local().Format("2006-01-02 15:04:05 MST"))
 	if s.Missing > 0 {
 		fmt.Fprintf(out, "warning: the archive lacks %d of %d files, which were not in the storage: missing/ in it lists them\n",
 			s.Missing, s.Files)
+	}
+	if s.Lost > 0 {
+		fmt.Fprintf(out, "warning: %d of %d files are damaged or missing in the backup's folder, and were skipped\n", s.Lost, s.Files)
 	}
 	if s.NeedsClaim {
 		fmt.Fprintln(out, "warning: the storage already had files, so the restored server deletes none there: "+

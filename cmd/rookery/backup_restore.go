@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -17,26 +18,32 @@ import (
 
 func restoreCommand() *cli.Command {
 	return withConfig(cli.Command{
-		Name: "restore", Usage: "restore an archive into a data directory or database that has no users", ArgsUsage: "FILE",
+		Name: "restore", Usage: "restore a backup into a data directory or database that has no users",
+		ArgsUsage: "FILE | DIRECTORY | BUCKET",
+		Flags: []cli.Flag{
+			backupNameFlag(),
+			&cli.BoolFlag{Name: "end-sessions", Usage: "log everyone out, and end push subscriptions and login links"},
+			&cli.BoolFlag{Name: "copy", Usage: "make a test copy, which sends no email or push and deletes no files"},
+		},
 	}, restore, storageFlags...)
 }
 
 // restore implements "rookery restore".
 func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	if command.Args().Len() != 1 {
-		return fmt.Errorf("restore needs one file, %w", errUsage)
+		return fmt.Errorf("restore needs one file, directory or bucket, %w", errUsage)
 	}
 	if err := cfg.requireLastBucket(); err != nil {
 		return err
 	}
 	progress := newProgressLine(os.Stderr)
 	defer progress.clear()
-	file := command.Args().First()
-	archive, err := backup.Open(file, progress.show)
+	archive, err := findBackup(ctx, command, command.Args().First(), progress.show)
 	if err != nil {
 		return err
 	}
 	defer archive.Close()
+	archive.Options = persistence.RestoreOptions{EndsSessions: command.Bool("end-sessions"), IsCopy: command.Bool("copy")}
 	if err := becomeServerUser(cfg); err != nil { // after Open, because only root can read the archives that root has made
 		return err
 	}
@@ -77,7 +84,28 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 		database := db.Pool().Config().ConnConfig
 		target = "database " + database.Database + " at " + database.Host
 	}
-	return printSummary(command.Root().Writer, "restored "+file+" into "+target, &archive.Summary)
+	err = printSummary(command.Root().Writer, "restored "+archive.Name()+" into "+target, &archive.Summary)
+	printRestoreEffects(command.Root().Writer, archive.Options)
+	return err
+}
+
+func printRestoreEffects(out io.Writer, options persistence.RestoreOptions) {
+	fmt.Fprint(out, `every change since then is undone, so repeat those that matter:
+  - old passwords, second factors, passkeys and backup codes work again
+  - revoked bot tokens, webhook URLs and invites work again
+  - bans, timeouts, roles, permissions and published channels are as they were
+  - deleted accounts, messages and files are back
+`)
+	if options.EndsSessions {
+		fmt.Fprintln(out, "all sessions, push subscriptions and login links have ended")
+	} else {
+		fmt.Fprintln(out, "  - sessions that were logged out, and used reset links, can work again: restore with --end-sessions to end all")
+		fmt.Fprintln(out, "users whose client has run since the backup must log in again")
+	}
+	fmt.Fprintln(out, "automatic deletion pauses for 48 hours: check the retention periods before it resumes")
+	if options.IsCopy {
+		fmt.Fprintln(out, copyNotice)
+	}
 }
 
 // requireStoppedServer returns an error if a server runs with the database. That server would keep its old keys, and would

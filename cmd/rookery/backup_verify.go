@@ -14,16 +14,21 @@ import (
 
 // verifyBackup implements "rookery backup verify". It checks that the archive is undamaged and has its files, and then
 // restores its rows into a temporary database as a test.
-func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, file string) error {
+func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, source string) error {
 	progress := newProgressLine(os.Stderr)
 	defer progress.clear()
-	archive, err := backup.Open(file, progress.show)
+	archive, err := findBackup(ctx, command, source, progress.show)
 	if err != nil {
 		return err
 	}
 	defer archive.Close()
 	if err := archive.Check(ctx); err != nil {
 		return err
+	}
+	file := archive.Name()
+	if archive.Lost > 0 {
+		return fmt.Errorf("%d files of %s are damaged or missing in its folder: move that folder away, and make a new backup",
+			archive.Lost, file)
 	}
 	if err := archive.CheckMissing(int64(command.Uint32(allowMissingFlag))); err != nil {
 		return fmt.Errorf("%s is not a full backup, because %w: create a new one with the server's --files or --blob-url; "+

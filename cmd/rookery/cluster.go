@@ -93,7 +93,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 // startNodeServices starts the services that each node has. It runs before other nodes can reach this one.
 func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	s.authenticator, err = auth.New(auth.Config{
-		AccessSecret: []byte(keys.Access), RefreshSecret: []byte(keys.Refresh), DB: s.db, Node: n, Log: s.log,
+		AccessSecret: []byte(keys.Access + keys.salts.Access), RefreshSecret: []byte(keys.Refresh), DB: s.db, Node: n, Log: s.log,
 	})
 	if err != nil {
 		return err

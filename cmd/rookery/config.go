@@ -41,6 +41,7 @@ type config struct {
 	clusterCA        string
 	join             string // comma-separated gossip addresses of other nodes
 
+	backup     backupConfig
 	https      httpsConfig
 	outbound   outboundConfig
 	discord    discordConfig
@@ -133,6 +134,7 @@ func (c *config) define(s *settings.Set) {
 		"`URL` of a bucket for uploaded files, instead of --files: s3://, azblob:// or gs://")
 	s.Text(&c.refusedTypes, "refuse-files", "ROOKERY_REFUSE_FILES", "",
 		"comma-separated media `types` that no one can upload, such as application/x-msdownload or video/*")
+	c.backup.define(s)
 	c.outbound.define(s)
 	c.discord.define(s)
 	c.defineEmail(s)
@@ -200,7 +202,7 @@ func (c *config) normalize() {
 	for _, s := range []struct {
 		value   *string
 		on, off string
-	}{{&c.web, "", "off"}, {&c.monitoring.accessLog, "all", "off"}, {&c.trustProxy, "true", "false"}} {
+	}{{&c.web, "", "off"}, {&c.monitoring.accessLog, "all", "off"}, {&c.trustProxy, "true", "false"}, {&c.backup.to, "", "off"}} {
 		switch strings.ToLower(*s.value) {
 		case "on", "true":
 			*s.value = s.on

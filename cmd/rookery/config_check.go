@@ -26,7 +26,7 @@ import (
 func (c *config) check() error {
 	for _, checkPart := range []func() error{
 		c.checkAddresses, c.checkStorage, c.checkHTTPS, c.checkClients, c.checkCluster, c.checkReplay, c.checkVoice,
-		c.checkPush, c.checkEmail, c.outbound.check, c.discord.check, c.monitoring.check, c.encryption.check,
+		c.checkPush, c.checkEmail, c.outbound.check, c.discord.check, c.monitoring.check, c.encryption.check, c.backup.check,
 	} {
 		if err := checkPart(); err != nil {
 			return err

@@ -129,7 +129,7 @@ func (c *config) bucketVariables() map[string]string {
 	for _, entry := range os.Environ() {
 		name, value, _ := strings.Cut(entry, "=")
 		vendor, _, _ := strings.Cut(name, "_")
-		if c.blobURL != "" && slices.Contains([]string{"AWS", "AZURE", "GOOGLE"}, vendor) {
+		if (c.blobURL != "" || c.backupPlan().Destination.IsBucket()) && slices.Contains([]string{"AWS", "AZURE", "GOOGLE"}, vendor) {
 			variables[name] = value
 		}
 	}

@@ -45,6 +45,7 @@ func (s *server) openEdges(keys *secrets) error {
 		HasWebClient: s.cfg.web == "", WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
 		Discord: s.cfg.discord.reader().Site, DiscordReader: s.cfg.discord.reader(),
 		PasskeyDomain:  passkey.DomainOf(s.cfg.publicURL),
+		Backups:        s.backups,
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        s.machine,
@@ -138,7 +139,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner, gifRo
 		DevelopmentOrigin: s.cfg.developmentOrigin(),
 		SetupAccess:       httpapi.SetupAccess(s.cfg.setupAccess), SetupLinkToken: keys.setupLinkToken(),
 		SecureCookies: s.cfg.secureCookies, CookieSuffix: cookieSuffix,
-		Recorders: s.recorder, Log: s.log, Discord: s.newDiscordAPI(), Gateway: s.gateway.Serve,
+		Recorders: s.recorder, Log: s.log, Discord: s.newDiscordAPI(), Gateway: s.gateway.Serve, WriteBackup: s.backups.Download,
 		Health: s.healthParts(), Ready: s.checkReady, Instance: s.instanceInfo, Version: version,
 		APIDocs: s.cfg.apiDocs == "on", AccessLog: httpapi.AccessLog(s.cfg.monitoring.accessLog),
 		HideAddresses: s.cfg.monitoring.logAddresses == "off", Web: client,

@@ -77,6 +77,7 @@ func commands() []*cli.Command {
 		}, (*config).findDataDir, postgresURL),
 		backupCommand(),
 		restoreCommand(),
+		endCopyCommand(),
 		storageCommand(),
 		resetEncryptionKeyCommand(),
 		importCommand(),

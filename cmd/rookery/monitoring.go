@@ -96,6 +96,7 @@ func (s *server) stats() metrics.Stats {
 		Replicas: s.db.ReplicaStats(),
 		Pages:    s.db.PageStats(), // the cache for pages of messages
 		Disk:     *s.disk.Load(),
+		Backups:  metrics.BackupsOf(s.backups.Latest()),
 		Voice: metrics.Voice{Rooms: s.monitor.calls.Rooms.Load(), Users: s.monitor.calls.Users.Load(),
 			Recordings: s.recorder.Running()},
 	}

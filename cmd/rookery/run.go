@@ -93,6 +93,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 	}
 	defer https.stop()   // ends the redirects to HTTPS and the renewal of the certificate
 	s.reportStorage(ctx) // before the first upload, and so that a wrong --files is in the first lines of the log
+	s.scheduleBackups(ctx)
 	listenerErrors := s.start(append(httpsListeners, listener)...)
 	stopAdmin := s.serveAdmin(ctx, cfg.data, listener.Addr())
 	// Close the admin socket only after s.stop below. Otherwise an admin command would find no socket, and would start a

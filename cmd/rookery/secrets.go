@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
+	"github.com/rookery-chat/rookery/persistence"
 )
 
 // secrets sign tokens and protect the cluster. Nodes that share a database have the same secrets. If the operator has
@@ -27,6 +28,7 @@ type secrets struct {
 	Cookies string `json:"cookieSuffix"`
 
 	fileLinks string // signs links to files; empty: derived from Access
+	salts     persistence.KeySalts
 }
 
 // secretVault stores the first value that a node offers for a name, and returns that value to all nodes.
@@ -107,7 +109,7 @@ func writePrivate(path string, content []byte) error {
 
 // clusterKey returns the key that encrypts gossip. Package cluster derives the key of its mutual TLS from it.
 func (s *secrets) clusterKey() ([]byte, error) {
-	key, err := hkdf.Key(sha256.New, []byte(s.Cluster), nil /* salt */, "rookery gossip", 32 /* bytes */)
+	key, err := hkdf.Key(sha256.New, []byte(s.Cluster+s.salts.Cluster), nil /* salt */, "rookery gossip", 32 /* bytes */)
 	if err != nil {
 		return nil, fmt.Errorf("derive cluster key: %w", err)
 	}

@@ -31,6 +31,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
@@ -55,10 +56,11 @@ type server struct {
 	cfg           *config
 	log           *slog.Logger
 	db            *persistence.DB
-	writer        *writebehind.Writer    // queues rows for Postgres
-	socketPoller  *socket.Poller         // reads from all connections of clients
-	redis         redis.UniversalClient  // nil: rate limits are per node
-	blobs         *blob.Store            // files of users
+	writer        *writebehind.Writer   // queues rows for Postgres
+	socketPoller  *socket.Poller        // reads from all connections of clients
+	redis         redis.UniversalClient // nil: rate limits are per node
+	blobs         *blob.Store           // files of users
+	backups       *backup.Scheduler
 	storage       storageCheck           // whether all nodes have the same files
 	media         *media.Servers         // voice and video
 	recorder      *recorder.Recorder     // records screen shares
@@ -94,6 +96,9 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := unlockSecrets(ctx, cfg, db); err != nil {
 		return nil, err
 	}
+	if keys.salts, err = db.LoadRestoreOptions(ctx); err != nil {
+		return nil, err
+	}
 	s := &server{cfg: cfg, log: log, db: db}
 	defer func() {
 		if err != nil {
@@ -108,6 +113,9 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 		return nil, err
 	}
 	if err := s.openBlobs(ctx); err != nil {
+		return nil, err
+	}
+	if err := s.openBackups(ctx); err != nil {
 		return nil, err
 	}
 	s.storage.survey.Store(&protocol.StorageSurvey{})

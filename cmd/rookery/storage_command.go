@@ -48,6 +48,9 @@ func withStorage(command cli.Command, run storageAction) *cli.Command {
 		if err := db.Migrate(ctx); err != nil { // a restored database has the schema of its archive
 			return err
 		}
+		if _, err := db.LoadRestoreOptions(ctx); err != nil || db.IsCopy() {
+			return cmp.Or(err, errors.New(copyNotice))
+		}
 		blobs, err := blob.Open(ctx, cfg.blobConfig())
 		if err != nil {
 			return fmt.Errorf("open file storage: %w", err)

@@ -23,6 +23,8 @@ func (s *server) checkOwnership(ctx context.Context) protocol.Ownership {
 	case protocol.OwnershipForeign:
 		log.Warn("the file storage belongs to another database, so this server deletes no files: " +
 			"check --data and --database-url, or run rookery storage claim if this server replaces the other one")
+	case protocol.OwnershipCopy:
+		s.log.Warn(copyNotice)
 	case protocol.OwnershipPending:
 		log.Info("Postgres has a new address: this server deletes no files until the old one hasn't used the storage for 30 minutes")
 	default:
@@ -35,6 +37,11 @@ func (s *server) checkOwnership(ctx context.Context) protocol.Ownership {
 func (s *server) storageHealth(ctx context.Context) (health protocol.StorageHealth, err error) {
 	ctx, cancel := context.WithTimeout(ctx, surveyTimeout)
 	defer cancel()
+	backups, err := s.backups.Status(ctx)
+	if err != nil {
+		return health, err
+	}
+	health.Backups = backups.Health
 	health.KeptOrphans, err = s.db.KeptOrphans(ctx, s.blobs.StorageTypes())
 	health.LowDisks = s.lowDisks(ctx)
 	health.Ownership = s.checkOwnership(ctx)

@@ -21,6 +21,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} is running out of disk space, and will refuse uploads"}
+      - alert: RookeryBackupProblem
+        expr: max by (job, problem) (rookery_backup_problem) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The backups of {{ $labels.job }} need attention: {{ $labels.problem }}"}
       - alert: RookeryWriteQueueGrows
         expr: rookery_write_queue_rows / rookery_write_queue_limit_rows > 0.3
         for: 1m

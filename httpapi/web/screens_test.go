@@ -121,6 +121,7 @@ var screens = []screen{
 	{"server log", openPath("/instance/log", "Affected user"), pane},
 	{"storage", openPath("/instance/storage", " free."), pane},
 	{"single sign-on", openPath("/instance/sso", "No identity providers yet"), pane},
+	{"backups", openPath("/instance/backups", "Last backup"), pane},
 	{"email", openPath("/instance/email", "--smtp-host"), pane},
 	{"connection-test", openPath("/instance/calls", "Connection test"), pane},
 	{"imports", openPath("/instance/import", "New community name"), pane},

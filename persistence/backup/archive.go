@@ -13,28 +13,45 @@ import (
 	"strings"
 
 	"github.com/klauspost/compress/zstd"
+
+	"github.com/rookery-chat/rookery/persistence"
 )
 
 // maxWindow is how far back compressed data may refer, in bytes. It limits the memory that a damaged archive can take.
 // The program zstd has the same limit, so archives that an operator has compressed again are accepted.
 const maxWindow = 128 << 20
 
-// Archive is an archive in a file.
+// Archive is an archive in a file or in a destination.
 type Archive struct {
-	Summary  // Open sets its Manifest, and Check its number of Missing files
-	file     *os.File
+	Summary // Open sets its Manifest, and Check its numbers of Missing and Lost files
+	Options persistence.RestoreOptions
+
+	name     string
+	file     io.ReadSeekCloser
 	size     int64
 	progress Progress
 	rows     map[string]*rowSum // the number and checksum of the rows of each table; nil before a successful Check
+
+	series  series          // zero for a file
+	skipped map[string]bool // the paths of the Lost files
 }
 
-// Open opens an archive and reads its manifest. Check, Restore and Verify read the rest.
+var errNeedsPool = errors.New("this is a scheduled backup, which needs the rest of its folder")
+
+// Open opens an archive that contains its files, and reads its manifest. Check, Restore and Verify read the rest.
 func Open(name string, progress Progress) (*Archive, error) {
+	info, err := os.Stat(name)
+	if err != nil {
+		return nil, fmt.Errorf("open archive: %w", err)
+	}
+	if !info.Mode().IsRegular() {
+		return nil, fmt.Errorf("open archive: %s is not a file, and the archive must be read twice", name)
+	}
 	file, err := os.Open(name)
 	if err != nil {
 		return nil, fmt.Errorf("open archive: %w", err)
 	}
-	a := &Archive{file: file, progress: progress}
+	a := &Archive{name: name, file: file, size: info.Size(), progress: progress}
 	if err := a.loadManifest(); err != nil {
 		a.Close()
 		return nil, err
@@ -42,20 +59,25 @@ func Open(name string, progress Progress) (*Archive, error) {
 	return a, nil
 }
 
-// Close closes the file.
-func (a *Archive) Close() { _ = a.file.Close() }
+// Name returns the path of the file, or the name of the backup in its destination.
+func (a *Archive) Name() string { return a.name }
 
-func (a *Archive) loadManifest() error {
-	info, err := a.file.Stat()
-	if err != nil {
-		return fmt.Errorf("open archive: %w", err)
+// Close closes the file and its destination.
+func (a *Archive) Close() {
+	if a.file != nil {
+		_ = a.file.Close()
 	}
-	if !info.Mode().IsRegular() {
-		return fmt.Errorf("open archive: %s is not a file, and the archive must be read twice", a.file.Name())
+	if a.series.destination != nil {
+		a.series.destination.Close()
 	}
-	a.size = info.Size()
+}
+
+func (a *Archive) loadManifest() (err error) {
 	if a.Manifest, err = readManifest(a.file); err != nil {
-		return fmt.Errorf("%s is damaged or not an archive of rookery backup: %w", a.file.Name(), err)
+		return fmt.Errorf("%s is damaged or not an archive of rookery backup: %w", a.name, err)
+	}
+	if a.Format == pooledFormat && a.series.destination == nil {
+		return errNeedsPool
 	}
 	return a.checkRelease() // refuses a format or schema that is newer than this release
 }
@@ -115,6 +137,11 @@ func (a *Archive) Check(ctx context.Context) error {
 		c.rows[t.Name] = newRowSum()
 	}
 	err := a.read(ctx, stepCheck, c.readEntry)
+	if err == nil && a.Format == pooledFormat {
+		c.files, err = a.checkPool(ctx)
+		a.Lost = max(0, a.Files-c.files-c.missing)
+		c.files += a.Lost
+	}
 	if err == nil {
 		err = c.compareTotals(&a.Manifest)
 	}
@@ -122,7 +149,7 @@ func (a *Archive) Check(ctx context.Context) error {
 		return ctx.Err()
 	}
 	if err != nil {
-		return fmt.Errorf("%s is damaged or not complete, nothing was changed: %w", a.file.Name(), err)
+		return fmt.Errorf("%s is damaged or not complete, nothing was changed: %w", a.name, err)
 	}
 	a.rows, a.Missing = c.rows, c.missing
 	return nil

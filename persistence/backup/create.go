@@ -25,12 +25,15 @@ type Source struct {
 
 	AllowedMissing int64  // how many files the operator knows to be lost; see Summary.CheckMissing
 	EncryptionKey  string // see Manifest.EncryptionKey
+
+	pool *pool // nil: the files go into the archive
 }
 
 // Summary counts what is in an archive.
 type Summary struct {
 	Manifest
 	Missing int64 // files that the storage did not have; missing/ lists them
+	Lost    int64 // files that were backed up, but are now damaged or missing in the pool
 
 	// UnknownTables are not part of the schema, so Restore omits them. Restore and Verify set this field.
 	UnknownTables []string
@@ -70,8 +73,11 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 	if err != nil {
 		return nil, err
 	}
-	summary := &Summary{Manifest: Manifest{Format: formatVersion, Release: cmp.Or(source.Release, "dev"), Created: now}}
+	summary := &Summary{Manifest: Manifest{Format: selfContainedFormat, Release: cmp.Or(source.Release, "dev"), Created: now}}
 	summary.EncryptionKey = source.EncryptionKey
+	if source.pool != nil {
+		summary.Format = pooledFormat
+	}
 	c := &creator{Source: source, conn: conn, archive: archive, summary: summary}
 	snapshot := pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}
 	err = pgx.BeginTxFunc(ctx, conn, snapshot, func(tx pgx.Tx) error { return c.addDatabase(ctx, tx) })

@@ -17,6 +17,17 @@
 //
 // Every later release must read format 1. testdata has archives of it, which earlier releases wrote.
 //
+// # Scheduled backups
+//
+// A Scheduler writes archives of format 2, which lack files/. Each database has its own series in the destination:
+//
+//	rookery-SERIES/NAME.tar.zst   written last
+//	rookery-SERIES/NAME.files     the checksum, size and path of each of its files
+//	rookery-SERIES/files/ab/...   the pool: each file once, as a hard link if possible
+//
+// A node deletes only in its database's series, while it holds the persistence.BackupLock, and if the database has a
+// record of every backup there.
+//
 // # Consistency
 //
 // Create reads all tables in one transaction, and then the files that they name. Files never change. Nodes keep the
@@ -30,7 +41,7 @@
 //
 // # Concurrency
 //
-// The functions block. Their Progress callback may run on another goroutine. Their memory use does not grow with the data.
+// The functions block. Their Progress callback may run on another goroutine. Only a Scheduler needs memory for each file.
 // Servers may run during Create. A server that starts during Restore waits until Restore has finished.
 //
 // # Reasons

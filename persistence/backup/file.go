@@ -91,6 +91,9 @@ func (c *creator) addFiles(ctx context.Context) error {
 
 // addFile writes a file. It returns blob.ErrNotFound if the storage does not have it.
 func (c *creator) addFile(ctx context.Context, f storedFile, copied *counter) error {
+	if c.pool != nil {
+		return c.pool.add(ctx, f)
+	}
 	size, err := c.Blobs.Size(ctx, f.StorageType, f.Path)
 	if err != nil {
 		return err

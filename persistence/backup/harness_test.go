@@ -145,7 +145,7 @@ func (i *instance) content() []string {
 	i.t.Helper()
 	var list []string
 	for _, table := range i.texts(`SELECT relname::text FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
-		AND relname NOT IN ('schema_migration', 'storage_claim', 'voice_room') ORDER BY relname`) {
+		AND relname NOT IN ('schema_migration', 'storage_claim', 'voice_room', 'backup_run', 'backup_series') ORDER BY relname`) {
 		list = append(list, i.texts(`SELECT '`+table+` ' || (to_jsonb(t) - '{epoch,storage_type}'::text[])::text FROM `+table+` t
 			WHERE NOT to_jsonb(t) @> '{"name":"restoration"}' AND NOT to_jsonb(t) @> '{"name":"clock"}' ORDER BY 1`)...)
 	}

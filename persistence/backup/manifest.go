@@ -13,8 +13,11 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// formatVersion is the version of the archives that Create writes, and the newest one that Open reads.
-const formatVersion = 1
+// The formats of archives.
+const (
+	selfContainedFormat = 1
+	pooledFormat        = 2 // the files are in the pool of a series
+)
 
 // Names of entries, or the folders that they are in.
 const (
@@ -91,9 +94,10 @@ var omittedTables = []string{
 	"voice_room", "voice_member", "voice_hand", "voice_ticket", "egress_session", // calls and recordings end with their server
 	"cluster_node", "cluster_version", // nodes write them when they start
 	"upload", "upload_part", // parts are not backed up, so clients begin again
-	"import_task",    // an import needs the file that was uploaded for it, which is not backed up
-	"outgoing_email", // a restore must not revive links that have been used since
-	"storage_claim",  // a restored copy must not delete the files of the original
+	"import_task",                 // an import needs the file that was uploaded for it, which is not backed up
+	"outgoing_email",              // a restore must not revive links that have been used since
+	"storage_claim",               // a restored copy must not delete the files of the original
+	"backup_series", "backup_run", // or its backups
 }
 
 // selectTables returns the ordinary tables (relkind 'r') with their columns. It omits the tables in the list $1, tables

@@ -35,7 +35,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 	if err != nil {
 		return err
 	}
-	a.NeedsClaim = !isEmpty
+	a.NeedsClaim = !isEmpty && !a.Options.IsCopy
 	onFile := func(e entry) error {
 		name := strings.TrimPrefix(e.name, filesFolder)
 		if err := storeFile(ctx, blobs, name, e); err != nil {
@@ -44,6 +44,12 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 		return nil
 	}
 	beforeCommit := func(tx pgx.Tx) error {
+		if err := a.readPool(ctx, stepRestore, func(_ pooledFile, e entry) error { return onFile(e) }); err != nil {
+			return err
+		}
+		if err := a.Options.Apply(ctx, tx); err != nil {
+			return err
+		}
 		if err := persistence.RestoreKeyFile(ctx, tx, a.EncryptionKey); err != nil {
 			return err
 		}
@@ -74,7 +80,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 // checkRelease returns an error if the format or the schema of the archive is newer than this release supports.
 func (a *Archive) checkRelease() error {
 	newestSchema := persistence.NewestSchema()
-	if a.Format > formatVersion || a.Schema > newestSchema {
+	if a.Format > pooledFormat || a.Schema > newestSchema {
 		return fmt.Errorf("the archive is of a newer release: rookery %s wrote it with schema %d, and this one knows %d; "+
 			"use the newest release that has run with that database", a.Release, a.Schema, newestSchema)
 	}
@@ -90,10 +96,15 @@ func inTx(ctx context.Context, db *persistence.DB, f func(pgx.Tx) error) error {
 	return persistence.OneLine(err)
 }
 
+var errNoStoragePath = errors.New("it is not a path in a storage")
+
+// isStoragePath is false for a path such as ../x.
+func isStoragePath(name string) bool { return path.Clean("/"+name) == "/"+name }
+
 // storeFile stores a file of an archive, unless an interrupted restore has already stored the same file.
 func storeFile(ctx context.Context, blobs *blob.Store, name string, e entry) error {
-	if path.Clean("/"+name) != "/"+name { // such as ../x, which is outside the storage
-		return errors.New("it is not a path in a storage")
+	if !isStoragePath(name) {
+		return errNoStoragePath
 	}
 	size, err := blobs.Size(ctx, blobs.NewFileStorageType(), name)
 	if err == nil { // the file exists already

@@ -24,7 +24,7 @@ type writer struct {
 }
 
 func newWriter(output io.Writer, now time.Time) (*writer, error) {
-	compressed, err := zstd.NewWriter(output)
+	compressed, err := zstd.NewWriter(output, zstd.WithEncoderConcurrency(1)) // no goroutine may write after a failed Create
 	if err != nil {
 		return nil, fmt.Errorf("compress archive: %w", err)
 	}

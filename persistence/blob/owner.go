@@ -48,6 +48,10 @@ func (b *Store) MayDelete(ctx context.Context, db *persistence.DB, storageType s
 }
 
 func (b *Store) ownership(ctx context.Context, db *persistence.DB, storageType string) (protocol.Ownership, error) {
+	if db.IsCopy() {
+		b.isGuest.Store(true)
+		return protocol.OwnershipCopy, nil
+	}
 	if storageType == protocol.StorageLocal && b.typeOfNewFiles != storageType && b.hasNoFiles(ctx, storageType) {
 		return protocol.OwnershipOwn, nil // an unused directory beside a bucket needs no claim
 	}

@@ -50,6 +50,8 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/inbox"
 	case persistence.EmailLowDisk:
 		path = "/instance/overview"
+	case persistence.EmailBackupProblem:
+		path = "/instance/backups"
 	case testKind:
 		path = "/"
 	default:

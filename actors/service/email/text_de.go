@@ -28,6 +28,12 @@ var german = catalog{
 			button:  "Neues Passwort wählen",
 			advice:  "Der Link gilt einmal und für eine Stunde. Wenn du das nicht warst, ignoriere diese E-Mail. Dein Passwort bleibt dann gleich.",
 		},
+		persistence.EmailBackupProblem: {
+			subject: "Ein Backup ist fehlgeschlagen oder überfällig",
+			body:    "{server} konnte sein Backup nicht abschließen. Bis das gelingt, ist alles seit dem letzten Backup ungesichert.",
+			button:  "Backups ansehen",
+			advice:  "Du bekommst diese Warnung, weil der Server deinem Konto {user} gehört. Sie kommt höchstens einmal am Tag.",
+		},
 		persistence.EmailLowDisk: {
 			subject: "Der Speicherplatz wird knapp",
 			body:    "Auf {server} sind nur noch {detail} frei. Lösche Dateien oder schaffe mehr Platz, sonst lehnt der Server Uploads ab.",

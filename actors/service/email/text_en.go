@@ -28,6 +28,12 @@ var english = catalog{
 			button:  "Choose a new password",
 			advice:  "The link works once, for one hour. If you didn't ask for it, ignore this email. Your password won't change.",
 		},
+		persistence.EmailBackupProblem: {
+			subject: "A backup has failed or is overdue",
+			body:    "{server} couldn't finish its backup. Until it can, you could lose everything since the last one.",
+			button:  "View backups",
+			advice:  "You get this warning because your account {user} is an owner of the server. It comes at most once a day.",
+		},
 		persistence.EmailLowDisk: {
 			subject: "Disk space is low",
 			body:    "{server} has only {detail} of disk space left. Delete files or add space, or the server will refuse uploads.",

@@ -238,6 +238,9 @@ func (s *Sender) Test(ctx context.Context, user protocol.UserID) (sent, failed i
 // send sends a message to a browser and reports whether the push service accepted it. It returns an error only if
 // another attempt may succeed. If the subscription is invalid or has ended, send deletes it.
 func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payload) (accepted bool, err error) {
+	if s.cfg.DB.IsCopy() {
+		return false, nil
+	}
 	text, _ := json.Marshal(p) // cannot fail for these types
 	keys, valid := webpushKeys(to.Keys)
 	if !valid {

@@ -72,7 +72,7 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	e.checkServer(ctx)
 	for _, check := range []func(context.Context){
 		e.checkPostgres, e.checkFiles, e.checkStorage, e.checkStorageOwner, e.checkDisks, e.checkOpenFiles, e.checkPorts,
-		e.checkCluster, e.checkVoice, e.checkEmail,
+		e.checkCluster, e.checkVoice, e.checkEmail, e.checkBackups,
 	} {
 		check(ctx)
 	}

@@ -40,6 +40,7 @@ func (e *examination) checkStorageOwner(ctx context.Context) {
 	case protocol.OwnershipForeign:
 		e.problem(subject, "check --data and --database-url; if this server replaces the other one, run rookery storage claim",
 			"the file storage belongs to another database, so this server deletes no files")
+	case protocol.OwnershipCopy: // checkBackups reports it
 	case protocol.OwnershipPending:
 		e.note(subject, "after a failover, this ends within 30 minutes",
 			"Postgres has a new address, so this server deletes no files while the old one may still use the storage")

@@ -3,6 +3,7 @@ package metrics
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/histogram"
 )
 
@@ -34,6 +35,7 @@ func (s *Stats) gauges() []figure {
 		{"page_cache_bytes", "Memory of the cache of message pages.", float64(s.Pages.Bytes)},
 		{"disk_free_bytes", "Free space on the fullest disk with data of this node.", float64(s.Disk.Free)},
 		{"disk_reserve_bytes", "Free space below which files are refused.", float64(s.Disk.Reserve())},
+		{"backup_last_success_timestamp_seconds", "Unix time of the last backup, or 0.", float64(s.Backups.LastSuccess)},
 		{"voice_rooms", "Rooms with somebody in the call.", float64(s.Voice.Rooms)},
 		{"voice_users", "People in these calls.", float64(s.Voice.Users)},
 		{"recordings", "Screen shares that this node records.", float64(s.Voice.Recordings)},
@@ -101,6 +103,12 @@ func (s *Stats) families() []family {
 			prometheus.CounterValue, byDirection(sent.Events, received.Events)},
 		{"cluster_bytes_total", "Size of the messages to and from other nodes, without gossip, TLS and TCP.", "direction",
 			prometheus.CounterValue, byDirection(sent.Bytes, received.Bytes)},
+		{"backup_problem", "1 if the last backup has failed, one is overdue, or none is recent or scheduled.", "problem",
+			prometheus.GaugeValue, oneIfTrue(map[string]bool{
+				"failed":  s.Backups.Health == protocol.BackupFailed,
+				"overdue": s.Backups.Health == protocol.BackupOverdue,
+				"none":    s.Backups.Health == protocol.BackupNone,
+			})},
 		{"database_replica_usable", "1 if this node uses the read replica, 0 if it is down, lags or is no standby of the primary.", "replica",
 			prometheus.GaugeValue, oneIfTrue(s.Replicas.Usable)},
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Stats are the figures of a node. The field names are the JSON keys at /debug/stats, which other programs rely on.
@@ -44,6 +45,22 @@ type Stats struct {
 	Replicas persistence.ReplicaStats
 	Voice    Voice
 	Disk     disk.Usage // the fullest with data of this node
+	Backups  Backups
+}
+
+// Backups describes the backups of the whole server.
+type Backups struct {
+	Health      protocol.BackupHealth
+	LastSuccess int64 // Unix time; 0: there is no backup
+}
+
+// BackupsOf returns the figures of a status.
+func BackupsOf(status protocol.BackupStatus) Backups {
+	b := Backups{Health: status.Health}
+	if status.LastSuccess != nil {
+		b.LastSuccess = status.LastSuccess.StartedAt.Time().Unix()
+	}
+	return b
 }
 
 // Pool describes the connections to Postgres.

@@ -22,6 +22,7 @@ var growingRows = map[string][]string{
 		"instance.stats", "storage.instance", "storage.list", "sso.settings", "community.pages", "community.inspect", "member.browse",
 	},
 	"takes a channel from all members": {"community.delete", "community.remove", "channel.update/close"},
+	"reads the whole database":         {"backup.download"},
 	"searches the whole history":       {"search.community", "search.community/author", "search.messages"},
 }
 

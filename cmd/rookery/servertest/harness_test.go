@@ -186,6 +186,7 @@ func (n *node) start() {
 	}
 	if program == binary { // released versions refuse unknown variables
 		env = append(discordtest.Variables(discordtest.Nowhere), env...)
+		env = append(env, "ROOKERY_BACKUP_TO=off") // the default differs between a single node and a cluster
 	}
 	_, _ = os.Stat(binary) // so that go test does not reuse the results of an older server
 	n.cmd = exec.Command(program, args...)

@@ -154,7 +154,7 @@ func (r row) changesData(i int) bool {
 // forAttempt returns the shared scene of personas[i], or a new scene if the request will change it.
 func (c personaScenes) forAttempt(t *testing.T, r row, i int) *scene {
 	t.Helper()
-	if r.changesData(i) {
+	if r.changesData(i) || r.op.IsLogged() && r.cells[i] == personas[i].letter { // a read can be logged too
 		return c.stage.newSceneFor(t, personas[i], r.request)
 	}
 	return c.byLetter[personas[i].letter]

@@ -21,6 +21,7 @@ var restOnlyReasons = map[string]string{
 	"replay.playlist": "the answer is a playlist for players",
 	"replay.segment":  "the answer is a stream of bytes",
 	"replay.stream":   "the answer is a stream of bytes",
+	"backup.download": "the answer is an archive of any size",
 	"account.export":  "the answer is an archive of any size",
 	"import.append":   "the body is a part of a file",
 	"upload.append":   "the body is a part of a file",

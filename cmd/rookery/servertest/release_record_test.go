@@ -139,7 +139,7 @@ func recordMatrix(t *testing.T, scenes []*scene) (answers []recordedAnswer) {
 	rows := readMatrix(t)
 	for _, s := range scenes {
 		for _, r := range rows {
-			if r.op.Method == http.MethodGet && !r.op.Public {
+			if r.op.Method == http.MethodGet && !r.op.Public && !strings.HasPrefix(r.op.Name, "backup.") { // a restore changes those
 				answers = append(answers, recordAnswer(s.vars["me.name"], func() answer { return r.perform(t, s.stage.nodes[0], s) }))
 			}
 		}

@@ -5,12 +5,12 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { Row, Rows } from "../parts/rows";
-import { toast, toastFailure } from "../parts/toast";
+import { toastFailure } from "../parts/toast";
+import { downloadArchive } from "../settings/download";
 import { EraseMessages } from "../settings/erase";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { renewAccessToken } from "../wire/access";
 import type { Failure } from "../wire/failure";
 import { deleteAccount, useHasPassword } from "./credentials";
 
@@ -33,15 +33,7 @@ export function Data() {
   );
 }
 
-/** Downloads the archive by a link. So the browser writes it to the disk, and it may be larger than the memory. */
-async function download() {
-  await renewAccessToken(); // also renews the cookie that authorises the download
-  const link = document.createElement("a");
-  link.href = "/api/account/export";
-  link.download = "rookery-export.zip";
-  link.click();
-  toast(text.account.exporting);
-}
+const download = () => downloadArchive("/api/account/export", "rookery-export.zip");
 
 function DeleteDialog({ hasPassword, onClose }: { hasPassword: boolean; onClose: () => void }) {
   const [deletesMessages, setDeletesMessages] = useState(false);

@@ -7,6 +7,7 @@ import { instanceGroup } from "../settings/sections";
 import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
 import { loadImportTexts, text } from "../text";
+import { Backups } from "./backups";
 import { Calls } from "./calls";
 import { Communities } from "./communities";
 import { Email } from "./email";
@@ -38,6 +39,7 @@ const pages: Record<string, ComponentType> = {
   log: Log,
   sso: SingleSignOn,
   storage: Storage,
+  backups: Backups,
   email: Email,
   calls: Calls,
   import: Imports,
@@ -45,7 +47,7 @@ const pages: Record<string, ComponentType> = {
 };
 
 /** Pages without a wide table. */
-const narrowPages = ["reports", "log", "sso", "email", "calls", "import", "settings"];
+const narrowPages = ["backups", "reports", "log", "sso", "email", "calls", "import", "settings"];
 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
 export function Instance() {

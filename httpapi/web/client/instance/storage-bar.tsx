@@ -14,6 +14,12 @@ const checkInterval = 60_000;
 /** The warnings that the owner has closed. They return with the next page load. */
 const dismissed = signal<readonly string[]>([]);
 
+/** The latest answer to the bar or to the page of backups, so that a successful backup ends the warning at once. */
+export const backupHealth = signal<StorageHealth["backups"]>();
+
+export const backupWarning = (health?: StorageHealth["backups"]) =>
+  (health === "FAILED" || health === "OVERDUE" || health === "NONE") && text.backup.warnings[health];
+
 /** Loads what a server owner must know about the disks and the file storage, and keeps it current. */
 export function useStorageHealth() {
   const health = useRead("statistics", "storage.health", {});
@@ -37,7 +43,12 @@ const warningsOf = ({ lowDisks, ownership, keptOrphans }: StorageHealth) => [
 /** Leads a server owner to the warnings in the overview, which they may not open for months. */
 export function StorageBar() {
   const health = useStorageHealth();
-  const warning = health && warningsOf(health).find((found) => found && !dismissed.value.includes(found));
+  useEffect(() => {
+    backupHealth.value = health?.backups;
+  }, [health]);
+  const ofBackups = health?.ownership === "COPY" ? text.backup.copy : backupWarning(backupHealth.value);
+  const warning =
+    health && [...warningsOf(health), ofBackups].find((found) => found && !dismissed.value.includes(found));
   if (!warning) return null;
   const dismiss = () => {
     dismissed.value = [...dismissed.value, warning];
@@ -46,7 +57,7 @@ export function StorageBar() {
     <div class={css.bar}>
       <Icon of={TriangleAlert} />
       <p role="status">{warning}</p>
-      <Button size="small" onClick={() => go("/instance/overview")}>
+      <Button size="small" onClick={() => go(warning === ofBackups ? "/instance/backups" : "/instance/overview")}>
         {text.instance.viewDetails}
       </Button>
       <IconButton icon={X} label={text.common.close} onClick={dismiss} />

@@ -13,22 +13,22 @@ export function StorageWarnings() {
   return (
     <>
       {health.lowDisks.map((disk) => (
-        <Warning key={disk.node + disk.path} title={diskWarning(disk)} help="disk-space">
+        <Warning key={disk.node + disk.path} title={diskWarning(disk)} help="storage#disk-space">
           {words.lowDiskHint(bytes(disk.freeBytes), `${disk.node}:${disk.path}`, bytes(disk.reserveBytes))}
         </Warning>
       ))}
       {health.ownership === "FOREIGN" && (
-        <Warning title={words.foreignStorage} help="ownership">
+        <Warning title={words.foreignStorage} help="storage#ownership">
           {words.foreignStorageHint} <code>rookery storage claim</code>
         </Warning>
       )}
       {health.ownership === "PENDING" && (
-        <Warning title={words.pendingStorage} help="ownership">
+        <Warning title={words.pendingStorage} help="storage#ownership">
           {words.pendingStorageHint}
         </Warning>
       )}
       {health.keptOrphans > 0 && (
-        <Warning title={words.keptOrphans(health.keptOrphans)} help="orphaned-files">
+        <Warning title={words.keptOrphans(health.keptOrphans)} help="storage#orphaned-files">
           {words.keptOrphansHint} <code>rookery storage delete-orphans</code>
         </Warning>
       )}
@@ -36,10 +36,10 @@ export function StorageWarnings() {
   );
 }
 
-const Warning = ({ title, help, children }: { title: string; help: string; children: ComponentChildren }) => (
+export const Warning = ({ title, help, children }: { title: string; help: string; children: ComponentChildren }) => (
   <section class={css.warning}>
     <h2>{title}</h2>
     <p>{children}</p>
-    <HelpLink to={`storage#${help}`} />
+    <HelpLink to={help} />
   </section>
 );

@@ -1,5 +1,6 @@
 import {
   Activity,
+  Archive,
   Bell,
   Blocks,
   Bot,
@@ -68,6 +69,7 @@ export const instanceGroup = (): Group => ({
     mayOnServer("READ_ALL_COMMUNITIES") && { page: "communities", name: text.instance.communities, icon: Blocks },
     mayOnServer("READ_INSTANCE_INVITE") && { page: "invites", name: text.instance.invites, icon: Ticket },
     mayOnServer("READ_INSTANCE_STATS") && { page: "storage", name: text.instance.storage, icon: HardDrive },
+    isServerOwner(me.value) && { page: "backups", name: text.backup.title, icon: Archive },
     isServerOwner(me.value) && { page: "log", name: text.community.pages.log, icon: ScrollText },
     isServerOwner(me.value) && { page: "sso", name: text.instance.sso, icon: LogIn },
     isServerOwner(me.value) && { page: "email", name: text.instance.email, icon: Mail },

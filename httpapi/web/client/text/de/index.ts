@@ -2,6 +2,7 @@ import type { Texts } from "..";
 import { account } from "./account";
 import { arrival } from "./arrival";
 import { autoMod } from "./automod";
+import { backup } from "./backup";
 import { bot } from "./bot";
 import { call } from "./call";
 import { channel } from "./channel";
@@ -50,6 +51,7 @@ export const texts: Omit<Texts, "audit" | "imports"> = {
   account,
   arrival,
   autoMod,
+  backup,
   bot,
   call,
   channel,

@@ -16,6 +16,8 @@ export const reasons: ReasonTexts = {
   BOT_OFFLINE: "Dieser Bot ist offline. Versuche es später noch einmal.",
   COMMAND_NOT_FOUND: "Diesen Befehl gibt es hier nicht mehr.",
   COMPONENT_NOT_FOUND: "Diese Schaltfläche oder Auswahl funktioniert nicht mehr.",
+  BACKUP_RUNNING: "Gerade läuft ein Backup. Versuch es danach noch einmal.",
+  BACKUP_SETTING: "Die Einstellung --backup-to des Servers erlaubt das nicht.",
   DISK_FULL: "Die Festplatte des Servers ist voll. Versuch es später noch einmal, oder sag dem Betreiber Bescheid.",
   INTERACTION_NOT_FOUND: "Dieses Formular ist abgelaufen. Öffne es noch einmal, um es abzusenden.",
   NOT_CONFIRMED: "Die Änderung ist gespeichert, gilt aber vielleicht noch nicht überall. Versuch es noch einmal.",

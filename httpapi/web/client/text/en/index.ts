@@ -1,6 +1,7 @@
 import { account } from "./account";
 import { arrival } from "./arrival";
 import { autoMod } from "./automod";
+import { backup } from "./backup";
 import { bot } from "./bot";
 import { call } from "./call";
 import { channel } from "./channel";
@@ -49,6 +50,7 @@ export const texts = {
   account,
   arrival,
   autoMod,
+  backup,
   bot,
   call,
   channel,

@@ -17,6 +17,8 @@ export const reasons: ReasonTexts = {
   BOT_OFFLINE: "This bot is offline. Try again later.",
   COMMAND_NOT_FOUND: "This command isn't available here anymore.",
   COMPONENT_NOT_FOUND: "This button or menu doesn't work anymore.",
+  BACKUP_RUNNING: "A backup is running. Try again when it has finished.",
+  BACKUP_SETTING: "The server's --backup-to setting doesn't allow this.",
   DISK_FULL: "The server's disk is full. Try again later, or tell its operator.",
   INTERACTION_NOT_FOUND: "This form has expired. Open it again to submit it.",
   NOT_CONFIRMED: "The change was saved, but may not apply everywhere yet. Try again.",

@@ -1,0 +1,79 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+
+	"github.com/rookery-chat/rookery/cmd/rookery/settings"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
+)
+
+const (
+	backupsDir     = "backups" // in the data directory
+	maxKeptBackups = 365
+)
+
+// backupConfig has the settings for scheduled backups.
+type backupConfig struct {
+	to, schedule string
+	keep         int
+}
+
+func (c *backupConfig) define(s *settings.Set) {
+	s.Secret(&c.to, "backup-to", "ROOKERY_BACKUP_TO",
+		"existing `directory` or URL of a bucket for scheduled backups, or off (default: backups in the data directory)")
+	s.Text(&c.schedule, "backup-schedule", "ROOKERY_BACKUP_SCHEDULE", "0 4 * * *", "cron `schedule` for backups, in local time")
+	s.Int(&c.keep, "backup-keep", "ROOKERY_BACKUP_KEEP", 7, "`number` of scheduled backups to keep, from 1 to 365")
+}
+
+func (c *backupConfig) check() error {
+	if err := blob.Address(c.to).Check(); err != nil {
+		return fmt.Errorf("--backup-to: %w", err)
+	}
+	if _, err := backup.ParseSchedule(c.schedule); err != nil {
+		return fmt.Errorf("--backup-schedule %w", err)
+	}
+	if c.keep < 1 || c.keep > maxKeptBackups {
+		return fmt.Errorf("--backup-keep must be from 1 to %d", maxKeptBackups)
+	}
+	return nil
+}
+
+func (c *config) backupPlan() backup.Plan {
+	plan := backup.Plan{Keep: c.backup.keep}
+	plan.Schedule, _ = backup.ParseSchedule(c.backup.schedule) // check has parsed it
+	// Any other data directory may be in a container without a volume, or one of many.
+	isDataDirLasting := c.databaseURL == "" || c.clusterListen == "" && c.filesDir == "" && c.blobURL == ""
+	switch to := blob.Address(c.backup.to); {
+	case to == "off":
+		plan.IsOff = true
+	case to.IsBucket():
+		plan.Destination = to
+	case to != "":
+		plan.Destination = blob.Address(absolutePath(c.backup.to))
+	case isDataDirLasting:
+		plan.Destination, plan.IsDataFolder = blob.Address(absolutePath(filepath.Join(c.data, backupsDir))), true
+	}
+	return plan
+}
+
+func (s *server) openBackups(ctx context.Context) error {
+	key, err := keyFileForBackup(ctx, s.cfg, s.db)
+	source := backup.Source{DB: s.db, Blobs: s.blobs, Release: version, EncryptionKey: key}
+	s.backups = backup.NewScheduler(s.cfg.backupPlan(), source, s.log)
+	return err
+}
+
+// scheduleBackups isn't part of newServer, because a command's temporary server would interrupt its backup.
+func (s *server) scheduleBackups(ctx context.Context) {
+	check := func(ctx context.Context) {
+		if err := s.backups.Check(ctx); err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err) {
+			s.log.Warn("the schedule of backups could not be checked", "error", err)
+		}
+	}
+	runPeriodic(ctx, check)
+	s.periodic = append(s.periodic, repeat(backup.CheckInterval, check), s.backups.Stop)
+}

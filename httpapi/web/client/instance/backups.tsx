@@ -1,0 +1,153 @@
+import { Download } from "lucide";
+import { useEffect } from "preact/hooks";
+import { Button } from "../parts/button";
+import { openConfirm } from "../parts/confirm";
+import { LoadError } from "../parts/load-error";
+import { Row, Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
+import { downloadArchive } from "../settings/download";
+import { Heading } from "../settings/heading";
+import { confirmed } from "../settings/reauthenticate";
+import { PageHead } from "../settings/table";
+import { text } from "../text";
+import { ago, moment } from "../text/format";
+import { command, read } from "../wire/connection";
+import type { Backup, BackupStatus } from "../wire/types";
+import { backupHealth, backupWarning } from "./storage-bar";
+import { Warning } from "./storage-warnings";
+
+interface Props {
+  status: BackupStatus;
+  onChange: (status: BackupStatus) => void;
+}
+
+/** The page on which owners check, start and download backups. */
+export function Backups() {
+  const loaded = useRead("settings", "backup.status", {});
+  const status = loaded.value;
+  const isRunning = !!status?.lastAttempt?.isRunning;
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || loaded.retry(), isRunning ? 2000 : 15_000);
+    return () => clearInterval(timer);
+  }, [loaded, isRunning]);
+  useEffect(() => {
+    if (status) backupHealth.value = status.health;
+  }, [status]);
+  const onChange = (changed: BackupStatus) => loaded.set(changed);
+  return (
+    <>
+      <PageHead title={text.backup.title} note={text.backup.note}>
+        {status?.destination && (
+          <Button
+            kind="primary"
+            disabled={isRunning}
+            onClick={() => command("backup.start", {}).then(onChange, toastFailure)}
+          >
+            {isRunning ? text.backup.running : text.backup.backUpNow}
+          </Button>
+        )}
+      </PageHead>
+      {status ? (
+        <>
+          <Warnings {...status} />
+          <Summary status={status} onChange={onChange} />
+          {status.stored.length > 0 && <Stored status={status} onChange={onChange} />}
+        </>
+      ) : (
+        <LoadError of={loaded} />
+      )}
+    </>
+  );
+}
+
+function Warnings({ health, lastAttempt, isCopy, isDataFolder, nextAt, stored }: BackupStatus) {
+  const words = text.backup;
+  const warning = backupWarning(lastAttempt?.error && health !== "OFF" ? "FAILED" : health);
+  return (
+    <>
+      {warning && (
+        <Warning title={warning} help="backup#failures">
+          {lastAttempt?.error ? <code>{lastAttempt.error}</code> : words.atRisk}
+        </Warning>
+      )}
+      {isCopy && (
+        <Warning title={words.copy} help="backup#test-copies">
+          {words.copyHint} <code>rookery end-copy</code>
+        </Warning>
+      )}
+      {isDataFolder && (nextAt || stored.length > 0) && (
+        <Warning title={words.sameDisk} help="backup#scheduled-backups">
+          {words.sameDiskHint} <code>--backup-to</code>
+        </Warning>
+      )}
+    </>
+  );
+}
+
+const describe = (lead: string, { kind, files, missingFiles }: Backup) =>
+  [lead, text.backup.kinds[kind], missingFiles > 0 && text.backup.missingFiles(missingFiles, files)]
+    .filter(Boolean)
+    .join(" · ");
+
+async function download() {
+  await confirmed(() => read("backup.checkDownload", {}));
+  await downloadArchive("/api/instance/backups/download", "rookery.tar.zst");
+}
+
+function Summary({ status, onChange }: Props) {
+  const words = text.backup;
+  const { lastSuccess, nextAt } = status;
+  const next = nextAt && words.next(moment(nextAt), status.keep);
+  const schedule = async (enabled: boolean) => {
+    onChange({ ...status }); // the switch moves when the server has agreed
+    onChange(await confirmed(() => command("backup.schedule", { enabled })));
+  };
+  return (
+    <Rows>
+      <Row
+        title={words.last}
+        hint={lastSuccess ? describe(ago(lastSuccess.startedAt), lastSuccess) : words.noBackups}
+      />
+      {status.isDataFolder ? (
+        <SwitchRow
+          label={words.schedule}
+          hint={next || words.disabled}
+          checked={!!nextAt}
+          onChange={(enabled) => schedule(enabled).catch(toastFailure)}
+        />
+      ) : (
+        !status.isCopy && <Row title={words.schedule} hint={next || words.noDestination} />
+      )}
+      {status.destination && <Row title={words.destination} hint={status.destination} />}
+      {status.otherSeries > 0 && <Row title={words.others} hint={words.othersHint} />}
+      <Row title={words.downloadTitle} hint={words.downloadHint}>
+        <Button icon={Download} onClick={() => download().catch(toastFailure)}>
+          {words.download}
+        </Button>
+      </Row>
+    </Rows>
+  );
+}
+
+function Stored({ status, onChange }: Props) {
+  const words = text.backup;
+  const action = () => confirmed(() => command("backup.deleteAll", {})).then(onChange);
+  const ask = () => openConfirm({ title: words.deleteTitle, note: words.deleteNote, button: words.deleteAll, action });
+  return (
+    <>
+      <Heading>{words.stored}</Heading>
+      <Rows>
+        {status.stored.map((backup) => (
+          <Row key={backup.name} title={moment(backup.startedAt)} hint={describe(backup.name, backup)} />
+        ))}
+        {status.isDataFolder && (
+          <Row title={words.freeSpace} hint={words.freeSpaceHint}>
+            <Button onClick={ask}>{words.deleteAll}</Button>
+          </Row>
+        )}
+      </Rows>
+    </>
+  );
+}

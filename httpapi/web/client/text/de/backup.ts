@@ -1,0 +1,42 @@
+import type { Texts } from "..";
+
+export const backup: Texts["backup"] = {
+  title: "Backups",
+  note: "Ein Backup enthält alle Nachrichten, Dateien, Konten und Schlüssel dieses Servers.",
+  backUpNow: "Jetzt sichern",
+  running: "Backup läuft …",
+  warnings: {
+    FAILED: "Das letzte Backup ist fehlgeschlagen",
+    OVERDUE: "Ein Backup ist überfällig",
+    NONE: "Dieser Server hat kein aktuelles Backup",
+  },
+  atRisk: "Wenn der Server seine Daten verliert, ist alles seit dem letzten Backup weg.",
+  copy: "Dieser Server ist eine Testkopie",
+  copyHint:
+    "Er verschickt keine E-Mails und Push-Benachrichtigungen, erstellt keine geplanten Backups und löscht keine Dateien. Soll er ein echter Server werden, stoppe ihn und führe aus:",
+  sameDisk: "Diese Backups schützen nicht vor einem Ausfall der Festplatte",
+  sameDiskHint:
+    "Sie liegen im Datenordner des Servers. Lade regelmäßig ein Backup herunter, oder bitte den Betreiber, eine andere Festplatte oder einen Bucket einzustellen:",
+  last: "Letztes Backup",
+  noBackups: "Noch keine Backups",
+  missingFiles: (missing, files) => `Im Speicher fehlende Dateien: ${missing} von ${files}`,
+  kinds: { SCHEDULED: "Geplant", MANUAL: "Manuell", COMMAND: "Kommandozeile", DOWNLOAD: "Heruntergeladen" },
+  schedule: "Geplante Backups",
+  next: (time, keep) =>
+    `Nächstes Backup: ${time}. ${keep === 1 ? "Das letzte wird" : `Die letzten ${keep} werden`} aufbewahrt.`,
+  disabled: "Sichert in den Datenordner des Servers, solange genug Platz ist.",
+  noDestination: "Aus. Der Betreiber kann mit --backup-to einen Ordner oder Bucket wählen.",
+  destination: "Ziel",
+  others: "Andere Backups",
+  othersHint:
+    "Im Ziel liegen auch Backups eines anderen Servers oder von vor einer Wiederherstellung. Sie bleiben, bis der Betreiber sie löscht.",
+  downloadTitle: "Neues Backup herunterladen",
+  downloadHint: "Halte die Datei geheim. Wer sie hat, kann alle Nachrichten lesen und jedes Konto benutzen.",
+  download: "Herunterladen",
+  stored: "Gespeicherte Backups",
+  freeSpace: "Speicherplatz freigeben",
+  freeSpaceHint: "Gelöschte Dateien belegen Platz, solange ein Backup sie enthält.",
+  deleteAll: "Backups löschen",
+  deleteTitle: "Alle gespeicherten Backups löschen?",
+  deleteNote: "Du kannst sie dann nicht mehr wiederherstellen. Das lässt sich nicht rückgängig machen.",
+};

@@ -1,0 +1,96 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rookery-chat/rookery/persistence/blob"
+)
+
+// ErrSeveralSeries means that the newest backup may be the wrong one, such as that of an empty replacement server.
+var ErrSeveralSeries = errors.New("there are backups of several servers, or from before and after a restore")
+
+// Stored is a complete backup in a destination.
+type Stored struct{ Folder, Name string }
+
+// List returns the backups of all series, oldest first. The destination may also be the folder of one series.
+func List(ctx context.Context, destination *blob.Destination) (list []Stored, err error) {
+	folders, err := seriesFolders(ctx, destination)
+	if err != nil {
+		return nil, err
+	}
+	for _, folder := range append(folders, "") {
+		found, err := series{destination, folder}.contents(ctx)
+		if err != nil {
+			return nil, err
+		}
+		for name := range found {
+			if found.isComplete(name) {
+				list = append(list, Stored{folder, name})
+			}
+		}
+	}
+	slices.SortFunc(list, func(a, b Stored) int { return strings.Compare(a.Name, b.Name) })
+	return list, nil
+}
+
+// Manifest reads the manifest of the backup.
+func (s Stored) Manifest(ctx context.Context, destination *blob.Destination) (Manifest, error) {
+	file, _, err := destination.Open(ctx, s.Folder+s.Name+archiveSuffix)
+	if err != nil {
+		return Manifest{}, err
+	}
+	defer file.Close()
+	return readManifest(file)
+}
+
+// Find opens an archive file, or a backup in a destination: the one with the given name, or else the newest.
+func Find(ctx context.Context, address blob.Address, name string, progress Progress) (*Archive, error) {
+	file := string(address)
+	if info, err := os.Stat(file); !address.IsBucket() && name == "" && (err != nil || !info.IsDir()) {
+		a, err := Open(file, progress)
+		if !errors.Is(err, errNeedsPool) {
+			return a, err
+		}
+		a, findErr := Find(ctx, blob.Address(filepath.Dir(file)), filepath.Base(file), progress)
+		if findErr != nil {
+			return nil, fmt.Errorf("%w: %w", err, findErr)
+		}
+		return a, nil
+	}
+	destination, err := blob.OpenDestination(ctx, address)
+	if err != nil {
+		return nil, err
+	}
+	a := &Archive{series: series{destination: destination}, progress: progress}
+	if err := a.openStored(ctx, strings.TrimSuffix(name, archiveSuffix)); err != nil {
+		a.Close()
+		return nil, fmt.Errorf("%s: %w", address, err)
+	}
+	return a, nil
+}
+
+func (a *Archive) openStored(ctx context.Context, name string) error {
+	list, err := List(ctx, a.series.destination)
+	list = slices.DeleteFunc(list, func(s Stored) bool { return name != "" && s.Name != name })
+	switch {
+	case err != nil:
+		return err
+	case len(list) == 0:
+		return errors.New(strings.TrimSpace("there is no complete backup " + name))
+	case slices.ContainsFunc(list, func(s Stored) bool { return s.Folder != list[0].Folder }):
+		return ErrSeveralSeries
+	}
+	newest := list[len(list)-1]
+	file, size, err := a.series.destination.Open(ctx, newest.Folder+newest.Name+archiveSuffix)
+	if err != nil {
+		return err
+	}
+	a.series.folder, a.name, a.file, a.size = newest.Folder, newest.Name, file, size
+	return a.loadManifest()
+}

@@ -1,0 +1,102 @@
+package backup
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/robfig/cron/v3"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const (
+	firstDelay   = time.Hour // leaves time to notice that a new or restored server has the wrong settings
+	retryDelay   = time.Hour
+	overdueAfter = 6 * time.Hour
+
+	// Without a schedule, the owners are warned after the server's first day, unless it's backed up weekly in another way.
+	newServerAge = 24 * time.Hour
+	recentAge    = 8 * 24 * time.Hour
+)
+
+// Plan has the operator's settings for scheduled backups.
+type Plan struct {
+	Destination  blob.Address // empty: none
+	IsDataFolder bool         // Destination is the default, so the owners decide whether to use it
+	IsOff        bool         // the operator wants neither backups nor warnings
+	Schedule     cron.Schedule
+	Keep         int
+}
+
+// ParseSchedule reads the five fields of a cron schedule.
+func ParseSchedule(text string) (cron.Schedule, error) {
+	if len(strings.Fields(text)) == 5 && !strings.Contains(text, "=") { // the library panics on some time zones
+		if schedule, err := cron.ParseStandard(text); err == nil && !schedule.Next(time.Now()).IsZero() {
+			return schedule, nil
+		}
+	}
+	return nil, errors.New(`must be a cron schedule, such as "0 4 * * *"`)
+}
+
+func (p Plan) status(state persistence.BackupState) protocol.BackupStatus {
+	s := protocol.BackupStatus{
+		Destination: p.Destination.String(), IsDataFolder: p.IsDataFolder, Keep: p.Keep, OtherSeries: state.OtherSeries,
+		LastAttempt: newest(state, func(b protocol.Backup) bool { return b.Name != "" }),
+		LastSuccess: newest(state, func(b protocol.Backup) bool { return b.HasSucceeded() && (b.IsStored || b.Name == "") }),
+		Stored:      slices.DeleteFunc(append([]protocol.Backup{}, state.Runs...), func(b protocol.Backup) bool { return !b.IsStored }),
+	}
+	if state.SetUpAt != nil && p.Destination != "" && (!p.IsDataFolder || state.BacksUpToDataFolder) {
+		s.NextAt = new(protocol.InstantOf(p.next(state)))
+	}
+	s.Health = p.health(state, s)
+	return s
+}
+
+// next returns when a scheduled backup is due. That's in the past if the server was off then.
+func (p Plan) next(state persistence.BackupState) time.Time {
+	last := newest(state, func(b protocol.Backup) bool { return b.Kind == protocol.BackupScheduled })
+	since := state.FirstStart
+	if last != nil {
+		since = last.StartedAt.Time()
+	}
+	switch {
+	case since.After(state.Now.Add(time.Hour)): // the clock was set back
+		return state.Now
+	case last == nil:
+		return p.Schedule.Next(since.Add(firstDelay).Local())
+	case last.Error != "":
+		return since.Add(retryDelay)
+	}
+	return p.Schedule.Next(since.Local())
+}
+
+func (p Plan) health(state persistence.BackupState, s protocol.BackupStatus) protocol.BackupHealth {
+	isOlder := func(t time.Time, age time.Duration) bool { return state.Now.Sub(t) > age }
+	ended := newest(state, func(b protocol.Backup) bool { return b.Name != "" && !b.IsRunning })
+	isScheduled, isRunning := s.NextAt != nil, s.LastAttempt != nil && s.LastAttempt.IsRunning
+	switch {
+	case p.IsOff:
+		return protocol.BackupOff
+	case isScheduled && ended != nil && ended.Error != "":
+		return protocol.BackupFailed
+	case isRunning && isOlder(s.LastAttempt.StartedAt.Time(), overdueAfter),
+		!isRunning && isScheduled && isOlder(s.NextAt.Time(), overdueAfter):
+		return protocol.BackupOverdue
+	case s.LastSuccess != nil && (isScheduled || !isOlder(s.LastSuccess.StartedAt.Time(), recentAge)):
+		return protocol.BackupOK
+	case isScheduled || state.SetUpAt == nil || !isOlder(*state.SetUpAt, newServerAge):
+		return protocol.BackupPending
+	}
+	return protocol.BackupNone
+}
+
+func newest(state persistence.BackupState, matches func(protocol.Backup) bool) *protocol.Backup {
+	if i := slices.IndexFunc(state.Runs, matches); i >= 0 {
+		return &state.Runs[i]
+	}
+	return nil
+}

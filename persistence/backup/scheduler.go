@@ -1,0 +1,209 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"math"
+	"os"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
+)
+
+const (
+	// CheckInterval is how often each node must call Scheduler.Check.
+	CheckInterval = time.Minute
+
+	maxDuration = 24 * time.Hour // of a backup or a download, during which deleted files stay in the storage
+)
+
+// Scheduler makes the backups of a running server. Each node has one. It is safe for concurrent use.
+type Scheduler struct {
+	plan   Plan
+	source Source
+	log    *slog.Logger
+
+	lifetime context.Context
+	cancel   context.CancelFunc
+	running  sync.Mutex // held while this node makes a backup
+	latest   atomic.Pointer[protocol.BackupStatus]
+}
+
+// NewScheduler returns a Scheduler, which does nothing until it's called.
+func NewScheduler(plan Plan, source Source, log *slog.Logger) *Scheduler {
+	if source.DB.IsCopy() {
+		plan = Plan{IsOff: true}
+	}
+	// Lost files must not prevent backups of the database. The pool keeps those that an earlier backup has stored.
+	source.AllowedMissing = math.MaxInt64
+	s := &Scheduler{plan: plan, source: source, log: log}
+	s.lifetime, s.cancel = context.WithCancel(context.Background())
+	s.latest.Store(&protocol.BackupStatus{})
+	return s
+}
+
+// Stop interrupts this node's backup, and waits for it.
+func (s *Scheduler) Stop() {
+	s.cancel()
+	s.running.Lock()
+	defer s.running.Unlock()
+}
+
+// Status reads only the database.
+func (s *Scheduler) Status(ctx context.Context) (protocol.BackupStatus, error) {
+	status, _, err := s.read(ctx)
+	return status, err
+}
+
+// Latest returns the status that was last read.
+func (s *Scheduler) Latest() protocol.BackupStatus { return *s.latest.Load() }
+
+func (s *Scheduler) read(ctx context.Context) (status protocol.BackupStatus, isDue bool, err error) {
+	state, err := s.source.DB.BackupState(ctx)
+	if err != nil {
+		return status, false, err
+	}
+	status = s.plan.status(state)
+	status.IsCopy = s.source.DB.IsCopy()
+	s.latest.Store(new(status))
+	return status, status.NextAt != nil && !status.NextAt.Time().After(state.Now), nil
+}
+
+// Check starts a backup if one is due, and emails the owners if the last one has failed or is overdue.
+func (s *Scheduler) Check(ctx context.Context) error {
+	status, isDue, err := s.read(ctx)
+	if mayHaveDied := status.LastAttempt != nil && status.LastAttempt.IsRunning; isDue || mayHaveDied {
+		if err = s.start(ctx, protocol.BackupScheduled); err == nil {
+			status, err = s.Status(ctx)
+		}
+	}
+	if status.Health == protocol.BackupFailed || status.Health == protocol.BackupOverdue {
+		err = errors.Join(err, s.source.DB.EmailOwners(ctx, persistence.EmailBackupProblem, ""))
+	}
+	return err
+}
+
+// Start starts a manual backup, unless a backup is running.
+func (s *Scheduler) Start(ctx context.Context) error {
+	if s.plan.Destination == "" {
+		return protocol.ErrBackupSetting
+	}
+	return s.start(ctx, protocol.BackupManual)
+}
+
+func (s *Scheduler) start(ctx context.Context, kind protocol.BackupKind) error {
+	lock, err := s.source.DB.LockBackups(ctx)
+	if errors.Is(err, protocol.ErrBackupRunning) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	_, isDue, err := s.read(ctx) // another node may just have finished
+	isWanted, name := err == nil && (isDue || kind == protocol.BackupManual), newName(time.Now())
+	if isWanted {
+		err = s.source.DB.RecordBackup(ctx, protocol.Backup{Kind: kind, Name: name, IsRunning: true})
+	}
+	if err != nil || !isWanted {
+		lock.Release()
+		return err
+	}
+	go s.run(lock, name)
+	return nil
+}
+
+func (s *Scheduler) run(lock *persistence.BackupLock, name string) {
+	defer panics.Log(s.log, "backup")
+	s.running.Lock()
+	defer s.running.Unlock()
+	defer lock.Release()
+	ctx, cancel := context.WithTimeout(s.lifetime, maxDuration)
+	defer cancel()
+	var summary *Summary
+	err := s.withSeries(ctx, lock, func(own *ownSeries) (err error) {
+		summary, err = own.add(ctx, s.source, name, s.plan.Keep)
+		return err
+	})
+	var result protocol.Backup
+	log := s.log.With("name", name, "destination", s.plan.Destination.String())
+	switch {
+	case s.lifetime.Err() != nil:
+		return // the next holder of the lock records the interruption
+	case err != nil:
+		result.Error = strings.ToValidUTF8(persistence.OneLine(err).Error(), "?")
+		log.Error("the backup has failed", "error", err)
+	default:
+		result.Files, result.MissingFiles = summary.Files, summary.Missing
+		log.Info("backed up", "files", summary.Files, "missing_files", summary.Missing)
+	}
+	if err := lock.EndRun(s.lifetime, result); err != nil {
+		log.Warn("the result of the backup could not be recorded, so it counts as failed", "error", err)
+	}
+}
+
+func (s *Scheduler) withSeries(ctx context.Context, lock *persistence.BackupLock, use func(*ownSeries) error) error {
+	if s.plan.IsDataFolder {
+		if err := os.MkdirAll(string(s.plan.Destination), 0o700); err != nil {
+			return err
+		}
+	}
+	destination, err := blob.OpenDestination(ctx, s.plan.Destination)
+	if err != nil {
+		return err
+	}
+	defer destination.Close()
+	own, err := openOwnSeries(ctx, s.source.DB, lock, destination)
+	if err != nil {
+		return err
+	}
+	return use(own)
+}
+
+// SetEnabled turns the scheduled backups into the data folder on or off.
+func (s *Scheduler) SetEnabled(ctx context.Context, isEnabled bool) error {
+	if !s.plan.IsDataFolder {
+		return protocol.ErrBackupSetting
+	}
+	if err := s.source.DB.SetBacksUpToDataFolder(ctx, isEnabled); err != nil {
+		return err
+	}
+	return s.start(ctx, protocol.BackupScheduled) // if one is due
+}
+
+// DeleteAll deletes this server's backups in the data folder. Owners can't delete those in the operator's destination.
+func (s *Scheduler) DeleteAll(ctx context.Context) error {
+	if !s.plan.IsDataFolder {
+		return protocol.ErrBackupSetting
+	}
+	lock, err := s.source.DB.LockBackups(ctx)
+	if err != nil {
+		return err
+	}
+	defer lock.Release()
+	ctx = s.lifetime // deleting many files can take longer than the request
+	return s.withSeries(ctx, lock, func(own *ownSeries) error { return own.prune(ctx, keepNone) })
+}
+
+// Download writes a new archive that contains all files.
+func (s *Scheduler) Download(ctx context.Context, to io.Writer) error {
+	ctx, cancel := context.WithTimeout(ctx, maxDuration)
+	defer cancel()
+	summary, err := Create(ctx, s.source, to)
+	if err == nil {
+		summary.Record(ctx, s.source.DB, protocol.BackupDownloaded)
+	}
+	return err
+}
+
+// Record lets a server know of a backup outside its destination, unless the database is read-only or not upgraded yet.
+func (s *Summary) Record(ctx context.Context, db *persistence.DB, kind protocol.BackupKind) {
+	_ = db.RecordBackup(ctx, protocol.Backup{Kind: kind, Files: s.Files, MissingFiles: s.Missing})
+}

@@ -1,0 +1,231 @@
+package backup_test
+
+import (
+	"errors"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/persistence/s3test"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// scheduled is an instance with three files, which keeps two scheduled backups.
+type scheduled struct {
+	*instance
+	*backup.Scheduler
+	to string
+}
+
+func newScheduled(t *testing.T, to string) scheduled {
+	i := newInstance(t, pgtest.New(t))
+	i.fill(10)
+	i.exec(`UPDATE app_user SET role = 'OWNER'`)
+	return i.schedule(to)
+}
+
+func (i *instance) schedule(to string) scheduled {
+	yearly, _ := backup.ParseSchedule("0 0 1 7 *")
+	plan := backup.Plan{Destination: blob.Address(to), Schedule: yearly, Keep: 2}
+	s := scheduled{i, backup.NewScheduler(plan, backup.Source{DB: i.db, Blobs: i.blobs}, slog.New(slog.DiscardHandler)), to}
+	i.t.Cleanup(s.Stop)
+	s.await(nil)
+	return s
+}
+
+func (i *instance) must(err error) {
+	i.t.Helper()
+	if err != nil {
+		i.t.Fatal(err)
+	}
+}
+
+// await waits for the lock of a running backup.
+func (s scheduled) await(startErr error) protocol.BackupStatus {
+	s.t.Helper()
+	s.must(startErr)
+	s.exec(`SELECT pg_advisory_xact_lock(x'6261636b'::integer, 1)`)
+	status, err := s.Status(s.t.Context())
+	s.must(err)
+	return status
+}
+
+func (s scheduled) makeDue() {
+	s.exec(`UPDATE backup_series SET created_at = '2001-01-01'; UPDATE backup_run SET started_at = '2001-01-01'`)
+}
+
+func (s scheduled) night() protocol.BackupStatus {
+	s.makeDue()
+	return s.await(s.Check(s.t.Context()))
+}
+
+func (s scheduled) expectEntries(pattern string, want int) []string {
+	s.t.Helper()
+	found, _ := filepath.Glob(filepath.Join(s.to, "rookery-*", pattern))
+	if len(found) != want {
+		s.t.Fatalf("%s: got %v, want %d", pattern, found, want)
+	}
+	return found
+}
+
+func restoreFrom(t *testing.T, source, name string, options persistence.RestoreOptions) (*instance, *backup.Archive) {
+	t.Helper()
+	to := empty(t)
+	archive, err := backup.Find(t.Context(), blob.Address(source), name, nil)
+	to.must(err)
+	defer archive.Close()
+	archive.Options = options
+	to.must(archive.Restore(t.Context(), to.db, to.blobs))
+	return to, archive
+}
+
+func TestRotation(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	first, content := s.night().LastSuccess.Name, s.content()
+	path := s.texts(`DELETE FROM file WHERE size = 5 RETURNING storage_path`)[0]
+	upload, _ := os.Stat(filepath.Join(s.dir, path))
+	if pooled, _ := os.Stat(s.expectEntries("files/"+path, 1)[0]); !os.SameFile(upload, pooled) {
+		t.Error("the pool has no hard link")
+	}
+	s.must(os.Remove(filepath.Join(s.dir, path)))
+	for range 7 {
+		s.await(s.Start(t.Context()))
+	}
+	s.night()
+	s.expectEntries("*.tar.zst", 2+3)
+
+	s.exec(`UPDATE file SET storage_type = 'S3'`)
+	for range 3 {
+		if status := s.night(); status.Health != protocol.BackupFailed || len(status.Stored) != 5 {
+			t.Fatalf("without the storage: %+v", status)
+		}
+	}
+	restored, _ := restoreFrom(t, s.expectEntries(first+".tar.zst", 1)[0], "", persistence.RestoreOptions{})
+	expectSame(t, "the first backup", restored.content(), content)
+
+	s.exec(`UPDATE file SET storage_type = 'LOCAL'`)
+	if status := s.night(); status.Health != protocol.BackupOK || len(status.Stored) != 2 {
+		t.Errorf("after the repair: %+v", status)
+	}
+	s.expectEntries("2*", 2*2)
+	s.expectEntries("files/*/*", 2)
+}
+
+func TestSharedDestination(t *testing.T) {
+	t.Parallel()
+	original := newScheduled(t, "")
+	original = original.schedule(original.dir) // also its storage of uploads
+	first := original.night().LastSuccess.Name
+	restored, _ := restoreFrom(t, original.to, "", persistence.RestoreOptions{})
+	dumped := newScheduled(t, original.to)
+	dumped.exec(`UPDATE backup_series SET id = $1`, original.texts(`SELECT id::text FROM backup_series`)[0])
+	dumped.must(dumped.db.RecordBackup(t.Context(), protocol.Backup{Kind: protocol.BackupScheduled, Name: first}))
+	original.exec(`DELETE FROM backup_run; DELETE FROM file`) // like a clone of the machine from before that backup
+	for _, other := range []scheduled{restored.schedule(original.to), dumped, original} {
+		for range 3 {
+			other.night()
+		}
+	}
+	original.must(original.blobs.Claim(t.Context(), original.db))
+	sweeper := &blob.Sweeper{DB: original.db, Blobs: original.blobs, IsConfirmed: true}
+	for more, err := true, error(nil); more; original.must(err) {
+		more, err = sweeper.SweepOrphans(t.Context(), protocol.InstantOf(time.Now().AddDate(0, 0, 2)))
+	}
+	original.expectEntries("*.tar.zst", 1+3*2)
+	original.expectEntries("files/*/*", 3*3)
+	if _, err := backup.Find(t.Context(), blob.Address(original.to), "", nil); !errors.Is(err, backup.ErrSeveralSeries) {
+		t.Errorf("without a name: %v", err)
+	}
+	if others := original.await(nil).OtherSeries; others != 3 {
+		t.Errorf("%d other series, want 3", others)
+	}
+}
+
+func TestNodesContinueAfterCrash(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	s.night()
+	s.exec(`UPDATE backup_run SET is_running = true, is_stored = false`)
+	for _, file := range []string{s.expectEntries("*.tar.zst", 1)[0], s.expectEntries("files/*/*", 3)[0]} {
+		s.must(os.Rename(file, file+".1f.tmp"))
+	}
+	if status := s.await(s.Check(t.Context())); status.Health != protocol.BackupFailed {
+		t.Errorf("after the crash: %+v", status)
+	}
+	s.makeDue()
+	var checks sync.WaitGroup
+	for _, node := range []scheduled{s, s.schedule(s.to), s.schedule(s.to)} {
+		checks.Go(func() { _ = node.Check(t.Context()) })
+	}
+	checks.Wait()
+	s.await(nil)
+	s.expectEntries("2*", 2)
+	s.expectEntries("files/*/*", 3)
+}
+
+func TestDamagedPool(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	first := s.night().LastSuccess.Name
+	files := s.expectEntries("files/*/*", 3)
+	s.must(errors.Join(os.Remove(files[0]), os.Remove(files[1]), os.WriteFile(files[1], []byte("damaged"), 0o600)))
+	for _, want := range []int64{2, 0} {
+		if _, archive := restoreFrom(t, s.to, first, persistence.RestoreOptions{}); archive.Lost != want {
+			t.Errorf("%d files are lost, want %d", archive.Lost, want)
+		}
+		s.night() // stores them again
+	}
+}
+
+func TestRequestsToBucket(t *testing.T) {
+	bucket, _ := s3test.Start(t)
+	bucket, endpoint, _ := strings.Cut(bucket, "endpoint=")
+	target, _ := url.Parse(endpoint)
+	var requests atomic.Int64
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		requests.Add(1)
+		httputil.NewSingleHostReverseProxy(target).ServeHTTP(w, r)
+	}))
+	defer proxy.Close()
+	s := newScheduled(t, bucket+"endpoint="+proxy.URL)
+	for range 50 {
+		s.upload([]byte("unchanged"))
+	}
+	s.night()
+	requests.Store(0)
+	if s.await(s.Check(t.Context())); requests.Load() > 0 {
+		t.Errorf("%d requests while idle", requests.Load())
+	}
+	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 20 {
+		t.Errorf("%d requests for %+v", requests.Load(), status.LastAttempt)
+	}
+	restored, _ := restoreFrom(t, s.to, "", persistence.RestoreOptions{})
+	expectSame(t, "content", restored.content(), s.content())
+}
+
+func TestOptionsWithOldestArchive(t *testing.T) {
+	t.Parallel()
+	to, _ := restoreFrom(t, firstArchive, "", persistence.RestoreOptions{EndsSessions: true, IsCopy: true})
+	to.must(to.db.Migrate(t.Context()))
+	salts, err := to.db.LoadRestoreOptions(t.Context())
+	if sessions := to.texts(`SELECT id::text FROM refresh_token`); salts.Access == "" || salts.Cluster == "" || len(sessions) > 0 {
+		t.Errorf("got %+v, %v, and sessions %v", salts, err, sessions)
+	}
+	if state, err := to.db.BackupState(t.Context()); err != nil || state.BacksUpToDataFolder {
+		t.Errorf("an upgraded server backs up unasked: %v", err)
+	}
+}

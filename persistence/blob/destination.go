@@ -1,0 +1,178 @@
+package blob
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+
+	cloudblob "gocloud.dev/blob"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Address is the path of a folder, or the URL of a bucket with an optional folder in it: s3://bucket/folder?region=...
+type Address string
+
+// IsBucket reports whether the address is a URL.
+func (a Address) IsBucket() bool { return strings.Contains(string(a), "://") }
+
+// Check returns an error for a URL that is not a bucket's.
+func (a Address) Check() error {
+	if a.IsBucket() && a.bucketURL() == nil {
+		return errors.New("a bucket must look like s3://bucket/folder, azblob://container or gs://bucket")
+	}
+	return nil
+}
+
+func (a Address) bucketURL() *url.URL {
+	u, err := url.Parse(string(a))
+	if err != nil || u.Host == "" || storageTypes[u.Scheme] == "" || u.Scheme == "file" {
+		return nil
+	}
+	return u
+}
+
+// String omits the parts of a URL that may contain a secret.
+func (a Address) String() string {
+	if u := a.bucketURL(); u != nil {
+		return u.Scheme + "://" + u.Host + u.Path
+	}
+	return string(a)
+}
+
+// Destination is a folder or a bucket for backups. It is safe for concurrent use.
+type Destination struct {
+	store       *Store
+	storageType string
+}
+
+// OpenDestination opens a destination. It creates no folder, because a missing one may be on a disk that isn't mounted.
+func OpenDestination(ctx context.Context, address Address) (*Destination, error) {
+	if err := address.Check(); err != nil {
+		return nil, err
+	}
+	u := address.bucketURL()
+	if u == nil {
+		if _, err := os.ReadDir(string(address)); err != nil {
+			return nil, err
+		}
+		store, err := Open(ctx, Config{Dir: string(address)})
+		return &Destination{store, protocol.StorageLocal}, err
+	}
+	folder := strings.Trim(u.Path, "/")
+	u.Path = ""
+	skipOptionalChecksums(u)
+	bucket, err := cloudblob.OpenBucket(ctx, u.String())
+	if err != nil {
+		return nil, errors.New(strings.ReplaceAll(err.Error(), u.String(), address.String()))
+	}
+	if folder != "" {
+		bucket = cloudblob.PrefixedBucket(bucket, folder+"/")
+	}
+	storageType := storageTypes[u.Scheme]
+	return &Destination{&Store{typeOfNewFiles: storageType, buckets: map[string]*cloudblob.Bucket{storageType: bucket}}, storageType}, nil
+}
+
+// Close closes the destination.
+func (d *Destination) Close() { _ = d.store.Close() }
+
+// Dir returns the path of the folder, or "" for a bucket.
+func (d *Destination) Dir() string { return d.store.dir }
+
+// Names returns the names in a folder, which is empty or ends with a slash. So do the names of subfolders.
+func (d *Destination) Names(ctx context.Context, folder string) (names []string, err error) {
+	if d.Dir() != "" { // package fileblob would hide errors
+		entries, err := os.ReadDir(filepath.Join(d.Dir(), folder))
+		for _, entry := range entries {
+			if entry.IsDir() {
+				names = append(names, entry.Name()+"/")
+			} else {
+				names = append(names, entry.Name())
+			}
+		}
+		return names, ignoreNotExist(err)
+	}
+	for objects := d.store.buckets[d.storageType].List(&cloudblob.ListOptions{Prefix: folder, Delimiter: "/"}); ; {
+		object, err := objects.Next(ctx)
+		if err == io.EOF { //nolint:errorlint // a wrapped EOF means a lost connection
+			return names, nil
+		}
+		if err != nil {
+			return nil, persistence.OneLine(fmt.Errorf("list bucket: %w", err))
+		}
+		names = append(names, strings.TrimPrefix(object.Key, folder))
+	}
+}
+
+// Sizes returns the sizes of all blobs below a folder, by their path in it. A bucket gets one request per 1,000 blobs.
+func (d *Destination) Sizes(ctx context.Context, folder string) (map[string]int64, error) {
+	sizes := map[string]int64{}
+	if d.Dir() == "" {
+		return sizes, d.store.list(ctx, d.storageType, folder, func(page []*cloudblob.ListObject) error {
+			for _, object := range page {
+				sizes[strings.TrimPrefix(object.Key, folder)] = object.Size
+			}
+			return nil
+		})
+	}
+	return sizes, fs.WalkDir(os.DirFS(filepath.Join(d.Dir(), folder)), ".", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return cmp.Or(ctx.Err(), ignoreNotExist(err))
+		}
+		info, err := entry.Info()
+		if err == nil {
+			sizes[path] = info.Size()
+		}
+		return err
+	})
+}
+
+func ignoreNotExist(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// Open returns a blob and its size, or ErrNotFound.
+func (d *Destination) Open(ctx context.Context, path string) (io.ReadSeekCloser, int64, error) {
+	size, err := d.store.Size(ctx, d.storageType, path)
+	if err != nil {
+		return nil, 0, err
+	}
+	r, err := d.store.Open(ctx, d.storageType, path, 0 /* offset */, size)
+	return foreignObject{r}, size, err
+}
+
+// Write stores what fill writes, unless fill fails. In a folder, it leaves the reserve of the disk.
+func (d *Destination) Write(ctx context.Context, path string, fill func(io.Writer) error) error {
+	ctx, abort := context.WithCancel(ctx)
+	defer abort()
+	w, err := d.store.Create(ctx, d.storageType, path)
+	if err != nil {
+		return err
+	}
+	if err = fill(w); err != nil {
+		abort()
+	}
+	return persistence.OneLine(cmp.Or(err, w.Close()))
+}
+
+// Link makes a blob a hard link to a file, and reports whether that was possible.
+func (d *Destination) Link(file, path string) bool {
+	link := filepath.Join(d.Dir(), filepath.FromSlash(path))
+	return d.Dir() != "" && os.MkdirAll(filepath.Dir(link), 0o700) == nil && os.Link(file, link) == nil
+}
+
+// Delete deletes a blob. It returns nil if there is none.
+func (d *Destination) Delete(ctx context.Context, path string) error {
+	return d.store.Delete(ctx, d.storageType, path)
+}

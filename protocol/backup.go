@@ -1,0 +1,98 @@
+package protocol
+
+// BackupHealth sums up the state of a server's backups.
+type BackupHealth string
+
+// The values of BackupHealth.
+const (
+	BackupOK      BackupHealth = "OK"
+	BackupPending BackupHealth = "PENDING" // there is no backup yet, but it's too early to warn
+	BackupNone    BackupHealth = "NONE"    // there is neither a schedule nor a recent backup
+	BackupFailed  BackupHealth = "FAILED"
+	BackupOverdue BackupHealth = "OVERDUE"
+	BackupOff     BackupHealth = "OFF" // the operator has turned them off, or the server is a test copy
+)
+
+// BackupKind says what has started a backup.
+type BackupKind string
+
+// The values of BackupKind. Only the first two are stored in the destination.
+const (
+	BackupScheduled  BackupKind = "SCHEDULED"
+	BackupManual     BackupKind = "MANUAL"
+	BackupByCommand  BackupKind = "COMMAND"
+	BackupDownloaded BackupKind = "DOWNLOAD"
+)
+
+// Backup is one attempt to back up the server.
+type Backup struct {
+	Kind         BackupKind `json:"kind" enum:"SCHEDULED,MANUAL,COMMAND,DOWNLOAD"`
+	Name         string     `json:"name"` // for rookery restore --backup; empty for a command or a download
+	StartedAt    Instant    `json:"startedAt"`
+	IsRunning    bool       `json:"isRunning"`
+	Error        string     `json:"error"`
+	Files        int64      `json:"files"`
+	MissingFiles int64      `json:"missingFiles"` // those of the files that the storage didn't have
+	IsStored     bool       `json:"isStored"`     // it was in the destination during the last backup
+}
+
+// HasSucceeded reports whether the backup has ended without an error.
+func (b Backup) HasSucceeded() bool { return !b.IsRunning && b.Error == "" }
+
+// BackupStatus describes a server's backups to its owners.
+type BackupStatus struct {
+	Health       BackupHealth `json:"health" enum:"OK,PENDING,NONE,FAILED,OVERDUE,OFF"`
+	Destination  string       `json:"destination"`  // a folder or a bucket; empty: the server stores no backups
+	IsDataFolder bool         `json:"isDataFolder"` // the destination is the default, so owners can turn the schedule on and off
+	IsCopy       bool         `json:"isCopy"`       // the server was restored with --copy
+	NextAt       *Instant     `json:"nextAt"`       // null: there is no schedule
+	Keep         int          `json:"keep"`         // how many scheduled backups are kept
+	LastAttempt  *Backup      `json:"lastAttempt"`  // to store a backup in the destination
+	LastSuccess  *Backup      `json:"lastSuccess"`  // of any kind
+	Stored       []Backup     `json:"stored"`       // newest first
+	OtherSeries  int          `json:"otherSeries"`  // folders in the destination that this server never deletes from
+}
+
+// ScheduleBackups turns the scheduled backups into the data folder on or off.
+type ScheduleBackups struct {
+	Enabled bool `json:"enabled" rule:"bool"`
+}
+
+// ErrBackupSetting refuses a request that the operator's settings rule out.
+var ErrBackupSetting = Conflict(ReasonBackupSetting, "The server's --backup-to setting doesn't allow this")
+
+// ErrBackupRunning refuses to delete backups during a backup.
+var ErrBackupRunning = Conflict(ReasonBackupRunning, "A backup is running. Try again when it has finished")
+
+// The operations on backups.
+var (
+	BackupGet = Define[None, BackupStatus](Operation{
+		Name: "backup.status", Method: "GET", Path: "/api/instance/backups",
+		Home: KindEdge, Permission: ActionReadInstanceSettings, OwnersOnly: true,
+	})
+	// BackupStart returns when a backup is running.
+	BackupStart = Define[None, BackupStatus](Operation{
+		Name: "backup.start", Method: "POST", Path: "/api/instance/backups", Status: 202,
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Audit: Logged(),
+	})
+	BackupSchedule = Define[ScheduleBackups, BackupStatus](Operation{
+		Name: "backup.schedule", Method: "PUT", Path: "/api/instance/backups/schedule",
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged("enabled"),
+	})
+	// BackupDeleteAll deletes the backups in the data folder, which keep deleted uploads on the disk.
+	BackupDeleteAll = Define[None, BackupStatus](Operation{
+		Name: "backup.deleteAll", Method: "DELETE", Path: "/api/instance/backups",
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),
+	})
+	// BackupCheckDownload fails if BackupDownload would be refused. A page can't see the errors of a download.
+	BackupCheckDownload = Define[None, Success](Operation{
+		Name: "backup.checkDownload", Method: "GET", Path: "/api/instance/backups/download/check",
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true,
+	})
+	// BackupDownload sends a new archive with all files. The HTTP server writes it.
+	BackupDownload = Define[None, None](Operation{
+		Name: "backup.download", Method: "GET", Path: "/api/instance/backups/download",
+		Rate: RateExport, RESTOnly: true, Serves: "application/zstd",
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),
+	})
+)
