@@ -37,7 +37,8 @@ type Server struct {
 	now        func() time.Time
 	origins    map[string]bool // Config.CORSOrigins
 	router     router
-	responses  responseCounts       // for statistics
+	responses  responseCounts // for statistics
+	handshakes handshakeLog
 	sockets    *socketCounts        // open sockets by network
 	health     cached[report]       // result of checkHealth
 	cachedInfo cached[InstanceInfo] // result of Config.Instance
@@ -109,6 +110,7 @@ func New(cfg Config) *Server {
 	s.uploadTimePer128KiB = timePer128KiB
 	s.pictures, s.publicPictures = newPictureScaler(cfg.Blobs), newPictureScaler(cfg.Blobs)
 	s.publicMasks = newVideoMasks()
+	s.handshakes = newHandshakeLog()
 	s.public = public.New(public.Config{DB: cfg.DB, Key: cfg.Files, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn()})
 	s.addRoutes()
 	s.pending.requestTimeout = firstRequestTimeout // how long a shutdown waits for the first request of a new connection

@@ -111,12 +111,17 @@ func (s *Server) serveNativeWS(x *exchange) {
 	switch {
 	case s.cfg.NativeWS == nil:
 		x.fail(unknownRoute(x.r))
+	case asksAboutHandshake(x.r):
+		s.handshakes.answer(x)
 	case !isUpgrade(x.r):
+		s.handshakes.record(x.r, handshakeNoUpgrade)
 		x.fail(errNoUpgrade)
 	case !s.isOriginAllowed(x.r):
+		s.handshakes.record(x.r, handshakeWrongOrigin)
 		s.warnOfOrigin(x.r)
 		x.fail(protocol.Forbidden(protocol.ReasonOriginNotAllowed, "Origin is not allowed"))
 	default:
+		s.handshakes.record(x.r, handshakeIntact)
 		s.upgrade(x, s.cfg.NativeWS)
 	}
 }

@@ -97,6 +97,9 @@ var (
 
 var errTooManyEmails = protocol.Conflict(protocol.ReasonTooManyEmails, "Too many emails have been requested. Try again later")
 
+// DisableEmail reverses EnableEmail.
+func (db *DB) DisableEmail() { db.addEmailJob.Store(nil) }
+
 // EnableEmail makes the DB queue emails. addJob must add the job that sends an email to the transaction that stores it.
 func (db *DB) EnableEmail(addJob func(ctx context.Context, tx pgx.Tx, email protocol.AnyID) error) {
 	db.addEmailJob.Store(&addJob)

@@ -634,6 +634,21 @@ CREATE INDEX egress_session_user_id_status_idx ON egress_session USING btree (us
 CREATE UNIQUE INDEX egress_session_active_idx ON egress_session USING btree (user_id) WHERE status = 'active'::text;
 CREATE UNIQUE INDEX egress_session_egress_id_key ON egress_session USING btree (egress_id COLLATE "C");
 
+-- 00147_email_settings.sql
+CREATE TABLE email_settings (
+    singleton boolean NOT NULL DEFAULT true,
+    host text NOT NULL,
+    port integer NOT NULL,
+    tls text NOT NULL,
+    username text NOT NULL,
+    sender text NOT NULL,
+    public_url text NOT NULL,
+    encrypted_password bytea,
+    PRIMARY KEY (singleton),
+    CHECK (singleton),
+    CHECK (tls = ANY (ARRAY['starttls'::text, 'tls'::text, 'none'::text]))
+);
+
 -- 00131_email_summary.sql
 CREATE TABLE email_summary (
     user_id uuid NOT NULL,

@@ -56,6 +56,10 @@ type EmailStatus struct {
 	Server     string          `json:"server"` // host and port; empty: email is not set up
 	From       string          `json:"from"`
 	Deliveries EmailDeliveries `json:"deliveries"`
+
+	IsSetByFlags bool           `json:"isSetByFlags"` // so owners can't change it
+	Settings     *EmailSettings `json:"settings"`     // what an owner has saved; null if flags win
+	PublicURL    string         `json:"publicUrl"`    // of --public-url, which wins over that of settings; may be empty
 }
 
 // SendTestEmail sends an email at once, without retries.

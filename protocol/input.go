@@ -32,6 +32,8 @@ type Peer struct {
 	Address string // IP address of the client, not of a proxy
 	Agent   string // User-Agent
 	Origin  string // scheme and host that the client has connected to; empty for requests over a socket
+	// ProxyWarning is set only for DoctorRun.
+	ProxyWarning *ProxyWarning
 	// CountSocket adds one to the number of open sockets of the client's address, which the edge limits. A handler calls
 	// it when it opens a websocket, and calls release when that websocket closes.
 	CountSocket func() (release func())

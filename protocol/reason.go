@@ -100,6 +100,7 @@ var (
 	ReasonCurrentSessionUnknown = defineReason("CURRENT_SESSION_UNKNOWN")
 	ReasonEmailOtherAccount     = defineReason("EMAIL_OTHER_ACCOUNT")
 	ReasonEmailLinkInvalid      = defineReason("EMAIL_LINK_INVALID")
+	ReasonEmailSetByFlags       = defineReason("EMAIL_SET_BY_FLAGS")
 	ReasonEmailNotConfigured    = defineReason("EMAIL_NOT_CONFIGURED")
 	ReasonEmailTaken            = defineReason("EMAIL_TAKEN")
 	ReasonExportRunning         = defineReason("EXPORT_RUNNING")

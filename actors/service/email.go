@@ -14,7 +14,10 @@ import (
 // Mailer is the part of *email.Sender that handlers need. Other emails than the test are queued in the database.
 type Mailer interface {
 	Status(ctx context.Context) (protocol.EmailStatus, error)
-	SendTest(ctx context.Context, to persistence.EmailRecipient) protocol.TestEmailResult
+	SendTest(ctx context.Context, to persistence.EmailRecipient) (protocol.TestEmailResult, error)
+	IsEnabled() bool
+	SaveSettings(ctx context.Context, req protocol.SaveEmailSettings) error
+	DeleteSettings(ctx context.Context) error
 }
 
 const (
@@ -47,6 +50,12 @@ func init() {
 	atEdge(protocol.EmailResetPassword, (*Service).resetPasswordByEmail)
 	atEdge(protocol.EmailStatusGet, (*Service).emailStatus)
 	atEdge(protocol.EmailTest, (*Service).sendTestEmail)
+	atEdge(protocol.EmailSaveSettings, func(s *Service, c command[protocol.SaveEmailSettings]) (protocol.Success, error) {
+		return protocol.Success{Success: true}, s.cfg.Email.SaveSettings(c, c.Req)
+	})
+	atEdge(protocol.EmailDeleteSettings, func(s *Service, c command[protocol.None]) (protocol.Success, error) {
+		return protocol.Success{Success: true}, s.cfg.Email.DeleteSettings(c)
+	})
 	afterActor(protocol.UserRegister, (*Service).confirmRegisteredEmail)
 }
 
@@ -66,7 +75,7 @@ func emailRecipient(user protocol.UserID, req protocol.SetEmail) persistence.Ema
 
 // confirmRegisteredEmail sends a confirmation link to a new user. Clients of Semaphore Chat can't ask for one later.
 func (s *Service) confirmRegisteredEmail(c command[protocol.RegisterUser], user *protocol.PublicUser) (*protocol.PublicUser, error) {
-	if s.cfg.Email == nil || c.Req.Email == nil || *c.Req.Email == "" {
+	if !s.cfg.Email.IsEnabled() || c.Req.Email == nil || *c.Req.Email == "" {
 		return user, nil
 	}
 	if err := s.cfg.DB.RequestEmailConfirmation(c, emailRecipient(user.ID, protocol.SetEmail{Email: *c.Req.Email})); err != nil {
@@ -80,7 +89,7 @@ func (s *Service) confirmEmail(c command[protocol.ConfirmEmail]) (protocol.Succe
 }
 
 func (s *Service) forgotPassword(c command[protocol.ForgotPassword]) (protocol.Text, error) {
-	if s.cfg.Email == nil {
+	if !s.cfg.Email.IsEnabled() {
 		return protocol.Text{Message: "This server doesn't send email. Ask a server admin for a reset link."}, nil
 	}
 	replyAt := time.After(forgotPasswordDelay)
@@ -96,20 +105,14 @@ func (s *Service) resetPasswordByEmail(c command[protocol.ResetPassword]) (proto
 }
 
 func (s *Service) emailStatus(c command[protocol.None]) (protocol.EmailStatus, error) {
-	if s.cfg.Email == nil {
-		return protocol.EmailStatus{}, nil
-	}
 	return s.cfg.Email.Status(c)
 }
 
 func (s *Service) sendTestEmail(c command[protocol.SendTestEmail]) (protocol.TestEmailResult, error) {
-	if s.cfg.Email == nil {
-		return protocol.TestEmailResult{}, protocol.ErrEmailNotConfigured
-	}
 	if s.cfg.DB.IsCopy() {
 		return protocol.TestEmailResult{Answer: persistence.CopySendsNoEmail}, nil
 	}
 	ctx, cancel := context.WithTimeout(c, testEmailTimeout)
 	defer cancel()
-	return s.cfg.Email.SendTest(ctx, emailRecipient(c.Caller.UserID, protocol.SetEmail(c.Req))), nil
+	return s.cfg.Email.SendTest(ctx, emailRecipient(c.Caller.UserID, protocol.SetEmail(c.Req)))
 }

@@ -33,6 +33,6 @@ func (s *Service) addGIFSetting(_ command[protocol.GetPublicSettings], stored *p
 	settings := *stored
 	settings.DesktopBrowserLogin = s.cfg.HasWebClient
 	settings.GIFSearchEnabled = s.cfg.SearchGIFs != nil
-	settings.PasswordResetEnabled = s.cfg.Email != nil
+	settings.PasswordResetEnabled = s.cfg.Email.IsEnabled()
 	return settings, nil
 }

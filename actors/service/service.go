@@ -29,12 +29,13 @@ type Config struct {
 	Voice      Voice                                  // issues tokens for calls
 	Push       Pusher                                 // nil: web push is disabled
 	SearchGIFs GIFSearch                              // nil: the operator has configured no provider
-	Email      Mailer                                 // nil: the operator has configured no SMTP server
+	Email      Mailer                                 // also if email is not set up
 	Recorders  Recorders                              // record the shared screens of calls
 	Nodes      *NodeDirectory                         // sends requests to all nodes; nil: to none, as in most tests
 	Console    func(context.Context) protocol.Console // describes what the cluster does at the moment
 
 	StorageHealth func(context.Context) (protocol.StorageHealth, error)
+	Doctor        func(context.Context) (protocol.DoctorReport, error)
 
 	// Semaphore is another chat server, whose data can be imported. CheckSemaphore connects to its database at a URL
 	// that an instance owner has typed. It returns the address and name of the database without the password. Errors

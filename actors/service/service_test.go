@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
 	"github.com/rookery-chat/rookery/actors/importer/sources"
+	"github.com/rookery-chat/rookery/actors/service/email"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -50,6 +51,8 @@ func newServiceWith(t *testing.T, actors dispatch.Asker) *Service {
 		Cluster: actors, DB: db, Passwords: dispatchtest.Hasher{}, Voice: voiceStub{},
 		Machine:       func() (m protocol.Machine) { return m },
 		StorageHealth: func(context.Context) (h protocol.StorageHealth, _ error) { return h, nil },
+		Doctor:        func(context.Context) (r protocol.DoctorReport, _ error) { return r, nil },
+		Email:         &email.Sender{DB: db, SetQueueEnabled: func(bool) error { return nil }},
 		Console:       func(context.Context) (c protocol.Console) { return c },
 		Backups:       backup.NewScheduler(backup.Plan{}, backup.Source{DB: db}, nil),
 		DiscordReader: sources.DiscordReader{}, // without a URL, it reaches nothing

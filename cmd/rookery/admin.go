@@ -48,7 +48,7 @@ func (s *server) serveAdmin(ctx context.Context, dir string, addr net.Addr) (sto
 	stop, err := admin.Serve(ctx, dir, admin.Config{
 		API: s.http, Log: s.log,
 		Reload:  s.nodeDirectory.Reload, // makes all nodes reload their state from the database
-		Storage: s.storageHealth,
+		Storage: s.examineStorage,
 		State:   func(ctx context.Context) (admin.State, error) { return s.adminState(ctx, addr) },
 	})
 	if err != nil {
@@ -69,6 +69,12 @@ func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, er
 	if state.OutReason = s.node.OutReason(); state.OutReason != "" {
 		return state, nil
 	}
+
+	smtp, err := s.mailer.Config(ctx)
+	if err != nil && !errors.Is(err, protocol.ErrEmailNotConfigured) {
+		return state, err
+	}
+	state.Settings.SMTP = smtp
 
 	const limit = 1 // any owner will do
 	owners, err := s.db.AdminUsers(ctx, persistence.AccountFilter{Role: protocol.RoleOwner, Banned: new(false)}, limit)

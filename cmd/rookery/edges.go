@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore"
 	"github.com/rookery-chat/rookery/actors/service"
+	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/console"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/login"
@@ -38,10 +39,10 @@ func (s *server) openEdges(keys *secrets) error {
 		LowestRevision: func() protocol.Revision { return s.node.View().LowestRevision() },
 	})
 	searchGIFs, gifRoutes := s.openGIFs(linkKey)
-	mailer, _ := s.newMailer()
+	s.mailer = s.newMailer()
 	s.service = service.New(s.dispatcher, service.Config{
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
-		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: mailer,
+		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: s.mailer,
 		HasWebClient: s.cfg.web == "", WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
 		Discord: s.cfg.discord.reader().Site, DiscordReader: s.cfg.discord.reader(),
 		PasskeyDomain:  passkey.DomainOf(s.cfg.publicURL),
@@ -50,6 +51,7 @@ func (s *server) openEdges(keys *secrets) error {
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        s.machine,
 		StorageHealth:  s.storageHealth,
+		Doctor:         admin.NewDoctor(absolutePath(s.cfg.data)).Report,
 		CheckSemaphore: semaphore.CheckURL, // for imports from Semaphore Chat
 	})
 	// A client can refer to a message before it is in Postgres, so both remember where each new message was posted.

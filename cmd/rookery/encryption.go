@@ -87,7 +87,7 @@ func resetEncryptionKeyCommand() *cli.Command {
 }
 
 func resetEncryptionKey(ctx context.Context, cfg *config, command *cli.Command) error {
-	const loss = "authenticator apps, and the secrets of single sign-on providers and webhooks, must be set up again"
+	const loss = "authenticator apps, and the secrets of single sign-on providers, webhooks and email, must be set up again"
 	if err := requireDatabase(cfg); err != nil {
 		return err
 	}

@@ -63,9 +63,9 @@ func (c *config) applyPublicURL(isSet func(name string) bool) error {
 	if c.publicURL == "" {
 		return nil
 	}
-	origin, err := originOf(c.publicURL)
+	origin, err := names.Origin(c.publicURL)
 	if err != nil {
-		return err
+		return fmt.Errorf("--public-url %w", err)
 	}
 	c.publicURL = origin
 	if !isSet("cors-origin") {
@@ -99,26 +99,6 @@ func (c *config) applyDomain() error {
 	}
 	c.publicURL = "https://" + net.JoinHostPort(name, port)
 	return nil
-}
-
-// originOf returns the origin of a public URL as browsers write it: in lower case and Punycode, without the default port.
-func originOf(text string) (string, error) {
-	u, err := url.Parse(text)
-	isWebURL := err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != ""
-	if !isWebURL || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
-		return "", fmt.Errorf("--public-url %q must look like https://chat.example.com", text)
-	}
-	if strings.Trim(u.Path, "/") != "" {
-		return "", fmt.Errorf("--public-url %q has a path, but clients need this server at the root of a host", text)
-	}
-	host := strings.ToLower(names.ASCIIHost(u.Hostname()))
-	defaultPort := map[string]string{"http": "80", "https": "443"}[u.Scheme]
-	if port := u.Port(); port != "" && port != defaultPort {
-		host = net.JoinHostPort(host, port)
-	} else if strings.Contains(host, ":") { // IPv6
-		host = "[" + host + "]"
-	}
-	return u.Scheme + "://" + host, nil
 }
 
 // checkHTTPS returns an error if HTTPS is on and its settings are incomplete or contradict each other.

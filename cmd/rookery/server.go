@@ -21,6 +21,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/media/recorder"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/service"
+	"github.com/rookery-chat/rookery/actors/service/email"
 	"github.com/rookery-chat/rookery/actors/service/job"
 	"github.com/rookery-chat/rookery/actors/service/notice"
 	"github.com/rookery-chat/rookery/actors/service/preview"
@@ -68,6 +69,7 @@ type server struct {
 	authenticator *auth.Authenticator    // checks passwords and tokens
 	relay         *relay.Relay           // delivers events to connections
 	push          *push.Sender           // web push
+	mailer        *email.Sender          // also if email is not set up
 	nodeDirectory *service.NodeDirectory // lists, drains and reloads the nodes of the cluster
 	dispatcher    *dispatch.Dispatcher   // sends requests of clients to actors
 	service       *service.Service       // the handlers that run outside actors
@@ -178,7 +180,7 @@ func (s *server) startPeriodic() {
 		repeat(republishInterval, actorJobs.LoadUnacknowledged),
 		repeat(storageCheckInterval, s.checkStorage),
 		repeat(storageCheckInterval, s.watchDisk()),
-		repeat(blob.RenewInterval, func(ctx context.Context) { s.checkOwnership(ctx) }),
+		repeat(blob.RenewInterval, s.renewClaim),
 	}
 }
 
@@ -190,19 +192,18 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 		jobs.MeasureFiles(s.db, s.blobs, filecheck.Measure)) // finds the width and height of images and videos
 	tasks = append(tasks, actorJobs.Tasks()...)
 	tasks = append(tasks, jobs.FileTasks(s.db, s.blobs, s.log)...)
-	_, sendEmail := s.newMailer()
 	s.jobs, err = jobs.Start(ctx, jobs.Config{
 		DB: s.db, Tasks: tasks, MayRunTasks: s.node.IsServing, Log: s.log,
 		Deliver:    s.push.Deliver, // for the jobs that send web pushes
 		Thumbnails: s.thumbnails(), // for the jobs that make thumbnails of videos
-		SendEmail:  sendEmail,
+		SendEmail:  s.mailer.Send,
 	})
 	if err != nil {
 		return err
 	}
 	s.noticeService.Store(notice.Start(notice.Config{Node: s.node, DB: s.db, Log: s.log,
 		EnqueuePushes: s.jobs.EnqueuePushes}))
-	return nil
+	return s.followEmailSettings(ctx)
 }
 
 // onMessagesStored wakes the notice service after actors have stored messages that might need notifications. If the

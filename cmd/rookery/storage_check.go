@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -16,6 +17,11 @@ const (
 	storageCheckInterval = 5 * time.Second // between two surveys, and between two comparisons with the other nodes
 	surveyTimeout        = 5 * time.Second
 	compareTimeout       = time.Second // a probe of /readyz waits for it
+
+	// Providers bill each request to a bucket. A node without others to compare with surveys it at these intervals, and
+	// when the newest files change. renewClaim notices an outage in between.
+	idleSurveyInterval   = time.Hour
+	failedSurveyInterval = time.Minute
 
 	// disputeTime is how long one node must miss a file that another one has found, before that counts as evidence. If
 	// someone deletes a file from a shared storage, the nodes notice that at different times.
@@ -31,7 +37,8 @@ type storageCheck struct {
 	verdict atomic.Pointer[error]                  // of the last comparison; nil if this node may serve files
 	logged  atomic.Value                           // the last problem in the log, a string
 	// isDisputed makes the next survey look again for the files that it has found, because another node misses one.
-	isDisputed atomic.Bool
+	isDisputed  atomic.Bool
+	lastAttempt atomic.Pointer[surveyAttempt]
 
 	mu           sync.Mutex // for the fields below; held during a comparison
 	comparedAt   time.Time
@@ -39,10 +46,32 @@ type storageCheck struct {
 	missingSince map[protocol.FileID]time.Time
 }
 
+type surveyAttempt struct {
+	at    time.Time
+	files []persistence.BlobRef
+}
+
 // checkStorage is the periodic task.
 func (s *server) checkStorage(ctx context.Context) {
-	s.surveyStorage(ctx)
+	if len(s.node.View().Members) > 1 || s.isSurveyDue(ctx, time.Now()) {
+		s.surveyStorage(ctx)
+	}
 	s.reportStorage(ctx)
+}
+
+func (s *server) usesBucket() bool { return s.blobs.NewFileDir() == "" }
+
+// isSurveyDue decides for a node that is alone.
+func (s *server) isSurveyDue(ctx context.Context, now time.Time) bool {
+	last, interval := s.storage.lastAttempt.Load(), idleSurveyInterval
+	if s.storage.failure.Load() != nil {
+		interval = failedSurveyInterval
+	}
+	if !s.usesBucket() || last == nil || now.Sub(last.at) >= interval {
+		return true
+	}
+	files, err := s.db.NewestFiles(ctx) // a node that joins must find a survey of the same files as its own
+	return err == nil && !slices.Equal(files, last.files)
 }
 
 // reportStorage compares the last survey with those of the other nodes, and logs each new problem once.
@@ -67,6 +96,7 @@ func (s *server) surveyStorage(ctx context.Context) {
 	if err != nil {
 		return // checkDatabase reports that
 	}
+	s.storage.lastAttempt.Store(&surveyAttempt{time.Now(), files})
 	previous := s.storage.survey.Load()
 	if s.storage.isDisputed.Swap(false) {
 		previous = &protocol.StorageSurvey{}

@@ -33,7 +33,37 @@ func (s *server) checkOwnership(ctx context.Context) protocol.Ownership {
 	return ownership
 }
 
-// storageHealth is for the owners and for rookery doctor.
+// renewClaim is the periodic task.
+func (s *server) renewClaim(ctx context.Context) {
+	if s.checkOwnership(ctx) == protocol.OwnershipUnknown {
+		s.storage.lastAttempt.Store(nil) // makes a survey due, which reports an outage
+	}
+}
+
+// recentOwnership asks a bucket only until it has answered once. From then on, renewClaim keeps the result current.
+func (s *server) recentOwnership(ctx context.Context) protocol.Ownership {
+	ownership, isKnown := s.ownership.Load().(protocol.Ownership)
+	switch {
+	case !s.usesBucket(), !isKnown:
+		return s.checkOwnership(ctx)
+	case s.storage.failure.Load() != nil:
+		return protocol.OwnershipUnknown
+	}
+	return ownership
+}
+
+// examineStorage is for rookery doctor, which must see the present state of a bucket.
+func (s *server) examineStorage(ctx context.Context) (protocol.StorageHealth, error) {
+	if s.usesBucket() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), surveyTimeout) // a canceled survey would count as an outage
+		defer cancel()
+		s.surveyStorage(ctx)
+		s.checkOwnership(ctx)
+	}
+	return s.storageHealth(ctx)
+}
+
+// storageHealth is for the owners, whose open tabs ask for it every minute.
 func (s *server) storageHealth(ctx context.Context) (health protocol.StorageHealth, err error) {
 	ctx, cancel := context.WithTimeout(ctx, surveyTimeout)
 	defer cancel()
@@ -44,7 +74,7 @@ func (s *server) storageHealth(ctx context.Context) (health protocol.StorageHeal
 	health.Backups = backups.Health
 	health.KeptOrphans, err = s.db.KeptOrphans(ctx, s.blobs.StorageTypes())
 	health.LowDisks = s.lowDisks(ctx)
-	health.Ownership = s.checkOwnership(ctx)
+	health.Ownership = s.recentOwnership(ctx)
 	return health, err
 }
 

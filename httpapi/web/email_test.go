@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
@@ -21,6 +22,7 @@ func TestEmail(t *testing.T) {
 	}
 
 	bea.Open("/instance/email")
+	bea.See("The --smtp flags override this page")
 	smtp.RefuseNext(address, 550)
 	bea.Fill("Recipient", address)
 	bea.Click("Send test email")
@@ -63,4 +65,34 @@ func TestEmail(t *testing.T) {
 	phone.Fill("New password", "a new password")
 	phone.Press("Enter")
 	phone.See("Password changed")
+}
+
+func TestEmailSetup(t *testing.T) {
+	t.Parallel()
+	smtp := emailtest.Start(t, "none")
+	bea := webtest.Start(t).NewVisitor(t, webtest.Phone)
+	bea.SetUp("bea", "Heron & Hull")
+	bea.Open("/instance/email")
+	bea.Click("Set up email")
+	bea.Fill("SMTP server", "127.0.0.1")
+	bea.Press("Tab")
+	bea.Press("n") // the encryption "None"
+	bea.Fill("Port", strconv.Itoa(smtp.Port))
+	bea.Fill("SMTP username", emailtest.User)
+	bea.Fill("Sender", "chat@example.test")
+	bea.Press("Enter")
+	bea.Fill("Your password", webtest.Password)
+	bea.Press("Enter")
+	bea.See("Enter the password for this SMTP server.")
+	bea.Screenshot("email-setup")
+	bea.Fill("SMTP password", emailtest.Password)
+	bea.Press("Enter")
+	bea.Fill("Recipient", "bea@example.test")
+	bea.Click("Send test email")
+	bea.See("The SMTP server accepted the email")
+	bea.Screenshot("email-on")
+	bea.Click("Turn off email")
+	bea.See("Turn off email?")
+	bea.Click("Turn off email")
+	bea.See("Email isn't set up")
 }

@@ -122,7 +122,7 @@ var screens = []screen{
 	{"storage", openPath("/instance/storage", " free."), pane},
 	{"single sign-on", openPath("/instance/sso", "No identity providers yet"), pane},
 	{"backups", openPath("/instance/backups", "Last backup"), pane},
-	{"email", openPath("/instance/email", "--smtp-host"), pane},
+	{"email", openPath("/instance/email", "Set up email"), pane},
 	{"connection-test", openPath("/instance/calls", "Connection test"), pane},
 	{"imports", openPath("/instance/import", "New community name"), pane},
 	{"settings of the instance", openPath("/instance/settings", "Who can create an account"), pane},

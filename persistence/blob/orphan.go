@@ -83,7 +83,11 @@ func (s *Sweeper) newPass(ctx context.Context, now time.Time) (orphanPass, error
 
 func (s *Sweeper) readNextFolder(ctx context.Context) error {
 	for storageType, found := range s.pass.storages {
-		err := s.Blobs.list(ctx, storageType, folders[s.pass.nextFolder], func(page []*cloudblob.ListObject) error {
+		prefix := prefixToList(storageType, folders[s.pass.nextFolder])
+		if prefix == "" {
+			continue
+		}
+		err := s.Blobs.list(ctx, storageType, prefix, func(page []*cloudblob.ListObject) error {
 			return s.findOrphans(ctx, page, found)
 		})
 		if err != nil {
@@ -93,6 +97,18 @@ func (s *Sweeper) readNextFolder(ctx context.Context) error {
 	}
 	s.pass.nextFolder++
 	return nil
+}
+
+// prefixToList returns "" for a folder that was listed with an earlier one. Providers bill each request to a bucket, so
+// there the folders "a0/" to "af/" are listed together, as "a".
+func prefixToList(storageType, folder string) string {
+	switch {
+	case storageType == protocol.StorageLocal, len(folder) != len("a0/"):
+		return folder
+	case strings.HasSuffix(folder, "0/"):
+		return folder[:1]
+	}
+	return ""
 }
 
 func (s *Sweeper) findOrphans(ctx context.Context, page []*cloudblob.ListObject, found *foundOrphans) error {

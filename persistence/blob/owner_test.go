@@ -165,3 +165,17 @@ func TestUnusuallyManyOrphans(t *testing.T) {
 		})
 	}
 }
+
+// A bucket's folders are listed in groups.
+func TestOrphansCountOnce(t *testing.T) {
+	onStorages(t, func(t *testing.T, store blobtest.Store) {
+		s := newServer(t, store)
+		s.expectOwnership(protocol.OwnershipOwn)
+		for _, folder := range []string{"00/", "0f/", "10/", "b7/", "ff/", "backups/b7/"} {
+			store.Write(t, folder+strings.Repeat("a", 30), []byte("x"))
+		}
+		if log := s.sweep(false); !strings.Contains(log, "orphans=5 files=5") {
+			t.Errorf("the sweep logs: %s", log)
+		}
+	})
+}

@@ -33,6 +33,22 @@ func (w *emailWorker) Work(ctx context.Context, j *river.Job[emailJob]) error {
 	return w.send(ctx, j.Args.ID)
 }
 
+// SetEmailEnabled says whether this node queues emails. From the first time that it does, it also sends them. Calls must not overlap.
+func (r *Runner) SetEmailEnabled(isEnabled bool) error {
+	if !isEnabled {
+		r.db.DisableEmail()
+		return nil
+	}
+	if !r.hasEmailQueue {
+		if err := r.client.Queues().Add(emailQueue, river.QueueConfig{MaxWorkers: emailWorkers}); err != nil {
+			return fmt.Errorf("start the email queue: %w", err)
+		}
+		r.hasEmailQueue = true
+	}
+	r.db.EnableEmail(r.enqueueEmail)
+	return nil
+}
+
 func (r *Runner) enqueueEmail(ctx context.Context, tx pgx.Tx, email protocol.AnyID) error {
 	if _, err := r.client.InsertTx(ctx, tx, emailJob{email}, &river.InsertOpts{Queue: emailQueue, MaxAttempts: emailAttempts}); err != nil {
 		return fmt.Errorf("store email job: %w", err)

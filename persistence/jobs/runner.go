@@ -47,14 +47,17 @@ type Config struct {
 	// Deliver sends a push. Nil: this node sends no pushes.
 	Deliver func(ctx context.Context, p persistence.Push) error
 
-	// SendEmail makes one attempt at a queued email. Nil: this node neither queues nor sends emails.
+	// SendEmail makes one attempt at a queued email. Runner.SetEmailEnabled needs it.
 	SendEmail func(ctx context.Context, email protocol.AnyID) error
 }
 
 // Runner runs jobs on this node. While the node is the leader, it also inserts the jobs of tasks that are due.
 type Runner struct {
 	client     *river.Client[pgx.Tx]
+	db         *persistence.DB
 	thumbnails *Thumbnails
+
+	hasEmailQueue bool
 }
 
 // Start starts a Runner. Migrate must have run before. The Runner keeps working after ctx ends, until Stop is called.
@@ -87,7 +90,6 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	}
 	if cfg.SendEmail != nil {
 		river.AddWorker(riverCfg.Workers, &emailWorker{send: cfg.SendEmail})
-		riverCfg.Queues[emailQueue] = river.QueueConfig{MaxWorkers: emailWorkers}
 	}
 	client, err := river.NewClient(riverpgxv5.New(cfg.DB.Pool()), riverCfg)
 	if err != nil {
@@ -96,11 +98,7 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	if err := client.Start(context.WithoutCancel(ctx)); err != nil {
 		return nil, fmt.Errorf("start scheduled work: %w", err)
 	}
-	r := &Runner{client: client, thumbnails: cfg.Thumbnails}
-	if cfg.SendEmail != nil {
-		cfg.DB.EnableEmail(r.enqueueEmail)
-	}
-	return r, nil
+	return &Runner{client: client, db: cfg.DB, thumbnails: cfg.Thumbnails}, nil
 }
 
 // A node takes every job of its queues, and fails those whose task it does not know. So a release that adds tasks needs

@@ -46,6 +46,8 @@ func TestNamesAreCleaned(t *testing.T) {
 
 // notShown are fields for logging in, for a name that exists already, by which a client recognises its own file, or that the server ignores.
 var notShown = map[string]bool{
+	"email.saveSettings username": true,
+
 	"upload.create filename":    true, // only after filecheck.CleanName
 	"report.message threadName": true, // a boolean
 	"user.register username":    true, "onboarding.setup adminUsername": true, "session.login username": true,

@@ -11,6 +11,7 @@
 //
 //   - The token of a link is generated for each attempt, so the queue never holds one.
 //   - Links begin with the public URL, never with the Host of a request, which an attacker chooses.
+//   - Each attempt reads the saved settings, so that no node uses an SMTP server that an owner has replaced.
 //   - Subjects contain no text of users, so no one can send their own message through the server.
 //   - A refused login or sender is retried despite its 5xx code, because the operator can fix it.
 package email

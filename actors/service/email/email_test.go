@@ -82,7 +82,7 @@ func TestSilentServer(t *testing.T) {
 	config.TLS = StartTLS
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
-	if err := config.Check(ctx); err == nil || !regexp.MustCompile(`--smtp-tls|dial.*timeout`).MatchString(err.Error()) {
+	if err := config.Check(ctx); err == nil || !regexp.MustCompile(`encryption mode|dial.*timeout`).MatchString(err.Error()) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"crypto/sha256"
 	"errors"
 	"log/slog"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -14,11 +16,15 @@ import (
 
 const recordTimeout = 5 * time.Second
 
-// Sender sends the emails of a server. All fields are required.
+// Sender sends the emails of a server. All exported fields are required.
 type Sender struct {
-	Config
-	DB  *persistence.DB
-	Log *slog.Logger
+	Flags           Config // if it has a Host, it wins over the saved settings
+	DB              *persistence.DB
+	Log             *slog.Logger
+	SetQueueEnabled func(bool) error // Refresh calls it
+
+	refreshing sync.Mutex
+	isEnabled  atomic.Bool
 }
 
 // Send makes one attempt at a queued email. It returns an error only if another attempt may succeed.
@@ -33,7 +39,10 @@ func (s *Sender) Send(ctx context.Context, id protocol.AnyID) error {
 			return err
 		}
 	}
-	_, err = s.deliver(ctx, queued, token)
+	config, err := s.Config(ctx)
+	if err == nil {
+		_, err = config.deliver(ctx, queued, token)
+	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout) // also while the node stops
 	defer cancel()
 	switch {
@@ -49,6 +58,15 @@ func (s *Sender) Send(ctx context.Context, id protocol.AnyID) error {
 // errNotSent stands in for the SMTP server's answer in the log and the job queue, because that can name the recipient.
 var errNotSent = errors.New("the email was not sent: run rookery doctor for the reason")
 
+// SendTest sends a test email with the current settings.
+func (s *Sender) SendTest(ctx context.Context, to persistence.EmailRecipient) (protocol.TestEmailResult, error) {
+	config, err := s.Config(ctx)
+	if err != nil {
+		return protocol.TestEmailResult{}, err
+	}
+	return config.SendTest(ctx, to), nil
+}
+
 // SendTest sends a test email at once.
 func (c *Config) SendTest(ctx context.Context, to persistence.EmailRecipient) protocol.TestEmailResult {
 	answer, err := c.deliver(ctx, &persistence.Email{EmailRecipient: to, Kind: testKind}, "" /* no token */)
@@ -56,12 +74,6 @@ func (c *Config) SendTest(ctx context.Context, to persistence.EmailRecipient) pr
 		answer = err.Error()
 	}
 	return protocol.TestEmailResult{IsAccepted: err == nil, Answer: oneLine(answer)}
-}
-
-// Status returns the settings that owners may see, and counts the recent emails.
-func (s *Sender) Status(ctx context.Context) (protocol.EmailStatus, error) {
-	deliveries, err := s.DB.EmailDeliveries(ctx)
-	return protocol.EmailStatus{Server: s.Address(), From: s.From, Deliveries: deliveries}, err
 }
 
 func (c *Config) deliver(ctx context.Context, e *persistence.Email, token string) (answer string, err error) {

@@ -8,7 +8,6 @@ import (
 	"net"
 	"net/url"
 	"regexp"
-	"strconv"
 	"time"
 
 	"github.com/wneessen/go-mail"
@@ -17,28 +16,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-// Values of Config.TLS. None of them falls back to another.
-const (
-	StartTLS    = "starttls"
-	ImplicitTLS = "tls"
-	NoTLS       = "none"
-)
-
 const sessionTimeout = 30 * time.Second
 
-// Config says how to send email.
-type Config struct {
-	Host      string // empty: the server sends no email
-	Port      int
-	TLS       string
-	User      string // empty: no login
-	Password  string
-	From      string // an address, with or without a name
-	PublicURL string
-}
-
-// Address returns the host and port of the SMTP server.
-func (c *Config) Address() string { return net.JoinHostPort(c.Host, strconv.Itoa(c.Port)) }
+var errPasswordLost = errors.New("the saved password was lost with the encryption key: enter it again")
 
 // Check connects to the SMTP server and logs in, but sends nothing.
 func (c *Config) Check(ctx context.Context) error {
@@ -57,6 +37,9 @@ func (c *Config) transmit(ctx context.Context, message *mail.Msg) error {
 }
 
 func (c *Config) inSession(ctx context.Context, use func(*mail.Client, *smtp.Client) error) error {
+	if c.User != "" && c.Password == "" {
+		return errPasswordLost
+	}
 	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
 	defer cancel()
 	conn, err := c.dial(ctx)
@@ -75,7 +58,7 @@ func (c *Config) inSession(ctx context.Context, use func(*mail.Client, *smtp.Cli
 		err = use(client, session)
 	}
 	if err != nil && ctx.Err() != nil {
-		return fmt.Errorf("%s did not answer in time: check the port and --smtp-tls", c.Address())
+		return fmt.Errorf("%s did not answer in time: check the port and the encryption mode", c.Address())
 	}
 	return err
 }

@@ -32,7 +32,8 @@ type client struct {
 // listens there.
 func connect(ctx context.Context, dir string) (*client, error) {
 	c := &client{host: "localhost", http: &http.Client{Transport: &http.Transport{
-		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx, dir) },
+		DisableKeepAlives: true, // a Doctor would leave a connection open with each run
+		DialContext:       func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx, dir) },
 	}}}
 	reply, err := c.send(ctx, http.MethodPost, statePath, nil)
 	if err != nil {

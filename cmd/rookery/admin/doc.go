@@ -24,6 +24,9 @@
 //	note(subject, remedy, format, args...)     a problem, unless the operator intends it
 //	problem(subject, remedy, format, args...)  makes doctor exit with code 1
 //
+// A server runs the same checks for its owners (Doctor), through its own socket. So a finding must contain no secret, and a
+// new subject needs a name in the web client's text/*/doctor.ts.
+//
 // # Reasons
 //
 //   - Only the server's user can open the socket. That user can read the keys that sign all tokens anyway, so the socket
@@ -36,5 +39,6 @@
 //
 // # Concurrency
 //
-// Serve calls the API from many goroutines. Everything else runs on the goroutine of the command.
+// Serve calls the API from many goroutines, and a Doctor is safe for concurrent use.
+// Everything else runs on the goroutine of the command.
 package admin

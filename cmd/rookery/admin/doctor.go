@@ -21,19 +21,14 @@ const (
 	stateProblem = "problem"
 )
 
-// finding is the result of a check.
-type finding struct {
-	State   string `json:"state"`
-	Subject string `json:"subject"`
-	Text    string `json:"text"`
-	Remedy  string `json:"remedy,omitempty"`
-}
+type finding protocol.Finding
 
 // examination is one run of doctor. It holds what the checks need, and collects their findings.
 type examination struct {
 	Settings                        // the running server's settings, or this command's if no server is running
 	server   *client                // client of the running server; nil: no server is running
 	nodes    []protocol.ClusterNode // the nodes that the running server lists
+	storage  protocol.StorageHealth // of the running server
 	findings []finding
 }
 
@@ -70,12 +65,7 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	e := &examination{Settings: h.Settings}
 	e.ok("settings", "they are valid; rookery config prints them") // otherwise this command would not have started
 	e.checkServer(ctx)
-	for _, check := range []func(context.Context){
-		e.checkPostgres, e.checkFiles, e.checkStorage, e.checkStorageOwner, e.checkDisks, e.checkOpenFiles, e.checkPorts,
-		e.checkCluster, e.checkVoice, e.checkEmail, e.checkBackups,
-	} {
-		check(ctx)
-	}
+	e.checkParts(ctx)
 	if err := printResult(command, e.findings, e.write); err != nil {
 		return err
 	}
@@ -91,6 +81,16 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	return nil
 }
 
+// checkParts runs the checks that follow checkServer.
+func (e *examination) checkParts(ctx context.Context) {
+	for _, check := range []func(context.Context){
+		e.checkPostgres, e.checkFiles, e.checkStorage, e.checkStorageOwner, e.checkDisks, e.checkOpenFiles, e.checkPorts,
+		e.checkCluster, e.checkVoice, e.checkEmail, e.checkBackups,
+	} {
+		check(ctx)
+	}
+}
+
 // write prints the findings as a table. A remedy is in a row of its own.
 func (e *examination) write(out io.Writer) {
 	var rows []string
@@ -104,7 +104,7 @@ func (e *examination) write(out io.Writer) {
 }
 
 // checkServer finds out whether the server is running and ready for clients. It must be the first check: if a server is
-// running, it sets e.server, e.Settings and e.nodes for the other checks.
+// running, it sets e.server, e.Settings, e.storage and e.nodes for the other checks.
 func (e *examination) checkServer(ctx context.Context) {
 	const subject = "server"
 	c, err := connect(ctx, e.Data)
@@ -117,6 +117,7 @@ func (e *examination) checkServer(ctx context.Context) {
 		return
 	}
 	e.server, e.Settings = c, c.Settings
+	e.storage = c.examineStorage(ctx) // before the nodes are listed with their storage problems
 	if _, err := c.send(ctx, "GET", "/readyz", nil); err != nil {
 		e.problem(subject, "see its log", "running, but not ready for clients: %s", firstLine(err))
 	} else {

@@ -2,19 +2,33 @@ package admin
 
 import (
 	"context"
+	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+const smtpTimeout = 15 * time.Second // leaves the other checks time within reportTimeout
+
 // checkEmail logs in to the SMTP server, and looks for emails that the running server couldn't send.
 func (e *examination) checkEmail(ctx context.Context) {
 	const subject = "email"
-	if e.SMTP.Host == "" {
-		e.ok(subject, "off, because --smtp-host is not set")
+	switch {
+	case e.SMTP.Host != "":
+	case e.server == nil || e.server.OutReason != "":
+		e.ok(subject, "--smtp-host is not set; settings from the web client are checked while the server is running")
+		return
+	default:
+		e.ok(subject, "off; set it up under Email in the server settings, or with --smtp-host")
 		return
 	}
-	if err := e.SMTP.Check(ctx); err != nil {
-		e.problem(subject, "check --smtp-host, --smtp-port, --smtp-tls, --smtp-user and --smtp-password", "%s", firstLine(err))
+	loginCtx, cancel := context.WithTimeout(ctx, smtpTimeout)
+	defer cancel()
+	if err := e.SMTP.Check(loginCtx); err != nil {
+		remedy := "check --smtp-host, --smtp-port, --smtp-tls, --smtp-user and --smtp-password"
+		if e.SMTP.IsSaved {
+			remedy = "check Email in the server settings"
+		}
+		e.problem(subject, remedy, "%s", firstLine(err))
 		return
 	}
 	e.ok(subject, "%s accepts this server's connection and settings", e.SMTP.Address())

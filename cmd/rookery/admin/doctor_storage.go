@@ -7,6 +7,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+func (c *client) examineStorage(ctx context.Context) (health protocol.StorageHealth) {
+	if reply, err := c.send(ctx, "POST", storagePath, nil); err != nil || json.Unmarshal(reply, &health) != nil {
+		health.Ownership = protocol.OwnershipUnknown
+	}
+	return health
+}
+
 // checkStorage reports what the running nodes have found out about their storage of uploaded files.
 func (e *examination) checkStorage(context.Context) {
 	const subject = "storage"
@@ -24,16 +31,13 @@ func (e *examination) checkStorage(context.Context) {
 }
 
 // checkStorageOwner reports what keeps the running server from deleting files.
-func (e *examination) checkStorageOwner(ctx context.Context) {
+func (e *examination) checkStorageOwner(context.Context) {
 	const subject = "storage owner"
 	if e.server == nil {
 		e.note(subject, "run doctor again while the server is running", "not checked")
 		return
 	}
-	var health protocol.StorageHealth
-	if reply, err := e.server.send(ctx, "POST", storagePath, nil); err != nil || json.Unmarshal(reply, &health) != nil {
-		health.Ownership = protocol.OwnershipUnknown
-	}
+	health := e.storage
 	switch health.Ownership {
 	case protocol.OwnershipOwn:
 		e.ok(subject, "the file storage belongs to this database")

@@ -2,11 +2,13 @@ import { CloudOff, WifiOff } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Mark } from "../parts/bird";
 import { Button } from "../parts/button";
+import { HelpLink } from "../parts/help-link";
 import { Icon } from "../parts/icon";
 import { isLogoutPending } from "../state/me";
 import { outbox } from "../state/outbox";
 import { text } from "../text";
 import { connectionState, retryAt, retryNow } from "../wire/connection";
+import { proxyFault } from "../wire/handshake";
 import * as css from "./trouble.module.css";
 
 /** The bar appears only after this time without a connection, in ms. */
@@ -28,7 +30,16 @@ export function ConnectionBar({ floating }: { floating?: boolean }) {
     <div class={floating ? `${css.bar} ${css.floating}` : css.bar}>
       <Icon of={online ? CloudOff : WifiOff} />
       <p role="status">
-        <b>{online ? text.trouble.noAnswer : text.trouble.offline}</b> <span>{text.trouble.waiting(waiting)}</span>
+        {proxyFault.value ? (
+          <>
+            <b>{text.trouble.noWebSockets}</b> <span>{text.trouble.proxyFaults[proxyFault.value]}</span>{" "}
+            <HelpLink to="proxy#websockets" />
+          </>
+        ) : (
+          <>
+            <b>{online ? text.trouble.noAnswer : text.trouble.offline}</b> <span>{text.trouble.waiting(waiting)}</span>
+          </>
+        )}
       </p>
       <NextTry />
       <Button size="small" disabled={connectionState.value !== "waiting"} onClick={retryNow}>

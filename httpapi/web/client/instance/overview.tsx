@@ -14,6 +14,7 @@ import { text } from "../text";
 import { bytes, number, percent } from "../text/format";
 import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";
+import { Doctor } from "./doctor";
 import * as css from "./overview.module.css";
 import { Shares } from "./shares";
 import { StorageWarnings } from "./storage-warnings";
@@ -51,6 +52,7 @@ export function Overview() {
           </Card>
         </div>
       )}
+      {isServerOwner(me.value) && <Doctor />}
       <div class={css.halves}>
         {storage && <Machine storage={storage} />}
         {mayOnServer("READ_ALL_COMMUNITIES") && <Newest />}

@@ -1,4 +1,5 @@
 import { Failure, type FailureFacts } from "../wire/failure";
+import { proxyFault } from "../wire/handshake";
 import type { BrokenRule } from "../wire/types";
 import { text } from ".";
 import { textOfReason } from "./reasons";
@@ -15,7 +16,7 @@ export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }
   if (broken) return explainRule(broken);
   switch (code) {
     case "offline":
-      return text.trouble.offline;
+      return proxyFault.value ? text.trouble.noWebSockets : text.trouble.offline;
     case "unavailable":
     case "deadline":
       return text.trouble.noAnswer;

@@ -1,6 +1,7 @@
 import { accessToken, accessTokenReady, renewAccessToken } from "./access";
 import { systemClock } from "./clock";
 import { EventHandlers } from "./handlers";
+import { handshakeFailed, handshakeSucceeded, socketPath } from "./handshake";
 import { pendingWork } from "./pending-work";
 import { Socket, type Transport, type TransportListener } from "./socket";
 
@@ -28,8 +29,14 @@ export const reportGap = (channelId: string) =>
 
 function openWebSocket(listener: TransportListener): Transport {
   const scheme = location.protocol === "https:" ? "wss" : "ws";
-  const webSocket = new WebSocket(`${scheme}://${location.host}/ws`, "rookery.v1.json");
-  webSocket.onopen = listener.opened;
+  const webSocket = new WebSocket(`${scheme}://${location.host}${socketPath()}`, "rookery.v1.json");
+  let hasOpened = false;
+  webSocket.onopen = () => {
+    hasOpened = true;
+    handshakeSucceeded();
+    listener.opened();
+  };
+  webSocket.onerror = () => hasOpened || handshakeFailed();
   webSocket.onmessage = ({ data }) => listener.received(data as string);
   webSocket.onclose = ({ code, reason }) => listener.closed(code, reason);
   return {

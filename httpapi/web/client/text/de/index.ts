@@ -13,6 +13,7 @@ import { community } from "./community";
 import { connectionTest } from "./connection-test";
 import { console } from "./console";
 import { device } from "./device";
+import { doctor } from "./doctor";
 import { email } from "./email";
 import { emoji } from "./emoji";
 import { factor } from "./factor";
@@ -62,6 +63,7 @@ export const texts: Omit<Texts, "audit" | "imports"> = {
   connectionTest,
   console,
   device,
+  doctor,
   email,
   emoji,
   factor,

@@ -13,6 +13,7 @@ export const loading: Texts["loading"] = {
     bots: "Bots",
     calls: "Anrufe",
     channels: "Kanäle",
+    checks: "die Prüfergebnisse",
     clips: "Clips",
     commands: "Befehle",
     communities: "Communitys",

@@ -73,6 +73,7 @@ export const reasons: ReasonTexts = {
   EMAIL_TAKEN: "Diese E-Mail-Adresse wird schon verwendet.",
   EMAIL_LINK_INVALID: "Dieser Link ist abgelaufen oder schon benutzt. Einen neuen bekommst du in den Einstellungen.",
   EMAIL_OTHER_ACCOUNT: "Dieser Link gehört zu einem anderen Konto. Melde dich ab und öffne ihn erneut.",
+  EMAIL_SET_BY_FLAGS: "E-Mail ist in der Konfiguration des Servers festgelegt und lässt sich hier nicht ändern.",
   EMAIL_NOT_CONFIGURED: "Auf diesem Server ist E-Mail nicht eingerichtet.",
   TOO_MANY_EMAILS: "Es wurden zu viele E-Mails angefordert. Versuche es morgen noch einmal.",
   SECRET_UNREADABLE:

@@ -4,6 +4,11 @@ export const trouble: Texts["trouble"] = {
   noAnswer: "Der Server antwortet nicht.",
   unreachable: "Diese Seite öffnet sich, sobald die Verbindung wieder steht.",
   offline: "Du bist offline.",
+  noWebSockets: "Ein Proxy blockiert WebSockets, die der Chat braucht.",
+  proxyFaults: {
+    noUpgrade: "Wer ihn betreibt, muss WebSocket-Upgrades weiterleiten.",
+    wrongOrigin: "Wer ihn betreibt, muss den Host-Header weiterleiten oder --public-url setzen.",
+  },
   waiting: (n) =>
     n === 0
       ? "Schreib ruhig weiter, es wird später gesendet."

@@ -12,6 +12,7 @@ import { community } from "./community";
 import { connectionTest } from "./connection-test";
 import { console } from "./console";
 import { device } from "./device";
+import { doctor } from "./doctor";
 import { email } from "./email";
 import { emoji } from "./emoji";
 import { factor } from "./factor";
@@ -61,6 +62,7 @@ export const texts = {
   connectionTest,
   console,
   device,
+  doctor,
   email,
   emoji,
   factor,

@@ -11,6 +11,7 @@ export const loading = {
     bots: "bots",
     calls: "calls",
     channels: "channels",
+    checks: "the server checks",
     clips: "clips",
     commands: "commands",
     communities: "communities",

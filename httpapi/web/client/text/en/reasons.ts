@@ -69,6 +69,7 @@ export const reasons: ReasonTexts = {
   EMAIL_TAKEN: "This email address is already in use.",
   EMAIL_LINK_INVALID: "This link has expired or was already used. You can request a new one in your settings.",
   EMAIL_OTHER_ACCOUNT: "This link is for another account. Log out, then open it again.",
+  EMAIL_SET_BY_FLAGS: "Email is set in the server's configuration, so you can't change it here.",
   EMAIL_NOT_CONFIGURED: "Email isn't set up on this server.",
   TOO_MANY_EMAILS: "Too many emails have been requested. Try again tomorrow.",
   SECRET_UNREADABLE: "The server can't decrypt the stored secret. Use another method, or ask a server admin.",

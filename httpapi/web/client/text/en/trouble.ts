@@ -3,6 +3,11 @@ export const trouble = {
   noAnswer: "Can't reach the server.",
   unreachable: "This page will load once you're reconnected.",
   offline: "You're offline.",
+  noWebSockets: "A proxy is blocking WebSockets, which chat needs.",
+  proxyFaults: {
+    noUpgrade: "Its admin needs to forward WebSocket upgrades.",
+    wrongOrigin: "Its admin needs to forward the Host header or set --public-url.",
+  },
   waiting: (n: number) =>
     `${n === 0 ? "Messages" : n === 1 ? "1 message" : `${n} messages`} will send when you reconnect.`,
   reconnecting: "Reconnecting…",
