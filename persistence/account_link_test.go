@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -145,6 +146,7 @@ func TestLinkEvents(t *testing.T) {
 	run(t, s.db, `DELETE FROM app_user WHERE id = $1`, s.ada)
 	expect("RESET_CREATED - false -", "RESET_CREATED - true -", "RESET_USED - true 127.0.0.9", "CLAIM_CREATED - false -", "CLAIM_USED - false -")
 	run(t, s.db, `UPDATE instance_settings SET log_retention_days = 1`)
+	pgtest.SkipRetentionWait(t, s.db)
 	must(s.db.SweepSessions(t.Context(), s.now+protocol.Instant(2*day.Milliseconds())))
 	expect()
 }

@@ -36,7 +36,7 @@ func readAuditSubject(ctx context.Context, tx pgx.Tx, r *protocol.AuditRecord) (
 	return fields, replaceNoRows(err, nil)
 }
 
-const auditedRetention = `message_retention_days AS "messageRetentionDays", file_retention_days AS "fileRetentionDays"`
+var auditedRetention = chosenDays("c", "message") + ` AS "messageRetentionDays", ` + chosenDays("c", "file") + ` AS "fileRetentionDays"`
 
 func sortedArray(array string) string { return `ARRAY (SELECT unnest(` + array + `) ORDER BY 1)` }
 
@@ -50,9 +50,9 @@ var (
 	_ = auditSubject(protocol.AuditServer, `
 		SELECT name, description, registration_mode AS "registrationMode", member_invites AS "memberInvites",
 			default_storage_quota_bytes AS "defaultQuotaBytes", max_file_size_bytes AS "maxFileSizeBytes",
-			`+auditedRetention+`, log_retention_days AS "logRetentionDays",
+			`+auditedRetention+`, `+chosenDays("c", "log")+` AS "logRetentionDays",
 			allows_publishing AS "allowsPublishing", public_contact AS "publicContact", trash_days AS "trashDays"
-		FROM instance_settings`)
+		FROM instance_settings c`)
 
 	_ = auditSubject(protocol.AuditUser, `
 		SELECT u.role = 'OWNER' AS owner, u.banned, u.storage_quota_bytes AS "quotaBytes",
@@ -65,7 +65,7 @@ var (
 
 	_ = auditSubject(protocol.AuditCommunity, `
 		SELECT c.name, c.description, c.avatar_file_id AS "iconFile", c.banner_file_id AS "bannerFile", c.rules,
-			c.join_channel_id AS "joinChannel", `+auditedRetention+`, c.log_retention_days AS "logRetentionDays"
+			c.join_channel_id AS "joinChannel", `+auditedRetention+`, `+chosenDays("c", "log")+` AS "logRetentionDays"
 		FROM community c WHERE c.id = coalesce(target.community_id, target.id) AND c.deleted_at IS NULL`)
 
 	// A timeout or mute outlasts the membership.

@@ -122,6 +122,7 @@ func TestAuditLogOverTime(t *testing.T) {
 
 	run(t, db, `INSERT INTO instance_settings (id, log_retention_days) VALUES (gen_random_uuid(), 20)`)
 	run(t, db, `UPDATE community SET log_retention_days = 10`)
+	pgtest.SkipRetentionWait(t, db)
 	expireAfter := func(days int) {
 		if _, err := db.ExpireModerationLogs(ctx, protocol.InstantOf(time.Now().AddDate(0, 0, days)), 100); err != nil {
 			t.Fatal(err)

@@ -10,8 +10,9 @@ import (
 )
 
 // channelColumns are the fields of protocol.Channel.
-const channelColumns = `c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, ` + isGated + `,
-	c.message_retention_days, c.file_retention_days, c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum,
+var channelColumns = `c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, ` + isGated + `,
+	` + chosenDays("c", "message") + `, ` + chosenDays("c", "file") + `,
+	c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum,
 	c.user_limit, c.slowmode_in_threads, c.publication, c.created_by_bot`
 
 var (

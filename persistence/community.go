@@ -17,8 +17,8 @@ const isSharedFile = `(EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed
 	OR EXISTS (SELECT FROM sound s WHERE s.file_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
 
-const communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
-	c.message_retention_days, c.file_retention_days, c.log_retention_days, c.owner_id`
+var communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
+	` + chosenDays("c", "message") + `, ` + chosenDays("c", "file") + `, ` + chosenDays("c", "log") + `, c.owner_id`
 
 var (
 	selectChannelsWithCall = query(`SELECT c.id FROM voice_room r JOIN channel c ON c.id = r.id WHERE c.community_id = $1`)

@@ -13,13 +13,13 @@ var (
 	// updateInstance keeps a setting whose argument is null. For a setting that can be null itself, a flag such as $3 says
 	// whether to store the argument after it, such as $4.
 	updateInstance = query(`
-		UPDATE instance_settings SET updated_at = $1, name = coalesce($2, name),
+		UPDATE instance_settings s SET updated_at = $1, name = coalesce($2, name),
 			description = CASE WHEN $3 THEN $4 ELSE description END, registration_mode = coalesce($5, registration_mode),
 			default_storage_quota_bytes = coalesce($6, default_storage_quota_bytes),
 			max_file_size_bytes = coalesce($7, max_file_size_bytes),
-			message_retention_days = CASE WHEN $8 THEN $9 ELSE message_retention_days END,
-			log_retention_days = CASE WHEN $10 THEN $11 ELSE log_retention_days END,
-			file_retention_days = CASE WHEN $12 THEN $13 ELSE file_retention_days END,
+			message_retention_days = CASE WHEN $8 THEN $9 ELSE ` + chosenDays("s", "message") + ` END,
+			log_retention_days = CASE WHEN $10 THEN $11 ELSE ` + chosenDays("s", "log") + ` END,
+			file_retention_days = CASE WHEN $12 THEN $13 ELSE ` + chosenDays("s", "file") + ` END,
 			member_invites = coalesce($14, member_invites),
 			allows_publishing = coalesce($15, allows_publishing), public_contact = coalesce($16, public_contact)`)
 
@@ -64,7 +64,8 @@ var (
 	selectInstance = query(`
 		SELECT s.id, s.name, s.description, s.registration_mode, s.default_storage_quota_bytes, s.max_file_size_bytes,
 			s.created_at, s.updated_at, s.vapid_public_key, s.vapid_subject,
-			s.message_retention_days, s.file_retention_days, s.log_retention_days, s.member_invites, s.allows_publishing, s.public_contact,
+			` + chosenDays("s", "message") + `, ` + chosenDays("s", "file") + `, ` + chosenDays("s", "log") + `,
+			s.member_invites, s.allows_publishing, s.public_contact,
 			EXISTS (SELECT FROM app_user WHERE NOT placeholder), EXISTS (SELECT FROM instance_invite WHERE NOT disabled),
 			coalesce(t.value, ''), t.expires_at, ` + publicSSOColumns + `
 		FROM instance_settings s LEFT JOIN instance_secret t ON t.name = '` + setupTokenName + `'`)

@@ -20,15 +20,17 @@ func isBackdatedIn(place string) string {
 
 // bisection begins a query that searches the place $1 by seq, because times have no index. isEarly is a condition for the
 // message m. It holds for all messages up to the largest low in the table "bisection".
-func bisection(column, isEarly string) string {
+func bisection(column, isEarly string) string { return bisectionIn("$1", column, isEarly) }
+
+func bisectionIn(place, column, isEarly string) string {
 	return `
 		WITH RECURSIVE bisection (low, high) AS (
-			SELECT 0::bigint, (SELECT max(seq) + 1 FROM message WHERE ` + column + ` = $1)
+			SELECT 0::bigint, (SELECT max(seq) + 1 FROM message WHERE ` + column + ` = ` + place + `)
 			UNION ALL
 			SELECT CASE WHEN middle.is_early THEN (low + high) / 2 ELSE low END, CASE WHEN middle.is_early THEN high ELSE (low + high) / 2 END
 			FROM bisection, LATERAL (
 				SELECT ` + isEarly + ` AS is_early FROM message m
-				WHERE m.` + column + ` = $1 AND m.seq >= (low + high) / 2 ORDER BY m.seq LIMIT 1
+				WHERE m.` + column + ` = ` + place + ` AND m.seq >= (low + high) / 2 ORDER BY m.seq LIMIT 1
 			) AS middle WHERE high - low > 1
 		)`
 }

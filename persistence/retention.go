@@ -26,10 +26,15 @@ type ExpiringPlace struct {
 // conversation must have the table alias c. column is the column of the table message that refers to c.id.
 func tooOldBefore(days, column string) string {
 	return `(SELECT kept_since FROM (SELECT $2::timestamptz - make_interval(days => ` + days + `) AS kept_since) AS period
-		WHERE kept_since IS NOT NULL AND least(
-			(SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 1),
-			(SELECT min(m.sent_at) FROM message m WHERE ` + isBackdatedIn("c.id") + `)) < kept_since)`
+		WHERE kept_since IS NOT NULL AND (
+			(SELECT min(m.sent_at) FROM message m WHERE ` + isBackdatedIn("c.id") + `) < kept_since
+			OR EXISTS (SELECT FROM (SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 100) AS m
+				WHERE m.sent_at < kept_since OR ` + isPostdated + `)))`
 }
+
+// isPostdated is an SQL condition: the message m was sent while a clock was ahead, so older messages may follow it. Once
+// its date has come, it looks like any other. That's why retention also looks past the first messages that are new enough.
+const isPostdated = `m.sent_at > now() + interval '1 minute'`
 
 // isKeptPin is an SQL condition on the message m. Pins of direct messages expire, because anyone could evade retention with them.
 const isKeptPin = `(m.pinned AND m.channel_id IS NOT NULL)`
@@ -43,7 +48,7 @@ var (
 	// $3 is the cutoff time.
 	selectRetentionCandidates = forChannelsAndGroups(func(column string) string {
 		return query(`
-			SELECT m.id, m.seq, m.sent_at < $3, ` + outlivesRetention + `
+			SELECT m.id, m.seq, m.sent_at < $3, ` + isPostdated + `, ` + outlivesRetention + `
 			FROM message m WHERE m.` + column + ` = $1 AND m.seq > $2 ORDER BY m.seq LIMIT $4`)
 	})
 
@@ -97,38 +102,40 @@ func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after pr
 // ExpiredBatch is the result of ExpiredMessages.
 type ExpiredBatch struct {
 	Messages []protocol.MessageID // to delete
-	Through  int64                // all messages up to this seq are too old, whether they stay or not
-	More     bool                 // the next message may be too old, too
+	Through  int64                // all messages up to this seq are checked
+	More     bool                 // later messages may be too old
 }
 
 // ExpiredMessages checks the next limit messages whose seq is greater than after. It returns those that were sent before the
-// cutoff, except messages that are pinned or have replies. When it reaches a newer message, it goes on with the backdated ones.
+// cutoff, except messages that are pinned or have replies. When it finds only newer messages, it goes on with the backdated ones.
 func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, cutoff protocol.Instant, limit int) (ExpiredBatch, error) {
 	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[checkedMessage], selectRetentionCandidates.forPlace(in),
 		in.ID(), after, cutoff, limit)
-	b := ExpiredBatch{Through: after, More: len(list) == limit}
+	b := ExpiredBatch{Through: after}
 	for _, m := range list {
-		if !m.IsOld { // only backdated messages after it can be older
-			backdated, err := listByIndex(ctx, db, "look for old messages in "+in.String(), pgx.RowTo[protocol.MessageID], selectExpiredBackdated,
-				in.ID(), b.Through, cutoff, limit-len(b.Messages))
-			b.Messages = append(b.Messages, backdated...)
-			b.More = len(b.Messages) == limit
-			return b, err
+		if m.IsOld || m.IsPostdated {
+			b.Through, b.More = m.Seq, len(list) == limit
 		}
-		b.Through = m.Seq
-		if !m.Stays {
+		if m.IsOld && !m.Stays {
 			b.Messages = append(b.Messages, m.ID)
 		}
 	}
+	if b.More || len(list) < limit {
+		return b, err
+	}
+	b.Messages, err = listByIndex(ctx, db, "look for old messages in "+in.String(), pgx.RowTo[protocol.MessageID], selectExpiredBackdated,
+		in.ID(), after, cutoff, limit)
+	b.More = len(b.Messages) == limit
 	return b, err
 }
 
 // checkedMessage is a row of selectRetentionCandidates.
 type checkedMessage struct {
-	ID    protocol.MessageID
-	Seq   int64
-	IsOld bool // too old
-	Stays bool // is pinned or has replies
+	ID          protocol.MessageID
+	Seq         int64
+	IsOld       bool // too old
+	IsPostdated bool
+	Stays       bool // is pinned or has replies
 }
 
 // ExpireModerationLogs deletes up to limit old entries of each kind of log, audit logs included. more reports

@@ -42,6 +42,7 @@ func TestRetentionPeriods(t *testing.T) {
 		run(t, db, `UPDATE instance_settings SET message_retention_days = $1`, tt.instance)
 		run(t, db, `UPDATE community SET message_retention_days = $1`, tt.community)
 		run(t, db, `UPDATE channel SET message_retention_days = $1`, tt.channel)
+		pgtest.SkipRetentionWait(t, db)
 		days := map[protocol.Place]int{}
 		var last protocol.Place
 		for {
@@ -83,8 +84,11 @@ func TestExpiredMessagesUseIndex(t *testing.T) {
 	if err != nil || len(b.Messages) != 4 || b.Through != 5 || !b.More {
 		t.Fatalf("first batch = %+v, %v", b, err)
 	}
-	if b, err = db.ExpiredMessages(t.Context(), in, b.Through, before, 5); err != nil || len(b.Messages) != 4 || b.Through != 9 || b.More {
+	if b, err = db.ExpiredMessages(t.Context(), in, b.Through, before, 5); err != nil || len(b.Messages) != 4 || b.Through != 9 {
 		t.Fatalf("second batch = %+v, %v", b, err)
+	}
+	if b, err = db.ExpiredMessages(t.Context(), in, b.Through, before, 5); err != nil || len(b.Messages) != 0 || b.More {
+		t.Fatalf("third batch = %+v, %v", b, err)
 	}
 	rows, err := db.Pool().Query(t.Context(), `EXPLAIN (ANALYZE, TIMING OFF, COSTS OFF) `+persistence.ExpiredMessagesSQL, in.ID(), 9000, time.Now(), 200)
 	if err != nil {
@@ -112,6 +116,7 @@ func TestExpireModerationLogs(t *testing.T) {
 			t.Fatal(err)
 		}
 		run(t, db, `UPDATE community SET log_retention_days = $2 WHERE id = $1`, c.Community.ID, days)
+		pgtest.SkipRetentionWait(t, db)
 		run(t, db, `INSERT INTO moderation_log (id, community_id, action, created_at)
 			SELECT gen_random_uuid(), $1, 'BAN_USER', now() - n * interval '1 day' - interval '1 minute' FROM generate_series(1, 40) AS n`, c.Community.ID)
 	}
@@ -188,6 +193,7 @@ func TestExpireFiles(t *testing.T) {
 		run(t, db, `UPDATE instance_settings SET file_retention_days = $1`, tt.instance)
 		run(t, db, `UPDATE community SET file_retention_days = $1`, tt.community)
 		run(t, db, `UPDATE channel SET file_retention_days = $1`, tt.channel)
+		pgtest.SkipRetentionWait(t, db)
 		if next, err := db.ExpireFiles(t.Context(), protocol.InstantOf(now), protocol.FileID{}); err != nil || !next.IsZero() {
 			t.Fatalf("%+v: next file %s, %v", tt, next, err)
 		}
@@ -200,5 +206,36 @@ func TestExpireFiles(t *testing.T) {
 	var messages, used int
 	if err := db.Pool().QueryRow(t.Context(), `SELECT (SELECT count(*) FROM message), storage_used_bytes FROM app_user WHERE id = $1`, ada).Scan(&messages, &used); err != nil || messages != 6 || used != 15 {
 		t.Errorf("%d messages are left, and ada uses %d bytes, %v; want 6 and 15", messages, used, err)
+	}
+}
+
+func TestRetentionPassesMisdatedMessages(t *testing.T) {
+	t.Parallel()
+	s := newRetentionScene(t)
+	run(t, s.db, `UPDATE channel SET message_retention_days = 30`)
+	pgtest.SkipRetentionWait(t, s.db)
+	for name, runs := range map[string][]struct{ count, age int }{
+		"first":               {{1, -900}, {3, 40}, {2, 1}},
+		"in the middle":       {{3, 40}, {1, -900}, {3, 40}, {1, -900}, {3, 40}, {300, 1}},
+		"many":                {{450, -900}, {3, 40}},
+		"their date has come": {{5, 1}, {300, 40}},
+	} {
+		run(t, s.db, `DELETE FROM message`)
+		for _, r := range runs {
+			s.write(r.count, r.age)
+		}
+		want := s.text(`SELECT count(*) FROM message WHERE sent_at > now() - interval '30 days'`)
+		places, err := s.db.ExpiringPlaces(t.Context(), s.now, protocol.Place{}, 10)
+		s.must(err)
+		for _, p := range places {
+			for batch := (persistence.ExpiredBatch{More: p.Before != nil}); batch.More; {
+				batch, err = s.db.ExpiredMessages(t.Context(), p.Place, batch.Through, *p.Before, protocol.MaxErased)
+				s.must(err)
+				run(t, s.db, `DELETE FROM message WHERE id = ANY ($1)`, batch.Messages)
+			}
+		}
+		if got := s.text(`SELECT count(*) FROM message`); got != want {
+			t.Errorf("%s: %s messages are left, want %s", name, got, want)
+		}
 	}
 }

@@ -328,6 +328,8 @@ CREATE UNIQUE INDEX channel_community_id_name_key ON channel USING btree (commun
 CREATE TRIGGER channel_opened BEFORE UPDATE OF is_private, private_by_override ON channel FOR EACH ROW WHEN (old.is_private AND NOT old.private_by_override AND (NOT new.is_private OR new.private_by_override)) EXECUTE FUNCTION channel_opened();
 CREATE TRIGGER channel_periods AFTER INSERT OR UPDATE OF publication, is_private, private_by_override ON channel FOR EACH ROW EXECUTE FUNCTION channel_access_changed();
 CREATE TRIGGER channel_unhidden BEFORE UPDATE OF is_private ON channel FOR EACH ROW WHEN (old.is_private AND NOT new.is_private) EXECUTE FUNCTION channel_unhidden();
+CREATE TRIGGER file_retention BEFORE UPDATE OF file_retention_days ON channel FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('file');
+CREATE TRIGGER message_retention BEFORE UPDATE OF message_retention_days ON channel FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('message');
 CREATE TRIGGER notification_review AFTER UPDATE OF is_private, deleted_at ON channel FOR EACH ROW WHEN (new.is_private AND NOT old.is_private AND NOT lost_sight_is_known() OR new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION notification_review_channel();
 CREATE TRIGGER notification_review_gate AFTER UPDATE OF private_by_override ON channel FOR EACH ROW WHEN (old.private_by_override AND new.is_private AND NOT new.private_by_override) EXECUTE FUNCTION notification_review_channel();
 
@@ -430,6 +432,9 @@ CREATE INDEX community_deleted_at_idx ON community USING btree (deleted_at) WHER
 CREATE INDEX community_owner_id_idx ON community USING btree (owner_id) WHERE owner_id IS NOT NULL;
 CREATE UNIQUE INDEX community_name_key ON community USING btree (name COLLATE "C") WHERE deleted_at IS NULL;
 CREATE CONSTRAINT TRIGGER copies_forget_community AFTER UPDATE OF deleted_at ON community DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.deleted_at IS NOT NULL) EXECUTE FUNCTION copies_forget_community();
+CREATE TRIGGER file_retention BEFORE UPDATE OF file_retention_days ON community FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('file');
+CREATE TRIGGER log_retention BEFORE UPDATE OF log_retention_days ON community FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('log');
+CREATE TRIGGER message_retention BEFORE UPDATE OF message_retention_days ON community FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('message');
 CREATE TRIGGER notification_review AFTER UPDATE OF deleted_at ON community FOR EACH ROW WHEN (new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION notification_review_community();
 
 -- 00004_moderation.sql
@@ -915,6 +920,9 @@ CREATE TABLE instance_settings (
     CHECK (singleton),
     CHECK (trash_days >= 0)
 );
+CREATE TRIGGER file_retention BEFORE UPDATE OF file_retention_days ON instance_settings FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('file');
+CREATE TRIGGER log_retention BEFORE UPDATE OF log_retention_days ON instance_settings FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('log');
+CREATE TRIGGER message_retention BEFORE UPDATE OF message_retention_days ON instance_settings FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('message');
 
 -- 00104_interaction.sql
 CREATE TABLE interaction (
@@ -1343,6 +1351,17 @@ CREATE TABLE password_reset (
 );
 CREATE INDEX password_reset_created_by_idx ON password_reset USING btree (created_by) WHERE created_by IS NOT NULL;
 CREATE INDEX password_reset_expires_at_idx ON password_reset USING btree (expires_at);
+
+-- 00145_pending_retention.sql
+CREATE TABLE pending_retention (
+    target_id uuid NOT NULL,
+    kind text COLLATE "C" NOT NULL,
+    days integer NOT NULL,
+    waiting_since timestamp(3) with time zone NOT NULL DEFAULT now(),
+    PRIMARY KEY (target_id, kind),
+    CHECK (days > 0),
+    CHECK (kind = ANY (ARRAY['message'::text, 'file'::text, 'log'::text]))
+);
 
 -- 00091_override.sql
 CREATE TABLE permission_override (
@@ -2186,6 +2205,26 @@ BEGIN
         automod = regexp_replace(automod::text, mention, '@Deleted user', 'g')::json
     WHERE kind = 'automod' AND (evidence::text ~ mention OR automod::text ~ mention);
     RETURN OLD;
+END $function$;
+
+-- 00145_pending_retention.sql
+CREATE FUNCTION delay_shorter_retention()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    period   text    := TG_ARGV[0] || '_retention_days';
+    old_days integer := to_jsonb(OLD) ->> period;
+    new_days integer := to_jsonb(NEW) ->> period;
+BEGIN
+    IF new_days IS NULL OR new_days >= old_days OR current_setting('rookery.apply_retention', true) = 'on' THEN
+        DELETE FROM pending_retention WHERE target_id = NEW.id AND kind = TG_ARGV[0];
+        RETURN NEW;
+    END IF;
+    INSERT INTO pending_retention AS p (target_id, kind, days) VALUES (NEW.id, TG_ARGV[0], new_days)
+    ON CONFLICT (target_id, kind) DO UPDATE
+        SET days = new_days, waiting_since = CASE WHEN new_days < p.days THEN now() ELSE p.waiting_since END;
+    RETURN jsonb_populate_record(NEW, jsonb_build_object(period, old_days));
 END $function$;
 
 -- 00143_community_owner.sql

@@ -60,6 +60,13 @@ type ImportPreview struct {
 	Misplaced   int64          `json:"misplaced"`
 	MisplacedIn []string       `json:"misplacedIn"` // names of the channels that get the most of them
 	Reasons     []ImportReason `json:"reasons"`     // why records will be repaired or left out
+	Expiring    ImportExpiry   `json:"expiring,omitzero"`
+}
+
+// ImportExpiry estimates how much of an import is older than the retention periods here, which will delete it.
+type ImportExpiry struct {
+	Messages    int64 `json:"messages"`
+	LosingFiles int64 `json:"losingFiles"` // messages that stay, but lose any files that they have
 }
 
 // ImportProgress says how far a running import has got. Share starts at 0 in each phase. In the phase COPYING, the
@@ -72,8 +79,9 @@ type ImportProgress struct {
 
 // ImportResult is what has happened to the records of an export.
 type ImportResult struct {
-	Kinds   []ImportedKind `json:"kinds"`
-	Reasons []ImportReason `json:"reasons"`
+	Kinds    []ImportedKind `json:"kinds"`
+	Reasons  []ImportReason `json:"reasons"`
+	Expiring ImportExpiry   `json:"expiring,omitzero"`
 }
 
 // ImportedKind counts records of a kind. Each record counts as imported, known or left out.

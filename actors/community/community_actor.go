@@ -62,6 +62,8 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ForumUpdate, (*State).updateForum, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.PublicationSet, (*State).publishChannel, turn.Structural)
 	turn.On(k, protocol.PublicationDelete, (*State).unpublishChannel, turn.Structural)
+	turn.On(k, protocol.RetentionPreviewCommunity, grantWithCurrentTime[protocol.PreviewCommunityRetention])
+	turn.On(k, protocol.RetentionPreviewChannel, (*State).grantRetentionPreview)
 	turn.On(k, protocol.ThreadsInCommunity, (*State).grantThreads)
 	turn.On(k, protocol.ChannelMove, (*State).moveChannel, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ChannelMoveUp, (*State).moveChannelUp, turn.Structural, turn.RunsOnce)

@@ -143,7 +143,7 @@ func TestFileRetentionCoversPreviewImages(t *testing.T) {
 	s.arrive(fetched)
 	s.flush()
 	env.exec(t, `INSERT INTO instance_settings (id) SELECT gen_random_uuid() WHERE NOT EXISTS (SELECT FROM instance_settings)`)
-	env.exec(t, `UPDATE channel SET file_retention_days = 2`)
+	env.exec(t, `SET LOCAL rookery.apply_retention = on; UPDATE channel SET file_retention_days = 2`)
 	const day = protocol.Instant(24 * 60 * 60 * 1000)
 	for _, age := range []protocol.Instant{day, 3 * day} {
 		s.must(s.db.ExpireFiles(s.ctx, s.now+age, protocol.FileID{}))

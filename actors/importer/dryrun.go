@@ -31,6 +31,8 @@ type dryRun struct {
 	doubts       map[doubt]reason
 	misplaced    map[string]int64  // number of messages, by the id of their place
 	channelNames map[string]string // by id
+
+	channelCommunities map[string]*string
 }
 
 // doubt is about records that require a row which has not come yet. It may still come, because messages are in any order.
@@ -45,6 +47,7 @@ func newDryRun() *dryRun {
 	return &dryRun{
 		seed: maphash.MakeSeed(), rows: map[uint64]bool{}, messages: map[uint64]bool{}, fingerprints: map[uint64]uint32{},
 		doubts: map[doubt]reason{}, misplaced: map[string]int64{}, channelNames: map[string]string{},
+		channelCommunities: map[string]*string{},
 	}
 }
 
@@ -132,6 +135,7 @@ func (s *Store) predictRows(ctx context.Context, lists []Rows) error {
 		for i, r := range list.Rows {
 			if list.Table.Name() == importdb.Channels.Name() {
 				s.dryRun.channelNames[ids[i]] = "#" + Printable(protocol.ValueOr(r.Values[1], ""))
+				s.dryRun.channelCommunities[ids[i]] = r.Values[2]
 			}
 			if _, isKnown := known[ids[i]]; !isKnown {
 				s.predictNewRow(list.Table, r)
@@ -220,6 +224,7 @@ func (s *Store) predictNewMessage(m *MessageRow, latest map[protocol.AnyID]proto
 		d.addDoubt(doubt{Requirement: parentOf(m), kind: KindMessage, misplacedIn: place.ID}, m.Location)
 	}
 	s.count(m.Location, KindMessage, importdb.Added, "" /* reason */, m.Changes)
+	s.countExpiring(m)
 }
 
 // predictPins is the counterpart of setPinOutcomes.

@@ -21,7 +21,7 @@ func Preview(ctx context.Context, target Target, job Job, options Options) (prot
 	if err != nil {
 		return protocol.ImportPreview{}, err
 	}
-	preview := protocol.ImportPreview{Reasons: s.report.result().Reasons}
+	preview := protocol.ImportPreview{Reasons: s.report.result().Reasons, Expiring: s.report.expiring()}
 	preview.Misplaced, preview.MisplacedIn = s.dryRun.misplacedSummary()
 	if damage := job.damage(); damage != nil {
 		preview.Damage = damage.Error()

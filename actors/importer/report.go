@@ -22,6 +22,8 @@ type counts struct {
 	Changes       map[string]reason `json:"changes,omitempty"` // repairs by the core; a record may have several
 	LeftOut       map[string]reason `json:"leftOut,omitempty"`
 	SourceChanges map[string]reason `json:"sourceChanges,omitempty"` // repairs by the source
+	Expiring      int64             `json:"expiring,omitempty"`      // see protocol.ImportExpiry
+	LosingFiles   int64             `json:"losingFiles,omitempty"`
 }
 
 // reason is why some records were repaired or left out.
@@ -64,6 +66,8 @@ func (r report) merge(step report) {
 	for kind, from := range step {
 		to := r.of(kind)
 		to.Added += from.Added
+		to.Expiring += from.Expiring
+		to.LosingFiles += from.LosingFiles
 		to.Known += from.Known
 		to.Changed += from.Changed
 		addReasons(&to.Changes, from.Changes)
@@ -77,7 +81,7 @@ func (r report) merge(step report) {
 func (r report) restarted() report {
 	kept := report{}
 	for kind, c := range r {
-		kept[kind] = &counts{Added: c.Added, Changed: c.Changed, Changes: c.Changes}
+		kept[kind] = &counts{Added: c.Added, Changed: c.Changed, Changes: c.Changes, Expiring: c.Expiring, LosingFiles: c.LosingFiles}
 	}
 	return kept
 }
@@ -110,7 +114,7 @@ func (c *counts) allChanges() map[string]reason {
 
 // result returns the report in the form that clients get.
 func (r report) result() protocol.ImportResult {
-	result := protocol.ImportResult{Kinds: []protocol.ImportedKind{}, Reasons: []protocol.ImportReason{}}
+	result := protocol.ImportResult{Kinds: []protocol.ImportedKind{}, Reasons: []protocol.ImportReason{}, Expiring: r.expiring()}
 	for _, kind := range slices.Sorted(maps.Keys(r)) {
 		c := r[kind]
 		if c.found() > 0 {

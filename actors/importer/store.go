@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/importdb"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // maxStoreAttempts limits the attempts to store a batch of messages. An attempt fails with persistence.ErrFenced if
@@ -30,6 +31,8 @@ type Store struct {
 	report   report           // of the step
 	details  io.Writer        // gets a line for each record that was repaired or left out; may be nil
 	progress func(done int64) // shows how much of the step is done
+
+	cutoffs map[protocol.AnyID]persistence.RetentionCutoffs // for the current batch of messages
 }
 
 // Row is a row with its location in the source.
@@ -91,6 +94,9 @@ func (s *Store) InsertIn(ctx context.Context, tx pgx.Tx, rows Rows) error {
 // must insert.
 func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, storeMore func(tx pgx.Tx) error,
 	rows ...Rows) error {
+	if err := s.loadCutoffs(ctx, messages); err != nil {
+		return err
+	}
 	if s.IsDryRun() {
 		if err := s.predictMessages(ctx, messages); err != nil {
 			return err
@@ -112,6 +118,9 @@ func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, stor
 			// An attempt that fails with ErrFenced has returned by now, so no message is counted twice.
 			for _, m := range messages {
 				s.count(m.Location, KindMessage, m.Outcome, m.Reason, m.Changes)
+				if m.Outcome == importdb.Added {
+					s.countExpiring(m)
+				}
 			}
 			return nil
 		}, rows...)

@@ -14,6 +14,9 @@ const retentionCheckInterval = time.Minute
 func (s *server) checkRetention(ctx context.Context) {
 	now := protocol.InstantOf(time.Now())
 	err := s.db.RecordClock(ctx, now)
+	if err == nil {
+		err = s.db.AdvancePendingRetention(ctx, now)
+	}
 	if err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err) {
 		s.log.Warn("checking the clock and the retention periods failed; it is retried in a minute", "error", err)
 	}

@@ -7,6 +7,7 @@ const retentionRule = "Messages and their files are deleted after messageRetenti
 	"logRetentionDays; null means never. " +
 	"With fileRetentionDays the files are deleted earlier than their messages. " +
 	"Of the periods of the instance, the community and the channel, the shortest applies. " +
+	"A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. " +
 	"Pinned messages stay, and a message with replies stays as long as one of them does. "
 
 // remarks has additional text for the descriptions of some operations, by operation name.

@@ -40,6 +40,8 @@ func TestRetentionSettings(t *testing.T) {
 	choose(bea, "Message retention", "90")
 	choose(bea, "File retention", "30")
 	bea.Click("Save")
+	bea.See("Found nothing that old yet.")
+	bea.Click("Shorten period")
 	bea.SeeNot("unsaved change")
 	bea.Click("Close")
 
@@ -49,12 +51,16 @@ func TestRetentionSettings(t *testing.T) {
 	choose(bea, "Audit log retention", "2 y")
 	bea.See("3 unsaved changes")
 	bea.Click("Save")
+	bea.See("Found nothing that old yet.")
+	bea.Click("Shorten period")
 	bea.SeeNot("3 unsaved changes")
 
 	bea.Open("/instance/settings")
 	choose(bea, "Message retention", "5 y")
 	choose(bea, "File retention", "1 y")
 	bea.Click("Save")
+	bea.See("Found nothing that old yet.")
+	bea.Click("Shorten period")
 	bea.See("Saved")
 	bea.Open("/instance/settings")
 	bea.Until(`find("field", "File retention")?.value === "365"`)
@@ -67,6 +73,43 @@ func TestRetentionSettings(t *testing.T) {
 	bea.Click("Settings for general")
 	bea.See("This server keeps them for 5 years.")
 	bea.Until(`find("field", "Message retention").value === "90" && find("field", "File retention").value === "30"`)
+}
+
+func TestOwnerCancelsShorterRetention(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	server.ExecSQL(t, `INSERT INTO message (id, channel_id, seq, sent_at)
+		SELECT gen_random_uuid(), id, generate_series(101, 112), now() - interval '100 days' FROM channel WHERE name = 'general'`)
+	bea.Open("/instance/settings")
+	choose(bea, "Message retention", "90")
+	choose(bea, "File retention", "30")
+	bea.Click("Save")
+	bea.See("About 12 messages will be deleted.")
+	bea.Screenshot("retention-warning")
+	bea.Click("Shorten period")
+	bea.See("Saved")
+
+	server.Kill()
+	server.ExecSQL(t, `UPDATE instance_secret SET value = json_build_object('seenAt', now() - interval '1 year') WHERE name = 'clock'`)
+	server.Launch(t)
+	bea.Resize(webtest.Phone)
+	bea.Open("/")
+	bea.Click("Review")
+	bea.See("90 days instead of unlimited")
+	bea.See("Changed by bea.")
+	bea.See("clock jumped ahead")
+	bea.Screenshot("retention-review")
+	bea.Click("Cancel change")
+	bea.SeeNot("90 days instead of unlimited")
+	bea.See("30 days instead of unlimited")
+	bea.Click("Cancel change")
+	bea.SeeNot("will soon delete")
+	bea.See("Automatic deletion is paused")
+	if log := webtest.Ask[struct{ Entries []any }](bea, "GET", "/api/audit-log/server?kinds=instance.update", nil); len(log.Entries) != 3 {
+		t.Errorf("the audit log has %v, want the change and two cancellations", log.Entries)
+	}
 }
 
 // TestDeleteAccount has two members delete their accounts, one without and one with his messages. The open windows of

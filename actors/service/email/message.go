@@ -52,7 +52,7 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/instance/overview"
 	case persistence.EmailBackupProblem:
 		path = "/instance/backups"
-	case testKind:
+	case testKind, persistence.EmailPendingRetention:
 		path = "/"
 	default:
 	}

@@ -34,6 +34,13 @@ var german = catalog{
 			button:  "Backups ansehen",
 			advice:  "Du bekommst diese Warnung, weil der Server deinem Konto {user} gehört. Sie kommt höchstens einmal am Tag.",
 		},
+		persistence.EmailPendingRetention: {
+			subject: "Eine Aufbewahrungsfrist wurde verkürzt",
+			body: "Auf {server} wurde eine Aufbewahrungsfrist verkürzt. Ältere Nachrichten, Dateien oder Log-Einträge werden " +
+				"48 Stunden nach der Änderung endgültig gelöscht. Bis dahin kannst du sie zurücknehmen.",
+			button: "Änderung prüfen",
+			advice: "Du bekommst diese Warnung, weil der Server oder die Community deinem Konto {user} gehört.",
+		},
 		persistence.EmailLowDisk: {
 			subject: "Der Speicherplatz wird knapp",
 			body:    "Auf {server} sind nur noch {detail} frei. Lösche Dateien oder schaffe mehr Platz, sonst lehnt der Server Uploads ab.",

@@ -34,6 +34,13 @@ var english = catalog{
 			button:  "View backups",
 			advice:  "You get this warning because your account {user} is an owner of the server. It comes at most once a day.",
 		},
+		persistence.EmailPendingRetention: {
+			subject: "A retention period was shortened",
+			body: "Someone shortened a retention period on {server}. Older messages, files or log entries will be permanently " +
+				"deleted 48 hours after the change. Until then, you can cancel it.",
+			button: "Review change",
+			advice: "You get this warning because your account {user} is an owner of the server or the community.",
+		},
 		persistence.EmailLowDisk: {
 			subject: "Disk space is low",
 			body:    "{server} has only {detail} of disk space left. Delete files or add space, or the server will refuse uploads.",

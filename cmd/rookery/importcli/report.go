@@ -43,6 +43,13 @@ func writeMisplaced(out io.Writer, count int64, places []string) {
 		count, strings.Join(places, ", "))
 }
 
+func writeExpiring(out io.Writer, e protocol.ImportExpiry) {
+	if e.Messages+e.LosingFiles > 0 {
+		fmt.Fprintf(out, "\nWarning: messages that retention will delete: %d; that will lose any files: %d\n"+
+			"That usually happens within an hour of the import. To keep them, choose longer periods now.\n", e.Messages, e.LosingFiles)
+	}
+}
+
 // writeResult prints a table, and the reasons below it.
 func writeResult(out io.Writer, result protocol.ImportResult) error {
 	table := newTable(out)
@@ -54,6 +61,7 @@ func writeResult(out io.Writer, result protocol.ImportResult) error {
 		return err
 	}
 	writeReasons(out, "Skipped:", "Repaired:", result.Reasons)
+	writeExpiring(out, result.Expiring)
 	return nil
 }
 

@@ -58,6 +58,7 @@ func TestPublication(t *testing.T) {
 			if c.name == "retention" || strings.HasPrefix(c.name, "message") { // these are written behind
 				await(t, "the deletion is stored", func() bool {
 					if c.name == "retention" {
+						f.sql(withoutRetentionWait + `UPDATE channel SET message_retention_days = 30 WHERE id = '$forum'`)
 						runJob(t, stage.db, "message.expire")
 					}
 					return f.visit(questionPage).StatusCode == http.StatusNotFound

@@ -36,6 +36,9 @@ func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
 	})
 }
 
+// withoutRetentionWait precedes a statement whose shorter period must apply immediately.
+const withoutRetentionWait = `SET LOCAL rookery.apply_retention = on; `
+
 // TestRetention deletes expired messages, in a cluster of two nodes. Clients of both nodes receive the
 // deletions, and lists, pins, unread counts, searches and the storage of the author are right afterwards.
 func TestRetention(t *testing.T) {
@@ -70,6 +73,11 @@ func TestRetention(t *testing.T) {
 	runJob(t, db, "message.expire")
 	owner.mustNotHaveReceived("deleteMessage", old)
 	owner.call("PATCH", "/api/community/"+setup.Community, map[string]any{"messageRetentionDays": 30}, nil)
+	runJob(t, db, "message.expire")
+	owner.mustNotHaveReceived("deleteMessage", old)
+	if _, err := db.Exec(within(t), withoutRetentionWait+`UPDATE community SET message_retention_days = 30`); err != nil {
+		t.Fatal(err)
+	}
 	runJob(t, db, "message.expire")
 
 	for _, c := range []*socketClient{owner, bob} {

@@ -7,6 +7,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { useDraft } from "../settings/draft";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { afterWarning, warningForClosing } from "../settings/offline-warning";
+import { afterRetentionWarning } from "../settings/retention-warning";
 import { SaveBar } from "../settings/save-bar";
 import { channelOf } from "../state/channel";
 import { hasNamesake } from "../state/channel-name";
@@ -66,7 +67,8 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    return afterWarning(draft.changes.isPrivate ? warningForClosing([current]) : "", save);
+    const warning = draft.changes.isPrivate ? warningForClosing([current]) : "";
+    return afterRetentionWarning({ channelId: channel.id }, current, draft.changes, () => afterWarning(warning, save));
   };
   const showsPeople = !hasPermissionsTab && current.isPrivate && may("READ_MEMBER", channel);
   const overview = (

@@ -8,6 +8,7 @@ import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/
 import { Tile } from "../parts/tile";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { warningForClosing } from "../settings/offline-warning";
+import { afterRetentionWarning } from "../settings/retention-warning";
 import { SaveBar } from "../settings/save-bar";
 import { UndoNote } from "../settings/undo-note";
 import { channelsIn } from "../state/channel";
@@ -116,7 +117,11 @@ function About({ community }: { community: Community }) {
           />
         </>
       )}
-      <SaveBar changes={changedKeys.length} onUndo={() => setDraft({})} onSave={save} />
+      <SaveBar
+        changes={changedKeys.length}
+        onUndo={() => setDraft({})}
+        onSave={() => afterRetentionWarning({ communityId: community.id }, community, draft, save)}
+      />
     </div>
   );
 }

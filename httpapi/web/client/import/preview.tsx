@@ -2,12 +2,13 @@ import { text } from "../text";
 import type { ImportPreview } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import { isLeftOut, isMisplaced, isRepaired } from "./reason";
-import { Reasons } from "./result";
+import { ExpiryWarning, Reasons } from "./result";
 import * as css from "./result.module.css";
 
 /** What the owner must know before starting an import. */
-export const Warnings = ({ preview: { damage, misplaced, misplacedIn } }: { preview: ImportPreview }) => (
+export const Warnings = ({ preview: { damage, misplaced, misplacedIn, expiring } }: { preview: ImportPreview }) => (
   <>
+    <ExpiryWarning of={expiring} />
     {misplaced > 0 && (
       <p class={entryCss.error} role="alert">
         {text.imports.misplaced(misplaced)} <bdi>{misplacedIn.join(", ")}</bdi>

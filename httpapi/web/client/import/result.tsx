@@ -1,6 +1,7 @@
 import { text } from "../text";
-import { number } from "../text/format";
-import type { Import, ImportReason, ImportResult } from "../wire/types";
+import { list, number } from "../text/format";
+import type { Import, ImportExpiry, ImportReason, ImportResult } from "../wire/types";
+import * as entryCss from "./entry.module.css";
 import { kindName } from "./kind";
 import { isLeftOut, isMisplaced, isRepaired } from "./reason";
 import * as css from "./result.module.css";
@@ -13,13 +14,27 @@ interface Props {
   isOpen: boolean;
 }
 
+/** Warns if retention will delete a part of an import. */
+export function ExpiryWarning({ of }: { of?: ImportExpiry }) {
+  const amounts = (["messages", "losingFiles"] as const).flatMap((kind) =>
+    of?.[kind] ? text.retention.amounts[kind](of[kind]) : [],
+  );
+  if (amounts.length === 0) return null;
+  return (
+    <p class={entryCss.error} role="alert">
+      {text.retention.importExpires(list(amounts))}
+    </p>
+  );
+}
+
 /** What has happened to the records of an export, and what to do now. */
-export function Result({ result: { kinds, reasons }, source, isOpen }: Props) {
+export function Result({ result: { kinds, reasons, expiring }, source, isOpen }: Props) {
   const [before, after] = [text.imports.claimBefore, text.imports.claimAfter];
   if (kinds.length === 0) return <p>{text.imports.empty}</p>;
   return (
     <details class={css.result} open={isOpen}>
       <summary>{text.imports.result}</summary>
+      <ExpiryWarning of={expiring} />
       <table>
         <thead>
           <tr>

@@ -9,6 +9,7 @@ import { toast } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { useDraft } from "../settings/draft";
 import { afterWarning } from "../settings/offline-warning";
+import { afterRetentionWarning } from "../settings/retention-warning";
 import { SaveBar } from "../settings/save-bar";
 import { PageHead } from "../settings/table";
 import { instance } from "../state/me";
@@ -83,7 +84,7 @@ function SettingsForm({
   };
   const warning = draft.changes.allowsPublishing === false ? text.publication.serverOfflineNote : "";
   return (
-    <Form submit={() => afterWarning(warning, save)}>
+    <Form submit={() => afterRetentionWarning({}, settings, draft.changes, () => afterWarning(warning, save))}>
       {({ errors }) => (
         <>
           <TextField

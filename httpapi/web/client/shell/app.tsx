@@ -18,6 +18,7 @@ import { ProfileCard } from "../people/card";
 import { LockdownBar } from "../safety/lockdown-bar";
 import { FactorBar } from "../settings/factor-bar";
 import { LinkNewsBar } from "../settings/link-events";
+import { RetentionBar } from "../settings/retention-bar";
 import { call, cameraOn } from "../state/call";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
@@ -111,6 +112,7 @@ function LoggedIn() {
           {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
           {needsFactor.value && <FactorBar />}
           {isServerOwner(me.value) && <StorageBar />}
+          <RetentionBar />
           {currentOffer.value && <OfferBar />}
           {call.value && <CallStrip />}
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}

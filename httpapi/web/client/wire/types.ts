@@ -362,6 +362,10 @@ export interface Operations {
   "report.listOnServer": { in: ListServerReports; out: ReportPage };
   "report.message": { in: ReportMessage; out: unknown };
   "report.user": { in: ReportUser; out: unknown };
+  "retention.previewChannel": { in: PreviewChannelRetention; out: RetentionPreview };
+  "retention.previewCommunity": { in: PreviewCommunityRetention; out: RetentionPreview };
+  "retention.previewServer": { in: PreviewServerRetention; out: RetentionPreview };
+  "retention.status": { in: Record<string, never>; out: RetentionStatus };
   "role.assign": { in: AssignRole; out: unknown };
   "role.assignMany": { in: AssignMany; out: RoleMembersChanged };
   "role.create": { in: CreateRole; out: Role };
@@ -1986,6 +1990,11 @@ export interface DeleteWebhook {
   webhookId: string;
 }
 
+export interface DeletionPause {
+  reason: "RESTORE" | "CLOCK_JUMP" | "CLOCK_SKEW";
+  until: string;
+}
+
 export interface DescribeMembers {
   communityId: string;
   userIds: string[];
@@ -2757,11 +2766,17 @@ export interface ImportCount {
   count: number;
 }
 
+export interface ImportExpiry {
+  messages: number;
+  losingFiles: number;
+}
+
 export interface ImportPreview {
   damage: string;
   misplaced: number;
   misplacedIn: string[];
   reasons: ImportReason[];
+  expiring?: ImportExpiry;
 }
 
 export interface ImportProgress {
@@ -2782,6 +2797,7 @@ export interface ImportReason {
 export interface ImportResult {
   kinds: ImportedKind[];
   reasons: ImportReason[];
+  expiring?: ImportExpiry;
 }
 
 export interface ImportedKind {
@@ -4052,6 +4068,18 @@ export interface PeerRead {
   lastReadAt: string;
 }
 
+export interface PendingRetention {
+  communityId: string | null;
+  communityName: string | null;
+  channelId: string | null;
+  channelName: string | null;
+  field: "messageRetentionDays" | "fileRetentionDays" | "logRetentionDays";
+  days: number;
+  currentDays: number | null;
+  effectiveAt: string;
+  changedBy: string | null;
+}
+
 export interface PermissionDecision {
   action: string;
   allowed: boolean;
@@ -4184,6 +4212,25 @@ export interface PresenceWindow {
 export interface Presences {
   presence: Record<string, boolean>;
   availability?: Record<string, string>;
+}
+
+export interface PreviewChannelRetention {
+  channelId: string;
+  messageRetentionDays?: number | null;
+  fileRetentionDays?: number | null;
+}
+
+export interface PreviewCommunityRetention {
+  communityId: string;
+  messageRetentionDays?: number | null;
+  fileRetentionDays?: number | null;
+  logRetentionDays?: number | null;
+}
+
+export interface PreviewServerRetention {
+  messageRetentionDays?: number | null;
+  fileRetentionDays?: number | null;
+  logRetentionDays?: number | null;
 }
 
 export interface PrivacySettings {
@@ -4758,6 +4805,23 @@ export interface RestoreCommunity {
 export interface RestoredChannel {
   channel: Channel;
   madePrivate: boolean;
+}
+
+export interface RetentionCount {
+  count: number;
+  isMinimum: boolean;
+}
+
+export interface RetentionPreview {
+  messages: RetentionCount;
+  files: RetentionCount;
+  logEntries: RetentionCount;
+  hasPublicPages: boolean;
+}
+
+export interface RetentionStatus {
+  pending: PendingRetention[];
+  pause: DeletionPause | null;
 }
 
 export interface ReviewNewcomers {

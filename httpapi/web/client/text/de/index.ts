@@ -41,6 +41,7 @@ import { raid } from "./raid";
 import { reasons } from "./reasons";
 import { reply } from "./reply";
 import { report } from "./report";
+import { retention } from "./retention";
 import { role } from "./role";
 import { sound } from "./sound";
 import { sso } from "./sso";
@@ -91,6 +92,7 @@ export const texts: Omit<Texts, "audit" | "imports"> = {
   reasons,
   reply,
   report,
+  retention,
   role,
   sound,
   sso,

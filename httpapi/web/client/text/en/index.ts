@@ -40,6 +40,7 @@ import { raid } from "./raid";
 import { reasons } from "./reasons";
 import { reply } from "./reply";
 import { report } from "./report";
+import { retention } from "./retention";
 import { role } from "./role";
 import { sound } from "./sound";
 import { sso } from "./sso";
@@ -90,6 +91,7 @@ export const texts = {
   reasons,
   reply,
   report,
+  retention,
   role,
   sound,
   sso,

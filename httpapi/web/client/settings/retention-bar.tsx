@@ -1,0 +1,116 @@
+import { signal } from "@preact/signals";
+import { TriangleAlert, X } from "lucide";
+import { useEffect, useState } from "preact/hooks";
+import { Button, IconButton } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { Icon } from "../parts/icon";
+import { openDialog } from "../parts/open";
+import * as page from "../parts/page.module.css";
+import { formatDays } from "../parts/period";
+import { Row, Rows } from "../parts/rows";
+import { toast, toastFailure } from "../parts/toast";
+import { communities } from "../state/community";
+import { me } from "../state/me";
+import { isServerOwner } from "../state/permission";
+import { cancelRetention, retentionStatus } from "../state/retention";
+import { text } from "../text";
+import { moment } from "../text/format";
+import type { PendingRetention } from "../wire/types";
+import * as css from "./bar.module.css";
+
+const checkInterval = 60_000;
+
+/** What the bar was about when the owner closed it. It returns with any change, and with the next page load. */
+const dismissed = signal("");
+
+/** Tells the owners of the server and of communities about shorter retention periods, and that deletion is paused. */
+export function RetentionBar() {
+  const isOwner =
+    isServerOwner(me.value) || communities.value?.some(({ ownerId }) => ownerId && ownerId === me.value?.id);
+  return isOwner ? <OwnerBar /> : null;
+}
+
+function OwnerBar() {
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || retentionStatus.invalidate(), checkInterval);
+    return () => clearInterval(timer);
+  }, []);
+  const { pending = [], pause } = retentionStatus.value ?? {};
+  const subject = JSON.stringify([pending, pause?.reason]);
+  const warning = pending.length > 0 ? text.retention.pending : pause && text.retention.paused(moment(pause.until));
+  if (!warning || subject === dismissed.value) return null;
+  const dismiss = () => {
+    dismissed.value = subject;
+  };
+  return (
+    <div class={css.bar}>
+      <Icon of={TriangleAlert} />
+      <p role="status">{warning}</p>
+      <Button size="small" onClick={() => openDialog(Review, {})}>
+        {text.retention.review}
+      </Button>
+      <IconButton icon={X} label={text.common.close} onClick={dismiss} />
+    </div>
+  );
+}
+
+function Review({ onClose }: { onClose: () => void }) {
+  const words = text.retention;
+  const { pending = [], pause } = retentionStatus.value ?? {};
+  const [busy, setBusy] = useState(false);
+  const cancel = async (changes: PendingRetention[]) => {
+    setBusy(true);
+    await cancelRetention(changes).then(() => toast(words.canceled), toastFailure);
+    setBusy(false);
+    if (retentionStatus.peek()?.pending.length === 0) onClose();
+  };
+  return (
+    <Dialog title={words.title} onClose={onClose}>
+      <div class={page.form}>
+        {pause && (
+          <p class={page.lead}>
+            {words.paused(moment(pause.until))} {words.pauseReasons[pause.reason]}
+          </p>
+        )}
+        {pending.length > 0 && (
+          <Rows>
+            {pending.map((change) => (
+              <Row
+                key={`${change.channelId ?? change.communityId} ${change.field}`}
+                title={targetName(change)}
+                hint={describe(change)}
+              >
+                <Button size="small" disabled={busy} onClick={() => cancel([change])}>
+                  {words.cancel}
+                </Button>
+              </Row>
+            ))}
+          </Rows>
+        )}
+        <DialogActions>
+          {pending.length > 1 && (
+            <Button disabled={busy} onClick={() => cancel(pending)}>
+              {words.cancelAll}
+            </Button>
+          )}
+          <Button kind="primary" onClick={onClose}>
+            {text.common.done}
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}
+
+const targetName = ({ channelName, communityName }: PendingRetention) =>
+  channelName ? `#${channelName} · ${communityName}` : (communityName ?? text.retention.wholeServer);
+
+function describe({ field, days, currentDays, effectiveAt, changedBy }: PendingRetention) {
+  const words = text.retention;
+  const change = words.change(
+    formatDays(days),
+    currentDays ? formatDays(currentDays) : words.unlimited,
+    moment(effectiveAt),
+  );
+  return `${words.fields[field]}: ${change} ${changedBy ? words.changedBy(changedBy) : ""}`;
+}
