@@ -9,9 +9,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// EmailBackupProblem tells the server's owners of a failed or overdue backup, at most once a day.
-const EmailBackupProblem EmailKind = "BACKUP_PROBLEM"
-
 var (
 	ensureBackupSeries = query(`INSERT INTO backup_series DEFAULT VALUES ON CONFLICT DO NOTHING`)
 	// The OIDs give a database that was copied with pg_dump or CREATE DATABASE another series.

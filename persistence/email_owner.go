@@ -11,6 +11,9 @@ import (
 // EmailLowDisk warns the server's owners, at most once a day. Its detail is the free space.
 const EmailLowDisk EmailKind = "LOW_DISK"
 
+// EmailBackupProblem tells the server's owners of a failed or overdue backup, at most once a day.
+const EmailBackupProblem EmailKind = "BACKUP_PROBLEM"
+
 var selectOwnerIDs = query(`SELECT id FROM app_user WHERE role = 'OWNER' AND NOT banned`)
 
 // EmailOwners is QueueSecurityNotice for each owner of the server.

@@ -2,7 +2,7 @@
 image: ""
 
 # A single node runs an embedded Postgres. Multiple nodes need DATABASE_URL, and ROOKERY_BLOB_URL or filesClaim.
-# For scheduled backups that outlast the volumes, set ROOKERY_BACKUP_TO to a bucket.
+# For scheduled backups that outlast the volumes, put a bucket into the Secret as ROOKERY_BACKUP_TO.
 replicas: 1
 
 # An existing Secret. Its keys are environment variables: settings from deploy/docs/settings.md, such as DATABASE_URL, and
