@@ -76,7 +76,7 @@ func TestErasedWordsStayNowhere(t *testing.T) {
 		`reports.#(kind=="message").evidence.0.spans.1.text`, "@Deleted user")
 
 	it.must("me", "community.delete", `{"id":"$community"}`)
-	runJob(t, stage.db, "community.purge")
+	stage.expireTrash(t)
 	if tables := stage.tablesWith(t, "quaffle"); len(tables) > 0 {
 		t.Errorf("the community's words stay in %v", tables)
 	}
