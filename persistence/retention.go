@@ -57,9 +57,9 @@ var (
 		SELECT m.id FROM message m WHERE ` + isBackdatedIn("$1") + ` AND m.seq > $2 AND m.sent_at < $3 AND NOT ` + outlivesRetention + `
 		ORDER BY m.sent_at LIMIT $4`)
 
-	// These two queries return the next $3 ExpiringPlaces after $1, at the time $2. In a deleted conversation nothing expires.
+	// These two queries return the next $3 ExpiringPlaces after $1, at the time $2. Nothing expires in one that is being purged.
 	selectExpiringChannels = query(`
-		SELECT c.id, NULL::uuid, ` + tooOldBefore(`CASE WHEN c.deleted_at IS NULL AND co.deleted_at IS NULL
+		SELECT c.id, NULL::uuid, ` + tooOldBefore(`CASE WHEN `+isLiveOrTrashed+`
 			THEN least(i.message_retention_days, co.message_retention_days, c.message_retention_days) END`, "channel_id") + `
 		FROM channel c JOIN community co ON co.id = c.community_id CROSS JOIN instance_settings i
 		WHERE c.id > coalesce($1, '00000000-0000-0000-0000-000000000000'::uuid) ORDER BY c.id LIMIT $3`)

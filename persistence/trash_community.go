@@ -8,6 +8,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// EmailCommunityDeleted tells an owner that they can restore their community. Its detail is the deadline.
+const EmailCommunityDeleted EmailKind = "COMMUNITY_DELETED"
+
 // mayRestore returns an SQL condition on the deleted community c.
 func mayRestore(user, isInstanceOwner string) string {
 	return `(` + isInstanceOwner + `::boolean OR c.owner_id = ` + user + ` AND NOT c.removed_by_server AND NOT ` + lacksFactor(user) + `)`
@@ -22,7 +25,9 @@ func releaseCommunities(condition string) string {
 }
 
 var (
-	trashCommunity = query(`UPDATE community SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, removed_by_server = $3 WHERE id = $1`)
+	trashCommunity = query(`
+		UPDATE community SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, removed_by_server = $3 WHERE id = $1
+		RETURNING owner_id, kept_until`)
 
 	trashChannelsOfCommunity = query(`
 		UPDATE channel SET deleted_at = $2, kept_until = 'infinity', ` + endPublication + ` WHERE community_id = $1 AND deleted_at IS NULL`)
@@ -63,13 +68,20 @@ type CommunityDeletion struct {
 // community, because the members' sockets are still subscribed to their topics.
 func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, d CommunityDeletion) (aliases []protocol.AliasGroupID, err error) {
 	b := &pgx.Batch{}
-	b.Queue(trashCommunity, d.ID, d.At, d.ByServer)
+	var trashed struct {
+		Owner protocol.UserID
+		Until *protocol.Instant
+	}
+	queueRowOrZero(b, &trashed, trashCommunity, d.ID, d.At, d.ByServer)
 	b.Queue(trashChannelsOfCommunity, d.ID, d.At)
 	b.Queue(releaseUnlessKept, d.ID)
 	b.Queue(orphanForwardsFrom, d.Channels)
 	b.Queue(removeFromInvites, d.ID) // invites to the instance no longer add users to this community
 	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, d.ID)
 	err = db.fencedBatch(ctx, lease, "delete community", b)
+	if err == nil && trashed.Until != nil && !d.ByServer && !trashed.Owner.IsZero() {
+		db.QueueSecurityNotice(ctx, trashed.Owner, EmailCommunityDeleted, trashed.Until.Time().UTC().Format("2006-01-02 15:04 MST"))
+	}
 	return aliases, err
 }
 

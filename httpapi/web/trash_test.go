@@ -6,7 +6,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// TestUndoDeletion deletes and restores a channel and a community while a member watches, and transfers the ownership.
+// TestUndoDeletion deletes and restores a channel and a community while a member watches, and chooses an owner.
 func TestUndoDeletion(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
@@ -36,7 +36,6 @@ func TestUndoDeletion(t *testing.T) {
 	bea.Fill("Type Heron & Hull to confirm", "Heron & Hull")
 	bea.Press("Enter")
 	oskar.SeeNot("Is the kettle on?")
-	bea.Click("Add community")
 	bea.See("Kept until")
 	bea.Screenshot("trash-communities")
 	bea.Click("Restore Heron & Hull")
@@ -47,7 +46,7 @@ func TestUndoDeletion(t *testing.T) {
 
 	bea.Click("Heron & Hull: menu")
 	bea.Click("Community settings")
-	bea.Click("Transfer ownership")
+	bea.Click("Choose an owner")
 	bea.Fill("New owner", "osk")
 	bea.Click("Make oskar the owner")
 	bea.See("@oskar will become an admin")

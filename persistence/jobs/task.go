@@ -89,7 +89,7 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 			_, err := db.RecountStorage(ctx)
 			return false, err
 		}},
-		{"trash.expire", "28 * * * *", singleStep(db.ExpireTrash)},
+		{"trash.expire", "28 * * * *", UnlessPaused(db, singleStep(db.ExpireTrash))},
 		{"community.purge", "* * * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
 			return db.PurgeDeleted(ctx, purgeLimit) // the rows of deleted threads, channels, groups and communities
 		}},

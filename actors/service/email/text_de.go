@@ -22,6 +22,13 @@ var german = catalog{
 			button:  "Adresse bestätigen",
 			advice:  "Der Link gilt 24 Stunden. Wenn das nicht dein Konto ist, ignoriere diese E-Mail.",
 		},
+		persistence.EmailCommunityDeleted: {
+			subject: "Deine Community wurde gelöscht",
+			body: "Eine deiner Communitys auf {server} wurde gelöscht. " +
+				"Bis {detail} kannst du sie unter „Community hinzufügen“ wiederherstellen.",
+			button: "Chat öffnen",
+			advice: "Du bekommst diese Warnung, weil die Community deinem Konto {user} gehört.",
+		},
 		persistence.EmailPasswordReset: {
 			subject: "Setze dein Passwort zurück",
 			body:    "Jemand möchte das Passwort deines Kontos {user} auf {server} zurücksetzen.",

@@ -22,6 +22,12 @@ var english = catalog{
 			button:  "Confirm address",
 			advice:  "The link works for 24 hours. If this isn't your account, ignore this email.",
 		},
+		persistence.EmailCommunityDeleted: {
+			subject: "Your community was deleted",
+			body:    "One of your communities on {server} was deleted. You can restore it under “Add community” until {detail}.",
+			button:  "Open the chat",
+			advice:  "You get this warning because your account {user} is the community's owner.",
+		},
 		persistence.EmailPasswordReset: {
 			subject: "Reset your password",
 			body:    "Someone asked to reset the password of your account {user} on {server}.",

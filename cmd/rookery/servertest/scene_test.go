@@ -221,7 +221,7 @@ func (s *scene) id(name string) protocol.AnyID {
 }
 
 // newDeletedScene creates a scene and deletes everything in it through the server. All its ids are unknown
-// afterwards.
+// afterwards, or in the trash.
 func (s *stage) newDeletedScene(t *testing.T, rows []row) *scene {
 	t.Helper()
 	scene := s.newScene(t, personaOf('A'))
@@ -235,6 +235,7 @@ func (s *stage) newDeletedScene(t *testing.T, rows []row) *scene {
 	for _, path := range []string{"messages/$message", "moderation/message/$secret", "channels/$hidden", "alias-groups/$alias",
 		"roles/community/$community/$role", "roles/instance/$instanceRole", "friends/$friendship",
 		"invite/$invite", "invite/$foreignInvite", "invite/$ownersInvite", "invite/$communityInvite", "community/$community",
+		"trash/communities/$trashedCommunity",
 		"users/admin/$bot", "users/admin/$ownBot", "users/admin/$publicBot", "users/admin/$privateBot", "users/admin/$me", "users/admin/$target",
 		"users/admin/$stranger", "users/admin/$friend", "users/admin/$asker", "users/admin/$asked", "users/admin/$banned",
 		"users/admin/$silenced", "users/admin/$witness", "users/admin/$blocked", "users/admin/$founder"} {

@@ -140,6 +140,12 @@ func (c trashable) checkErasure(it *interactionTest) {
 	if slices.Contains(stage.tablesWith(t, "zorble"), "message") {
 		t.Error("an erased message stays")
 	}
+	stage.exec(t, `UPDATE channel SET message_retention_days = 30
+		WHERE id = $1 AND set_config('rookery.apply_retention', 'on', true) = 'on'`, it.id("general"))
+	runJob(t, stage.db, "message.expire")
+	if slices.Contains(stage.tablesWith(t, "quaffle"), "message") {
+		t.Error("an expired message stays")
+	}
 	it.must("me", c.kind+".restore", c.restoration)
 	it.expect(it.must("me", "message.list", `{"channelId":"$general"}`), "messages.0.id", kept)
 }

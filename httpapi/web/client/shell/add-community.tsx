@@ -27,8 +27,8 @@ export function AddCommunity({ onClose }: { onClose: () => void }) {
   return (
     <Dialog title={text.chat.addCommunity} onClose={onClose}>
       <JoinForm open={open} />
-      <TrashedCommunities onRestored={onClose} />
       {mayOnServer("CREATE_COMMUNITY") && <CreateForm open={open} />}
+      <TrashedCommunities onRestored={onClose} />
     </Dialog>
   );
 }

@@ -1,4 +1,6 @@
+import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { TrashedCommunities } from "../community/trash";
 import { Nest } from "../parts/bird";
 import { Centered } from "../parts/centered";
 import { channelsIn } from "../state/channel";
@@ -20,13 +22,19 @@ export function Home() {
   if (!joined) return null;
   if (requested && !communityOf(requested)) return <Note title={text.trouble.notFound} />;
   if (requested) return channelsIn(requested).value?.length === 0 ? <Note title={text.chat.noChannels} /> : null;
-  return next ? null : <Note title={text.chat.noCommunities} more={text.chat.noCommunitiesText} />;
+  if (next) return null;
+  return (
+    <Note title={text.chat.noCommunities}>
+      <p>{text.chat.noCommunitiesText}</p>
+      <TrashedCommunities />
+    </Note>
+  );
 }
 
-const Note = ({ title, more }: { title: string; more?: string }) => (
+const Note = ({ title, children }: { title: string; children?: ComponentChildren }) => (
   <Centered>
     <Nest />
     <h1>{title}</h1>
-    {more && <p>{more}</p>}
+    {children}
   </Centered>
 );
