@@ -14,6 +14,9 @@ const EmailLowDisk EmailKind = "LOW_DISK"
 // EmailBackupProblem tells the server's owners of a failed or overdue backup, at most once a day.
 const EmailBackupProblem EmailKind = "BACKUP_PROBLEM"
 
+// EmailPendingRetention tells an owner about shorter retention periods, at most once an hour.
+const EmailPendingRetention EmailKind = "PENDING_RETENTION"
+
 var selectOwnerIDs = query(`SELECT id FROM app_user WHERE role = 'OWNER' AND NOT banned`)
 
 // EmailOwners is QueueSecurityNotice for each owner of the server.

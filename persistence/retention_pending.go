@@ -14,9 +14,6 @@ import (
 // and cancel it by choosing the one that applies.
 const retentionDelay = 48 * time.Hour
 
-// EmailPendingRetention tells an owner about shorter retention periods, at most once an hour.
-const EmailPendingRetention EmailKind = "PENDING_RETENTION"
-
 // chosenDays returns an SQL expression: the period of a kind that was last chosen for a row, even if it is pending.
 func chosenDays(row, kind string) string {
 	return `coalesce((SELECT days FROM pending_retention WHERE target_id = ` + row + `.id AND kind = '` + kind + `'), ` +
