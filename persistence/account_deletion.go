@@ -202,8 +202,11 @@ func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 	if role == protocol.RoleOwner && len(otherOwners) == 0 {
 		return protocol.Forbidden(protocol.ReasonLastOwner, "Cannot delete the last owner. Promote another user first.")
 	}
-	mayKnowCommunities := d.By == d.User || slices.Contains(otherOwners, d.By)
-	return refuseDeletingLastAdmin(ctx, tx, d.User, mayKnowCommunities)
+	isSelfOrOwner := d.By == d.User || slices.Contains(otherOwners, d.By)
+	if err := refuseDeletingLastAdmin(ctx, tx, d.User, isSelfOrOwner); err != nil || isSelfOrOwner {
+		return err
+	}
+	return refuseIf(ctx, tx, errDeleteCommunityOwner, selectIsCommunityOwner, d.User)
 }
 
 // LeavingAccounts lists the accounts whose deletion has begun, the oldest first.

@@ -22,19 +22,22 @@ var (
 	// false if $1 is an instance owner. In the order of the conditions, this is about:
 	//   - communities in which $1 cannot read
 	//   - channels: private and hidden ones that $2 can read, and those with messages of $2, whose files and deletion stay with $2
-	//   - direct messages, likewise
+	//   - channels in the trash
+	//   - direct messages, like channels
 	//   - the ownership of a community
 	//   - permissions in communities, such as for the moderation log. A placeholder loses its roles when it is claimed.
 	selectOpensHidden = query(`
 		SELECT NOT ` + isInstanceOwner + ` AND (
-			EXISTS (SELECT FROM membership own JOIN community o ON o.id = own.community_id AND o.deleted_at IS NULL
-				WHERE own.user_id = $2 AND o.id NOT IN (` + permittedCommunities("$1", protocol.ActionReadMessage) + `))
+			EXISTS (SELECT FROM membership own JOIN community c ON c.id = own.community_id AND ` + isLiveOrTrashed + `
+				WHERE own.user_id = $2 AND c.id NOT IN (` + permittedCommunities("$1", protocol.ActionReadMessage) + `))
 			OR EXISTS (SELECT FROM channel ch JOIN community o ON o.id = ch.community_id AND o.deleted_at IS NULL
 				WHERE ch.deleted_at IS NULL AND ch.id NOT IN (SELECT id FROM readable_channels($1)) AND ch.id IN (
 					SELECT channel_id FROM channel_membership WHERE user_id = $2
 					UNION SELECT channel_id FROM permission_override WHERE user_id = $2 AND 'READ_CHANNEL' = ANY (allow)
 					UNION SELECT id FROM readable_channels($2) WHERE EXISTS (SELECT FROM app_user WHERE id = $2 AND NOT placeholder)
 					UNION SELECT channel_id FROM message WHERE author_id = $2))
+			OR EXISTS (SELECT FROM channel c WHERE c.deleted_at IS NOT NULL AND c.kept_until IS NOT NULL
+				AND ` + readsIfRestored("$2") + ` AND NOT ` + readsIfRestored("$1") + `)
 			OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND NOT ` + inGroup("$1") + `
 				AND (` + inGroup("$2") + ` OR g.id IN (SELECT DISTINCT direct_message_group_id FROM message WHERE author_id = $2)))
 			OR EXISTS (SELECT FROM community WHERE owner_id = $2 AND $1 <> $2)
@@ -60,7 +63,7 @@ var (
 // communityActions returns a query: each community of a user with each action that the user's roles allow in it.
 func communityActions(user string) string {
 	return `SELECT a.community_id, unnest(` + roleActions + `) FROM role_assignment a JOIN role r ON r.id = a.role_id
-		JOIN community o ON o.id = a.community_id AND o.deleted_at IS NULL WHERE a.user_id = ` + user
+		JOIN community c ON c.id = a.community_id AND ` + isLiveOrTrashed + ` WHERE a.user_id = ` + user
 }
 
 var errOpensHidden = protocol.Forbidden(protocol.ReasonLinkNeedsOwner, "Only an owner can create this link, because the user has access to "+

@@ -12,7 +12,12 @@ import (
 var ErrCannotOwnCommunity = protocol.Conflict(protocol.ReasonCannotOwnCommunity,
 	"The owner must be a person who can log in and has accepted the community's rules")
 
+var errDeleteCommunityOwner = protocol.Forbidden(protocol.ReasonTargetIsOwner, "Only an instance owner can delete the owner of a community")
+
 var (
+	selectIsCommunityOwner = query(`
+		SELECT EXISTS (SELECT FROM community c WHERE c.owner_id = $1 AND ` + isLiveOrTrashed + ` AND NOT c.removed_by_server)`)
+
 	updateCommunityOwner = query(`
 		UPDATE community SET owner_id = u.id FROM app_user u
 		WHERE community.id = $1 AND u.id = $2 AND NOT (u.banned OR u.placeholder OR u.bot)`)

@@ -14,9 +14,17 @@ const endPublication = `publication = NULL, former_publication = coalesce(public
 // isTrashedChannel is an SQL condition: c is the channel $2 in the trash of the community $1.
 const isTrashedChannel = `c.community_id = $1 AND c.id = $2 AND isfinite(c.kept_until)`
 
+// readsIfRestored returns an SQL condition: the roles and overrides of the deleted channel c let a user read it.
+func readsIfRestored(user string) string {
+	return RowExists(`FROM channel_permission(` + user + `, 'READ_MESSAGE', c.community_id, c.id, ` + isGated + `, c.view_overridden)`)
+}
+
 var (
+	// trashChannel doesn't keep the empty channels of bots, some of which create one for every call.
 	trashChannel = query(`
-		UPDATE channel SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, former_readers = $3, ` + endPublication + ` WHERE id = $1`)
+		UPDATE channel SET deleted_at = $2, former_readers = $3, ` + endPublication + `, kept_until = CASE
+			WHEN created_by_bot IS NULL OR EXISTS (SELECT FROM message WHERE channel_id = $1) THEN ` + endOfTrashPeriod + ` END
+		WHERE id = $1`)
 
 	// orphanForwardsFrom has the content of the channels $1 removed from the forwards in all other places.
 	orphanForwardsFrom = query(`

@@ -17,11 +17,11 @@ func mayRestore(user, isInstanceOwner string) string {
 }
 
 // releaseCommunities returns a statement that leaves the deleted communities c that match a condition to PurgeDeleted, with
-// all their channels. An import may have added some since the deletion.
+// all their channels.
 func releaseCommunities(condition string) string {
 	return query(`
-		WITH released AS (UPDATE community c SET kept_until = NULL WHERE c.deleted_at IS NOT NULL AND ` + condition + ` RETURNING id, deleted_at)
-		UPDATE channel c SET kept_until = NULL, deleted_at = coalesce(c.deleted_at, r.deleted_at) FROM released r WHERE c.community_id = r.id`)
+		WITH released AS (UPDATE community c SET kept_until = NULL WHERE c.deleted_at IS NOT NULL AND ` + condition + ` RETURNING id)
+		UPDATE channel c SET kept_until = NULL FROM released r WHERE c.community_id = r.id`)
 }
 
 var (
@@ -35,7 +35,18 @@ var (
 	releaseUnlessKept = releaseCommunities(`c.id = $1 AND c.kept_until IS NULL`)
 	releaseCommunity  = releaseCommunities(`c.id = $1`)
 
-	removeFromInvites   = query(`DELETE FROM instance_invite_default_community WHERE community_id = $1`)
+	deleteVisitorInvites = query(`
+		DELETE FROM instance_invite WHERE id IN (SELECT (publication ->> 'inviteId')::uuid FROM channel WHERE community_id = $1)`)
+
+	removeFromInvites = query(`
+		WITH removed AS (DELETE FROM instance_invite_default_community WHERE community_id = $1 RETURNING invite_id)
+		UPDATE community SET former_invites = ARRAY (SELECT invite_id FROM removed) WHERE id = $1`)
+
+	restoreInvites = query(`
+		INSERT INTO instance_invite_default_community (id, invite_id, community_id)
+		SELECT gen_random_uuid(), i.id, c.id FROM community c JOIN instance_invite i ON i.id = ANY (c.former_invites) WHERE c.id = $1
+		ON CONFLICT DO NOTHING`)
+
 	selectAliasGroupIDs = query(`SELECT id FROM alias_group WHERE community_id = $1`)
 
 	selectLiveOrTrashedCommunity = query(`SELECT c.id FROM community c WHERE c.id = $1 AND ` + isLiveOrTrashed)
@@ -46,7 +57,7 @@ var (
 
 	// restoreCommunity tries as many names as there are communities, so one is free.
 	restoreCommunity = query(`
-		UPDATE community c SET deleted_at = NULL, kept_until = NULL, name = (
+		UPDATE community c SET deleted_at = NULL, kept_until = NULL, removed_by_server = false, former_invites = NULL, name = (
 			SELECT free.name FROM generate_series(1, (SELECT count(*) FROM community)) AS n,
 				LATERAL (SELECT CASE n WHEN 1 THEN c.name ELSE left(c.name, 99 - length(n::text)) || ' ' || n END) AS free (name)
 			WHERE NOT EXISTS (SELECT FROM community o WHERE o.name = free.name AND o.deleted_at IS NULL) ORDER BY n LIMIT 1)
@@ -73,6 +84,7 @@ func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, d CommunityDelet
 		Until *protocol.Instant
 	}
 	queueRowOrZero(b, &trashed, trashCommunity, d.ID, d.At, d.ByServer)
+	b.Queue(deleteVisitorInvites, d.ID)
 	b.Queue(trashChannelsOfCommunity, d.ID, d.At)
 	b.Queue(releaseUnlessKept, d.ID)
 	b.Queue(orphanForwardsFrom, d.Channels)
@@ -101,6 +113,7 @@ func (db *DB) TrashedCommunities(ctx context.Context, caller protocol.Caller, to
 func (db *DB) RestoreCommunity(ctx context.Context, lease Lease, id protocol.CommunityID, caller protocol.Caller,
 	now protocol.Instant) (rows CommunityRows, err error) {
 	b := &pgx.Batch{}
+	b.Queue(restoreInvites, id)
 	b.Queue(restoreCommunity, id)
 	b.Queue(restoreChannelsOfCommunity, id)
 	rows.queue(b, id, now)

@@ -55,7 +55,7 @@ type ListTrashedCommunities struct {
 	ContinuationToken string `query:"continuationToken" json:"continuationToken" rule:"optional,string"`
 }
 
-// RestoreCommunity brings a community back without its invites and publications. If its name is taken, it gets a number.
+// RestoreCommunity brings a community back with its channels unpublished. If its name is taken, it gets a number.
 type RestoreCommunity GetCommunity
 
 // PurgeCommunity deletes a community in the trash permanently.
@@ -65,6 +65,7 @@ type PurgeCommunity GetCommunity
 var (
 	TrashSettingsGet = Define[None, TrashSettings](Operation{
 		Name: "trash.settings", Method: "GET", Path: "/api/trash/settings", Home: KindEdge, PeopleOnly: true,
+		Revision: 3, // older nodes empty the trash, so clients must promise nothing
 	})
 	TrashSettingsSet = Define[TrashSettings, TrashSettings](Operation{
 		Name: "trash.configure", Method: "PUT", Path: "/api/trash/settings",

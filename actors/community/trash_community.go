@@ -14,7 +14,7 @@ import (
 // The members of a restored community rejoin in batches, because each of their clients then loads it.
 const (
 	rejoinBatch = 200
-	rejoinPause = 50 * time.Millisecond
+	rejoinPause = 250 * time.Millisecond
 )
 
 // rejoinTimer has the members who don't know yet that the community is back.

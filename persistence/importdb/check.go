@@ -18,7 +18,7 @@ var (
 	selectImportReferences = query(`
 		WITH users AS (SELECT id FROM app_user WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
 			aliases AS (SELECT id FROM alias_group WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
-			channels AS (SELECT id FROM channel WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
+			channels AS (SELECT id FROM channel WHERE id = ANY ($1) AND deleted_at IS NULL ORDER BY id FOR KEY SHARE),
 			dm_groups AS (
 				SELECT id FROM direct_message_group g WHERE id = ANY ($1) AND ` + persistence.IsImported("direct_message_group", "g.id") + ` ORDER BY id FOR KEY SHARE)
 		SELECT 'user', id FROM users

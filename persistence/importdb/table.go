@@ -200,7 +200,11 @@ func (c tableColumn) storedValue() string {
 // nameIfMissing is an SQL expression: the name of the column if its target is missing (see referenceKind), else null.
 func (c tableColumn) nameIfMissing() string {
 	id := "i." + c.name
-	isValid := `EXISTS (SELECT FROM ` + c.refTable + ` p WHERE p.id = ` + id + `)`
+	isTarget := `p.id = ` + id
+	if c.refTable == "community" || c.refTable == "channel" {
+		isTarget += ` AND p.deleted_at IS NULL`
+	}
+	isValid := `EXISTS (SELECT FROM ` + c.refTable + ` p WHERE ` + isTarget + `)`
 	switch c.reference {
 	case mayBeMissing, mustExistIfSet:
 		isValid = `(` + id + ` IS NULL OR ` + isValid + `)`

@@ -7,6 +7,7 @@ ALTER TABLE instance_settings ADD COLUMN trash_days integer NOT NULL DEFAULT 14 
 
 ALTER TABLE community
     ADD COLUMN kept_until        timestamptz(3),
+    ADD COLUMN former_invites    uuid[],
     ADD COLUMN removed_by_server boolean NOT NULL DEFAULT false; -- its owner can't restore it
 
 ALTER TABLE channel

@@ -66,6 +66,7 @@ func (c trashable) checkRestore(it *interactionTest) {
 			it.must("witness", "message.list", `{"channelId":"$general"}`).Get("messages.#.[id,spans,attachments,reactions]").Raw,
 			it.must("witness", "search.community", `{"communityId":"$community","q":"before"}`).Get("#.id").Raw,
 			it.must("witness", "file.metadata", `{"id":"$shown"}`).Raw,
+			it.must("owner", "invite.get", `{"code":"$communityInvite"}`).Get("[disabled,defaultCommunities.#.communityId]").Raw,
 			it.must("me", "role.list", `{"communityId":"$community"}`).Raw,
 			it.must("target", "channel.list", `{"communityId":"$community"}`).Raw,
 		}
@@ -155,6 +156,10 @@ func checkTrashAuthority(it *interactionTest) {
 	forbidden := protocol.ErrForbidden.Reason
 	name := it.must("me", "community.get", community).Get("name").Str
 	it.must("founder", "community.delete", community)
+	manager := it.stage.newScene(it.t, personaOf('I'))
+	it.tokens["manager"] = manager.token
+	it.mustFail("manager", "user.delete", `{"id":"$me"}`, protocol.ReasonTargetIsOwner)
+	it.mustFail("manager", "account.resetLink", `{"id":"$silenced"}`, protocol.ReasonLinkNeedsOwner)
 	it.expect(it.must("founder", "trash.communities", `{}`), listed, "")
 	it.expect(it.must("me", "trash.communities", `{}`), listed, "$community")
 	it.mustFail("founder", "community.restore", community, forbidden)

@@ -47,7 +47,7 @@ export function TrashedCommunities({ onRestored }: { onRestored?: () => void }) 
     read("trash.communities", { continuationToken }).then(asPage),
   );
   const restore = async (id: string) => {
-    toast(text.trash.restoredCommunity((await command("community.restore", { id })).name));
+    toast(text.trash.restored((await command("community.restore", { id })).name));
     onRestored?.();
   };
   if (!list.rows?.length && !list.more) return <LoadError of={list.source} />;

@@ -99,7 +99,7 @@ export const reasons: ReasonTexts = {
   REGISTRATION_CLOSED: "Dieser Server nimmt gerade keine neuen Konten auf.",
   RESET_LINK_INVALID: "Dieser Link gilt nicht mehr. Bitte um einen neuen.",
   SETUP_DONE: "Dieser Server ist schon eingerichtet. Lade die Seite neu, um dich anzumelden.",
-  TARGET_IS_OWNER: "Das geht nicht bei einem Eigentümer dieses Servers.",
+  TARGET_IS_OWNER: "Das geht nicht bei einem Eigentümer dieses Servers oder einer Community.",
   TARGET_IS_SELF: "Das geht nicht bei deinem eigenen Konto.",
   USERNAME_TAKEN: "Dieser Name ist vergeben.",
   USER_NOT_FOUND: "Dieses Konto gibt es nicht.",

@@ -10,7 +10,6 @@ export const trash: Texts["trash"] = {
   restore: "Wiederherstellen",
   restoreItem: (name) => `${name} wiederherstellen`,
   restored: (name) => `${name} wurde wiederhergestellt.`,
-  restoredCommunity: (name) => `${name} wurde wiederhergestellt. Die alten Einladungen gelten nicht mehr.`,
   madePrivate: (name) =>
     `${name} wurde als privater Kanal wiederhergestellt, weil geänderte Rollen ihn für mehr Leute geöffnet hätten. Das kannst du in seinen Einstellungen ändern.`,
   purge: "Jetzt löschen",

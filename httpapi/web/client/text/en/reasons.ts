@@ -94,7 +94,7 @@ export const reasons: ReasonTexts = {
   REGISTRATION_CLOSED: "This server isn't accepting new accounts.",
   RESET_LINK_INVALID: "This link is no longer valid. Ask for a new one.",
   SETUP_DONE: "This server is already set up. Reload the page to log in.",
-  TARGET_IS_OWNER: "You can't do that to an owner of this server.",
+  TARGET_IS_OWNER: "You can't do that to an owner of this server or of a community.",
   TARGET_IS_SELF: "You can't do that to your own account.",
   USERNAME_TAKEN: "This username is taken.",
   USER_NOT_FOUND: "This user doesn't exist.",

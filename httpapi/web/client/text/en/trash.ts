@@ -7,7 +7,6 @@ export const trash = {
   restore: "Restore",
   restoreItem: (name: string) => `Restore ${name}`,
   restored: (name: string) => `${name} was restored.`,
-  restoredCommunity: (name: string) => `${name} was restored. Its old invites no longer work.`,
   madePrivate: (name: string) =>
     `${name} was restored as a private channel, because role changes would have opened it to more people. You can change that in its settings.`,
   purge: "Delete now",
