@@ -13,6 +13,9 @@ const maxBackupDownloads = 2
 
 // downloadBackup streams an archive while it's being made, so it needs no disk space.
 func (s *Server) downloadBackup(x *exchange) error {
+	if site := x.r.Header.Get("Sec-Fetch-Site"); (site == "cross-site" || site == "same-site") && bearerToken(x.r) == "" {
+		return errCrossOrigin // checkCrossOrigin allows every GET, but a foreign link must not start a backup
+	}
 	if _, err := s.performHTTP(x, &protocol.BackupDownload.Operation); err != nil {
 		return err
 	}

@@ -13,9 +13,10 @@ var (
 	ensureBackupSeries = query(`INSERT INTO backup_series DEFAULT VALUES ON CONFLICT DO NOTHING`)
 	// The OIDs give a database that was copied with pg_dump or CREATE DATABASE another series.
 	selectBackupState = query(`
-		SELECT left(encode(sha256(convert_to(concat_ws('/', s.id, s.tableoid, d.oid), 'UTF8')), 'hex'), 12), s.other_series,
+		SELECT left(encode(sha256(convert_to(concat_ws('/', s.id, s.tableoid, d.oid), 'UTF8')), 'hex'), 12), s.location, s.other_series,
 			coalesce((SELECT backs_up_to_data_folder FROM instance_settings), true),
-			now(), s.created_at, (SELECT min(created_at) FROM app_user WHERE role = 'OWNER')
+			now(), s.created_at, (SELECT min(created_at) FROM app_user WHERE role = 'OWNER'),
+			coalesce((SELECT ended_at FROM backup_run WHERE kind = 'SCHEDULED' ORDER BY id DESC LIMIT 1), now())
 		FROM backup_series s JOIN pg_database d ON d.datname = current_database()`)
 	selectBackupRuns = query(`
 		SELECT kind, name, started_at, is_running, error, files, missing_files, is_stored FROM backup_run ORDER BY id DESC`)
@@ -25,10 +26,11 @@ var (
 		WITH forgotten AS (
 			DELETE FROM backup_run WHERE id IN (SELECT id FROM backup_run WHERE kind = $1 AND NOT is_stored ORDER BY id DESC OFFSET 100))
 		INSERT INTO backup_run (kind, name, is_running, files, missing_files) VALUES ($1, $2, $3, $4, $5)`)
-	endBackupRun = query(`UPDATE backup_run SET is_running = false, error = $1, files = $2, missing_files = $3 WHERE is_running`)
+	endBackupRun = query(`
+		UPDATE backup_run SET is_running = false, ended_at = now(), error = $1, files = $2, missing_files = $3 WHERE is_running`)
 
 	updateStoredBackups = query(`
-		WITH series AS (UPDATE backup_series SET other_series = $2)
+		WITH series AS (UPDATE backup_series SET other_series = $2, location = $3)
 		UPDATE backup_run SET is_stored = coalesce(name = ANY ($1::text[]), false)`)
 	replaceBackupSeries     = query(`UPDATE backup_series SET id = DEFAULT`)
 	updateDataFolderBackups = query(`UPDATE instance_settings SET backs_up_to_data_folder = $1`)
@@ -40,12 +42,14 @@ var (
 // BackupState is what the database knows about its backups.
 type BackupState struct {
 	Series              string // identifies this database's folder in a destination
+	Location            string // where the runs that are marked as stored were found
 	OtherSeries         int
 	BacksUpToDataFolder bool
 
 	Now        time.Time  // by the clock of Postgres, like the other times
 	FirstStart time.Time  // since the server was created, restored, or upgraded to a release with scheduled backups
 	SetUpAt    *time.Time // nil: the server has no owner yet
+	LastEnd    time.Time  // of the newest scheduled run, if it has ended
 
 	Runs []protocol.Backup // newest first
 }
@@ -55,7 +59,7 @@ func (db *DB) BackupState(ctx context.Context) (s BackupState, err error) {
 	b := &pgx.Batch{}
 	b.Queue(ensureBackupSeries)
 	b.Queue(selectBackupState).QueryRow(func(row pgx.Row) error {
-		return row.Scan(&s.Series, &s.OtherSeries, &s.BacksUpToDataFolder, &s.Now, &s.FirstStart, &s.SetUpAt)
+		return row.Scan(&s.Series, &s.Location, &s.OtherSeries, &s.BacksUpToDataFolder, &s.Now, &s.FirstStart, &s.SetUpAt, &s.LastEnd)
 	})
 	queueList(b, &s.Runs, scanStruct[protocol.Backup], selectBackupRuns)
 	err = db.pool.SendBatch(ctx, b).Close()
@@ -114,8 +118,12 @@ func (l *BackupLock) EndRun(ctx context.Context, result protocol.Backup) error {
 }
 
 // SetStored records what the destination contains, so that showing it takes no request to a bucket.
-func (l *BackupLock) SetStored(ctx context.Context, names []string, otherSeries int) error {
-	return l.exec(ctx, updateStoredBackups, names, otherSeries)
+func (l *BackupLock) SetStored(ctx context.Context, location string, stored []protocol.Backup, otherSeries int) error {
+	names := make([]string, len(stored))
+	for i, b := range stored {
+		names[i] = b.Name
+	}
+	return l.exec(ctx, updateStoredBackups, names, otherSeries, location)
 }
 
 // ReplaceSeries gives the database a new BackupState.Series.

@@ -17,6 +17,9 @@ const EmailBackupProblem EmailKind = "BACKUP_PROBLEM"
 // EmailPendingRetention tells an owner about shorter retention periods, at most once an hour.
 const EmailPendingRetention EmailKind = "PENDING_RETENTION"
 
+// EmailBackupAction tells the server's owners that one of them has downloaded, turned off or deleted backups.
+const EmailBackupAction EmailKind = "BACKUP_ACTION"
+
 var selectOwnerIDs = query(`SELECT id FROM app_user WHERE role = 'OWNER' AND NOT banned`)
 
 // EmailOwners is QueueSecurityNotice for each owner of the server.

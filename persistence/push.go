@@ -60,6 +60,13 @@ var (
 			SELECT FROM refresh_token live WHERE live.user_id = s.user_id AND live.expires_at >= $1
 				AND (live.family_id = s.session_id OR expired.family_id IS DISTINCT FROM s.session_id))`)
 
+	// sweepAbandoned deletes the subscriptions of users who have no session, and have been away for protocol.RefreshLifetime.
+	// Until then, they may have logged out and still need theirs: see LogOut.
+	sweepAbandoned = query(`
+		DELETE FROM push_subscription s USING app_user u
+		WHERE u.id = s.user_id AND s.session_id IS NOT NULL AND greatest(u.last_seen, s.updated_at) < $1::timestamptz - interval '30 days'
+			AND NOT EXISTS (SELECT FROM refresh_token WHERE user_id = u.id)`)
+
 	selectSubscriptions = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
 
 	// selectDelivery returns a Delivery of the notification $1 to the subscription $2, if the user may still read it.

@@ -182,4 +182,12 @@ func TestSubscriptionsExpireWithSessions(t *testing.T) {
 	l.wantSubscribed("after one session has expired", "b", "c")
 	sweepLater()
 	l.wantSubscribed("after the last session has expired")
+
+	l.open(4, "tablet", "d")
+	l.exec(`DELETE FROM refresh_token`)
+	sweepLater()
+	l.wantSubscribed("briefly without a session", "d")
+	l.now = protocol.InstantOf(l.now.Time().Add(protocol.RefreshLifetime + time.Hour))
+	sweepLater()
+	l.wantSubscribed("long without a session")
 }

@@ -39,7 +39,8 @@ var (
 	deleteSalt  = query(`DELETE FROM instance_secret WHERE name = $1`)
 	selectSalts = query(`SELECT name, value FROM instance_secret WHERE name IN ($1, $2)`)
 
-	selectExistingTables = query(`SELECT name FROM unnest($1::text[]) AS name WHERE to_regclass(name) IS NOT NULL`)
+	deleteAllSubscriptions = query(`DELETE FROM push_subscription`)
+	selectExistingTables   = query(`SELECT name FROM unnest($1::text[]) AS name WHERE to_regclass(name) IS NOT NULL`)
 )
 
 // Apply changes the rows of a restore, which may have the schema of any release.
@@ -48,6 +49,7 @@ func (o RestoreOptions) Apply(ctx context.Context, tx pgx.Tx) error {
 	b.Queue(deleteSalt, copySalt)
 	if o.IsCopy {
 		b.Queue(upsertSalt, copySalt, rand.Text())
+		b.Queue(deleteAllSubscriptions) // earlier releases ignore the salt
 	}
 	if o.IsCopy || o.EndsSessions { // the original must not accept the access tokens of a copy
 		b.Queue(upsertSalt, accessSalt, rand.Text())

@@ -165,6 +165,7 @@ CREATE TABLE backup_run (
     kind text NOT NULL,
     name text NOT NULL,
     started_at timestamp with time zone NOT NULL DEFAULT now(),
+    ended_at timestamp with time zone,
     is_running boolean NOT NULL,
     error text NOT NULL DEFAULT ''::text,
     files bigint NOT NULL,
@@ -179,6 +180,7 @@ CREATE TABLE backup_series (
     singleton boolean NOT NULL DEFAULT true,
     id uuid NOT NULL DEFAULT gen_random_uuid(),
     created_at timestamp with time zone NOT NULL DEFAULT now(),
+    location text NOT NULL DEFAULT ''::text,
     other_series integer NOT NULL DEFAULT 0,
     PRIMARY KEY (singleton),
     CHECK (singleton)

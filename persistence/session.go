@@ -221,7 +221,7 @@ func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	for _, sweep := range []string{
 		sweepSubscriptions, sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents,
-		sweepChallenges, sweepReauthentications, sweepDeletedNonces,
+		sweepChallenges, sweepReauthentications, sweepDeletedNonces, sweepAbandoned,
 	} {
 		b.Queue(sweep, now)
 	}

@@ -1,6 +1,8 @@
 package service
 
 import (
+	"context"
+
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -29,6 +31,9 @@ func (s *Service) scheduleBackups(c command[protocol.ScheduleBackups]) (protocol
 	if err := s.cfg.Backups.SetEnabled(c, c.Req.Enabled); err != nil {
 		return protocol.BackupStatus{}, err
 	}
+	if !c.Req.Enabled {
+		s.reportBackupAction(c)
+	}
 	return s.cfg.Backups.Status(c)
 }
 
@@ -36,14 +41,29 @@ func (s *Service) deleteBackups(c command[protocol.None]) (protocol.BackupStatus
 	if err := s.cfg.Backups.DeleteAll(c); err != nil {
 		return protocol.BackupStatus{}, err
 	}
+	s.reportBackupAction(c)
 	return s.cfg.Backups.Status(c)
 }
 
 func (s *Service) checkBackupDownload(command[protocol.None]) (protocol.Success, error) {
-	return protocol.Success{Success: true}, nil
+	return protocol.Success{Success: true}, s.cfg.Backups.CheckDownload()
 }
 
 // grantBackupDownload fails unless the download is in the audit log. Package httpapi sends the archive.
 func (s *Service) grantBackupDownload(c command[protocol.None]) (protocol.None, error) {
-	return protocol.None{}, s.cfg.DB.StoreAudit(c, persistence.AuditOf(c))
+	if err := s.cfg.Backups.CheckDownload(); err != nil {
+		return protocol.None{}, err
+	}
+	if err := s.cfg.DB.StoreAudit(c, persistence.AuditOf(c)); err != nil {
+		return protocol.None{}, err
+	}
+	s.reportBackupAction(c)
+	return protocol.None{}, nil
+}
+
+// reportBackupAction emails the owners, even if the caller has canceled the request.
+func (s *Service) reportBackupAction(ctx context.Context) {
+	if err := s.cfg.DB.EmailOwners(context.WithoutCancel(ctx), persistence.EmailBackupAction, ""); err != nil {
+		s.cfg.Log.Warn("the owners could not be emailed about an action on backups", "error", err)
+	}
 }

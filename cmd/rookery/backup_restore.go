@@ -22,6 +22,7 @@ func restoreCommand() *cli.Command {
 		ArgsUsage: "FILE | DIRECTORY | BUCKET",
 		Flags: []cli.Flag{
 			backupNameFlag(),
+			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of files that a scheduled backup may have lost", HideDefault: true},
 			&cli.BoolFlag{Name: "end-sessions", Usage: "log everyone out, and end push subscriptions and login links"},
 			&cli.BoolFlag{Name: "copy", Usage: "make a test copy, which sends no email or push and deletes no files"},
 		},
@@ -48,8 +49,8 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	if !hasDatabase(cfg) {
-		// Restore checks the archive, too. Checking it here avoids creating a database for a damaged archive.
-		if err := archive.Check(ctx); err != nil {
+		// Checking this early avoids creating a database for a damaged archive.
+		if err := checkBeforeRestore(ctx, command, archive); err != nil {
 			return err
 		}
 		if err := makeDataDir(cfg.data); err != nil {
@@ -72,7 +73,10 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 		return fmt.Errorf("open file storage: %w", err)
 	}
 	defer func() { _ = blobs.Close() }()
-	if err := archive.Restore(ctx, db.DB, blobs); err != nil {
+	if err = checkBeforeRestore(ctx, command, archive); err == nil {
+		err = archive.Restore(ctx, db.DB, blobs)
+	}
+	if err != nil {
 		if ctx.Err() != nil {
 			return errors.New("interrupted: nothing is restored yet, run the same command again")
 		}
@@ -87,6 +91,15 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	err = printSummary(command.Root().Writer, "restored "+archive.Name()+" into "+target, &archive.Summary)
 	printRestoreEffects(command.Root().Writer, archive.Options)
 	return err
+}
+
+// checkBeforeRestore also refuses a partly copied destination, because a finished restore can't be repeated.
+func checkBeforeRestore(ctx context.Context, command *cli.Command, archive *backup.Archive) error {
+	if err := archive.Check(ctx); err != nil || archive.Lost <= int64(command.Uint32(allowMissingFlag)) {
+		return err
+	}
+	return fmt.Errorf("nothing was restored, because %d of %d files are damaged or missing in the backup's folder: copy the whole "+
+		"folder, including files/; if they are lost, add --%s %d", archive.Lost, archive.Files, allowMissingFlag, archive.Lost)
 }
 
 func printRestoreEffects(out io.Writer, options persistence.RestoreOptions) {
@@ -105,6 +118,7 @@ func printRestoreEffects(out io.Writer, options persistence.RestoreOptions) {
 	fmt.Fprintln(out, "automatic deletion pauses for 48 hours: check the retention periods before it resumes")
 	if options.IsCopy {
 		fmt.Fprintln(out, copyNotice)
+		fmt.Fprintln(out, "run it with this release or a later one: a release without --copy treats it as a real server")
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -25,6 +26,8 @@ type Source struct {
 
 	AllowedMissing int64  // how many files the operator knows to be lost; see Summary.CheckMissing
 	EncryptionKey  string // see Manifest.EncryptionKey
+
+	SnapshotTimeout time.Duration // how long a slow output may hold up vacuum and migrations; 0: no limit
 
 	pool *pool // nil: the files go into the archive
 }
@@ -92,6 +95,8 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 
 // addDatabase writes the manifest and the rows of all tables, and makes the list of files for addFiles.
 func (c *creator) addDatabase(ctx context.Context, tx pgx.Tx) error {
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(c.SnapshotTimeout, math.MaxInt64))
+	defer cancel()
 	if _, err := tx.Exec(ctx, copySettings); err != nil {
 		return err
 	}

@@ -46,7 +46,7 @@ func (p Plan) status(state persistence.BackupState) protocol.BackupStatus {
 	s := protocol.BackupStatus{
 		Destination: p.Destination.String(), IsDataFolder: p.IsDataFolder, Keep: p.Keep, OtherSeries: state.OtherSeries,
 		LastAttempt: newest(state, func(b protocol.Backup) bool { return b.Name != "" }),
-		LastSuccess: newest(state, func(b protocol.Backup) bool { return b.HasSucceeded() && (b.IsStored || b.Name == "") }),
+		LastSuccess: newest(state, func(b protocol.Backup) bool { return b.IsStored && !b.IsRunning || b.Name == "" && b.HasSucceeded() }),
 		Stored:      slices.DeleteFunc(append([]protocol.Backup{}, state.Runs...), func(b protocol.Backup) bool { return !b.IsStored }),
 	}
 	if state.SetUpAt != nil && p.Destination != "" && (!p.IsDataFolder || state.BacksUpToDataFolder) {
@@ -60,7 +60,10 @@ func (p Plan) status(state persistence.BackupState) protocol.BackupStatus {
 func (p Plan) next(state persistence.BackupState) time.Time {
 	last := newest(state, func(b protocol.Backup) bool { return b.Kind == protocol.BackupScheduled })
 	since := state.FirstStart
-	if last != nil {
+	needsRetry := last != nil && last.Error != "" && !last.IsStored // repeating a stored backup would displace the older ones
+	if needsRetry {
+		since = state.LastEnd
+	} else if last != nil {
 		since = last.StartedAt.Time()
 	}
 	switch {
@@ -68,7 +71,7 @@ func (p Plan) next(state persistence.BackupState) time.Time {
 		return state.Now
 	case last == nil:
 		return p.Schedule.Next(since.Add(firstDelay).Local())
-	case last.Error != "":
+	case needsRetry:
 		return since.Add(retryDelay)
 	}
 	return p.Schedule.Next(since.Local())
@@ -86,13 +89,15 @@ func (p Plan) health(state persistence.BackupState, s protocol.BackupStatus) pro
 	case isRunning && isOlder(s.LastAttempt.StartedAt.Time(), overdueAfter),
 		!isRunning && isScheduled && isOlder(s.NextAt.Time(), overdueAfter):
 		return protocol.BackupOverdue
-	case s.LastSuccess != nil && (isScheduled || !isOlder(s.LastSuccess.StartedAt.Time(), recentAge)):
+	case s.LastSuccess != nil && !lacksAllFiles(s.LastSuccess) && (isScheduled || !isOlder(s.LastSuccess.StartedAt.Time(), recentAge)):
 		return protocol.BackupOK
 	case isScheduled || state.SetUpAt == nil || !isOlder(*state.SetUpAt, newServerAge):
 		return protocol.BackupPending
 	}
 	return protocol.BackupNone
 }
+
+func lacksAllFiles(b *protocol.Backup) bool { return b.Files > 0 && b.MissingFiles == b.Files }
 
 func newest(state persistence.BackupState, matches func(protocol.Backup) bool) *protocol.Backup {
 	if i := slices.IndexFunc(state.Runs, matches); i >= 0 {

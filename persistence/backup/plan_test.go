@@ -23,6 +23,8 @@ func TestPlan(t *testing.T) {
 	}
 	hanging := scheduled(7, "")
 	hanging[0].IsRunning = true
+	withoutFiles := byCommand(1)
+	withoutFiles[0].Files, withoutFiles[0].MissingFiles = 3, 3
 	schedule, _ := ParseSchedule("0 4 * * *")
 	for name, c := range map[string]struct {
 		age       float64 // of the server, in hours
@@ -37,15 +39,20 @@ func TestPlan(t *testing.T) {
 		"off at 4:00":             {999, true, scheduled(24.5, ""), true, protocol.BackupOK},
 		"off for days":            {999, true, scheduled(72, ""), true, protocol.BackupOverdue},
 		"clock set back":          {999, true, scheduled(-9000, ""), true, protocol.BackupOK},
-		"just failed":             {999, true, scheduled(0.5, "full"), false, protocol.BackupFailed},
-		"retry":                   {999, true, scheduled(1.1, "full"), true, protocol.BackupFailed},
+		"just failed":             {999, true, scheduled(2.5, "full"), false, protocol.BackupFailed},
+		"retry":                   {999, true, scheduled(3.1, "full"), true, protocol.BackupFailed},
 		"hanging":                 {999, true, hanging, true, protocol.BackupOverdue},
 		"upgraded":                {999, false, nil, false, protocol.BackupNone},
 		"cron":                    {999, false, byCommand(100), false, protocol.BackupOK},
+		"without files":           {999, false, withoutFiles, false, protocol.BackupNone},
 		"cron has stopped":        {999, false, byCommand(200), false, protocol.BackupNone},
 	} {
+		var end time.Time
+		if c.runs != nil {
+			end = c.runs[0].StartedAt.Time().Add(2 * time.Hour)
+		}
 		s := Plan{Destination: "/d", IsDataFolder: true, Schedule: schedule}.status(persistence.BackupState{
-			Now: now, FirstStart: ago(c.age), SetUpAt: new(ago(c.age)), BacksUpToDataFolder: c.isEnabled, Runs: c.runs,
+			Now: now, FirstStart: ago(c.age), SetUpAt: new(ago(c.age)), BacksUpToDataFolder: c.isEnabled, Runs: c.runs, LastEnd: end,
 		})
 		if isDue := s.NextAt != nil && !s.NextAt.Time().After(now); isDue != c.isDue || s.Health != c.health {
 			t.Errorf("%s: due %t and %s, want %t and %s", name, isDue, s.Health, c.isDue, c.health)

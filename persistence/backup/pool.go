@@ -1,11 +1,14 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
@@ -27,7 +30,7 @@ func (s series) write(ctx context.Context, source Source, name, previous string)
 		return nil, err
 	}
 	if previous != "" {
-		if err := s.eachFile(ctx, previous, p.remember); err != nil {
+		if err := cmp.Or(s.checkRoomForArchive(previous), s.eachFile(ctx, previous, p.remember)); err != nil {
 			return nil, err
 		}
 	}
@@ -40,6 +43,19 @@ func (s series) write(ctx context.Context, source Source, name, previous string)
 		})
 	})
 	return summary, err
+}
+
+// checkRoomForArchive keeps an attempt that is bound to fail from filling the disk.
+func (s series) checkRoomForArchive(previous string) error {
+	dir := s.destination.Dir()
+	if dir == "" {
+		return nil
+	}
+	info, err := os.Stat(filepath.Join(dir, s.folder, previous+archiveSuffix))
+	if err != nil {
+		return err
+	}
+	return disk.CheckRoom(dir, info.Size())
 }
 
 func (p *pool) has(f pooledFile) bool {

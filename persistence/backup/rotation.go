@@ -1,11 +1,14 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -13,28 +16,38 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// keptManual is how many manual backups are kept besides the scheduled ones.
-const keptManual = 3
+const (
+	keptManual   = 3 // manual backups, besides the scheduled ones
+	keptWhenFull = 2 // scheduled backups that are never deleted to make room
+)
 
 // ownSeries is the series of this database, while this node holds the lock.
 type ownSeries struct {
 	series
-	lock *persistence.BackupLock
-	runs []protocol.Backup // newest first
+	lock     *persistence.BackupLock
+	state    persistence.BackupState // when the series was opened
+	location string                  // the destination and the folder
+	stored   []protocol.Backup       // the complete backups, newest first
 }
+
+var errVanished = errors.New("all earlier backups are gone from the destination: check that its disk is mounted")
 
 var errSharedSeries = errors.New("a clone of this server uses the same folder, so the next backup begins a new one")
 
 // openOwnSeries begins a new series if the current one has a backup that the database has no record of. Then the machine
 // or its Postgres was cloned or rolled back.
-func openOwnSeries(ctx context.Context, db *persistence.DB, lock *persistence.BackupLock, in *blob.Destination) (*ownSeries, error) {
+func openOwnSeries(
+	ctx context.Context, db *persistence.DB, lock *persistence.BackupLock, in *blob.Destination, address blob.Address,
+) (*ownSeries, error) {
 	for {
 		state, err := db.BackupState(ctx)
 		if err != nil {
 			return nil, err
 		}
-		s := &ownSeries{series{in, seriesPrefix + state.Series + "/"}, lock, state.Runs}
-		if _, err := s.provenContents(ctx); !errors.Is(err, errSharedSeries) {
+		folder := seriesPrefix + state.Series + "/"
+		s := &ownSeries{series: series{in, folder}, lock: lock, state: state, location: address.String() + "/" + folder}
+		if found, err := s.provenContents(ctx); !errors.Is(err, errSharedSeries) {
+			s.stored = s.completeIn(found)
 			return s, err
 		}
 		if err := lock.ReplaceSeries(ctx); err != nil {
@@ -47,19 +60,24 @@ func openOwnSeries(ctx context.Context, db *persistence.DB, lock *persistence.Ba
 func (s *ownSeries) provenContents(ctx context.Context) (contents, error) {
 	found, err := s.contents(ctx)
 	for name := range found {
-		if !slices.ContainsFunc(s.runs, func(run protocol.Backup) bool { return run.Name == name }) {
+		if !hasName(s.state.Runs, name) {
 			return nil, errSharedSeries
 		}
 	}
 	return found, err
 }
 
-// add stores a backup, and then deletes those that it replaces.
+func hasName(backups []protocol.Backup, name string) bool {
+	return slices.ContainsFunc(backups, func(b protocol.Backup) bool { return b.Name == name })
+}
+
+func (s *ownSeries) completeIn(found contents) []protocol.Backup {
+	return slices.DeleteFunc(slices.Clone(s.state.Runs), func(b protocol.Backup) bool { return !found.isComplete(b.Name) })
+}
+
+// add stores a backup, and then deletes those that it replaces. An error that comes with a Summary is a warning.
 func (s *ownSeries) add(ctx context.Context, source Source, name string, keep int) (*Summary, error) {
-	kept, err := s.deleteBackups(ctx, keepAll) // what interrupted backups have left
-	if err != nil {
-		return nil, err
-	}
+	_ = s.deleteBackups(ctx, keepAll) // what interrupted backups have left; prune tries again, and reports the error
 	// The empty list keeps a clone from deleting files that this backup has stored, but not listed yet.
 	if err := s.destination.Write(ctx, s.folder+name+listSuffix, func(io.Writer) error { return nil }); err != nil {
 		return nil, err
@@ -67,19 +85,28 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, keep in
 	if _, err := s.provenContents(ctx); err != nil {
 		return nil, err
 	}
-	previous := ""
-	if len(kept) > 0 {
-		previous = kept[0]
+	var previous protocol.Backup
+	var warning error
+	if len(s.stored) > 0 {
+		previous = s.stored[0]
+	} else if s.location == s.state.Location && newest(s.state, func(b protocol.Backup) bool { return b.IsStored }) != nil {
+		warning = errVanished
 	}
-	summary, err := s.write(ctx, source, name, previous)
+	summary, err := s.write(ctx, source, name, previous.Name)
 	if errors.Is(err, protocol.ErrNoDiskSpace) { // after other errors, the next attempt continues with the stored files
-		return nil, errors.Join(err, s.prune(ctx, keepAll))
+		return nil, errors.Join(err, s.prune(ctx, keepFewer(keep)))
 	}
 	if err != nil {
 		return nil, err
 	}
+	if err := summary.CheckMissing(min(previous.MissingFiles, summary.Files-1)); err != nil {
+		warning = errors.Join(warning, fmt.Errorf("%w: check that the file storage is mounted", err))
+	}
 	if err := s.prune(ctx, keepNewest(keep)); err != nil {
-		return nil, fmt.Errorf("the backup is stored, but older ones could not be deleted: %w", err)
+		warning = errors.Join(warning, fmt.Errorf("older backups could not be deleted: %w", err))
+	}
+	if warning != nil {
+		return summary, fmt.Errorf("the backup is stored, but %w", warning)
 	}
 	return summary, nil
 }
@@ -105,18 +132,22 @@ func keepNewest(scheduled int) rotation {
 	}
 }
 
+// keepFewer makes room for the next attempt.
+func keepFewer(limit int) rotation {
+	return func(complete []protocol.Backup) []protocol.Backup {
+		scheduled := slices.DeleteFunc(slices.Clone(complete), func(b protocol.Backup) bool { return b.Kind != protocol.BackupScheduled })
+		return keepNewest(max(keptWhenFull, min(limit, len(scheduled)-1)))(complete)
+	}
+}
+
 // prune deletes backups, and the files that the remaining ones don't need.
 func (s *ownSeries) prune(ctx context.Context, keep rotation) error {
 	unused, err := s.destination.Sizes(ctx, s.poolPath("")) // before the proof, so it has no files of a clone
-	if err != nil {
+	if err := cmp.Or(err, s.deleteBackups(ctx, keep)); err != nil {
 		return err
 	}
-	kept, err := s.deleteBackups(ctx, keep)
-	if err != nil {
-		return err
-	}
-	for _, name := range kept {
-		err := s.eachFile(ctx, name, func(f pooledFile) error {
+	for _, b := range s.stored {
+		err := s.eachFile(ctx, b.Name, func(f pooledFile) error {
 			delete(unused, f.path)
 			return nil
 		})
@@ -127,27 +158,40 @@ func (s *ownSeries) prune(ctx context.Context, keep rotation) error {
 	return s.deleteIn(ctx, s.poolPath(""), slices.Collect(maps.Keys(unused)))
 }
 
-// deleteBackups returns the names of the remaining backups, newest first.
-func (s *ownSeries) deleteBackups(ctx context.Context, keep rotation) (kept []string, err error) {
+// deleteBackups records which backups remain, even if it can't delete some.
+func (s *ownSeries) deleteBackups(ctx context.Context, keep rotation) error {
 	found, err := s.provenContents(ctx)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	for _, b := range keep(slices.DeleteFunc(slices.Clone(s.runs), func(b protocol.Backup) bool { return !found.isComplete(b.Name) })) {
-		kept = append(kept, b.Name)
-		delete(found, b.Name)
-	}
-	for _, entries := range found {
-		if err := s.deleteIn(ctx, s.folder, entries); err != nil {
-			return nil, err
+	others, err := s.otherFolders(ctx)
+	kept := keep(s.completeIn(found))
+	for name, entries := range found {
+		if hasName(kept, name) {
+			continue
+		}
+		if deleteErr := s.deleteIn(ctx, s.folder, entries); deleteErr != nil {
+			err = deleteErr
+		} else {
+			delete(found, name)
 		}
 	}
+	s.stored = s.completeIn(found)
+	return cmp.Or(err, s.lock.SetStored(ctx, s.location, s.stored, len(others)))
+}
+
+func (s *ownSeries) otherFolders(ctx context.Context) ([]string, error) {
 	folders, err := seriesFolders(ctx, s.destination)
-	if err != nil {
-		return nil, err
+	return slices.DeleteFunc(folders, func(folder string) bool { return folder == s.folder }), err
+}
+
+// clearDataFolder also deletes the other series, which in a data folder are from before a restore.
+func (s *ownSeries) clearDataFolder(ctx context.Context) error {
+	others, err := s.otherFolders(ctx)
+	for _, folder := range others {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(s.destination.Dir(), folder)))
 	}
-	others := slices.DeleteFunc(folders, func(folder string) bool { return folder == s.folder })
-	return kept, s.lock.SetStored(ctx, kept, len(others))
+	return errors.Join(err, s.prune(ctx, keepNone))
 }
 
 func (s *ownSeries) deleteIn(ctx context.Context, folder string, paths []string) error {

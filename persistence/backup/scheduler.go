@@ -23,6 +23,8 @@ const (
 	CheckInterval = time.Minute
 
 	maxDuration = 24 * time.Hour // of a backup or a download, during which deleted files stay in the storage
+
+	maxDownloadSnapshot = time.Hour
 )
 
 // Scheduler makes the backups of a running server. Each node has one. It is safe for concurrent use.
@@ -133,15 +135,17 @@ func (s *Scheduler) run(lock *persistence.BackupLock, name string) {
 		return err
 	})
 	var result protocol.Backup
+	if summary != nil {
+		result.Files, result.MissingFiles = summary.Files, summary.Missing
+	}
 	log := s.log.With("name", name, "destination", s.plan.Destination.String())
 	switch {
 	case s.lifetime.Err() != nil:
 		return // the next holder of the lock records the interruption
 	case err != nil:
-		result.Error = strings.ToValidUTF8(persistence.OneLine(err).Error(), "?")
-		log.Error("the backup has failed", "error", err)
+		result.Error = strings.ToValidUTF8(blob.RedactURLs(persistence.OneLine(err).Error()), "?")
+		log.Error("the backup has a problem", "error", result.Error)
 	default:
-		result.Files, result.MissingFiles = summary.Files, summary.Missing
 		log.Info("backed up", "files", summary.Files, "missing_files", summary.Missing)
 	}
 	if err := lock.EndRun(s.lifetime, result); err != nil {
@@ -160,7 +164,7 @@ func (s *Scheduler) withSeries(ctx context.Context, lock *persistence.BackupLock
 		return err
 	}
 	defer destination.Close()
-	own, err := openOwnSeries(ctx, s.source.DB, lock, destination)
+	own, err := openOwnSeries(ctx, s.source.DB, lock, destination, s.plan.Destination)
 	if err != nil {
 		return err
 	}
@@ -178,7 +182,7 @@ func (s *Scheduler) SetEnabled(ctx context.Context, isEnabled bool) error {
 	return s.start(ctx, protocol.BackupScheduled) // if one is due
 }
 
-// DeleteAll deletes this server's backups in the data folder. Owners can't delete those in the operator's destination.
+// DeleteAll deletes the backups in the data folder. Owners can't delete those in the operator's destination.
 func (s *Scheduler) DeleteAll(ctx context.Context) error {
 	if !s.plan.IsDataFolder {
 		return protocol.ErrBackupSetting
@@ -189,14 +193,24 @@ func (s *Scheduler) DeleteAll(ctx context.Context) error {
 	}
 	defer lock.Release()
 	ctx = s.lifetime // deleting many files can take longer than the request
-	return s.withSeries(ctx, lock, func(own *ownSeries) error { return own.prune(ctx, keepNone) })
+	return s.withSeries(ctx, lock, func(own *ownSeries) error { return own.clearDataFolder(ctx) })
+}
+
+// CheckDownload returns an error if the operator doesn't let owners have an archive, which contains the server's keys.
+func (s *Scheduler) CheckDownload() error {
+	if s.plan.IsOff {
+		return protocol.ErrBackupSetting
+	}
+	return nil
 }
 
 // Download writes a new archive that contains all files.
 func (s *Scheduler) Download(ctx context.Context, to io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, maxDuration)
 	defer cancel()
-	summary, err := Create(ctx, s.source, to)
+	source := s.source
+	source.SnapshotTimeout = maxDownloadSnapshot
+	summary, err := Create(ctx, source, to)
 	if err == nil {
 		summary.Record(ctx, s.source.DB, protocol.BackupDownloaded)
 	}

@@ -1,7 +1,9 @@
 package backup_test
 
 import (
+	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -64,7 +66,7 @@ func (s scheduled) await(startErr error) protocol.BackupStatus {
 }
 
 func (s scheduled) makeDue() {
-	s.exec(`UPDATE backup_series SET created_at = '2001-01-01'; UPDATE backup_run SET started_at = '2001-01-01'`)
+	s.exec(`UPDATE backup_series SET created_at = '2001-01-01'; UPDATE backup_run SET started_at = '2001-01-01', ended_at = '2001-01-01'`)
 }
 
 func (s scheduled) night() protocol.BackupStatus {
@@ -123,6 +125,65 @@ func TestRotation(t *testing.T) {
 	}
 	s.expectEntries("2*", 2*2)
 	s.expectEntries("files/*/*", 2)
+}
+
+// expectWarning makes a scheduled backup that must be stored, and not be retried.
+func (s scheduled) expectWarning(text string) {
+	s.t.Helper()
+	status := s.night()
+	s.exec(`UPDATE backup_run SET ended_at = '2001-01-01'`)
+	last := s.await(s.Check(s.t.Context())).LastSuccess
+	if status.Health != protocol.BackupFailed || last == nil || *last != *status.LastAttempt || !strings.Contains(last.Error, text) {
+		s.t.Fatalf("%s after %+v, and then %+v, want %q", status.Health, status.LastAttempt, last, text)
+	}
+}
+
+func TestUnmountedDisks(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	s.night()
+	s.must(os.RemoveAll(s.expectEntries("", 1)[0]))
+	s.expectWarning("earlier backups are gone")
+
+	s.exec(`UPDATE file SET storage_path = storage_path || 'x' WHERE size <> 5`)
+	s.expectWarning("2 of 3 files are missing")
+	if status := s.night(); status.Health != protocol.BackupOK {
+		t.Errorf("with the same files missing: %+v", status.LastAttempt)
+	}
+	s.exec(`DELETE FROM file WHERE size = 5`)
+	s.expectWarning("2 of 2 files are missing")
+
+	s.exec(`DELETE FROM file`)
+	if status := s.schedule(t.TempDir()).night(); status.Health != protocol.BackupOK {
+		t.Errorf("in another destination: %+v", status.LastAttempt)
+	}
+}
+
+func TestDeleteAllAfterRestore(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	s.night()
+	restored, _ := restoreFrom(t, s.to, "", persistence.RestoreOptions{})
+	plan := backup.Plan{Destination: blob.Address(s.to), IsDataFolder: true}
+	s.must(backup.NewScheduler(plan, backup.Source{DB: restored.db}, nil).DeleteAll(t.Context()))
+	s.expectEntries("", 0)
+}
+
+func TestErrorIsRedacted(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	s.exec(`UPDATE file SET storage_path = 'http://127.0.0.1/a?sig=secret' WHERE size = 5`)
+	if text := s.night().LastAttempt.Error; !strings.Contains(text, "127.0.0.1/a") || strings.Contains(text, "secret") {
+		t.Errorf("got %q", text)
+	}
+}
+
+func TestSnapshotTimeout(t *testing.T) {
+	t.Parallel()
+	source := backup.Source{DB: pgtest.New(t), SnapshotTimeout: time.Nanosecond}
+	if _, err := backup.Create(t.Context(), source, io.Discard); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("got %v", err)
+	}
 }
 
 func TestSharedDestination(t *testing.T) {
@@ -198,6 +259,10 @@ func TestRequestsToBucket(t *testing.T) {
 	var requests atomic.Int64
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		requests.Add(1)
+		if r.Method == http.MethodDelete {
+			w.WriteHeader(http.StatusForbidden)
+			return
+		}
 		httputil.NewSingleHostReverseProxy(target).ServeHTTP(w, r)
 	}))
 	defer proxy.Close()
@@ -213,6 +278,7 @@ func TestRequestsToBucket(t *testing.T) {
 	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 20 {
 		t.Errorf("%d requests for %+v", requests.Load(), status.LastAttempt)
 	}
+	s.expectWarning("could not be deleted")
 	restored, _ := restoreFrom(t, s.to, "", persistence.RestoreOptions{})
 	expectSame(t, "content", restored.content(), s.content())
 }

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	cloudblob "gocloud.dev/blob"
@@ -47,6 +48,11 @@ func (a Address) String() string {
 	}
 	return string(a)
 }
+
+var urlWithSecrets = regexp.MustCompile(`(\w://)(?:[^\s"/]*@)?([^\s"?#]*)[^\s"]*`)
+
+// RedactURLs removes the login, query and fragment of each URL in a text. The errors of libraries can quote signed URLs.
+func RedactURLs(text string) string { return urlWithSecrets.ReplaceAllString(text, "$1$2") }
 
 // Destination is a folder or a bucket for backups. It is safe for concurrent use.
 type Destination struct {

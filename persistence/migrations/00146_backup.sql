@@ -11,6 +11,7 @@ CREATE TABLE backup_series (
     singleton    boolean     PRIMARY KEY DEFAULT true CHECK (singleton),
     id           uuid        NOT NULL DEFAULT gen_random_uuid(),
     created_at   timestamptz NOT NULL DEFAULT now(),
+    location     text        NOT NULL DEFAULT '', -- of the stored backups
     other_series integer     NOT NULL DEFAULT 0 -- in the same destination
 );
 
@@ -19,6 +20,7 @@ CREATE TABLE backup_run (
     kind          text        NOT NULL CHECK (kind IN ('SCHEDULED', 'MANUAL', 'COMMAND', 'DOWNLOAD')),
     name          text        NOT NULL,
     started_at    timestamptz NOT NULL DEFAULT now(),
+    ended_at      timestamptz,
     is_running    boolean     NOT NULL,
     error         text        NOT NULL DEFAULT '',
     files         bigint      NOT NULL,

@@ -52,7 +52,7 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/inbox"
 	case persistence.EmailLowDisk:
 		path = "/instance/overview"
-	case persistence.EmailBackupProblem:
+	case persistence.EmailBackupProblem, persistence.EmailBackupAction:
 		path = "/instance/backups"
 	case testKind, persistence.EmailPendingRetention:
 		path = "/"

@@ -36,10 +36,17 @@ var german = catalog{
 			advice:  "Der Link gilt einmal und für eine Stunde. Wenn du das nicht warst, ignoriere diese E-Mail. Dein Passwort bleibt dann gleich.",
 		},
 		persistence.EmailBackupProblem: {
-			subject: "Ein Backup ist fehlgeschlagen oder überfällig",
-			body:    "{server} konnte sein Backup nicht abschließen. Bis das gelingt, ist alles seit dem letzten Backup ungesichert.",
+			subject: "Es gibt ein Problem mit den Backups",
+			body:    "Das letzte Backup von {server} ist fehlgeschlagen, überfällig oder endete mit einer Warnung. Es droht Datenverlust.",
 			button:  "Backups ansehen",
 			advice:  "Du bekommst diese Warnung, weil der Server deinem Konto {user} gehört. Sie kommt höchstens einmal am Tag.",
+		},
+		persistence.EmailBackupAction: {
+			subject: "Backups wurden heruntergeladen, ausgeschaltet oder gelöscht",
+			body: "Jemand, dem {server} gehört, hat ein Backup heruntergeladen, geplante Backups ausgeschaltet oder die " +
+				"gespeicherten gelöscht. Das Audit-Log zeigt, wer was getan hat.",
+			button: "Backups ansehen",
+			advice: "Wenn dich das überrascht, wende dich an den Betreiber. Wer ein Backup hat, kann jedes Konto benutzen.",
 		},
 		persistence.EmailPendingRetention: {
 			subject: "Eine Aufbewahrungsfrist wurde verkürzt",

@@ -35,10 +35,17 @@ var english = catalog{
 			advice:  "The link works once, for one hour. If you didn't ask for it, ignore this email. Your password won't change.",
 		},
 		persistence.EmailBackupProblem: {
-			subject: "A backup has failed or is overdue",
-			body:    "{server} couldn't finish its backup. Until it can, you could lose everything since the last one.",
+			subject: "There's a problem with backups",
+			body:    "The last backup of {server} failed, is overdue or ended with a warning. Until that's fixed, you could lose data.",
 			button:  "View backups",
 			advice:  "You get this warning because your account {user} is an owner of the server. It comes at most once a day.",
+		},
+		persistence.EmailBackupAction: {
+			subject: "An owner downloaded, turned off or deleted backups",
+			body: "An owner of {server} downloaded a backup, turned off scheduled backups or deleted the stored ones. " +
+				"The audit log shows who did what.",
+			button: "View backups",
+			advice: "If you didn't expect this, tell the server's operator. Anyone who has a backup can act as any user.",
 		},
 		persistence.EmailPendingRetention: {
 			subject: "A retention period was shortened",

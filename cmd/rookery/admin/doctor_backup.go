@@ -24,7 +24,7 @@ func (e *examination) checkBackups(ctx context.Context) {
 		e.ok(subject, "turned off with --backup-to")
 	case s.Health == protocol.BackupFailed:
 		e.problem(subject, "fix the cause, then choose Back up now in the server settings",
-			"the last backup to %s has failed: %s", s.Destination, cmp.Or(s.LastAttempt.Error, "another attempt is running"))
+			"the last backup to %s had a problem: %s", s.Destination, cmp.Or(s.LastAttempt.Error, "another attempt is running"))
 	case s.Health == protocol.BackupOverdue:
 		e.problem(subject, "see the server's log", "the backup to %s is overdue", s.Destination)
 	case s.Health == protocol.BackupOK:
@@ -42,7 +42,7 @@ func (e *examination) checkBackups(ctx context.Context) {
 	}
 	if s.OtherSeries > 0 {
 		e.note(subject, "see rookery backup list, and delete the folders that no one needs",
-			"the destination also has backups of another server, or from before a restore, which this server never deletes")
+			"the destination also has backups of another server, or from before a restore, which are never deleted automatically")
 	}
 }
 

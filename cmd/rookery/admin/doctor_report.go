@@ -2,9 +2,9 @@ package admin
 
 import (
 	"context"
-	"regexp"
 	"time"
 
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -55,15 +55,12 @@ func (d *Doctor) examine(ctx context.Context) []finding {
 	return e.findings
 }
 
-// urlWithSecrets matches a URL, and captures all but its login, query and fragment. The errors of libraries can quote signed URLs.
-var urlWithSecrets = regexp.MustCompile(`(\w://)(?:[^\s"/]*@)?([^\s"?#]*)[^\s"]*`)
-
 // forOwners sorts findings by urgency, and removes what only the operator may see.
 func forOwners(findings []finding) (shown []protocol.Finding) {
 	for _, state := range []string{stateProblem, stateNote, stateOK} {
 		for _, f := range findings {
 			if f.State == state {
-				f.Text, f.Remedy = urlWithSecrets.ReplaceAllString(f.Text, "$1$2"), urlWithSecrets.ReplaceAllString(f.Remedy, "$1$2")
+				f.Text, f.Remedy = blob.RedactURLs(f.Text), blob.RedactURLs(f.Remedy)
 				shown = append(shown, protocol.Finding(f))
 			}
 		}

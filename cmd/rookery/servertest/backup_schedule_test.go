@@ -82,7 +82,7 @@ func TestFailedBackup(t *testing.T) {
 	awaitBackups(t, owner.api, protocol.BackupFailed)
 	stopNodes(t, s.node)
 	s.start() // instead of waiting for the next check
-	owner.receive(owner.address, "backup has failed")
+	owner.receive(owner.address, "problem with backups")
 	if !strings.Contains(getOK(t, "http://"+metrics+"/metrics"), `rookery_backup_problem{problem="failed"} 1`) {
 		t.Error("the metrics don't show the failure")
 	}
@@ -92,6 +92,41 @@ func TestFailedBackup(t *testing.T) {
 	owner.expect("", "POST /api/instance/backups")
 	awaitBackups(t, owner.api, protocol.BackupOK)
 	owner.expect("BACKUP_SETTING", "DELETE /api/instance/backups")
+}
+
+func TestOwnersActOnBackups(t *testing.T) {
+	t.Parallel()
+	s := newEmailStage(t, "--backup-to=")
+	owner := s.ownerWithAddress(t)
+	for site, want := range map[string]int{"cross-site": 403, "same-site": 403, "same-origin": 200} {
+		res := fetch(t, "GET", s.url()+"/api/instance/backups/download", "", "Cookie: access_token="+s.owner.Token, "Sec-Fetch-Site: "+site)
+		if res.StatusCode != want {
+			t.Errorf("%s: got %d, want %d", site, res.StatusCode, want)
+		}
+	}
+	if err := owner.api.Call(within(t), "PUT", "/api/instance/backups/schedule", protocol.ScheduleBackups{}, nil); err != nil {
+		t.Fatal(err)
+	}
+	owner.expect("", "DELETE /api/instance/backups")
+	owner.expectRows(3, `SELECT FROM outgoing_email WHERE user_id = $1 AND kind = 'BACKUP_ACTION'`)
+}
+
+func TestRestoreWithoutPool(t *testing.T) {
+	t.Parallel()
+	to := t.TempDir()
+	n := startNode(t, "--database-url", pgtest.URL(t), "--backup-to", to)
+	owner := newAvatarTest(t, n).owner
+	avatar := map[string]any{"resourceType": "USER_AVATAR", "resourceId": owner.UserID}
+	uploader{t, n, owner.Token}.mustUpload("a.png", "image/png", pixel, avatar)
+	callExpecting(t, n.api().WithToken(owner.Token), "", "POST /api/instance/backups")
+	awaitBackups(t, n.api().WithToken(owner.Token), protocol.BackupOK)
+	pools, _ := filepath.Glob(filepath.Join(to, "*", "files"))
+	if err := os.RemoveAll(pools[0]); err != nil {
+		t.Fatal(err)
+	}
+	restore := []string{"restore", "--data", t.TempDir(), "--database-url", pgtest.URL(t), to}
+	expectCommandError(t, "add --allow-missing 1", restore...)
+	runCommand(t, append(restore, "--allow-missing", "1")...)
 }
 
 func TestDoctorAndBackups(t *testing.T) {
@@ -117,6 +152,7 @@ func TestRestoreOptions(t *testing.T) {
 		t.Fatal(download.StatusCode, err)
 	}
 	owner.expectRows(1, `SELECT FROM audit_entry WHERE kind = 'backup.download' AND actor_id = $1`)
+	owner.receive(owner.address, "An owner downloaded")
 	restore := func(option string) {
 		stopNodes(t, s.node)
 		s.database = pgtest.URL(t)
@@ -135,6 +171,8 @@ func TestRestoreOptions(t *testing.T) {
 		t.Fatal(err)
 	}
 	owner.api = s.api().WithToken(token)
+	owner.expectRows(0, `SELECT FROM push_subscription WHERE user_id = $1`)
+	browser.subscribe(&socketClient{t: t, api: owner.api})
 	owner.forgot(owner.address)
 	db := connectDatabase(t, s.database)
 	await(t, "the email is dropped", func() (isDropped bool) {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -149,6 +150,28 @@ func TestOwnerGetsEmailAboutLowDisk(t *testing.T) {
 		t.Errorf("the email doesn't name the free space: %s", text)
 	}
 	member.expectRows(0, `SELECT FROM outgoing_email WHERE user_id = $1 AND kind = 'LOW_DISK'`)
+}
+
+func TestFullBackupDisk(t *testing.T) {
+	t.Parallel()
+	to, database := mountDisk(t, "8m"), pgtest.URL(t)
+	n := startNode(t, "--database-url", database, "--backup-to", to)
+	owner, db := n.api().WithToken(newAvatarTest(t, n).owner.Token), connectDatabase(t, database)
+	for i, want := range []int{1, 2, 3, 4, 3, 2, 2} {
+		health := protocol.BackupOK
+		if i >= 4 {
+			health = protocol.BackupFailed
+			fillDisk(t, filepath.Join(to, "filler"))
+		}
+		callExpecting(t, owner, "", "POST /api/instance/backups")
+		const awaitAsScheduled = `SELECT pg_advisory_xact_lock(x'6261636b'::integer, 1); UPDATE backup_run SET kind = 'SCHEDULED'`
+		if _, err := db.Exec(within(t), awaitAsScheduled); err != nil {
+			t.Fatal(err)
+		}
+		if status := awaitBackups(t, owner, health); len(status.Stored) != want {
+			t.Fatalf("attempt %d has left %d backups, want %d: %+v", i, len(status.Stored), want, status.LastAttempt)
+		}
+	}
 }
 
 // expectRetryable reports whether a request failed. It fails the test if the error does not say that the client may retry.

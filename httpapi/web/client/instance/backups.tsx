@@ -53,7 +53,9 @@ export function Backups() {
         <>
           <Warnings {...status} />
           <Summary status={status} onChange={onChange} />
-          {status.stored.length > 0 && <Stored status={status} onChange={onChange} />}
+          {(status.stored.length > 0 || (status.isDataFolder && status.otherSeries > 0)) && (
+            <Stored status={status} onChange={onChange} />
+          )}
         </>
       ) : (
         <LoadError of={loaded} />
@@ -122,11 +124,13 @@ function Summary({ status, onChange }: Props) {
       )}
       {status.destination && <Row title={words.destination} hint={status.destination} />}
       {status.otherSeries > 0 && <Row title={words.others} hint={words.othersHint} />}
-      <Row title={words.downloadTitle} hint={words.downloadHint}>
-        <Button icon={Download} onClick={() => download().catch(toastFailure)}>
-          {words.download}
-        </Button>
-      </Row>
+      {status.health !== "OFF" && (
+        <Row title={words.downloadTitle} hint={words.downloadHint}>
+          <Button icon={Download} onClick={() => download().catch(toastFailure)}>
+            {words.download}
+          </Button>
+        </Row>
+      )}
     </Rows>
   );
 }

@@ -6,7 +6,7 @@ export const backup: Texts["backup"] = {
   backUpNow: "Jetzt sichern",
   running: "Backup läuft …",
   warnings: {
-    FAILED: "Das letzte Backup ist fehlgeschlagen",
+    FAILED: "Beim letzten Backup gab es ein Problem",
     OVERDUE: "Ein Backup ist überfällig",
     NONE: "Dieser Server hat kein aktuelles Backup",
   },
@@ -29,7 +29,7 @@ export const backup: Texts["backup"] = {
   destination: "Ziel",
   others: "Andere Backups",
   othersHint:
-    "Im Ziel liegen auch Backups eines anderen Servers oder von vor einer Wiederherstellung. Sie bleiben, bis der Betreiber sie löscht.",
+    "Im Ziel liegen auch Backups eines anderen Servers oder von vor einer Wiederherstellung. Sie werden nicht automatisch gelöscht.",
   downloadTitle: "Neues Backup herunterladen",
   downloadHint: "Halte die Datei geheim. Wer sie hat, kann alle Nachrichten lesen und jedes Konto benutzen.",
   download: "Herunterladen",
@@ -38,5 +38,5 @@ export const backup: Texts["backup"] = {
   freeSpaceHint: "Gelöschte Dateien belegen Platz, solange ein Backup sie enthält.",
   deleteAll: "Backups löschen",
   deleteTitle: "Alle gespeicherten Backups löschen?",
-  deleteNote: "Du kannst sie dann nicht mehr wiederherstellen. Das lässt sich nicht rückgängig machen.",
+  deleteNote: "Das gilt auch für Backups von vor einer Wiederherstellung und lässt sich nicht rückgängig machen.",
 };

@@ -4,7 +4,7 @@ export const backup = {
   backUpNow: "Back up now",
   running: "Backing up…",
   warnings: {
-    FAILED: "The last backup failed",
+    FAILED: "The last backup had a problem",
     OVERDUE: "A backup is overdue",
     NONE: "This server has no recent backup",
   },
@@ -26,7 +26,7 @@ export const backup = {
   destination: "Destination",
   others: "Other backups",
   othersHint:
-    "The destination also has backups of another server, or from before a restore. They stay until the operator deletes them.",
+    "The destination also has backups of another server, or from before a restore. They aren't deleted automatically.",
   downloadTitle: "Download a new backup",
   downloadHint: "Keep the file secret. Anyone who has it can read all messages and act as any user.",
   download: "Download",
@@ -35,5 +35,5 @@ export const backup = {
   freeSpaceHint: "Deleted files take up space as long as a backup contains them.",
   deleteAll: "Delete backups",
   deleteTitle: "Delete all stored backups?",
-  deleteNote: "You won't be able to restore them. This can't be undone.",
+  deleteNote: "This includes any backups from before a restore. It can't be undone.",
 };
