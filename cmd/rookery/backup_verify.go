@@ -12,6 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/persistence/disk"
 )
 
+const maxListedFiles = 20
+
 // verifyBackup implements "rookery backup verify". It checks that the archive is undamaged and has its files, and then
 // restores its rows into a temporary database as a test.
 func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, source string) error {
@@ -27,8 +29,13 @@ func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, source
 	}
 	file := archive.Name()
 	if archive.Lost > 0 {
-		return fmt.Errorf("%d files of %s are damaged or missing in its folder: move that folder away, and make a new backup",
-			archive.Lost, file)
+		progress.clear()
+		paths := archive.LostPaths()
+		for _, path := range paths[:min(len(paths), maxListedFiles)] {
+			fmt.Fprintln(command.Root().Writer, "damaged or missing:", path)
+		}
+		return fmt.Errorf("%s has damaged or missing files (%d of %d): delete them from the destination, and the next backup "+
+			"copies them again", file, archive.Lost, archive.Files)
 	}
 	if err := archive.CheckMissing(int64(command.Uint32(allowMissingFlag))); err != nil {
 		return fmt.Errorf("%s is not a full backup, because %w: create a new one with the server's --files or --blob-url; "+

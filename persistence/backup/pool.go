@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
@@ -132,6 +133,15 @@ func (a *Archive) checkPool(ctx context.Context) (intact int64, err error) {
 		return err
 	})
 	return intact, err
+}
+
+// LostPaths returns where the destination should have the files that Check has found to be damaged or missing.
+func (a *Archive) LostPaths() (paths []string) {
+	for path := range a.skipped {
+		paths = append(paths, a.series.poolPath(path))
+	}
+	slices.Sort(paths)
+	return paths
 }
 
 // readPool calls read with each file that an archive has in the pool, except those that checkPool has found to be lost.

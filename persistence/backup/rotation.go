@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -93,7 +94,9 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, keep in
 		warning = errVanished
 	}
 	summary, err := s.write(ctx, source, name, previous.Name)
-	if errors.Is(err, protocol.ErrNoDiskSpace) { // after other errors, the next attempt continues with the stored files
+	if full, ok := errors.AsType[*disk.FullError](err); ok { // after other errors, the next attempt continues with the stored files
+		err = fmt.Errorf("the backup doesn't fit in %s: %d MB are free, and copies of uploads must leave %d MB, the archive %d MB",
+			full.Dir, full.Free>>20, (2*full.Reserve())>>20, full.Reserve()>>20)
 		return nil, errors.Join(err, s.prune(ctx, keepFewer(keep)))
 	}
 	if err != nil {

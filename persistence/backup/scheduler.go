@@ -93,10 +93,20 @@ func (s *Scheduler) Check(ctx context.Context) error {
 	return err
 }
 
+var errTestCopy = protocol.Conflict(protocol.ReasonBackupSetting, "A test copy has no backups until the operator runs rookery end-copy")
+
+// refusal explains why the plan rules out a request.
+func (s *Scheduler) refusal() error {
+	if s.source.DB.IsCopy() {
+		return errTestCopy
+	}
+	return protocol.ErrBackupSetting
+}
+
 // Start starts a manual backup, unless a backup is running.
 func (s *Scheduler) Start(ctx context.Context) error {
 	if s.plan.Destination == "" {
-		return protocol.ErrBackupSetting
+		return s.refusal()
 	}
 	return s.start(ctx, protocol.BackupManual)
 }
@@ -174,7 +184,7 @@ func (s *Scheduler) withSeries(ctx context.Context, lock *persistence.BackupLock
 // SetEnabled turns the scheduled backups into the data folder on or off.
 func (s *Scheduler) SetEnabled(ctx context.Context, isEnabled bool) error {
 	if !s.plan.IsDataFolder {
-		return protocol.ErrBackupSetting
+		return s.refusal()
 	}
 	if err := s.source.DB.SetBacksUpToDataFolder(ctx, isEnabled); err != nil {
 		return err
@@ -185,7 +195,7 @@ func (s *Scheduler) SetEnabled(ctx context.Context, isEnabled bool) error {
 // DeleteAll deletes the backups in the data folder. Owners can't delete those in the operator's destination.
 func (s *Scheduler) DeleteAll(ctx context.Context) error {
 	if !s.plan.IsDataFolder {
-		return protocol.ErrBackupSetting
+		return s.refusal()
 	}
 	lock, err := s.source.DB.LockBackups(ctx)
 	if err != nil {
@@ -199,7 +209,7 @@ func (s *Scheduler) DeleteAll(ctx context.Context) error {
 // CheckDownload returns an error if the operator doesn't let owners have an archive, which contains the server's keys.
 func (s *Scheduler) CheckDownload() error {
 	if s.plan.IsOff {
-		return protocol.ErrBackupSetting
+		return s.refusal()
 	}
 	return nil
 }

@@ -252,6 +252,27 @@ func TestDamagedPool(t *testing.T) {
 	}
 }
 
+func TestRepairDamageOfSameSize(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	s.night()
+	file := s.expectEntries("files/"+s.texts(`SELECT storage_path FROM file WHERE size = 5`)[0], 1)[0]
+	s.must(errors.Join(os.Remove(file), os.WriteFile(file, []byte("XXXXX"), 0o600)))
+	for _, want := range []int{1, 0} {
+		s.night()
+		archive, err := backup.Find(t.Context(), blob.Address(s.to), "", nil)
+		s.must(err)
+		s.must(archive.Check(t.Context()))
+		archive.Close()
+		if len(archive.LostPaths()) != want {
+			t.Fatalf("got %v, want %d", archive.LostPaths(), want)
+		}
+		for _, path := range archive.LostPaths() {
+			s.must(os.Remove(filepath.Join(s.to, path)))
+		}
+	}
+}
+
 func TestRequestsToBucket(t *testing.T) {
 	bucket, _ := s3test.Start(t)
 	bucket, endpoint, _ := strings.Cut(bucket, "endpoint=")
@@ -290,6 +311,9 @@ func TestOptionsWithOldestArchive(t *testing.T) {
 	salts, err := to.db.LoadRestoreOptions(t.Context())
 	if sessions := to.texts(`SELECT id::text FROM refresh_token`); salts.Access == "" || salts.Cluster == "" || len(sessions) > 0 {
 		t.Errorf("got %+v, %v, and sessions %v", salts, err, sessions)
+	}
+	if err := to.schedule("").Start(t.Context()); err == nil || !strings.Contains(err.Error(), "end-copy") {
+		t.Errorf("a backup of the copy: %v", err)
 	}
 	if state, err := to.db.BackupState(t.Context()); err != nil || state.BacksUpToDataFolder {
 		t.Errorf("an upgraded server backs up unasked: %v", err)
