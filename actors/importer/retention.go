@@ -13,6 +13,9 @@ func (s *Store) loadCutoffs(ctx context.Context, messages []*MessageRow) (err er
 	}
 	communities := map[protocol.AnyID]*string{}
 	for _, m := range messages {
+		if m.ChannelID == nil && m.DirectMessageGroupID == nil { // it is refused later
+			continue
+		}
 		place := m.Place().ID()
 		communities[place] = nil
 		if s.IsDryRun() {
