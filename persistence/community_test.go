@@ -109,7 +109,7 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 		"add member":           last(db.AddMember(ctx, stale, persistence.NewMember{})),
 		"update channel":       last(db.UpdateChannel(ctx, stale, n.Channels[0], n.Channels[0], ada, nil, at)),
 		"move channels":        db.ChangeLayout(ctx, stale, persistence.LayoutChange{Moved: n.Channels}),
-		"delete channel":       db.DeleteChannel(ctx, stale, n.Channels[0].ID, persistence.Readers{}, at),
+		"delete channel":       db.DeleteChannel(ctx, stale, n.Channels[0].ID, persistence.Readers{}, n.Founder, at),
 		"update community":     db.UpdateCommunity(ctx, stale, n.Community, n.Community, ada, at),
 		"delete community":     last(db.DeleteCommunity(ctx, stale, persistence.CommunityDeletion{ID: n.Community.ID, At: at})),
 		"remove member":        last(db.RemoveMember(ctx, stale, n.Community.ID, ada, nil)),

@@ -20,6 +20,9 @@ const EmailPendingRetention EmailKind = "PENDING_RETENTION"
 // EmailBackupAction tells the server's owners that one of them has downloaded, turned off or deleted backups.
 const EmailBackupAction EmailKind = "BACKUP_ACTION"
 
+// EmailCommunityDeleted tells owners that they can restore a community. Its detail is the name.
+const EmailCommunityDeleted EmailKind = "COMMUNITY_DELETED"
+
 var selectOwnerIDs = query(`SELECT id FROM app_user WHERE role = 'OWNER' AND NOT banned`)
 
 // EmailOwners is QueueSecurityNotice for each owner of the server.

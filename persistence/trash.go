@@ -56,7 +56,7 @@ func (db *DB) ExpireTrash(ctx context.Context, now protocol.Instant) error {
 // selectTrashPage returns a query for the items c of a table that match a condition, and follow the cursor ($1, $2).
 func selectTrashPage(table, condition string) string {
 	return query(`
-		SELECT c.id, c.name, c.deleted_at, c.kept_until FROM ` + table + ` c
+		SELECT c.id, c.name, c.deleted_at, c.kept_until, (SELECT username FROM app_user WHERE id = c.deleter_id) FROM ` + table + ` c
 		WHERE c.deleted_at IS NOT NULL AND isfinite(c.kept_until) AND ` + condition + `
 			AND ($2::uuid IS NULL OR (c.deleted_at, c.id) < ($1::timestamptz, $2))
 		ORDER BY c.deleted_at DESC, c.id DESC LIMIT ` + strconv.Itoa(protocol.TrashPageSize+1))

@@ -22,7 +22,7 @@ func readsIfRestored(user string) string {
 var (
 	// trashChannel doesn't keep the empty channels of bots, some of which create one for every call.
 	trashChannel = query(`
-		UPDATE channel SET deleted_at = $2, former_readers = $3, ` + endPublication + `, kept_until = CASE
+		UPDATE channel SET deleted_at = $2, former_readers = $3, deleter_id = $4, ` + endPublication + `, kept_until = CASE
 			WHEN created_by_bot IS NULL OR EXISTS (SELECT FROM message WHERE channel_id = $1) THEN ` + endOfTrashPeriod + ` END
 		WHERE id = $1`)
 
@@ -40,7 +40,8 @@ var (
 		FROM channel c WHERE ` + isTrashedChannel)
 
 	restoreChannel = query(`
-		UPDATE channel c SET deleted_at = NULL, kept_until = NULL, former_readers = NULL, name = $3, position = $4, permissions_synced = $5,
+		UPDATE channel c SET deleted_at = NULL, kept_until = NULL, former_readers = NULL, deleter_id = NULL,
+			name = $3, position = $4, permissions_synced = $5,
 			is_private = is_private OR $6, private_by_override = private_by_override AND NOT $6
 		WHERE ` + isTrashedChannel)
 
@@ -56,10 +57,11 @@ type Readers struct {
 }
 
 // DeleteChannel moves a channel to the trash.
-func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.ChannelID, readers Readers, now protocol.Instant) error {
+func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.ChannelID, readers Readers, by protocol.UserID,
+	now protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(deleteVisitorInvite, id, nil)
-	b.Queue(trashChannel, id, now, readers)
+	b.Queue(trashChannel, id, now, readers, by)
 	b.Queue(orphanForwardsFrom, []protocol.ChannelID{id})
 	return db.fencedBatch(ctx, lease, "delete channel", b)
 }

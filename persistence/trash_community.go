@@ -8,9 +8,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// EmailCommunityDeleted tells an owner that they can restore their community. Its detail is the deadline.
-const EmailCommunityDeleted EmailKind = "COMMUNITY_DELETED"
-
 // mayRestore returns an SQL condition on the deleted community c.
 func mayRestore(user, isInstanceOwner string) string {
 	return `(` + isInstanceOwner + `::boolean OR c.owner_id = ` + user + ` AND NOT c.removed_by_server AND NOT ` + lacksFactor(user) + `)`
@@ -26,8 +23,8 @@ func releaseCommunities(condition string) string {
 
 var (
 	trashCommunity = query(`
-		UPDATE community SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, removed_by_server = $3 WHERE id = $1
-		RETURNING owner_id, kept_until`)
+		UPDATE community SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, removed_by_server = $3, deleter_id = $4
+		WHERE id = $1 RETURNING name, CASE WHEN NOT $3 THEN owner_id END, kept_until IS NOT NULL`)
 
 	trashChannelsOfCommunity = query(`
 		UPDATE channel SET deleted_at = $2, kept_until = 'infinity', ` + endPublication + ` WHERE community_id = $1 AND deleted_at IS NULL`)
@@ -57,7 +54,7 @@ var (
 
 	// restoreCommunity tries as many names as there are communities, so one is free.
 	restoreCommunity = query(`
-		UPDATE community c SET deleted_at = NULL, kept_until = NULL, removed_by_server = false, former_invites = NULL, name = (
+		UPDATE community c SET deleted_at = NULL, kept_until = NULL, removed_by_server = false, former_invites = NULL, deleter_id = NULL, name = (
 			SELECT free.name FROM generate_series(1, (SELECT count(*) FROM community)) AS n,
 				LATERAL (SELECT CASE n WHEN 1 THEN c.name ELSE left(c.name, 99 - length(n::text)) || ' ' || n END) AS free (name)
 			WHERE NOT EXISTS (SELECT FROM community o WHERE o.name = free.name AND o.deleted_at IS NULL) ORDER BY n LIMIT 1)
@@ -71,6 +68,7 @@ var (
 type CommunityDeletion struct {
 	ID       protocol.CommunityID
 	Channels []protocol.ChannelID
+	By       protocol.Caller
 	ByServer bool // the server's staff have decided it, so the community's owner can't undo it
 	At       protocol.Instant
 }
@@ -80,10 +78,12 @@ type CommunityDeletion struct {
 func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, d CommunityDeletion) (aliases []protocol.AliasGroupID, err error) {
 	b := &pgx.Batch{}
 	var trashed struct {
-		Owner protocol.UserID
-		Until *protocol.Instant
+		Name     string
+		Restorer protocol.UserID // zero: only the server's owners can restore it
+		IsKept   bool
 	}
-	queueRowOrZero(b, &trashed, trashCommunity, d.ID, d.At, d.ByServer)
+	queueRowOrZero(b, &trashed, trashCommunity, d.ID, d.At, d.ByServer, d.By.UserID)
+	queueInOwnLog(b, d.ID, protocol.CommunityDelete.Name, d.By)
 	b.Queue(deleteVisitorInvites, d.ID)
 	b.Queue(trashChannelsOfCommunity, d.ID, d.At)
 	b.Queue(releaseUnlessKept, d.ID)
@@ -91,10 +91,23 @@ func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, d CommunityDelet
 	b.Queue(removeFromInvites, d.ID) // invites to the instance no longer add users to this community
 	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, d.ID)
 	err = db.fencedBatch(ctx, lease, "delete community", b)
-	if err == nil && trashed.Until != nil && !d.ByServer && !trashed.Owner.IsZero() {
-		db.QueueSecurityNotice(ctx, trashed.Owner, EmailCommunityDeleted, trashed.Until.Time().UTC().Format("2006-01-02 15:04 MST"))
+	switch {
+	case err != nil, !trashed.IsKept, d.By.Owner, d.By.UserID == trashed.Restorer:
+	case trashed.Restorer.IsZero():
+		if err := db.EmailOwners(ctx, EmailCommunityDeleted, trashed.Name); err != nil {
+			db.log.Warn("the server's owners get no email about a deleted community", "community", d.ID, "error", err)
+		}
+	default:
+		db.QueueSecurityNotice(ctx, trashed.Restorer, EmailCommunityDeleted, trashed.Name)
 	}
 	return aliases, err
+}
+
+// queueInOwnLog repeats an entry of the server's audit log, which the owner of a community can't read.
+func queueInOwnLog(b *pgx.Batch, id protocol.CommunityID, kind string, by protocol.Caller) {
+	record := protocol.NewAuditRecord(kind, by)
+	record.Community = id
+	b.Queue(insertAudit.SQL, Columns([]*AuditRow{NewAuditRow(record)})...)
 }
 
 // CheckLiveOrTrashed returns protocol.ErrNotInTrash unless a community exists or can be restored.
@@ -116,6 +129,7 @@ func (db *DB) RestoreCommunity(ctx context.Context, lease Lease, id protocol.Com
 	b.Queue(restoreInvites, id)
 	b.Queue(restoreCommunity, id)
 	b.Queue(restoreChannelsOfCommunity, id)
+	queueInOwnLog(b, id, protocol.CommunityRestore.Name, caller)
 	rows.queue(b, id, now)
 	err = db.changeTrashedCommunity(ctx, lease, id, caller, b)
 	return rows, err

@@ -18,7 +18,8 @@ type TrashItem struct {
 	ID        AnyID   `json:"id"`
 	Name      string  `json:"name"`
 	DeletedAt Instant `json:"deletedAt"`
-	KeptUntil Instant `json:"keptUntil"`
+	KeptUntil Instant `json:"keptUntil"` // can be in the past while automatic deletion is paused
+	DeletedBy *string `json:"deletedBy"` // a username; null: the account is deleted
 }
 
 // TrashPage has the most recently deleted items first.

@@ -21,7 +21,7 @@ func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Out
 	}
 	readers := s.readersOf(c)
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteChannel(ctx, t.Lease, c.ID, readers, t.Now)
+		return s.db.DeleteChannel(ctx, t.Lease, c.ID, readers, t.Caller.UserID, t.Now)
 	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelDeleted(t, c) })
 }
 

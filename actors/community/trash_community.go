@@ -32,7 +32,9 @@ func (s *State) removeCommunity(t turn.Turn, _ protocol.RemoveCommunity) (turn.O
 }
 
 func (s *State) trashCommunity(t turn.Turn, byServerStaff bool) (turn.Outcome, error) {
-	d := persistence.CommunityDeletion{ID: s.id, Channels: s.channelIDs(), ByServer: byServerStaff && !s.isOwner(t.Caller.UserID), At: t.Now}
+	d := persistence.CommunityDeletion{
+		ID: s.id, Channels: s.channelIDs(), By: t.Caller, ByServer: byServerStaff && !s.isOwner(t.Caller.UserID), At: t.Now,
+	}
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.AliasGroupID, error) {
 		return s.db.DeleteCommunity(ctx, t.Lease, d)
 	}, s.communityDeleted)

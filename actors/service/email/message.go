@@ -46,15 +46,13 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/confirm-email?token=" + token
 	case persistence.EmailPasswordReset:
 		path = "/reset?token=" + token
-	case persistence.EmailCommunityDeleted:
-		path = "/"
 	case persistence.EmailSummary:
 		path = "/inbox"
 	case persistence.EmailLowDisk:
 		path = "/instance/overview"
 	case persistence.EmailBackupProblem, persistence.EmailBackupAction:
 		path = "/instance/backups"
-	case testKind, persistence.EmailPendingRetention:
+	case testKind, persistence.EmailCommunityDeleted, persistence.EmailPendingRetention:
 		path = "/"
 	default:
 	}

@@ -23,11 +23,11 @@ var german = catalog{
 			advice:  "Der Link gilt 24 Stunden. Wenn das nicht dein Konto ist, ignoriere diese E-Mail.",
 		},
 		persistence.EmailCommunityDeleted: {
-			subject: "Deine Community wurde gelöscht",
-			body: "Eine deiner Communitys auf {server} wurde gelöscht. " +
-				"Bis {detail} kannst du sie unter „Community hinzufügen“ wiederherstellen.",
+			subject: "Eine Community wurde gelöscht",
+			body: "Jemand hat „{detail}“ auf {server} gelöscht. " +
+				"Für begrenzte Zeit kannst du sie unter „Community hinzufügen“ wiederherstellen.",
 			button: "Chat öffnen",
-			advice: "Du bekommst diese Warnung, weil die Community deinem Konto {user} gehört.",
+			advice: "Du bekommst diese Warnung, weil der Server oder die Community deinem Konto {user} gehört.",
 		},
 		persistence.EmailPasswordReset: {
 			subject: "Setze dein Passwort zurück",

@@ -23,10 +23,10 @@ var english = catalog{
 			advice:  "The link works for 24 hours. If this isn't your account, ignore this email.",
 		},
 		persistence.EmailCommunityDeleted: {
-			subject: "Your community was deleted",
-			body:    "One of your communities on {server} was deleted. You can restore it under “Add community” until {detail}.",
+			subject: "A community was deleted",
+			body:    "Someone deleted “{detail}” on {server}. For a limited time, you can restore it under “Add community”.",
 			button:  "Open the chat",
-			advice:  "You get this warning because your account {user} is the community's owner.",
+			advice:  "You get this warning because your account {user} is an owner of the server or the community.",
 		},
 		persistence.EmailPasswordReset: {
 			subject: "Reset your password",

@@ -161,11 +161,12 @@ func checkTrashAuthority(it *interactionTest) {
 	it.mustFail("manager", "user.delete", `{"id":"$me"}`, protocol.ReasonTargetIsOwner)
 	it.mustFail("manager", "account.resetLink", `{"id":"$silenced"}`, protocol.ReasonLinkNeedsOwner)
 	it.expect(it.must("founder", "trash.communities", `{}`), listed, "")
-	it.expect(it.must("me", "trash.communities", `{}`), listed, "$community")
+	it.expect(it.must("me", "trash.communities", `{}`), listed, "$community", "items.0.deletedBy", "$founder.name")
 	it.mustFail("founder", "community.restore", community, forbidden)
 	it.mustFail("founder", "community.purge", community, forbidden)
 	it.must("owner", "community.create", `{"name":"`+name+`"}`)
 	it.expect(it.must("me", "community.restore", community), "name", name+" 2")
+	it.expect(it.must("me", "audit.list", `{"communityId":"$community"}`), "entries.1.kind", "community.delete")
 
 	it.must("owner", "community.remove", community)
 	it.mustFail("me", "community.restore", community, forbidden)

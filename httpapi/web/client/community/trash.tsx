@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
@@ -7,6 +7,8 @@ import { toast, toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
+import { channelsIn } from "../state/channel";
+import { communities } from "../state/community";
 import { actsAsOwner } from "../state/rank";
 import { text } from "../text";
 import { moment } from "../text/format";
@@ -20,6 +22,7 @@ export function TrashedChannels({ communityId }: { communityId: string }) {
   const list = usePages<TrashItem>("channels", communityId, (continuationToken) =>
     read("trash.channels", { communityId, continuationToken }).then(asPage),
   );
+  useReloadWith(channelsIn(communityId).value?.length, list);
   const [madePrivate, setMadePrivate] = useState<string[]>([]);
   const restore = async (channelId: string) => {
     const restored = await command("channel.restore", { communityId, channelId });
@@ -46,6 +49,7 @@ export function TrashedCommunities({ onRestored }: { onRestored?: () => void }) 
   const list = usePages<TrashItem>("communities", "", (continuationToken) =>
     read("trash.communities", { continuationToken }).then(asPage),
   );
+  useReloadWith(communities.value?.length, list);
   const restore = async (id: string) => {
     toast(text.trash.restored((await command("community.restore", { id })).name));
     onRestored?.();
@@ -57,6 +61,22 @@ export function TrashedCommunities({ onRestored }: { onRestored?: () => void }) 
       <Items list={list} restore={restore} purge={(id) => command("community.purge", { id })} />
     </section>
   );
+}
+
+const detailsOf = ({ deletedAt, deletedBy, keptUntil }: TrashItem) =>
+  [
+    text.trash.deleted(moment(deletedAt)),
+    text.moderation.by(deletedBy ?? text.chat.deletedUser),
+    Date.parse(keptUntil) > Date.now() ? text.trash.keptUntil(moment(keptUntil)) : text.trash.overdue,
+  ].join(" · ");
+
+/** Loads a list again when the number of its live counterparts changes, as after someone else's deletion. */
+function useReloadWith(count: number | undefined, list: ItemsProps["list"]) {
+  const previous = useRef(count);
+  useEffect(() => {
+    if (previous.current !== count) list.source.invalidate();
+    previous.current = count;
+  }, [count]);
 }
 
 interface ItemsProps {
@@ -73,7 +93,7 @@ function Items({ list, restore, purge }: ItemsProps) {
       <LoadError of={list.source} />
       <Rows>
         {list.rows?.map((item) => (
-          <Row key={item.id} title={item.name} hint={text.trash.dates(moment(item.deletedAt), moment(item.keptUntil))}>
+          <Row key={item.id} title={item.name} hint={detailsOf(item)}>
             <Button
               size="small"
               aria-label={text.trash.restoreItem(item.name)}

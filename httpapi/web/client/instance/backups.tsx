@@ -2,7 +2,9 @@ import { Download } from "lucide";
 import { useEffect } from "preact/hooks";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
+import { HelpLink } from "../parts/help-link";
 import { LoadError } from "../parts/load-error";
+import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
@@ -42,7 +44,7 @@ export function Backups() {
         {status?.destination && (
           <Button
             kind="primary"
-            disabled={isRunning}
+            aria-disabled={isRunning}
             onClick={() => command("backup.start", {}).then(onChange, toastFailure)}
           >
             {isRunning ? text.backup.running : text.backup.backUpNow}
@@ -56,6 +58,11 @@ export function Backups() {
           {(status.stored.length > 0 || (status.isDataFolder && status.otherSeries > 0)) && (
             <Stored status={status} onChange={onChange} />
           )}
+          <p class={page.section}>
+            <span>
+              {text.backup.restoreNote} <HelpLink to="backup#restore" />
+            </span>
+          </p>
         </>
       ) : (
         <LoadError of={loaded} />

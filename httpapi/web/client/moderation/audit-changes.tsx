@@ -84,6 +84,7 @@ function describe(field: string, value: unknown, nameOf: NameOf): string {
 }
 
 function describeNumber(field: string, value: number): string {
+  if (field === "port") return `${value}`;
   if (field.endsWith("Bytes")) return bytes(value);
   if (field.endsWith("Seconds")) return formatDuration(value);
   if (field.endsWith("Hours")) return formatDuration(value * 3600);

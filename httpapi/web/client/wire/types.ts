@@ -5723,6 +5723,7 @@ export interface TrashItem {
   name: string;
   deletedAt: string;
   keptUntil: string;
+  deletedBy: string | null;
 }
 
 export interface TrashPage {

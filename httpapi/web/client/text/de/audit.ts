@@ -277,7 +277,7 @@ export const audit: Texts["audit"] = {
     pickOne: "Nur eine wählen",
     slowModeInThreads: "Langsamer Modus in Threads",
     trashDays: "Gelöschte Kanäle und Communitys aufbewahren",
-    restorable: "Wiederherstellbar",
+    restorable: "In „Zuletzt gelöscht“",
     allowsPublishing: "Veröffentlichen im Web erlauben",
     publicContact: "Kontakt bei Missbrauch",
     published: "Im Web veröffentlichen",

@@ -3,6 +3,7 @@ import type { Texts } from "..";
 export const backup: Texts["backup"] = {
   title: "Backups",
   note: "Ein Backup enthält alle Nachrichten, Dateien, Konten und Schlüssel dieses Servers.",
+  restoreNote: "Der Betreiber stellt ein Backup über die Kommandozeile wieder her.",
   backUpNow: "Jetzt sichern",
   running: "Backup läuft …",
   warnings: {

@@ -40,7 +40,7 @@ export const retention: Texts["retention"] = {
   paused: (until) => `Das automatische Löschen pausiert bis ${until}.`,
   pauseReasons: {
     RESTORE:
-      "Der Server wurde aus einem Backup wiederhergestellt. Wähle bis dahin längere Aufbewahrungsfristen, wenn ältere Inhalte bleiben sollen.",
+      "Der Server wurde aus einem Backup wiederhergestellt. Wähle bis dahin längere Aufbewahrungsfristen und stelle zuletzt gelöschte Kanäle und Communitys wieder her, wenn ältere Inhalte bleiben sollen.",
     CLOCK_JUMP:
       "Die Uhr des Servers ist vorgesprungen, oder er war länger als einen Tag aus. Prüfe, ob sein Datum stimmt.",
     CLOCK_SKEW:

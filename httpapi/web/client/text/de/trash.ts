@@ -6,7 +6,9 @@ export const trash: Texts["trash"] = {
   channelsLead:
     "Ein wiederhergestellter Kanal bekommt seine Nachrichten, Dateien und Berechtigungen zurück. Er wird nicht im Web veröffentlicht.",
   noChannels: "Keine kürzlich gelöschten Kanäle.",
-  dates: (deleted, until) => `Gelöscht am ${deleted} · Aufbewahrt bis ${until}`,
+  deleted: (time) => `Gelöscht am ${time}`,
+  keptUntil: (time) => `Aufbewahrt bis ${time}`,
+  overdue: "Wird bald endgültig gelöscht",
   restore: "Wiederherstellen",
   restoreItem: (name) => `${name} wiederherstellen`,
   restored: (name) => `${name} wurde wiederhergestellt.`,

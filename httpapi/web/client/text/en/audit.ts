@@ -275,7 +275,7 @@ export const audit = {
     pickOne: "Pick one",
     slowModeInThreads: "Slow mode in threads",
     trashDays: "Keep deleted channels and communities",
-    restorable: "Can be restored",
+    restorable: "In Recently deleted",
     allowsPublishing: "Allow publishing on the web",
     publicContact: "Abuse contact",
     published: "Publish on the web",

@@ -1,6 +1,7 @@
 export const backup = {
   title: "Backups",
   note: "A backup contains all messages, files, accounts and keys of this server.",
+  restoreNote: "The operator restores a backup from the command line.",
   backUpNow: "Back up now",
   running: "Backing up…",
   warnings: {

@@ -39,7 +39,7 @@ export const retention = {
   paused: (until: string) => `Automatic deletion is paused until ${until}.`,
   pauseReasons: {
     RESTORE:
-      "The server was restored from a backup. To keep older content, choose longer retention periods before then.",
+      "The server was restored from a backup. To keep older content, choose longer retention periods and restore recently deleted channels and communities before then.",
     CLOCK_JUMP:
       "The server's clock jumped ahead, or the server was off for more than a day. Check that its date is correct.",
     CLOCK_SKEW:
