@@ -45,7 +45,8 @@ var (
 			is_private = is_private OR $6, private_by_override = private_by_override AND NOT $6
 		WHERE ` + isTrashedChannel)
 
-	deleteOtherChannelMembers = query(`DELETE FROM channel_membership WHERE channel_id = $1 AND user_id <> ALL (coalesce($2::uuid[], '{}'))`)
+	deleteOtherChannelMembers = query(`
+		DELETE FROM channel_membership WHERE channel_id = $1 AND user_id <> ALL (coalesce($2::uuid[], '{}'))`)
 
 	releaseChannel = query(`UPDATE channel c SET kept_until = NULL WHERE ` + isTrashedChannel)
 )

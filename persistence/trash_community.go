@@ -54,7 +54,8 @@ var (
 
 	// restoreCommunity tries as many names as there are communities, so one is free.
 	restoreCommunity = query(`
-		UPDATE community c SET deleted_at = NULL, kept_until = NULL, removed_by_server = false, former_invites = NULL, deleter_id = NULL, name = (
+		UPDATE community c SET deleted_at = NULL, kept_until = NULL, removed_by_server = false,
+			former_invites = NULL, deleter_id = NULL, name = (
 			SELECT free.name FROM generate_series(1, (SELECT count(*) FROM community)) AS n,
 				LATERAL (SELECT CASE n WHEN 1 THEN c.name ELSE left(c.name, 99 - length(n::text)) || ' ' || n END) AS free (name)
 			WHERE NOT EXISTS (SELECT FROM community o WHERE o.name = free.name AND o.deleted_at IS NULL) ORDER BY n LIMIT 1)

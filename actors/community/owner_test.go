@@ -66,7 +66,10 @@ func TestTransferOwnership(t *testing.T) {
 	wantError(t, w.setOwner(owner, owner).err, protocol.ErrForbidden)
 	w.mustSucceed(w.unassign(mia, owner, role))
 
-	for _, end := range []func() result{func() result { return w.unassign(root, admin, role) }, func() result { return w.kick(root, admin) }} {
+	for _, end := range []func() result{
+		func() result { return w.unassign(root, admin, role) },
+		func() result { return w.kick(root, admin) },
+	} {
 		w.mustSucceed(w.setOwner(root, admin))
 		if w.mustSucceed(end()); w.s.row.OwnerID != nil {
 			t.Error("the ownership outlasts the role")

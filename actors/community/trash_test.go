@@ -52,7 +52,8 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 			case "all but crew":
 				w.mustSucceed(setCategory(denyView(crew)))
 			case "only crew":
-				w.mustSucceed(setCategory(denyView(w.roleNamed("Member").ID), allowView(crew), allowView(w.roleNamed("Community Admin").ID)))
+				member, admin := w.roleNamed("Member").ID, w.roleNamed("Community Admin").ID
+				w.mustSucceed(setCategory(denyView(member), allowView(crew), allowView(admin)))
 			case "private":
 				req := protocol.AddChannelMember{ChannelID: id, UserID: kim.UserID}
 				w.mustSucceed(w.run(w.s.addChannelMember(w.turn(ada), req)))
