@@ -51,9 +51,7 @@ var (
 		AND r.community_id IN (` + reviewedCommunities("person.id") + `) AND ` + seesInCommunity("person.id")
 
 	// reachesNoModerator leaves out alerts, because no reader of the channel has chosen to show their text to others.
-	reachesNoModerator = `r.status = 'open' AND r.kind IN ('message', 'user') AND NOT r.on_server
-		AND NOT ` + RowExists(`FROM community trashed WHERE trashed.id = r.community_id AND trashed.deleted_at IS NOT NULL`) + `
-		AND NOT EXISTS (` + moderatorsOfReport + `)`
+	reachesNoModerator = `r.status = 'open' AND r.kind IN ('message', 'user') AND NOT r.on_server AND NOT EXISTS (` + moderatorsOfReport + `)`
 
 	escalateReports = query(`UPDATE report r SET on_server = true WHERE r.id = ANY ($1) AND ` + reachesNoModerator + ` RETURNING r.id`)
 

@@ -105,7 +105,10 @@ func TestReauthentication(t *testing.T) {
 		if r.op.Reauth && !isTested[r.op.Name] { // later rows may be invalid on purpose
 			isTested[r.op.Name] = true
 			c := call{r.op, u.fill(t, r.request)}
-			expectRefusedWith(t, r.name, protocol.ErrReauthenticationRequired, c.send(t, u.stage.nodes[0], u.token), c.on(t, socket, int64(i+1)))
+			expectRefusedWith(t, r.name, protocol.ErrReauthenticationRequired, c.send(t, u.stage.nodes[0], u.token))
+			if !r.op.RESTOnly {
+				expectRefusedWith(t, r.name, protocol.ErrReauthenticationRequired, c.on(t, socket, int64(i+1)))
+			}
 		}
 	}
 	u.does("session.reauthenticate", "password", load.Password)

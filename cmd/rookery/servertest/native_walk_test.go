@@ -108,9 +108,10 @@ func (r row) compareWithREST(t *testing.T, scenes personaScenes, i int) {
 		}
 		return
 	}
-	isValid := r.op != &protocol.EmailSaveSettings.Operation // a valid row would turn on email for all other rows
-	if f.Err != nil && (f.Err.Code == "unknown_op" || f.Err.Status >= 500 && f.Err.Status != r.status ||
-		f.Err.Code == "invalid" && isValid) {
+	if r.op == &protocol.EmailSaveSettings.Operation && f.Err != nil && f.Err.Code == "invalid" {
+		return // a valid row would turn on email for all other rows
+	}
+	if f.Err != nil && (f.Err.Code == "unknown_op" || f.Err.Status >= 500 && f.Err.Status != r.status || f.Err.Code == "invalid") {
 		t.Fatalf("the native protocol returned %+v, want success or a refusal", f.Err)
 	}
 	native := shapeOf(t, f.OK)
