@@ -62,7 +62,8 @@ func TestIdleBucketRequests(t *testing.T) {
 		{"owner's tab", time.Minute, func() { s.recentOwnership(ctx) }},
 		{"deleted files", 10 * time.Minute, func() { must(sweeper.SweepDeleted(ctx, now)) }},
 		{"orphans", day, func() {
-			for more, err := true, error(nil); more; must(nil, err) {
+			var err error
+			for more := true; more; must(nil, err) {
 				more, err = sweeper.SweepOrphans(ctx, now)
 			}
 		}},

@@ -203,7 +203,8 @@ func TestSharedDestination(t *testing.T) {
 	}
 	original.must(original.blobs.Claim(t.Context(), original.db))
 	sweeper := &blob.Sweeper{DB: original.db, Blobs: original.blobs, IsConfirmed: true}
-	for more, err := true, error(nil); more; original.must(err) {
+	var err error
+	for more := true; more; original.must(err) {
 		more, err = sweeper.SweepOrphans(t.Context(), protocol.InstantOf(time.Now().AddDate(0, 0, 2)))
 	}
 	original.expectEntries("*.tar.zst", 1+3*2)
