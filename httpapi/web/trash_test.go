@@ -51,6 +51,8 @@ func TestUndoDeletion(t *testing.T) {
 	bea.Click("Make oskar the owner")
 	bea.See("@oskar will become an admin")
 	bea.Click("Transfer ownership")
+	bea.Fill("Your password", webtest.Password)
+	bea.Press("Enter")
 	bea.SeeNot("@oskar will become an admin")
 	bea.See("oskar")
 	bea.Screenshot("owner")
