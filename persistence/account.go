@@ -116,7 +116,7 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 		&key.user, &key.now, &s.Username, &author.DisplayName, &author.AvatarID, &s.Role, &s.Banned, &actions, &s.Revoked,
 		&s.BotOwner, &s.BotTokenHash, &s.LacksFactor,
 	}
-	err := db.forEachJoinedRow(ctx, selectAccountStates, []any{users, times}, columns, func() { // runs after each row is scanned
+	err := db.forEachBatchedRow(ctx, selectAccountStates, []any{users, times}, columns, func() { // runs after each row is scanned
 		s.Actions = protocol.ParseActionSet(actions)
 		author.ID, author.Username = key.user, s.Username
 		s.Profile = &protocol.SenderProfile{Author: author, Role: s.Role, Bot: !s.BotOwner.IsZero()}

@@ -51,9 +51,23 @@ var (
 		FROM message m WHERE id = $1
 		ON CONFLICT DO NOTHING`)
 
+	// selectBehind returns those of the users $1 who have missed a broadcast. Members who were present have all their
+	// notifications, so it only advances their last_broadcast.
 	selectBehind = query(`
-		SELECT h.user_id FROM membership h WHERE h.user_id = ANY (` + usersArg + `)
-			AND ` + RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast`))
+		WITH behind AS MATERIALIZED (
+			SELECT h.id, h.user_id, ` + RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast
+				AND NOT `+RowExists(`FROM notification n WHERE n.message_id = b.message_id AND n.user_id = h.user_id`)) + ` AS has_missed
+			FROM membership h WHERE h.user_id = ANY (` + usersArg + `)
+				AND ` + RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast`) + `
+		), advanced AS (
+			UPDATE membership h
+			SET last_broadcast = greatest(last_broadcast, (SELECT max(b.id) FROM broadcast b WHERE b.community_id = h.community_id))
+			WHERE h.id = ANY (ARRAY (
+				SELECT id FROM membership WHERE id = ANY (ARRAY (SELECT id FROM behind WHERE NOT has_missed))
+				FOR NO KEY UPDATE SKIP LOCKED))
+			RETURNING id
+		)
+		SELECT user_id FROM behind WHERE id NOT IN (SELECT id FROM advanced)`)
 
 	// catchUpMember makes the notifications of the user $1 for the newest $2 broadcasts that they have missed. It leaves out
 	// those from before the user had the channel or the role, those during a mute, and mentions that an edit has removed. A
@@ -155,6 +169,6 @@ func (db *DB) catchUp(ctx context.Context, user protocol.UserID) error {
 func (db *DB) readBehind(ctx context.Context, users []protocol.UserID) (map[protocol.UserID]struct{}, error) {
 	behind := map[protocol.UserID]struct{}{}
 	var user protocol.UserID
-	err := db.forEachJoinedRow(ctx, selectBehind, []any{users}, []any{&user}, func() { behind[user] = struct{}{} })
+	err := db.forEachBatchedRow(ctx, selectBehind, []any{users}, []any{&user}, func() { behind[user] = struct{}{} })
 	return behind, err
 }

@@ -53,13 +53,14 @@ type DB struct {
 	dataKey     []byte                                                              // set by UnlockSecrets
 	addEmailJob atomic.Pointer[func(context.Context, pgx.Tx, protocol.AnyID) error] // set by EnableEmail
 
-	// Every client needs these values when it connects. A joinedRead reads a value for many callers with one statement.
-	accounts          joinedRead[accountAt, AccountState]
-	users             joinedRead[protocol.UserID, UserRows]
-	topics            joinedRead[protocol.UserID, []protocol.Topic]
-	presenceAudiences joinedRead[protocol.UserID, PresenceAudience]
-	behind            joinedRead[protocol.UserID, struct{}]          // users who have missed a broadcast
-	overviews         joinedRead[protocol.UserID, protocol.Overview] // a user's communities and unread counts
+	// Every client needs these values when it connects. A batcher reads a value for many callers with one statement.
+	accounts          batcher[accountAt, AccountState]
+	users             batcher[protocol.UserID, UserRows]
+	topics            batcher[protocol.UserID, []protocol.Topic]
+	presenceAudiences batcher[protocol.UserID, PresenceAudience]
+	behind            batcher[protocol.UserID, struct{}]          // users who have missed a broadcast
+	overviews         batcher[protocol.UserID, protocol.Overview] // a user's communities and unread counts
+	readers           byPlace[*readerBatchers]
 
 	searchSlots       chan struct{} // has an element for each running search
 	searchSoftTimeout time.Duration // the variable of that name, unless a test shortens it
@@ -77,7 +78,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	}
 	db := &DB{log: cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)), searchSlots: make(chan struct{}, maxSearches)}
 	db.searchSoftTimeout = searchSoftTimeout
-	db.setJoinedReads()
+	db.setBatchers()
 	if err := db.configure(pc, cfg); err != nil {
 		return nil, err
 	}
@@ -99,13 +100,21 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	return db, nil
 }
 
-func (db *DB) setJoinedReads() {
-	db.accounts.read = db.readAccountStates
-	db.users.read = db.readUsers
-	db.behind.read = db.readBehind
-	db.topics.read = db.readTopics
-	db.overviews.read = db.readOverviews
-	db.presenceAudiences.read = db.readPresenceAudiences
+// AwaitConnection waits as long as a statement would have to wait for a connection.
+func (db *DB) AwaitConnection(ctx context.Context) {
+	if conn, err := db.pool.Acquire(ctx); err == nil {
+		conn.Release()
+	}
+}
+
+func (db *DB) setBatchers() {
+	db.accounts.run = db.readAccountStates
+	db.users.run = db.readUsers
+	db.behind.run = db.readBehind
+	db.topics.run = db.readTopics
+	db.overviews.run = db.readOverviews
+	db.presenceAudiences.run = db.readPresenceAudiences
+	db.readers = byPlace[*readerBatchers]{db.newReaderBatchers(), db.newReaderBatchers()}
 }
 
 func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {

@@ -22,7 +22,7 @@ type NotificationEvent struct {
 
 const (
 	// These limits keep a transaction that sends events short, because other nodes wait for it.
-	maxEventsPerTx = 64
+	maxEventsPerTx = maxBatchKeys
 	maxUsersPerTx  = 2 * NoticeBatch // notifications are created for NoticeBatch users at a time
 
 	eventLock = 0x6e6f7469 // key of the advisory lock that a node holds while it sends events ("noti" in ASCII)

@@ -57,7 +57,7 @@ func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID
 	audiences := map[protocol.UserID]PresenceAudience{}
 	var user protocol.UserID
 	var topic protocol.Topic
-	err := db.forEachJoinedRow(ctx, selectPresenceAudience, []any{users, maxAcquaintances}, fieldPointers(&user, &topic), func() {
+	err := db.forEachBatchedRow(ctx, selectPresenceAudience, []any{users, maxAcquaintances}, fieldPointers(&user, &topic), func() {
 		audience := audiences[user]
 		if topic.Kind == 0 {
 			audience.GroupMembers = append(audience.GroupMembers, topic.ID)

@@ -146,6 +146,14 @@ func queueList[T any](b *pgx.Batch, list *[]T, scan pgx.RowToFunc[T], sql string
 	})
 }
 
+// queueEach adds a query to a batch. When the batch runs, it scans each row into the pointers in columns, and calls onRow.
+func queueEach(b *pgx.Batch, columns []any, onRow func(), sql string, args ...any) {
+	b.Queue(sql, args...).Query(func(rows pgx.Rows) error {
+		_, err := pgx.ForEachRow(rows, columns, func() error { onRow(); return nil })
+		return err
+	})
+}
+
 // queueRowOrNil adds a query to a batch. When the batch runs, the first row is stored in *row, if there is one.
 func queueRowOrNil[T any](b *pgx.Batch, row **T, scan pgx.RowToFunc[T], sql string, args ...any) {
 	b.Queue(sql, args...).Query(func(rows pgx.Rows) error {

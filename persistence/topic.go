@@ -53,7 +53,7 @@ func (db *DB) Topics(ctx context.Context, id protocol.UserID) ([]protocol.Topic,
 func (db *DB) readTopics(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
 	rowsOf := make(map[protocol.AnyID][]topicRow, len(users)) // by user; the rows of public channels by community
 	var row topicRow
-	err := db.forEachJoinedRow(ctx, selectTopics, []any{users}, fieldPointers(&row), func() { // called after each scan into row
+	err := db.forEachBatchedRow(ctx, selectTopics, []any{users}, fieldPointers(&row), func() { // called after each scan into row
 		rowsOf[row.Of] = append(rowsOf[row.Of], row)
 	})
 	topicsOf := make(map[protocol.UserID][]protocol.Topic, len(users))

@@ -140,12 +140,6 @@ func countUnreadIn(column, places string) string {
 var (
 	selectUnreadChannels = query(countUnreadIn("channel_id", countedChannels))
 	selectUnreadGroups   = query(countUnreadIn("direct_message_group_id", countedGroups))
-
-	// selectUnreadPlace counts in the single place $8.
-	selectUnreadPlace = byPlace[string]{
-		channel: query(countUnreadIn("channel_id", channelsSince(`channel c`)+` WHERE c.id = $8`)),
-		group:   query(countUnreadIn("direct_message_group_id", countedGroups+` AND own.group_id = $8`)),
-	}
 )
 
 // Unread counts the unread messages of a user in all channels and groups that the user may read. It leaves out places
@@ -161,26 +155,6 @@ func (db *DB) Unread(ctx context.Context, user protocol.UserID, maxUnread int, u
 	queueList(b, &groups, scanStruct[protocol.Unread], selectUnreadGroups, unreadArgs(user, unstored, protocol.MaxUnread)...)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return append(channels, groups...), TranslateError(err, "count unread messages of "+user.String())
-}
-
-// UnreadIn counts the unread messages of a user in one place, which the user must be allowed to read. unstored is the
-// user's newest read receipt if it may not be in the database yet.
-func (db *DB) UnreadIn(ctx context.Context, user protocol.UserID, in protocol.Place, unstored protocol.ReadPosition) (protocol.Unread, error) {
-	if err := db.catchUp(ctx, user); err != nil {
-		return protocol.Unread{}, err
-	}
-	var receipts []UnstoredReceipt
-	if unstored.Seq > 0 {
-		receipts = []UnstoredReceipt{{in, unstored}}
-	}
-	args := append(unreadArgs(user, receipts, protocol.MaxUnread), in.ID())
-	var u protocol.Unread
-	b := &pgx.Batch{}
-	b.Queue(useGenericPlan)
-	queueRowOrZero(b, &u, selectUnreadPlace.forPlace(in), args...)
-	err := TranslateError(db.pool.SendBatch(ctx, b).Close(), "count unread messages of "+user.String())
-	u.ChannelID, u.DirectMessageGroupID = in.Channel.Ptr(), in.Group.Ptr() // there is no row if nothing is unread
-	return u, err
 }
 
 // selectPlacesWithUnstoredMessage takes the user ($1) and three parallel lists: channels ($2), groups ($3), messages ($4).

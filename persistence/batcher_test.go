@@ -12,7 +12,7 @@ import (
 )
 
 // Calls that come while a statement runs share the next one. Each gets its own value, or the error of its statement.
-func TestJoinedRead(t *testing.T) {
+func TestBatcher(t *testing.T) {
 	t.Parallel()
 	errBroken := errors.New("broken")
 	type statement struct {
@@ -20,7 +20,7 @@ func TestJoinedRead(t *testing.T) {
 		finish chan error
 	}
 	started := make(chan statement)
-	j := joinedRead[int, string]{read: func(_ context.Context, keys []int) (map[int]string, error) {
+	b := batcher[int, string]{run: func(_ context.Context, keys []int) (map[int]string, error) {
 		slices.Sort(keys)
 		s := statement{keys, make(chan error)}
 		started <- s
@@ -34,7 +34,7 @@ func TestJoinedRead(t *testing.T) {
 	var calls sync.WaitGroup
 	get := func(ctx context.Context, key int, want result) {
 		calls.Go(func() {
-			value, found, err := j.get(ctx, key)
+			value, found, err := b.get(ctx, key)
 			if got := (result{value, found, err}); got != want {
 				t.Errorf("key %d: got %v, want %v", key, got, want)
 			}
@@ -42,9 +42,9 @@ func TestJoinedRead(t *testing.T) {
 	}
 	waitFor := func(waiting int) {
 		for {
-			j.mu.Lock()
-			n := len(j.waiting)
-			j.mu.Unlock()
+			b.mu.Lock()
+			n := len(b.waiting)
+			b.mu.Unlock()
 			if n == waiting {
 				return
 			}
@@ -78,10 +78,10 @@ func TestJoinedRead(t *testing.T) {
 }
 
 // A statement that hangs delays later calls only for a short time.
-func TestJoinedReadHangs(t *testing.T) {
+func TestBatcherHangs(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		j := joinedRead[int, int]{read: func(ctx context.Context, keys []int) (map[int]int, error) {
+		b := batcher[int, int]{run: func(ctx context.Context, keys []int) (map[int]int, error) {
 			if keys[0] == 0 {
 				<-ctx.Done()
 				return nil, ctx.Err()
@@ -90,49 +90,49 @@ func TestJoinedReadHangs(t *testing.T) {
 		}}
 		var calls sync.WaitGroup
 		calls.Go(func() {
-			if _, _, err := j.get(t.Context(), 0); !errors.Is(err, context.DeadlineExceeded) {
+			if _, _, err := b.get(t.Context(), 0); !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("a call that hangs gets %v", err)
 			}
 		})
 		synctest.Wait()
-		for _, wait := range []time.Duration{maxJoinedWait, 0} {
+		for _, wait := range []time.Duration{maxBatchWait, 0} {
 			started := time.Now()
-			if _, found, err := j.get(t.Context(), 1); !found || err != nil || time.Since(started) != wait {
+			if _, found, err := b.get(t.Context(), 1); !found || err != nil || time.Since(started) != wait {
 				t.Errorf("a later call gets %t, %v after %s, want %s", found, err, time.Since(started), wait)
 			}
 		}
 		calls.Wait()
 		synctest.Wait()
-		if j.running {
+		if b.running {
 			t.Error("a statement still counts as running")
 		}
 	})
 }
 
 // A broken connection is no reason for an error, because the next one may work.
-func TestJoinedReadRepeats(t *testing.T) {
+func TestBatcherRepeats(t *testing.T) {
 	t.Parallel()
 	errs := []error{io.ErrUnexpectedEOF, nil, io.ErrUnexpectedEOF, io.ErrUnexpectedEOF}
-	j := joinedRead[int, int]{read: func(context.Context, []int) (_ map[int]int, err error) {
+	b := batcher[int, int]{run: func(context.Context, []int) (_ map[int]int, err error) {
 		err, errs = errs[0], errs[1:]
 		return map[int]int{1: 1}, err
 	}}
 	for _, want := range []error{nil, io.ErrUnexpectedEOF} {
-		if _, _, err := j.get(t.Context(), 1); !errors.Is(err, want) {
+		if _, _, err := b.get(t.Context(), 1); !errors.Is(err, want) {
 			t.Errorf("got %v, want %v", err, want)
 		}
 	}
 }
 
-func TestJoinedReadContinuesAfterPanic(t *testing.T) {
+func TestBatcherContinuesAfterPanic(t *testing.T) {
 	t.Parallel()
-	j := joinedRead[int, int]{read: func(_ context.Context, keys []int) (map[int]int, error) {
+	b := batcher[int, int]{run: func(_ context.Context, keys []int) (map[int]int, error) {
 		return map[int]int{keys[0]: 6 / keys[0]}, nil
 	}}
-	if _, _, err := j.get(t.Context(), 0); err == nil {
+	if _, _, err := b.get(t.Context(), 0); err == nil {
 		t.Error("a read that panics has no error")
 	}
-	if value, _, err := j.get(t.Context(), 2); value != 3 || err != nil {
+	if value, _, err := b.get(t.Context(), 2); value != 3 || err != nil {
 		t.Errorf("the next read: %d, %v", value, err)
 	}
 }

@@ -1,0 +1,231 @@
+package persistence
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// readerBatchers have the statements that everyone needs who opens an announcement. The places of one batch are all
+// channels or all groups.
+type readerBatchers struct {
+	counts        batcher[unreadQuestion, unreadAnswer]
+	moves         batcher[*ReceiptRow, AdvanceResult]
+	notifications batcher[*notifiedReader, int64]
+}
+
+func (db *DB) newReaderBatchers() *readerBatchers {
+	r := &readerBatchers{}
+	r.counts.run, r.counts.pausePerCall = db.countUnreadPlaces, 5*time.Millisecond
+	// No screen waits for a mark.
+	r.moves.run, r.moves.pausePerCall = db.moveReceipts, 10*time.Millisecond
+	r.notifications.run, r.notifications.pausePerCall = db.markNotificationsRead, 5*time.Millisecond
+	return r
+}
+
+// userInPlace identifies a read receipt.
+type userInPlace struct {
+	User  protocol.UserID
+	Place protocol.AnyID
+}
+
+// ReadProgress says how far a user has read.
+type ReadProgress struct {
+	User              protocol.UserID
+	In                protocol.Place
+	Message           protocol.MessageID // the last message that the user has read
+	Seq               int64              // of the message
+	SentAt            protocol.Instant   // of the message
+	At                protocol.Instant   // when the user has read it
+	MarkNotifications bool               // also mark notifications up to this message as read
+}
+
+// AdvanceResult is the result of AdvanceReceipt.
+type AdvanceResult struct {
+	Receipt protocol.Receipt
+	Seq     int64 // of the message in Receipt, which may be later than the one in ReadProgress
+	Moved   bool  // false: the stored receipt was already at this message or a later one
+	// MarkedNotifications counts the notifications marked as read. If it is not 0, an event with the receipt was stored, too.
+	MarkedNotifications int64
+	NotificationsRemain bool // marking them has failed
+	HasLevelAll         bool // the user's notification level in the channel is "all"
+}
+
+// AdvanceReceipt moves the read receipt of a user forward. If the stored receipt is newer, it stays.
+//
+// A failure to mark the notifications as read is only logged, and the next call marks them. The receipt has moved by then,
+// and the caller must publish it now: a retry would report Moved false.
+func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (AdvanceResult, error) {
+	r, err := db.moveReceipt(ctx, progress)
+	if err != nil || !progress.MarkNotifications {
+		return r, err
+	}
+	if !r.Moved { // then the receipt doesn't show that a missed mention in a thread is read
+		if err := db.catchUp(ctx, progress.User); err != nil {
+			return r, err
+		}
+	}
+	receipt, err := json.Marshal(r.Event(progress))
+	if err != nil {
+		return r, err
+	}
+	reader := &notifiedReader{User: progress.User, In: progress.In, Seq: r.Seq, Receipt: string(receipt)}
+	r.MarkedNotifications, _, err = db.readers.forPlace(progress.In).notifications.get(ctx, reader)
+	if err != nil {
+		r.NotificationsRemain = true
+		db.log.Warn("cannot mark notifications as read: the user's badge stays until the next read",
+			"user", progress.User.String(), "in", progress.In.String(), "error", err)
+	}
+	return r, nil
+}
+
+// Event returns the event that informs the devices of a user how far the user has read.
+func (r *AdvanceResult) Event(progress ReadProgress) protocol.ReadReceiptUpdated {
+	last := progress.Message // fallback for a deleted message: clients need an ID to clear the unread badge
+	if r.Receipt.LastReadMessageID != nil {
+		last = *r.Receipt.LastReadMessageID
+	}
+	return protocol.ReadReceiptUpdated{
+		ChannelID: progress.In.Channel.Ptr(), DirectMessageGroupID: progress.In.Group.Ptr(),
+		LastReadMessageID: last, LastReadAt: r.Receipt.LastReadAt,
+	}
+}
+
+var upsertReceipts = byPlace[string]{
+	channel: query(advanceReceipts.channel.SQL + ` RETURNING user_id, channel_id`),
+	group:   query(advanceReceipts.group.SQL + ` RETURNING user_id, direct_message_group_id`),
+}
+
+// selectReceipts returns the receipts of the users $1 in the places $2. It must run after upsertReceipts, which locks them.
+// Reading ends an unread mark. If the receipt has moved, the mark is no longer valid, and otherwise "read_again" clears it.
+var selectReceipts = forChannelsAndGroups(func(column string) string {
+	return query(`
+	WITH r AS MATERIALIZED (
+		SELECT r.* FROM unnest($1::uuid[], $2::uuid[]) AS n (user_id, place_id),
+			LATERAL (SELECT * FROM read_receipt WHERE user_id = n.user_id AND ` + column + ` = n.place_id OFFSET 0) AS r
+	), read_again AS (
+		UPDATE read_receipt SET unread_behind = NULL, unread_while = NULL
+		WHERE (user_id, ` + column + `) IN (SELECT user_id, ` + column + ` FROM r WHERE ` + hasUnreadMark + `)
+	)
+	SELECT r.user_id, r.` + column + `, r.id, ` + receiptMessage + `, r.last_read_seq, r.last_read_at,
+		` + levelOf("r.user_id", "r.channel_id") + ` = 'all' FROM r`)
+})
+
+// moveReceipt is AdvanceReceipt without the notifications.
+func (db *DB) moveReceipt(ctx context.Context, p ReadProgress) (AdvanceResult, error) {
+	r, found, err := db.readers.forPlace(p.In).moves.get(ctx, &ReceiptRow{
+		ID: protocol.NewRandomID[protocol.AnyID](), User: p.User, In: p.In, Message: p.Message, Seq: p.Seq, SentAt: p.SentAt, At: p.At,
+	})
+	if err == nil && !found { // the user or the place has just been deleted
+		err = protocol.ErrReadNoMessage
+	}
+	r.Receipt.UserID, r.Receipt.ChannelID, r.Receipt.DirectMessageGroupID = p.User, p.In.Channel.Ptr(), p.In.Group.Ptr()
+	return r, TranslateError(err, "move read receipt")
+}
+
+func (db *DB) moveReceipts(ctx context.Context, marks []*ReceiptRow) (map[*ReceiptRow]AdvanceResult, error) {
+	keys := make([]userInPlace, len(marks))
+	for i, m := range marks {
+		keys[i] = userInPlace{m.User, m.In.ID()}
+	}
+	var key userInPlace
+	moved, stored := map[userInPlace]bool{}, map[userInPlace]AdvanceResult{}
+	b := &pgx.Batch{} // Postgres runs a batch as one transaction
+	b.Queue(useGenericIndexPlan)
+	queueEach(b, fieldPointers(&key), func() { moved[key] = true }, upsertReceipts.forPlace(marks[0].In), Columns(marks)...)
+	var r AdvanceResult
+	columns := fieldPointers(&key, &r.Receipt.ID, &r.Receipt.LastReadMessageID, &r.Seq, &r.Receipt.LastReadAt, &r.HasLevelAll)
+	queueEach(b, columns, func() { stored[key] = r }, selectReceipts.forPlace(marks[0].In), Columns(keys)...)
+	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
+		return nil, err
+	}
+	results := make(map[*ReceiptRow]AdvanceResult, len(marks))
+	for i, m := range marks {
+		if r, found := stored[keys[i]]; found {
+			if r.Moved = moved[keys[i]] && r.Seq == m.Seq; r.Moved {
+				delete(moved, keys[i]) // of equal marks from two devices, only one has moved it
+			}
+			results[m] = r
+		}
+	}
+	return results, nil
+}
+
+// notifiedReader is a user whose notifications in a place are to be marked as read.
+type notifiedReader struct {
+	User    protocol.UserID
+	In      protocol.Place
+	Seq     int64  // of Receipt
+	Receipt string // for the event to the user's devices, as JSON; "": none
+}
+
+// updateNotificationsRead takes the columns of notifiedReader. For each reader with marked notifications, it stores an event
+// and returns the reader's index and the count. It locks notifications in the order of their IDs, to avoid deadlocks.
+// THREAD_REPLY notifications stay unread. Any other notification becomes read if
+//   - it has no message, which can happen after an import, or
+//   - it is a mention in a thread reply: that counts as a mention in the place, but receipts do not cover replies, or
+//   - the user's read receipt has reached its message.
+var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
+	return query(`
+	WITH due AS MATERIALIZED (
+		SELECT n.id, reader.user_id, reader.i, reader.receipt FROM (
+			SELECT DISTINCT ON (user_id, ` + column + `) *
+			FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bigint[], $5::text[]) WITH ORDINALITY
+				AS n (user_id, channel_id, direct_message_group_id, seq, receipt, i)
+			ORDER BY user_id, ` + column + `, seq DESC
+		) AS reader, LATERAL (
+			SELECT n.id FROM notification n
+			WHERE n.user_id = reader.user_id AND n.` + column + ` = reader.` + column + ` AND NOT n.read AND NOT n.dismissed
+				AND n.type IN ('USER_MENTION', 'SPECIAL_MENTION', 'CHANNEL_MESSAGE', 'DIRECT_MESSAGE')
+				AND (n.message_id IS NULL OR n.parent_message_id IS NOT NULL OR (SELECT seq FROM message WHERE id = n.message_id)
+					<= (SELECT last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.` + column + ` = n.` + column + `))
+			OFFSET 0
+		) AS n
+	), updated AS (
+		UPDATE notification SET read = true WHERE id = ANY (ARRAY (
+			SELECT id FROM (
+				SELECT id, read, dismissed FROM notification WHERE id = ANY (ARRAY (SELECT id FROM due))
+				ORDER BY id OFFSET 0 FOR NO KEY UPDATE
+			) AS locked WHERE NOT read AND NOT dismissed))
+		RETURNING id
+	), marked AS (
+		SELECT * FROM due WHERE (id IN (SELECT id FROM updated)) IS TRUE -- hashed, which a join would not be
+	), event AS (` + storeNoLongerUnreadWith(`nullif(receipt, '')::json`, `marked GROUP BY i, receipt`) + `)
+	SELECT i - 1, count(*) FROM marked GROUP BY i`)
+})
+
+// MarkNotificationsRead marks the notifications of users in a place as read, for each user up to the read receipt. Call
+// it after the receipts are committed. If a notification is stored at the same moment, either this call marks it as
+// read, or SendNotificationEvents does.
+func (db *DB) MarkNotificationsRead(ctx context.Context, in protocol.Place, users []protocol.UserID) error {
+	if len(users) == 0 {
+		return nil
+	}
+	readers := make([]*notifiedReader, len(users))
+	for i, user := range users {
+		readers[i] = &notifiedReader{User: user, In: in}
+	}
+	_, err := db.markNotificationsRead(ctx, readers)
+	return TranslateError(err, "mark notifications as read")
+}
+
+// markNotificationsRead returns how many notifications it has marked for each reader.
+func (db *DB) markNotificationsRead(ctx context.Context, readers []*notifiedReader) (map[*notifiedReader]int64, error) {
+	marked := map[*notifiedReader]int64{}
+	var i, count int64
+	b := &pgx.Batch{}
+	b.Queue(useGenericIndexPlan)
+	sql := updateNotificationsRead.forPlace(readers[0].In)
+	queueEach(b, []any{&i, &count}, func() { marked[readers[i]] = count }, sql, Columns(readers)...)
+	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
+		return nil, err
+	}
+	if len(marked) > 0 {
+		db.wakeNotificationWorkers() // there are events to send
+	}
+	return marked, nil
+}
