@@ -8,7 +8,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -31,7 +30,6 @@ func TestRing(t *testing.T) {
 		got = append(got, strings.Join([]string{r.URL.Path, r.Header.Get("Urgency"), r.Header.Get("TTL")}, " "))
 		w.WriteHeader(http.StatusCreated)
 	})
-	s.cfg.DB = pgtest.New(t)
 	exec := func(sql string, args ...any) {
 		t.Helper()
 		if _, err := s.cfg.DB.Pool().Exec(t.Context(), sql, args...); err != nil {

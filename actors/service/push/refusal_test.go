@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -28,7 +29,7 @@ func service(t *testing.T, handler http.HandlerFunc) (s *Sender, to protocol.Pus
 		t.Fatal(err)
 	}
 	logged = &bytes.Buffer{}
-	s, err = New(Config{Keys: keys, AllowPrivateAddresses: true, Log: slog.New(slog.NewTextHandler(logged, nil))})
+	s, err = New(Config{DB: pgtest.New(t), Keys: keys, AllowPrivateAddresses: true, Log: slog.New(slog.NewTextHandler(logged, nil))})
 	if err != nil {
 		t.Fatal(err)
 	}
