@@ -29,8 +29,8 @@ type batcher[K comparable, V any] struct {
 }
 
 const (
-	defaultPausePerCall = time.Millisecond
-	maxPausingCalls     = 20
+	defaultPausePerCall = 2 * time.Millisecond
+	maxPausingCalls     = 10
 	maxBatchKeys        = 500 // of one statement
 	batchTimeout        = 10 * time.Second
 	// maxBatchWait is how long a slow statement, for example on a lost connection, can delay the next statement.
@@ -70,6 +70,7 @@ func (b *batcher[K, V]) get(ctx context.Context, key K) (value V, found bool, er
 func (b *batcher[K, V]) answerWaiting() {
 	for {
 		b.mu.Lock()
+		b.waiting = slices.DeleteFunc(b.waiting, func(c *batchedCall[K, V]) bool { return c.ctx.Err() != nil })
 		calls := b.waiting[:min(len(b.waiting), maxBatchKeys)]
 		b.waiting = b.waiting[len(calls):]
 		if len(b.waiting) == 0 {

@@ -66,7 +66,7 @@ func TestBatcher(t *testing.T) {
 	waitFor(5)
 	first.finish <- nil
 	joined := <-started
-	if !slices.Equal(joined.keys, []int{1, 2, 3, 4}) {
+	if !slices.Equal(joined.keys, []int{1, 2, 3}) {
 		t.Errorf("joined calls read %v", joined.keys)
 	}
 	get(t.Context(), 2, result{"two", true, errBroken})

@@ -60,6 +60,7 @@ type DB struct {
 	presenceAudiences batcher[protocol.UserID, PresenceAudience]
 	behind            batcher[protocol.UserID, struct{}]          // users who have missed a broadcast
 	overviews         batcher[protocol.UserID, protocol.Overview] // a user's communities and unread counts
+	profiles          batcher[userList, []protocol.PublicUser]
 	readers           byPlace[*readerBatchers]
 
 	searchSlots       chan struct{} // has an element for each running search
@@ -114,6 +115,7 @@ func (db *DB) setBatchers() {
 	db.topics.run = db.readTopics
 	db.overviews.run = db.readOverviews
 	db.presenceAudiences.run = db.readPresenceAudiences
+	db.profiles.run, db.profiles.pausePerCall = db.readProfiles, 5*time.Millisecond
 	db.readers = byPlace[*readerBatchers]{db.newReaderBatchers(), db.newReaderBatchers()}
 }
 

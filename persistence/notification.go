@@ -193,11 +193,7 @@ const (
 )
 
 var (
-	// ensureNotificationSettings inserts the row if there is none. DO UPDATE changes nothing, but RETURNING needs it.
-	ensureNotificationSettings = query(`
-		INSERT INTO user_notification_settings AS s (id, user_id, created_at, updated_at) VALUES ($1, $2, $3, $3)
-		ON CONFLICT (user_id) DO UPDATE SET updated_at = s.updated_at
-		RETURNING ` + settingsColumns)
+	ensureNotificationSettings = ensureSettings("user_notification_settings", settingsColumns)
 
 	// changeNotificationSettings leaves a setting unchanged if its argument is NULL. A nullable column needs two arguments
 	// instead, "is a value given" and the value: $8 and $9, $10 and $11, $14 and $15.

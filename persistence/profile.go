@@ -118,13 +118,19 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 
 const appearanceColumns = `s.id, s.user_id, s.theme_mode, s.accent_color, s.intensity, s.created_at, s.updated_at`
 
+// ensureSettings returns a query for the columns of the row s of the user $2. It writes only if there is none, and then inserts
+// one with the ID $1 at the time $3. The update changes nothing, but DO NOTHING would not return a concurrent call's row.
+func ensureSettings(table, columns string) string {
+	return query(`
+		WITH found AS (SELECT * FROM ` + table + ` WHERE user_id = $2), inserted AS (
+			INSERT INTO ` + table + ` AS s (id, user_id, created_at, updated_at) SELECT $1, $2, $3, $3 WHERE NOT EXISTS (SELECT FROM found)
+			ON CONFLICT (user_id) DO UPDATE SET updated_at = s.updated_at RETURNING *
+		)
+		SELECT ` + columns + ` FROM (TABLE found UNION ALL TABLE inserted) AS s`)
+}
+
 var (
-	// ensureAppearance returns the row of a user, which it inserts if necessary. The update changes nothing, but with DO
-	// NOTHING the statement would not return an existing row.
-	ensureAppearance = query(`
-		INSERT INTO user_appearance_settings AS s (id, user_id, created_at, updated_at) VALUES ($1, $2, $3, $3)
-		ON CONFLICT (user_id) DO UPDATE SET updated_at = s.updated_at
-		RETURNING ` + appearanceColumns)
+	ensureAppearance = ensureSettings("user_appearance_settings", appearanceColumns)
 
 	// changeAppearance sets the values that are not null. A new row gets the defaults for the others.
 	changeAppearance = query(`

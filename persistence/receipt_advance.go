@@ -20,10 +20,10 @@ type readerBatchers struct {
 
 func (db *DB) newReaderBatchers() *readerBatchers {
 	r := &readerBatchers{}
-	r.counts.run, r.counts.pausePerCall = db.countUnreadPlaces, 5*time.Millisecond
+	r.counts.run, r.counts.pausePerCall = db.countUnreadPlaces, 10*time.Millisecond
 	// No screen waits for a mark.
-	r.moves.run, r.moves.pausePerCall = db.moveReceipts, 10*time.Millisecond
-	r.notifications.run, r.notifications.pausePerCall = db.markNotificationsRead, 5*time.Millisecond
+	r.moves.run, r.moves.pausePerCall = db.moveReceipts, 20*time.Millisecond
+	r.notifications.run, r.notifications.pausePerCall = db.markNotificationsRead, 10*time.Millisecond
 	return r
 }
 

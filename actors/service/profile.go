@@ -33,7 +33,7 @@ func (s *Service) usersByID(c command[protocol.GetUsers]) ([]protocol.PublicUser
 			ids = append(ids, id)
 		}
 	}
-	return s.cfg.DB.PublicUsers(c, ids)
+	return s.cfg.DB.Profiles(c, ids)
 }
 
 func (s *Service) userByName(c command[protocol.GetUserByName]) (protocol.PublicUser, error) {

@@ -38,8 +38,7 @@ const reportedStatusOf = (id: string) => (id ? presence.at(id).value : undefined
 
 /** Until the server has answered, only the user himself is online. "offline" also if the user may not know the status. */
 export function statusOf(id: string): Status {
-  const reported = reportedStatusOf(id);
-  return id === me.value?.id ? ownAvailability() : (reported ?? "offline");
+  return id === me.value?.id ? ownAvailability() : (reportedStatusOf(id) ?? "offline");
 }
 
 export const isOnline = (id: string) => !["offline", "invisible"].includes(statusOf(id));
