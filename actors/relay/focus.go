@@ -28,7 +28,7 @@ const (
 // Sessions in one audience therefore receive different events, and a session cannot resume from the audience's history. Instead,
 // focusState keeps the session's own events until the client acknowledges them.
 type focusState struct {
-	channels  map[protocol.Topic]bool    // true for channels in focus
+	channels  []protocol.Topic           // in focus; usually one, and at most 20
 	community protocol.Topic             // the community in focus
 	passive   bool                       // see passive.go
 	unread    map[protocol.Topic]*unread // empty for a passive session
@@ -82,12 +82,15 @@ func (fs *focusState) lastSent(n int64) (list []protocol.MissedEvent, complete b
 
 // setFocus changes the focus, and resets the unread counts of the channels that are now in focus.
 func (fs *focusState) setFocus(f *protocol.Focus) {
-	fs.channels = make(map[protocol.Topic]bool, len(f.Channels))
+	fs.channels = f.Channels
 	for _, t := range f.Channels {
-		fs.channels[t] = true
 		delete(fs.unread, t)
 	}
 	fs.community = protocol.CommunityTopic(f.Community)
+}
+
+func (fs *focusState) shows(channel protocol.Topic) bool {
+	return slices.Contains(fs.channels, channel)
 }
 
 // changesChannelList has the events that go to the topic of a private or hidden channel, and to the community otherwise.
@@ -106,7 +109,7 @@ func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 	return slices.ContainsFunc(d.topics, func(t protocol.Topic) bool {
 		switch t.Kind {
 		case protocol.TopicKindChannel:
-			return fs.channels[t] || d.changesList
+			return fs.shows(t) || d.changesList
 		case protocol.TopicKindCommunity:
 			return !isPresence || t == fs.community || sub.watches(t)
 		case protocol.TopicKindUser:
@@ -249,7 +252,7 @@ func (fs *focusState) unreadCounts() (list []protocol.OutOfFocusCount) {
 // restoreUnread sets the counts to those of the session's last socket.
 func (fs *focusState) restoreUnread(list []protocol.OutOfFocusCount, now int64) {
 	for _, u := range list {
-		if !fs.channels[u.Topic] && !fs.passive {
+		if !fs.shows(u.Topic) && !fs.passive {
 			fs.unread[u.Topic] = &unread{
 				UnreadOutOfFocus: protocol.UnreadOutOfFocus{LastSeq: u.LastSeq, Unread: u.Unread, Mentions: u.Mentions},
 				sentAt:           now - updateInterval,

@@ -62,6 +62,10 @@ func (f *front) Receive(ctx actor.Context) {
 		f.onAllShards(func(s *shard) { s.abortSubscribersOf(m.keys) })
 	case *sweepTimer:
 		f.sweep()
+	case probe:
+		for _, s := range f.shards {
+			ctx.Send(s.pid, m)
+		}
 
 	// From the actors of topics, and from package notice, which creates notifications.
 	case *protocol.Fanout:

@@ -26,7 +26,7 @@ const (
 // sectionIn returns the section in which a subscriber begins in an audience. Before the greeting, it is active everywhere,
 // so that its events are held back.
 func (s *subscriber) sectionIn(t protocol.Topic) section {
-	if s.greeted && s.focus != nil && s.focus.passive && t.Kind == protocol.TopicKindChannel && !s.focus.channels[t] {
+	if s.greeted && s.focus != nil && s.focus.passive && t.Kind == protocol.TopicKindChannel && !s.focus.shows(t) {
 		return sectionWaiting
 	}
 	if s.caller.Bot {

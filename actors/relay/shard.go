@@ -21,11 +21,12 @@ type shard struct {
 	self *actor.PID
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers
 
-	sender         socket.Sender        // writes the events to the sockets
+	sender         socket.Sender // writes the events to the sockets
+	pace           pace
 	awaitingAnswer []*socket.Socket     // sockets whose events wait for the answer to the client's own request
 	updatesDue     map[*subscriber]bool // subscribers who still have to get new unread counts or member list changes
 
-	flushTimerRuns, answerTimerRuns, updateTimerRuns bool // whether each timer is running
+	flushTimerRuns, collectTimerRuns, answerTimerRuns, updateTimerRuns bool // whether each timer is running
 }
 
 // delivery is one event on its way through the shards.
@@ -69,6 +70,8 @@ func (s *shard) Receive(ctx actor.Context) {
 		s.self, s.root = ctx.Self(), ctx.ActorSystem().Root
 	case *actor.Stopping, *actor.Restarting:
 		s.abortAll()
+	case probe:
+		m <- struct{}{}
 	default:
 		if s.ref.stopped.Load() {
 			refuse(m) // answers a request, so that its sender does not wait
@@ -83,7 +86,7 @@ func (s *shard) handle(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	// Published by the actors of topics.
 	case *delivery:
-		if s.checkSequence(m) {
+		if s.checkLag(m) && s.checkSequence(m) {
 			s.deliver(m)
 		}
 	case *protocol.MoveSockets:
@@ -133,9 +136,6 @@ func (s *shard) checkSequence(d *delivery) bool {
 	return false
 }
 
-// behindAfter is how long an event must have waited for the shard to count as overloaded.
-const behindAfter = 20 * time.Millisecond
-
 // deliver sends an event once to every subscriber of its topics. Most processor time of the server is spent here, so it
 // allocates nothing per subscriber.
 func (s *shard) deliver(d *delivery) {
@@ -143,6 +143,10 @@ func (s *shard) deliver(d *delivery) {
 	now := socket.Now()
 	s.sender.IsBehind = now-d.at > int64(behindAfter)
 	delivered, visits := uint64(0), s.announceToWaiting(d, now)
+	if wait := s.pace.collectTime(s.audiences.countActive(d), s.relay.cfg.Shards, now); wait > 0 {
+		s.sender.Collects = true
+		s.startTimer(&s.collectTimerRuns, wait, func(s *shard) { s.sender.WriteCollected() })
+	}
 	changesMembers := changesMemberList[d.name] // whether a member list may look different after this event
 	hasExceptAudience := d.exceptAudience.Kind != 0
 	s.audiences.eachActive(d, func(sub *subscriber) {
@@ -172,7 +176,7 @@ func (s *shard) deliver(d *delivery) {
 			s.notifyWatcher(sub, d.topics, d.name, now)
 		}
 	})
-	s.sender.IsBehind = false
+	s.sender.IsBehind, s.sender.Collects = false, false
 	s.writePushed() // now, so that the span includes the writes
 	s.relay.deliveries.Add(delivered)
 	s.relay.visits.Add(visits)

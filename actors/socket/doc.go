@@ -40,6 +40,7 @@
 //   - To flush a socket means to write all its waiting frames together. No frame is copied for that.
 //   - A quiet socket is flushed at once. A budget limits the number of such writes per second. When it is used up, all
 //     events wait for a tick, so a relay that falls behind needs fewer writes.
+//   - A busy relay makes the events of large audiences wait longer, with Sender.Collects.
 //   - Where Linux allows io_uring, one system call flushes up to 64 sockets (ring_linux.go). Elsewhere each needs a writev.
 //   - A slow reader is closed. No frame is ever skipped, so its session can resume after the last event it received.
 //   - A peer that has requested large replies does not count as slow. Its socket reads no requests until they are written.

@@ -34,7 +34,7 @@ func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 }
 
 // queueEvent queues an event; the mutex must be held. It returns true if the caller has to flush the socket. With the
-// argument promise, the caller says when it would do so: within a tick (flushPromised) or later (lateFlushPromised).
+// argument promise, the caller says when it would do so: within a tick (flushPromised) or later (any other).
 func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlush bool) {
 	if s.isAny(closing) {
 		return false

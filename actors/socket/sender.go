@@ -12,16 +12,26 @@ import (
 type Sender struct {
 	// IsBehind makes Push treat every socket as busy, because more events are already waiting.
 	IsBehind bool
+	// Collects makes Push leave frames waiting until WriteCollected, or until the socket writes any other frame.
+	Collects bool
 
-	quiet []*Socket // sockets that WriteQuiet will flush
-	busy  []*Socket // sockets that WriteRest will flush
-	now   int64     // when the last socket was added to quiet
+	quiet     []*Socket // sockets that WriteQuiet will flush
+	busy      []*Socket // sockets that WriteRest will flush
+	collected []*Socket // sockets that WriteCollected will flush
+	now       int64     // when the last socket was added to quiet
 }
 
 // Push queues an event for a socket. number is the number of the event in the client's session, and now is Now().
 func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
 	s.mu.Lock()
-	isQuiet := s.queue == nil && now-s.lastWrite >= int64(s.poller.cfg.Tick)
+	if w.Collects {
+		if s.queueEvent(f, number, now, collecting) {
+			w.collected = append(w.collected, s)
+		}
+		s.mu.Unlock()
+		return
+	}
+	isQuiet := (s.queue == nil || s.isAny(collecting)) && now-s.lastWrite >= int64(s.poller.cfg.Tick)
 	mustFlush := s.queueEvent(f, number, now, flushPromised) // if true, this Sender must flush the socket within a tick
 	s.mu.Unlock()
 	switch {
@@ -44,6 +54,9 @@ func (w *Sender) WriteQuiet() (othersWait bool) {
 
 // WriteRest writes the frames of the sockets that were not quiet, or that exceeded the budget for immediate writes.
 func (w *Sender) WriteRest() { w.busy = FlushAll(w.busy, Now()) }
+
+// WriteCollected writes the frames that were pushed with Collects.
+func (w *Sender) WriteCollected() { w.collected = FlushAll(w.collected, Now()) }
 
 // FlushAll writes the waiting frames of sockets, as far as their send buffers have room. The sockets must belong to the
 // same Poller. FlushAll returns the emptied list for reuse.
@@ -69,7 +82,7 @@ func flushEach(list []*Socket, now int64) {
 // beginFlush clears the flags which say that somebody has promised to flush the socket. It returns false if there is
 // nothing to write, or if the socket is blocked. The caller holds the mutex.
 func (s *Socket) beginFlush(now int64) (mustWrite bool) {
-	s.flags &^= flushPromised | lateFlushPromised
+	s.flags &^= flushPromised | lateFlushPromised | collecting
 	if s.queue == nil || s.isAny(blocked) {
 		return false
 	}

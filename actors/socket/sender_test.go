@@ -94,6 +94,30 @@ func TestSenderThatIsBehindDefersWrites(t *testing.T) {
 	})
 }
 
+func TestCollectedFramesShareAWrite(t *testing.T) {
+	writeMethods(t, Config{Tick: -1}, func(t *testing.T, p *Poller) {
+		conn, f := openOn(t, p, SocketIO, nil, newRecorder()), eventN(1)
+		var sender Sender
+		for name, end := range map[string]func(){
+			"the timer":            func() { sender.Push(conn.socket, f, 1, Now()); sender.WriteCollected() },
+			"a small room's event": func() { sender.Collects = false; sender.Push(conn.socket, f, 1, Now()); sender.WriteQuiet() },
+		} {
+			before := p.writes.Load()
+			sender.Collects = true
+			for range 2 {
+				sender.Push(conn.socket, f, 1, Now())
+				sender.WriteQuiet()
+				sender.WriteRest()
+			}
+			end()
+			_, err := io.CopyN(io.Discard, conn.peer.conn, int64(3*len(f.SocketIO())))
+			if writes := p.writes.Load() - before; err != nil || writes != 1 {
+				t.Errorf("%s: %d writes, %v", name, writes, err)
+			}
+		}
+	})
+}
+
 func TestFanoutDoesNotAllocate(t *testing.T) {
 	if build, _ := debug.ReadBuildInfo(); slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
 		t.Skip("with the race detector, sync.Pool drops entries at random")

@@ -35,6 +35,7 @@ const (
 	blocked           flag = 1 << iota // new frames wait: the send buffer is full, or the writing goroutine runs
 	flushPromised                      // a Sender will flush the socket within a tick
 	lateFlushPromised                  // an event waits for the next reply; the relay flushes the socket if none comes
+	collecting                         // events of a large audience wait for more; see Sender.Collects
 	paused                             // Pause was called
 	tooManyReplies                     // the socket reads no requests until its replies are written
 	readDisarmed                       // epoll does not report readable data
