@@ -8,6 +8,7 @@ import (
 
 	"github.com/asynkron/protoactor-go/actor"
 
+	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
@@ -62,11 +63,12 @@ type Accounts interface {
 	Recheck(ctx context.Context, caller protocol.Caller, revision uint32) (_ protocol.Caller, current uint32, err error)
 }
 
-// Config configures a Server. All fields except Log and Limits are required.
+// Config configures a Server. All fields except Gate, Log and Limits are required.
 type Config struct {
 	Node   *cluster.Node
 	Relay  Relay
 	Poller *socket.Poller
+	Gate   *overload.Gate
 	Auth   Authenticate
 	Start  Start
 	// Profiles reads the public profiles of those users who exist, in any order, for the rows of member lists.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
@@ -72,6 +73,9 @@ func (l *loginAttempt) run(ctx context.Context) (err error) {
 	if err := l.authenticate(ctx); err != nil {
 		return err
 	}
+	if err := l.checkOverload(l.toResume != nil); err != nil {
+		return err
+	}
 	if client := gatewayClient(l.codec); client != nil {
 		if refusal := client.Admit(*l.caller, l.toResume != nil); refusal != nil {
 			return refusal
@@ -86,8 +90,19 @@ func (l *loginAttempt) run(ctx context.Context) (err error) {
 		return err
 	}
 	l.resumeSession(ctx)
+	if err := l.checkOverload(l.resumed != nil); err != nil {
+		return err
+	}
 	l.greeting, err = l.codec.greeting(ctx, l)
 	return err
+}
+
+// checkOverload never refuses a resume, which would come back as a reload and cost far more.
+func (l *loginAttempt) checkOverload(isResume bool) error {
+	if isResume || l.caller.Owner {
+		return nil
+	}
+	return l.server.cfg.Gate.Check(overload.Normal)
 }
 
 // authenticate checks the token and sets caller and accountRevision. run calls it before and after register.
@@ -164,6 +179,7 @@ func (c *conn) onLoginFailed(l *loginAttempt) {
 	_, isRefused := errors.AsType[*Refusal](l.err)
 	switch {
 	case isRefused: // the token is valid, and the server works
+	case overload.IsRefusal(l.err): // the gate logs it, and not for each client
 	case !retryable(l.err):
 		c.failedLogins++
 		if l.suspicious {

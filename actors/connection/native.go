@@ -232,6 +232,10 @@ func (native) sendResult(c *conn, r *request, result any) {
 	if m, ok := result.(*protocol.Message); ok && sendsMessage {
 		result = &protocol.Sent{ID: m.ID, Seq: m.Seq, SentAt: m.SentAt}
 	}
+	if roster, ok := result.(*encodedRoster); ok && c.wantsDittos {
+		c.socket.SendReply(rookeryws.AppendOK(nil, r.id, r.window.shared.encodeWithDittos(roster)))
+		return
+	}
 	value, err := encodeResult(result)
 	if err != nil {
 		c.server.cfg.Log.Error("cannot encode a result; the client gets an internal error", "op", r.op.Name, "error", err)

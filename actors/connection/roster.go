@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
@@ -16,6 +17,8 @@ import (
 
 const (
 	minRosterInterval = time.Second // between two updates of a sharedRoster
+	// intervalPerReader lengthens that time for a crowd, so that a node updates at most 500 of its windows per second.
+	intervalPerReader = 2 * time.Millisecond
 	// maxRosterInterval is the time after which a sharedRoster is updated without a reason. No event says that a
 	// community has become quiet, or that a member's presence has expired.
 	maxRosterInterval = 10 * time.Second
@@ -36,6 +39,7 @@ type sharedRoster struct {
 	community protocol.CommunityID
 	readers   map[*memberWindow]rosterReader
 	rows      rowCache
+	lastSent  atomic.Pointer[shortenedRows] // a crowd opens its windows on the same rows
 
 	ctx      context.Context // ends when the last reader leaves
 	cancel   context.CancelFunc
@@ -133,12 +137,15 @@ func (r *sharedRoster) updateSoon() {
 
 func (r *sharedRoster) run() {
 	interval, refreshedAt := presencePollInterval, time.Now() // the community may be quiet
-	for r.wait(minRosterInterval, nil /* nothing ends it early */) && r.wait(interval-minRosterInterval, r.wake) {
+	pause := minRosterInterval
+	for r.wait(pause, nil /* nothing ends it early */) && r.wait(interval-pause, r.wake) {
 		refresh := r.outdated.Swap(false) || time.Since(refreshedAt) >= profileLifetime
 		if refresh {
 			refreshedAt = time.Now()
 		}
-		quiet, err := r.updateAll(refresh)
+		readers := r.server.rosters.readersOf(r)
+		pause = max(minRosterInterval, time.Duration(len(readers))*intervalPerReader)
+		quiet, err := r.updateAll(readers, refresh)
 		if err != nil && refresh {
 			r.outdated.Store(true)
 		}
@@ -163,13 +170,13 @@ func (r *sharedRoster) wait(d time.Duration, signal <-chan struct{}) bool {
 }
 
 // updateAll posts a rosterUpdate to each reader. With refresh, names and their order come from Postgres.
-func (r *sharedRoster) updateAll(refresh bool) (quiet bool, err error) {
+func (r *sharedRoster) updateAll(all []rosterReader, refresh bool) (quiet bool, err error) {
 	defer panics.Recover(&err)
 	if refresh {
 		r.rows.clear()
 	}
 	resort := refresh
-	for readers := range slices.Chunk(r.server.rosters.readersOf(r), maxReadersPerQuery) {
+	for readers := range slices.Chunk(all, maxReadersPerQuery) {
 		updates, err := r.read(readers, resort)
 		if err != nil {
 			return false, err
@@ -184,6 +191,9 @@ func (r *sharedRoster) updateAll(refresh bool) (quiet bool, err error) {
 
 // read returns an update for each reader. It asks the community once, and Postgres only for profiles that aren't cached.
 func (r *sharedRoster) read(readers []rosterReader, resort bool) ([]rosterUpdate, error) {
+	if err := r.server.cfg.Gate.Check(overload.Low); err != nil {
+		return nil, err
+	}
 	ctx, cancel := context.WithTimeout(r.ctx, presenceTimeout)
 	defer cancel()
 	query, indexOf := &protocol.RosterQuery{Resort: resort}, map[protocol.RosterRange]int{}

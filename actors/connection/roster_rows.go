@@ -1,11 +1,14 @@
 package connection
 
 import (
+	"bytes"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"sync"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
 // maxCachedRows is the size above which a rowCache starts over, at about 1 KB per row.
@@ -93,4 +96,21 @@ func (r *cachedRow) update(m protocol.RosterMember) {
 	r.full, _ = json.Marshal(&row) // cannot fail for this type
 	row.User.LastSeen = nil
 	r.compact, _ = json.Marshal(&row)
+}
+
+// shortenedRows are rows, and their list with dittos.
+type shortenedRows struct {
+	rows []json.RawMessage
+	list []byte
+}
+
+// encodeWithDittos encodes the reply that opens a window.
+func (r *sharedRoster) encodeWithDittos(reply *encodedRoster) []byte {
+	last := r.lastSent.Load()
+	if last == nil || !slices.EqualFunc(last.rows, reply.Rows, func(a, b json.RawMessage) bool { return bytes.Equal(a, b) }) {
+		list, _ := json.Marshal(reply.Rows) // cannot fail: the rows are valid
+		last = &shortenedRows{reply.Rows, rookeryws.WithDittos(list)}
+		r.lastSent.Store(last)
+	}
+	return fmt.Appendf(nil, `{"groups":%s,"offset":%d,"rows":%s}`, reply.Groups, reply.Offset, last.list)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -63,7 +64,7 @@ func NewServer(cfg Config) *Server {
 		cfg.Log.Error("sessions of this node cannot continue on other sockets: their actor did not start", "error", err)
 	}
 	smallMailbox := actor.WithMailbox(actor.UnboundedLockfree()) // takes less memory than the default
-	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox)
+	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox, actor.WithDispatcher(workers.Dispatcher))
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.background.Go(s.runHeartbeats)
 	return s

@@ -3,6 +3,7 @@ package connection
 import (
 	"encoding/json"
 
+	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
@@ -29,7 +30,7 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 		Group   *string `json:"directMessageGroupId"`
 		Sent    any     `json:"sent"`
 	}
-	if boundedjson.Unmarshal(payload, &m) != nil {
+	if c.server.cfg.Gate.Check(overload.Low) != nil || boundedjson.Unmarshal(payload, &m) != nil {
 		return
 	}
 	kind, idText := protocol.TopicKindChannel, m.Channel

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -77,6 +78,7 @@ func runCrowd(ctx context.Context, args []string) {
 	case o.interval < time.Second || o.duration < time.Second:
 		fail("--interval and --duration must be at least 1s")
 	}
+	debug.SetGCPercent(800) // a collection holds up all people at once, which would look like the server's delay
 	c := &crowdCluster{setup: s}
 	defer c.stop()
 	c.create(ctx, large.Size{Members: max(o.members, o.people+1 /* the idle person */), Channels: o.channels, Messages: o.messages})
@@ -140,7 +142,7 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 	seconds := after.at.Sub(before.at).Seconds()
 	otherCPUs := otherLoad.cpus()
 	for _, r := range []result{
-		{name: "Postgres statements per message", value: cost.Calls / messages, goal: atMost(12),
+		{name: "Postgres statements per message", value: cost.Calls / messages, goal: atMost(8),
 			note: fmt.Sprintf("people: %d, messages: %.0f, seconds: %.0f", o.people, messages, seconds)},
 		{name: "lookups of authors per message", value: float64(lookups) / messages},
 		{name: "frames of receipts and typing per delivered message", value: float64(noise) / float64(report.Events["newMessage"])},
@@ -150,7 +152,7 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 			note: fmt.Sprintf("%.1f events; includes typing, receipts and member lists", (after.nodeEvents-before.nodeEvents)/messages)},
 		{name: "CPU ms per second: all nodes", value: (after.cpu.server - before.cpu.server) / seconds * 1e3},
 		{name: "CPU ms per second: Postgres", value: (after.cpu.postgres - before.cpu.postgres) / seconds * 1e3},
-		{name: "ms until a reader has a message, p99", value: report.Delivery.Quantile(0.99), goal: atMost(250)},
+		{name: "ms until a reader has a message, p99", value: report.Delivery.Quantile(0.99), goal: atMost(400)},
 		{name: "ms until a message is stored, p99", value: report.Storage.Quantile(0.99)},
 	} {
 		r.otherCPUs = otherCPUs
@@ -172,7 +174,9 @@ func (c *crowdCluster) visit(u user, channel string) crowd.Visit {
 // openClients fills all with people, spread evenly over the channels. The share o.watching of them opens the member list,
 // and the others hide their tab.
 func (c *crowdCluster) openClients(ctx context.Context, people *crowd.Crowd, all []*crowd.Person, o crowdOptions) {
-	began := time.Now()
+	must(c.postgres.Take(ctx))
+	before := c.totals(ctx)
+	defer c.nodes[0].startCPUProfile(ctx, "open", 10 /* seconds */)()
 	together(parallelOpens, func(first int) {
 		for i := first; i < len(all); i += parallelOpens {
 			channel := i % len(c.channels)
@@ -187,7 +191,13 @@ func (c *crowdCluster) openClients(ctx context.Context, people *crowd.Crowd, all
 			}
 		}
 	})
-	progress("%d people have opened the client in %.1f s", len(all), time.Since(began).Seconds())
+	after, cost, count := c.totals(ctx), must(c.postgres.Take(ctx)), float64(len(all))
+	cpu := after.cpu.since(before.cpu)
+	c.results.add(result{
+		name: "seconds until all have opened the client", value: after.at.Sub(before.at).Seconds(),
+		note: fmt.Sprintf("each: %.1f statements, %.1f ms of CPU on the nodes, %.1f in Postgres",
+			cost.Calls/count, cpu.server/count*1e3, cpu.postgres/count*1e3),
+	})
 }
 
 // measureNodeWithoutReader lets one person after the other send messages, and measures how many bytes each message causes

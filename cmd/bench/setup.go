@@ -4,7 +4,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"flag"
 	"fmt"
 	"os"
@@ -12,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/golang-jwt/jwt/v5"
 	"golang.org/x/sync/errgroup"
 
 	client "github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/cmd/load/large"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -161,20 +160,11 @@ func (s *setup) startServer(ctx context.Context, flags ...string) *server {
 // writeTokens signs an access token for each user, as the server does after a login. It also writes
 // the tokens to tokenFile.
 func (s *setup) writeTokens() {
-	var secrets struct {
-		AccessTokens string `json:"jwtSecret"`
-	}
-	check(json.Unmarshal(must(os.ReadFile(filepath.Join(s.dataDir, "secrets.json"))), &secrets))
+	signer := must(large.ReadSigner(s.dataDir))
 	var lines strings.Builder
-	now := time.Now()
 	for i := range s.users {
 		u := &s.users[i]
-		token := jwt.NewWithClaims(jwt.SigningMethodHS256, jwt.MapClaims{
-			"username": username(i), "role": "USER", "sub": u.id,
-			"sid": newID(), "jti": newID(), // ids of the login and of this token
-			"iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
-		})
-		u.token = must(token.SignedString([]byte(secrets.AccessTokens)))
+		u.token = must(signer.Token(u.id, username(i)))
 		lines.WriteString(u.token + "\n")
 	}
 	check(os.WriteFile(s.tokenFile(), []byte(lines.String()), 0o600))

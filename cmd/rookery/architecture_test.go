@@ -27,6 +27,8 @@ var layers = []struct {
 	{"httpapi/help", []string{"deploy/docs"}},
 	{"httpapi/login", []string{"httpapi/login/", "httpapi/ratelimit", "persistence", "protocol"}},
 	{"actors/socket", []string{"protocol"}},
+	{"actors/overload", []string{"actors/dispatch", "protocol"}},
+	{"actors/connection", []string{"actors/overload", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"actors/gateway", []string{"actors/connection", "actors/socket", "protocol"}},
 	{"actors/service/activity", []string{"cluster", "protocol"}},
 	{"actors/service/email", []string{"persistence", "protocol"}},

@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore"
+	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/console"
@@ -59,6 +60,7 @@ func (s *server) openEdges(keys *secrets) error {
 		s.dispatcher.RememberMessage(id, topic)
 		s.service.RememberMessage(id, topic)
 	})
+	s.gate = overload.New(overload.Config{AwaitRelay: s.relay.AwaitQueued, AwaitPostgres: s.db.AwaitConnection, Log: s.log})
 	s.operations = s.newOperationService()
 	s.translator = s.newTranslator(linkKey)
 	s.sockets = s.newSocketServer()
@@ -94,13 +96,14 @@ func (s *server) newOperationService() *operation.Service {
 			return err
 		},
 	})
-	return operation.New(operation.Config{Do: s.dispatcher.Do, Start: s.dispatcher.Start, Logins: logins, Limiter: limiter})
+	gated := overload.Dispatcher{Gate: s.gate, Next: s.dispatcher}
+	return operation.New(operation.Config{Do: gated.Do, Start: gated.Start, Logins: logins, Limiter: limiter})
 }
 
 // newSocketServer makes the WebSocket server. It speaks Socket.IO and Rookery's own (native) protocol.
 func (s *server) newSocketServer() *connection.Server {
 	return connection.NewServer(connection.Config{
-		Node: s.node, Relay: s.relay, Poller: s.socketPoller, Log: s.log,
+		Node: s.node, Relay: s.relay, Poller: s.socketPoller, Gate: s.gate, Log: s.log,
 		Auth: s.authenticator.Authenticate, Accounts: s.authenticator,
 		// Issued reports whether this instance issued a token, even if the token has expired or was revoked since.
 		// Connecting with such a token does not count as a failed login.

@@ -90,6 +90,7 @@ func (s *server) stats() metrics.Stats {
 		Sessions: s.sockets.Sessions(), // s.sockets is the WebSocket server
 		Gateway:  s.gateway.Stats(),
 		Relay:    s.relay.Stats(),
+		Overload: s.gate.Stats(),
 		Activity: s.monitor.activity.Stats(),
 		Writer:   s.writer.Stats(),
 		Database: metrics.PoolOf(s.db.Pool()),

@@ -19,6 +19,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/worker"
 	"github.com/rookery-chat/rookery/actors/media"
 	"github.com/rookery-chat/rookery/actors/media/recorder"
+	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/actors/service/email"
@@ -62,12 +63,13 @@ type server struct {
 	redis         redis.UniversalClient // nil: rate limits are per node
 	blobs         *blob.Store           // files of users
 	backups       *backup.Scheduler
-	storage       storageCheck           // whether all nodes have the same files
-	media         *media.Servers         // voice and video
-	recorder      *recorder.Recorder     // records screen shares
-	node          *cluster.Node          // runs actors
-	authenticator *auth.Authenticator    // checks passwords and tokens
-	relay         *relay.Relay           // delivers events to connections
+	storage       storageCheck        // whether all nodes have the same files
+	media         *media.Servers      // voice and video
+	recorder      *recorder.Recorder  // records screen shares
+	node          *cluster.Node       // runs actors
+	authenticator *auth.Authenticator // checks passwords and tokens
+	relay         *relay.Relay        // delivers events to connections
+	gate          *overload.Gate
 	push          *push.Sender           // web push
 	mailer        *email.Sender          // also if email is not set up
 	nodeDirectory *service.NodeDirectory // lists, drains and reloads the nodes of the cluster

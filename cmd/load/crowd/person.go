@@ -92,7 +92,6 @@ func (p *Person) loadFirstScreen() error {
 		"nickname.list":            {"communityId": v.Community, "userIds": ""},
 		"permission.mine":          {"communityId": v.Community},
 		"moderation.timeoutStatus": {"communityId": v.Community, "userId": v.User},
-		"presence.multi":           {"userIds": v.User},
 	} {
 		requests.Go(func() error {
 			frame, err := p.socket.request(op, d)
@@ -282,6 +281,15 @@ func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
 func (p *Person) React(message string) error {
 	_, err := p.socket.request("reaction.add", fields{"messageId": message, "emoji": "👍"})
 	return err
+}
+
+// Discard makes the person drop all further frames unread, which keeps up with any server. The server ends the connection after
+// a minute without a pong.
+func (p *Person) Discard() { p.socket.discards.Store(true) }
+
+// Request sends any request, and returns the frame of its reply.
+func (p *Person) Request(op string, body map[string]any) ([]byte, error) {
+	return p.socket.request(op, body)
 }
 
 // ReceivedBytes returns the size of all frames that the person has received.

@@ -41,6 +41,7 @@ type socket struct {
 	buffer   bytes.Buffer // has the frame that was read last
 	received atomic.Int64 // bytes
 	closing  atomic.Bool
+	discards atomic.Bool
 	acks     throttle
 	done     chan struct{} // closed when the connection has ended
 
@@ -63,7 +64,7 @@ func (c *Crowd) dial(ctx context.Context, hello fields) (*socket, error) {
 		ws.PutReader(early)
 	}
 	s := &socket{
-		crowd: c, conn: conn, in: bufio.NewReaderSize(conn, 2048), done: make(chan struct{}), replies: map[int]chan []byte{},
+		crowd: c, conn: conn, in: bufio.NewReaderSize(conn, 8192), done: make(chan struct{}), replies: map[int]chan []byte{},
 	}
 	s.acks = throttle{delay: ackInterval, run: s.acknowledge}
 	timeout := time.AfterFunc(Timeout, func() { _ = conn.Close() })
@@ -112,6 +113,9 @@ func (s *socket) read(onEvent func(name string, frame []byte)) {
 	defer close(s.done)
 	defer s.conn.Close()
 	for {
+		if s.discards.Load() {
+			_, _ = io.Copy(io.Discard, s.in) // nextFrame reports the end
+		}
 		frame, err := s.nextFrame()
 		if err != nil {
 			if !s.closing.Load() {

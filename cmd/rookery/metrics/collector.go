@@ -47,6 +47,7 @@ func (s *Stats) counters() []figure {
 		{"messages_total", "New messages in channels and direct conversations.", float64(s.Activity.Messages)},
 		{"actors_moved_total", "Channels, communities and conversations that this node took over from another.",
 			float64(s.Activity.Moved)},
+		{"overload_refusals_total", "Requests, connections and updates that an overloaded node refused.", float64(s.Overload.Refused)},
 		{"deliveries_total", "Events sent to sockets.", float64(s.Relay.Deliveries)},
 		{"socket_writes_total", "System calls that wrote to sockets. One call writes all events that wait for a socket.",
 			float64(s.Sockets.Writes)},

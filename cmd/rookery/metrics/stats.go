@@ -7,6 +7,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/gateway"
+	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/service/activity"
 	"github.com/rookery-chat/rookery/actors/socket"
@@ -32,8 +33,9 @@ type Stats struct {
 	Processors       int     // how many processors the process can use (GOMAXPROCS)
 	ProcessorSeconds float64 // processor time that the process has used since its start; 0: unknown
 
-	Sockets  socket.Stats           // connections of clients
-	Relay    relay.Stats            // events to clients
+	Sockets  socket.Stats // connections of clients
+	Relay    relay.Stats  // events to clients
+	Overload overload.Stats
 	Sessions connection.ResumeStats // event streams of clients, including disconnected ones that may resume
 	Gateway  gateway.Stats          // sessions of bots that use Discord's API
 	Cluster  cluster.Stats          // actors and their messages

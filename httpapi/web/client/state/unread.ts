@@ -340,13 +340,20 @@ const unsentThreads = new Set<string>();
 const sent = new Map<string, string>();
 /** The conversations whose next such event is older than a mark as unread, even if it arrives later. */
 const supersededMarks = new Set<string>();
+/** The requests that have no answer yet. A busy server can put them off for minutes. */
+const unanswered = new Map<Mark, Promise<unknown>>();
 
 const sendMarksSoon = throttled(sendMarks, 250, 1000);
 /**
  * For a user who follows a channel. In a crowd, a mark for each message would be most of the traffic, and with a fixed
  * interval all marks would arrive together.
  */
-const sendMarksLater = throttled(sendMarks, 250, 8000 + Math.random() * 4000);
+const sendMarksLater = throttled(sendMarksUnlessWaiting, 250, 8000 + Math.random() * 4000);
+
+function sendMarksUnlessWaiting(): void {
+  if (unanswered.size > 0) setTimeout(sendMarksLater);
+  else sendMarks();
+}
 
 // The user has stopped following.
 effect(() => {
@@ -369,10 +376,13 @@ function sendMarks() {
 async function sendMark(mark: Mark) {
   const { where, messageId: lastReadMessageId } = mark;
   sent.set(where.id, lastReadMessageId);
-  await read("receipt.mark", { lastReadMessageId, ...conversationFields(where) }).catch(() => {
+  const request = read("receipt.mark", { lastReadMessageId, ...conversationFields(where) }).catch(() => {
     recount(where);
     unreadItems.invalidate();
   });
+  unanswered.set(mark, request);
+  await request;
+  unanswered.delete(mark);
   if (unconfirmed.get(where.id) === mark) unconfirmed.delete(where.id);
 }
 
@@ -413,10 +423,10 @@ export async function markUnreadFrom(where: Conversation, messageId: string) {
   markedUnread = where.id;
   const mark = unsent.get(where.id); // without it, the messages before this one would be unread too
   unsent.delete(where.id);
-  if (mark) {
-    supersededMarks.add(where.id);
-    await sendMark(mark);
-  }
+  if (mark) void sendMark(mark);
+  const earlier = [...unanswered].filter(([mark]) => mark.where.id === where.id).map(([, request]) => request);
+  if (earlier.length > 0 && sent.has(where.id)) supersededMarks.add(where.id);
+  await Promise.all(earlier); // a later one would end the mark as unread
   await command("receipt.markUnread", { messageId, ...conversationFields(where) });
 }
 
