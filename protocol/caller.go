@@ -24,6 +24,9 @@ type Caller struct {
 	// CountsReactions is true for a client that doesn't need all users of a reaction in a reply.
 	CountsReactions bool `cbor:",omitempty"`
 
+	// AcceptsCompressedPages is true for a native client that can read a CompressedPage.
+	AcceptsCompressedPages bool `cbor:",omitempty"`
+
 	// Profile is shared by all requests of the user, so don't change it. It is nil for webhooks.
 	Profile *SenderProfile `cbor:",omitempty"`
 

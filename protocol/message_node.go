@@ -9,6 +9,8 @@ type PageGrant struct {
 	Newer    bool            `json:"newer"`  // read the messages after the cursor; false: those before it
 	Cursor   int64           `json:"cursor"` // a seq; 0: start with the newest message, or with the oldest if Newer is set
 	CursorID MessageID       `json:"after"`  // if set, the position of this message is used instead of Cursor
+
+	Compressed *CompressedPage `json:"compressed,omitempty"` // instead of all other fields; see Caller.AcceptsCompressedPages
 }
 
 // MessageNotInMemory is the actor's answer if it does not have the requested message in memory. The edge then reads the

@@ -44,6 +44,7 @@ type conn struct {
 	refreshRequested    bool  // another refresh must follow the running one
 	focused             bool  // native: the session is focused, see doc.go
 	wantsDittos         bool  // native: see rookeryws.WithDittos
+	wantsCompression    bool  // native: see protocol.CompressedPage
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users
 	failedLogins        uint8 // on this socket
 	refreshCount        uint8 // counts refreshes, modulo 256, because every 16th also reloads the account and topics

@@ -102,7 +102,7 @@ func (c *conn) onHello(r *rookeryws.Request) {
 		c.handshake.focus = &protocol.Focus{Only: true, Passive: hello.Passive, Channels: channels, MessageEndsTyping: hello.MessageEndsTyping}
 	}
 	c.handshake.withoutUnread = hello.UnreadCounts != nil && !*hello.UnreadCounts // only an explicit false turns them off
-	c.wantsDittos = hello.Dittos
+	c.wantsDittos, c.wantsCompression = hello.Dittos, hello.CompressedPages
 	if hello.Reactions == rookeryws.ReactionCounts {
 		c.wantsReactionCounts = true
 		c.socket.UseReactionCounts() // for each emoji, the client gets a count and the first users instead of all users
@@ -225,6 +225,10 @@ func (c *conn) replyError(id int64, e *protocol.Error) {
 // sendResult answers a request. A client that has sent a chat message gets back only its id, seq and time.
 func (native) sendResult(c *conn, r *request, result any) {
 	if !r.wantsReply {
+		return
+	}
+	if page, ok := result.(*protocol.CompressedPage); ok {
+		c.socket.SendBinaryReply(rookeryws.EncodePage(r.id, page))
 		return
 	}
 	sendsMessage := r.op == &protocol.MessageSend.Operation || r.op == &protocol.DirectSend.Operation ||

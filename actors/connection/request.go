@@ -74,6 +74,7 @@ func (c *conn) startOperation(r *request) {
 	}
 	caller := *c.caller
 	caller.CountsReactions = c.wantsReactionCounts || !r.wantsReply
+	caller.AcceptsCompressedPages = c.wantsCompression
 	waitAndSend := c.starterOf(r)(r.op, caller, protocol.Input{Body: body}, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})

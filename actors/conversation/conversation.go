@@ -219,7 +219,8 @@ func (s *State) stop(t turn.Turn) turn.Outcome {
 
 // Clear drops all messages because the conversation was deleted. From now on Rules.CheckExists must return an error.
 func (s *State) Clear() {
-	s.recent, s.notRecent, s.firstPage, s.changes = recentMessages{}, nil, nil, changeLog{}
+	s.recent, s.notRecent, s.changes = recentMessages{}, nil, changeLog{}
+	s.dropFirstPages()
 	clear(s.byID)
 	s.polls.Purge()
 	s.storage.pageCache.Clear()

@@ -29,6 +29,11 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 	kind, cursor, messageID := protocol.ReadToken(s.place, token)
 	switch kind {
 	case protocol.TokenNone: // most requests are for the first page, which s.firstPage keeps until a recent message changes
+		if t.Caller.AcceptsCompressedPages && grant.Limit == protocol.CompressedPageSize && !grant.Newer {
+			if grant.Compressed = s.compressedPage(t.Caller.UserID); grant.Compressed != nil {
+				return turn.Outcome{Reply: &grant}, nil
+			}
+		}
 		if p := s.firstPage; p != nil && p.Limit == grant.Limit && p.Newer == grant.Newer {
 			return turn.Outcome{Reply: p}, nil
 		}
@@ -106,31 +111,13 @@ func (s *State) readPage(t turn.Turn, request pageRequest) turn.Outcome {
 	}}
 }
 
-// pageFromMemory encodes a page of recent messages. It returns nil if the page may include messages that are no longer
-// in memory: those up to s.recent.evictedSeq. A grant.Cursor of 0 starts the page at the oldest or newest message.
+// pageFromMemory encodes a page of recent messages. It returns nil if the page isn't all in memory.
 func (s *State) pageFromMemory(grant protocol.PageGrant) []byte {
-	list := s.recent.list // oldest first
-	if grant.Newer {
-		if grant.Cursor < s.recent.evictedSeq {
-			return nil
-		}
-		list = list[s.recent.indexAfter(grant.Cursor):]
-		if len(list) <= grant.Limit {
-			return s.encodePage(list, 0 /* no next page */)
-		}
-		return s.encodePage(list[:grant.Limit], list[grant.Limit-1].msg.Seq)
+	list, cursor, isInMemory := s.recent.page(grant)
+	if !isInMemory {
+		return nil
 	}
-	if grant.Cursor != 0 {
-		list = list[:s.recent.indexAfter(grant.Cursor-1)] // older than the cursor
-	}
-	first := len(list) - grant.Limit
-	switch {
-	case first > 0: // there are older messages
-		return s.encodePage(list[first:], list[first].msg.Seq)
-	case s.recent.evictedSeq == 0: // memory has the whole history
-		return s.encodePage(list, 0 /* no next page */)
-	}
-	return nil
+	return s.encodePage(list, cursor)
 }
 
 // encodePage returns a page as JSON, newest message first. The next page starts after cursor, a seq; 0: no next page.

@@ -128,7 +128,10 @@ func (rt *randomTest) actions() map[string]func(*rapid.T) {
 		"refuse next rows":     func(*rapid.T) { rt.refuseNext = true; rt.refusalCount++ },
 		"flush":                func(*rapid.T) { rt.flush() },
 		"restart":              func(*rapid.T) { rt.restart() },
-		"":                     func(*rapid.T) { rt.now += 7 }, // rapid calls this after every action
+		"": func(*rapid.T) { // rapid calls this after every action
+			rt.now += 7
+			checkCompressedPage(rt.r, rt.state, rt.env.users[0])
+		},
 	}
 }
 

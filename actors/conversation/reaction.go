@@ -104,21 +104,22 @@ func (s *State) checkReact(t turn.Turn, e *entry, id protocol.MessageID) error {
 }
 
 func (s *State) setReactions(e *entry, reactions []protocol.Reacted) {
-	m := *e.msg                                      // a copy, because earlier replies and events point to the old message
-	m.Reactions = protocol.GroupReactions(reactions) // groups them by emoji
-	s.replaceMessage(e, &m, reactions)
+	s.replaceReactions(e, protocol.GroupReactions(reactions), reactions)
 }
 
 // appendReaction doesn't copy the lists of users. Earlier versions of the message share their arrays, but end before the new user.
 func (s *State) appendReaction(e *entry, added protocol.Reacted) {
-	m := *e.msg
-	m.Reactions = slices.Clone(m.Reactions)
-	i := indexEmoji(m.Reactions, added.Emoji)
+	grouped, index := slices.Clone(e.msg.Reactions), e.reactionIndex
+	i := indexEmoji(grouped, added.Emoji)
 	if i < 0 {
-		i, m.Reactions = len(m.Reactions), append(m.Reactions, protocol.Reaction{Emoji: added.Emoji})
+		i, grouped = len(grouped), append(grouped, protocol.Reaction{Emoji: added.Emoji})
 	}
-	m.Reactions[i].UserIDs = append(m.Reactions[i].UserIDs, added.User)
-	s.replaceMessage(e, &m, append(e.reactions, added))
+	grouped[i].UserIDs = append(grouped[i].UserIDs, added.User)
+	s.replaceReactions(e, grouped, append(e.reactions, added))
+	if index != nil {
+		index.add(added.User, i)
+		e.reactionIndex = index
+	}
 }
 
 // reactionOutcome returns the outcome for an added or removed reaction, without the event. During an interval, isThrottled

@@ -3,6 +3,8 @@ package conversation
 import (
 	"slices"
 	"sort"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 const maxRecent = 128
@@ -33,4 +35,23 @@ func (r *recentMessages) remove(e *entry) {
 // indexAfter returns the index of the first message after seq, or len(r.list) if there is none.
 func (r *recentMessages) indexAfter(seq int64) int {
 	return sort.Search(len(r.list), func(i int) bool { return r.list[i].msg.Seq > seq })
+}
+
+// page returns the messages of a page, oldest first, and the seq after which the next page starts, or 0 if there is none.
+// isInMemory is false if the page may include evicted messages. A grant.Cursor of 0 starts at the oldest or newest message.
+func (r *recentMessages) page(grant protocol.PageGrant) (list []*entry, cursor int64, isInMemory bool) {
+	list = r.list
+	if grant.Newer {
+		if list = list[r.indexAfter(grant.Cursor):]; len(list) > grant.Limit {
+			list, cursor = list[:grant.Limit], list[grant.Limit-1].msg.Seq
+		}
+		return list, cursor, grant.Cursor >= r.evictedSeq
+	}
+	if grant.Cursor != 0 {
+		list = list[:r.indexAfter(grant.Cursor-1)] // older than the cursor
+	}
+	if first := len(list) - grant.Limit; first > 0 { // there are older messages
+		return list[first:], list[first].msg.Seq, true
+	}
+	return list, 0, r.evictedSeq == 0
 }

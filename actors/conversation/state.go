@@ -29,10 +29,13 @@ type State struct {
 	recent    recentMessages
 	notRecent []*entry                      // thread replies, and old messages that a request has loaded; in the order of loading
 	byID      map[protocol.MessageID]*entry // recent and notRecent
-	firstPage *protocol.PageGrant           // caches the first page of the history; reset when a recent message changes
 	lastSeq   int64                         // the highest seq assigned so far
 	changes   changeLog                     // the latest changes, for clients that reconnect
 	polls     *tallyCache                   // the polls that were used last, with their votes
+
+	// The first page of the history, cached until a recent message changes.
+	firstPage  *protocol.PageGrant
+	sharedPage []byte // see protocol.CompressedPage
 
 	lastLoadedSentAt protocol.Instant // of the newest message of earlier activations
 
@@ -59,6 +62,7 @@ type State struct {
 type entry struct {
 	msg           *protocol.Message
 	reactions     []protocol.Reacted // one per user and emoji, oldest first; msg groups them by emoji
+	reactionIndex reactionIndex      // nil until it is needed
 	cachedPayload []byte             // result of payload; nil until it is needed
 	isRecent      bool               // in State.recent, otherwise in State.notRecent
 }
@@ -141,8 +145,10 @@ func (s *State) addEntry(e *entry) {
 		evicted.isRecent = false
 		delete(s.byID, evicted.msg.ID)
 	}
-	s.firstPage = nil
+	s.dropFirstPages()
 }
+
+func (s *State) dropFirstPages() { s.firstPage, s.sharedPage = nil, nil }
 
 func (s *State) addNotRecent(e *entry) {
 	s.byID[e.msg.ID] = e
@@ -154,9 +160,12 @@ func (s *State) addNotRecent(e *entry) {
 
 func (s *State) replaceMessage(e *entry, m *protocol.Message, reactions []protocol.Reacted) {
 	if e.isRecent {
-		s.firstPage = nil
+		s.dropFirstPages()
 	}
 	old := e.msg
+	if e.reactionIndex != nil && (len(reactions) != len(e.reactions) || &reactions[0] != &e.reactions[0]) {
+		e.reactionIndex = nil
+	}
 	e.msg, e.reactions, e.cachedPayload = m, reactions, nil
 	s.storage.pageCache.Changed(m.Seq) // drops the cached pages from Postgres that contain or quote the message
 	s.updateQuotes(old, m)
@@ -174,7 +183,7 @@ func (s *State) removeEntry(id protocol.MessageID) {
 	s.storage.pageCache.Changed(e.msg.Seq)
 	if e.isRecent {
 		s.recent.remove(e)
-		s.firstPage = nil
+		s.dropFirstPages()
 		return
 	}
 	s.notRecent = slices.DeleteFunc(s.notRecent, func(other *entry) bool { return other == e })

@@ -1,8 +1,6 @@
 package service
 
 import (
-	"encoding/json"
-
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -41,10 +39,10 @@ func (s *Service) loadGroup(c anyCommand, reply any) (any, error) {
 	return toReply(s.cfg.DB.DirectGroup(c, grant.ID))
 }
 
-func (s *Service) listGroupMessages(c command[protocol.ListGroupMessages], g *protocol.PageGrant) (json.RawMessage, error) {
+func (s *Service) listGroupMessages(c command[protocol.ListGroupMessages], g *protocol.PageGrant) (any, error) {
 	return s.messagePage(c, protocol.InGroup(c.Req.GroupID), g)
 }
 
-func (s *Service) getDirectMessages(c command[protocol.GetDirectMessages], g *protocol.PageGrant) (json.RawMessage, error) {
+func (s *Service) getDirectMessages(c command[protocol.GetDirectMessages], g *protocol.PageGrant) (any, error) {
 	return s.messagePage(c, protocol.InGroup(c.Req.ID), g)
 }

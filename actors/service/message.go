@@ -2,7 +2,6 @@ package service
 
 import (
 	"context"
-	"encoding/json"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -31,12 +30,15 @@ func (s *Service) loadMessage(c anyCommand, _ any) (any, error) {
 	return toReply(m, err)
 }
 
-func (s *Service) listMessages(c command[protocol.ListMessages], g *protocol.PageGrant) (json.RawMessage, error) {
+func (s *Service) listMessages(c command[protocol.ListMessages], g *protocol.PageGrant) (any, error) {
 	return s.messagePage(c, protocol.InChannel(c.Req.ChannelID), g)
 }
 
 // messagePage returns a page of messages: from the grant if the actor had them all in memory, otherwise from Postgres.
-func (s *Service) messagePage(ctx context.Context, place protocol.Place, grant *protocol.PageGrant) (json.RawMessage, error) {
+func (s *Service) messagePage(ctx context.Context, place protocol.Place, grant *protocol.PageGrant) (any, error) {
+	if grant.Compressed != nil {
+		return grant.Compressed, nil
+	}
 	if grant.Page != nil {
 		return grant.Page, nil
 	}

@@ -69,6 +69,9 @@ func (s *Socket) Send(payload []byte) { s.send(ws.OpText, payload, 0) }
 // peer is not closed as a slow reader. While more than MaxQueueBytes of replies wait, the socket reads no requests.
 func (s *Socket) SendReply(payload []byte) { s.send(ws.OpText, payload, len(payload)) }
 
+// SendBinaryReply is SendReply with a binary frame.
+func (s *Socket) SendBinaryReply(payload []byte) { s.send(ws.OpBinary, payload, len(payload)) }
+
 // send sends a private frame: one for this socket alone. replyBytes is len(payload) for a reply, and 0 otherwise.
 func (s *Socket) send(op ws.OpCode, payload []byte, replyBytes int) {
 	now := Now()

@@ -100,6 +100,7 @@ func TestManualFrames(t *testing.T) {
 	text := manual(t)
 	for _, frame := range []string{
 		string(AppendResumed(nil, "s_..", 17)), string(AppendReset(nil, ResetExpired)), PongFrame,
+		string(EncodePage(7, &protocol.CompressedPage{Counts: []int{512, 2, 40}, Mine: []int{0, 2}})),
 		string(AppendUnnumbered(nil, "presence.window", []byte(`{"communityId":"<id>","online":["<id>"],"offline":["<id>"]}`))),
 		string(AppendUnnumbered(nil, "presence.count", []byte(`{"communityId":"<id>","online":7}`))),
 		string(AppendEventTail(AppendEventHead(nil, 4712), Event{Name: "newMessage", Stream: "channel:<id>", Epoch: 3, Seq: 42, Rev: 17, D: []byte(`{"message":{}}`)})),

@@ -28,6 +28,7 @@ type Hello struct {
 	UnreadCounts *bool        `json:"figures,omitempty"` // false omits the unread counts from the event ready; nil means true
 
 	Dittos            bool `json:"dittos,omitempty"`            // replies are shortened by WithDittos
+	CompressedPages   bool `json:"compressedPages,omitempty"`   // replies may be binary frames, see EncodePage
 	MessageEndsTyping bool `json:"messageEndsTyping,omitempty"` // in ModeFocused: no userTyping when a user has sent their message
 }
 

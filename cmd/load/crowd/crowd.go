@@ -18,6 +18,7 @@ type Crowd struct {
 
 	socketURL string
 	began     time.Time // each message contains its send time, as nanoseconds since began
+	lastPages sync.Map  // the *page that was decompressed last, by channel
 
 	mu     sync.Mutex
 	report Report

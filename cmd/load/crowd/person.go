@@ -64,7 +64,7 @@ func (c *Crowd) Open(ctx context.Context, v Visit) (*Person, error) {
 // Connect is like Open, but loads nothing.
 func (c *Crowd) Connect(ctx context.Context, v Visit) (*Person, error) {
 	s, err := c.dial(ctx, fields{
-		"token": v.Token, "mode": "focused", "passive": true, "focus": []string{v.Channel},
+		"token": v.Token, "mode": "focused", "passive": true, "focus": []string{v.Channel}, "compressedPages": true,
 		"reactions": "counts", "dittos": true, "messageEndsTyping": true, "figures": false, "client": fields{"name": "rookery-load", "version": "1"},
 	})
 	if err != nil {

@@ -38,7 +38,6 @@ type socket struct {
 	crowd    *Crowd
 	conn     net.Conn
 	in       *bufio.Reader
-	buffer   bytes.Buffer // has the frame that was read last
 	received atomic.Int64 // bytes
 	closing  atomic.Bool
 	discards atomic.Bool
@@ -81,31 +80,49 @@ func (c *Crowd) dial(ctx context.Context, hello fields) (*socket, error) {
 	return s, nil
 }
 
-// nextFrame returns the next text frame, which is valid until the next call. It answers pings.
+// nextFrame returns the next text or binary frame, which is valid until the next call. It answers pings.
 func (s *socket) nextFrame() ([]byte, error) {
-	frames := wsutil.Reader{Source: s.in, State: ws.StateClientSide, MaxFrameSize: maxFrameSize}
+	var fragments []byte // a proxy may split a frame
 	for {
-		header, err := frames.NextFrame()
+		header, err := ws.ReadHeader(s.in)
 		if err != nil {
 			return nil, err
 		}
-		s.buffer.Reset()
-		if _, err := s.buffer.ReadFrom(io.LimitReader(&frames, maxFrameSize)); err != nil {
+		if header.Length > int64(maxFrameSize-len(fragments)) {
+			return nil, wsutil.ErrFrameTooLarge
+		}
+		payload, err := s.readPayload(int(header.Length))
+		if err != nil {
 			return nil, err
 		}
-		payload := s.buffer.Bytes()
 		s.received.Add(int64(ws.HeaderSize(header) + len(payload)))
-		switch header.OpCode {
-		case ws.OpText:
-			return payload, nil
-		case ws.OpPing:
+		switch {
+		case header.OpCode == ws.OpPing:
 			s.write(ws.OpPong, payload)
-		case ws.OpClose:
+		case header.OpCode == ws.OpClose:
 			code, reason := ws.ParseCloseFrameData(payload)
 			return nil, fmt.Errorf("the server closed the connection with code %d: %s", code, reason)
-		default: // the protocol uses no other frames
+		case header.OpCode == ws.OpPong:
+		case !header.Fin:
+			fragments = append(fragments, payload...)
+		case fragments != nil:
+			return append(fragments, payload...), nil
+		default:
+			return payload, nil
 		}
 	}
+}
+
+// readPayload copies nothing for an event, and keeps no memory after a large reply.
+func (s *socket) readPayload(size int) ([]byte, error) {
+	if size > s.in.Size() {
+		payload := make([]byte, size)
+		_, err := io.ReadFull(s.in, payload)
+		return payload, err
+	}
+	payload, err := s.in.Peek(size)
+	_, _ = s.in.Discard(len(payload)) // can't fail, and leaves the bytes in the buffer
+	return payload, err
 }
 
 // read handles frames until the connection ends. onEvent must not keep the frame.
@@ -139,7 +156,10 @@ func (s *socket) handleReply(id int, frame []byte) {
 	defer s.mu.Unlock()
 	if reply := s.replies[id]; reply != nil {
 		delete(s.replies, id)
-		reply <- bytes.Clone(frame)
+		if len(frame) <= s.in.Size() { // see readPayload
+			frame = bytes.Clone(frame)
+		}
+		reply <- frame
 	}
 }
 
@@ -177,7 +197,7 @@ func (s *socket) request(op string, d fields) ([]byte, error) {
 	var err error
 	select {
 	case frame := <-reply:
-		if bytes.HasPrefix(frame, fmt.Appendf(nil, `{"id":%d,"ok":`, id)) {
+		if !bytes.HasPrefix(frame, fmt.Appendf(nil, `{"id":%d,"err":`, id)) {
 			return frame, nil
 		}
 		err = fmt.Errorf("%s: %.300s", op, frame)

@@ -1,5 +1,6 @@
 import { accessToken, accessTokenReady, renewAccessToken } from "./access";
 import { systemClock } from "./clock";
+import { expandingPages } from "./compressed-page";
 import { EventHandlers } from "./handlers";
 import { handshakeFailed, handshakeSucceeded, socketPath } from "./handshake";
 import { pendingWork } from "./pending-work";
@@ -37,8 +38,13 @@ function openWebSocket(listener: TransportListener): Transport {
     listener.opened();
   };
   webSocket.onerror = () => hasOpened || handshakeFailed();
-  webSocket.onmessage = ({ data }) => listener.received(data as string);
-  webSocket.onclose = ({ code, reason }) => listener.closed(code, reason);
+  const expanding = expandingPages(listener, (error) => {
+    reportError(error);
+    webSocket.close(); // the next connection repeats the request
+  });
+  webSocket.binaryType = "arraybuffer";
+  webSocket.onmessage = ({ data }) => expanding.received(data);
+  webSocket.onclose = ({ code, reason }) => expanding.closed(code, reason);
   return {
     send: (text) => webSocket.readyState === WebSocket.OPEN && webSocket.send(text),
     close: (code) => webSocket.close(code),

@@ -247,6 +247,7 @@ export class Socket {
       focus: this.#inFocus.channels,
       reactions: "counts",
       dittos: true,
+      compressedPages: true,
       messageEndsTyping: true,
       figures: false, // omits the unread counts, which start.get returns
       client: { name: "rookery-web", version: "1" },

@@ -1,0 +1,52 @@
+import type { TransportListener } from "./socket";
+import type { MessagePage } from "./types";
+
+/** Turns a binary frame into the text of an ordinary reply. See "Compressed pages" in native-protocol.md. */
+async function expandPage(frame: ArrayBuffer): Promise<string> {
+  const lineEnd = new Uint8Array(frame).indexOf(0x0a);
+  const head: { id: number; counts: number[]; mine: number[] } = JSON.parse(
+    new TextDecoder().decode(frame.slice(0, lineEnd)),
+  );
+  const text = new Response(frame.slice(lineEnd + 1)).body?.pipeThrough(new DecompressionStream("deflate-raw"));
+  const page: MessagePage = await new Response(text).json();
+  for (const [i, reaction] of page.messages.flatMap(({ reactions }) => reactions).entries()) {
+    reaction.count = head.counts[i];
+    if (head.mine.includes(i)) reaction.me = true;
+  }
+  return JSON.stringify({ id: head.id, ok: page });
+}
+
+/** Unlike a timer, this isn't delayed in a hidden tab. */
+const nextTask = () =>
+  new Promise<void>((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => resolve(port1.close());
+    port2.postMessage(0);
+  });
+
+/**
+ * Passes the frames of a websocket to a listener, with compressed pages expanded. Browsers decompress asynchronously, so
+ * whatever arrives meanwhile waits: an edit must not overtake the page that it changes.
+ */
+export function expandingPages(listener: Omit<TransportListener, "opened">, fail: (error: unknown) => void) {
+  const waiting: (() => unknown)[] = [];
+  async function enqueue(step: () => unknown) {
+    if (waiting.push(step) > 1) return;
+    for (; waiting[0]; waiting.shift()) {
+      try {
+        await waiting[0]();
+      } catch (error) {
+        fail(error);
+      }
+      await nextTask(); // as between two frames, so that whoever awaits a reply has run
+    }
+  }
+  const inOrder = (step: () => void) => (waiting.length > 0 ? enqueue(step) : step());
+  return {
+    received: (frame: string | ArrayBuffer) =>
+      typeof frame === "string"
+        ? inOrder(() => listener.received(frame))
+        : enqueue(async () => listener.received(await expandPage(frame))),
+    closed: (code: number, reason: string) => inOrder(() => listener.closed(code, reason)),
+  };
+}
