@@ -168,14 +168,19 @@ func sanctionQuery(table, columns, condition string) string {
 		WHERE b.community_id = $1 AND ` + condition)
 }
 
-// sanctionListQuery is the sanctionQuery for a SanctionPage. reason is an SQL expression.
+// sanctionListQuery is the sanctionQuery for a SanctionPage. reason is an SQL expression. Reasons and names are searched
+// separately: for an OR of both, Postgres would read the account of every row instead of using the index of names.
 func sanctionListQuery(table, columns, reason, condition string) string {
-	return sanctionQuery(table, columns, condition+`
-		AND (b.created_at, b.id) < (
-			CASE WHEN $3::uuid IS NULL THEN 'infinity' ELSE coalesce($4, (SELECT p.created_at FROM `+table+` p WHERE p.id = $3)) END,
-			coalesce($3, '00000000-0000-0000-0000-000000000000'))
-		AND ($6 = '%%' OR `+reason+` ILIKE $8 OR `+strings.NewReplacer("$1", "$6", "$2", "$7", "$3", "$8").Replace(nameContains)+`)
-		ORDER BY b.created_at DESC, b.id DESC LIMIT $5`)
+	const newestFirst = ` ORDER BY b.created_at DESC, b.id DESC LIMIT $5`
+	pageWhere := func(matches string) string {
+		return `(SELECT b.id FROM ` + table + ` b WHERE b.community_id = $1 AND ` + condition + ` AND (` + matches + `)
+			AND (b.created_at, b.id) < (
+				CASE WHEN $3::uuid IS NULL THEN 'infinity' ELSE coalesce($4, (SELECT created_at FROM ` + table + ` WHERE id = $3)) END,
+				coalesce($3, '00000000-0000-0000-0000-000000000000'))` + newestFirst + `)`
+	}
+	hasName := strings.NewReplacer("$1", "$6", "$2", "$7", "$3", "$8").Replace(nameContains)
+	return sanctionQuery(table, columns, `b.id IN (`+pageWhere(`$6 = '%%' OR `+reason+` ILIKE $8`)+`
+		UNION `+pageWhere(`$6 <> '%%' AND b.user_id IN (SELECT u.id FROM app_user u WHERE `+hasName+`)`)+`)`+newestFirst)
 }
 
 // isCurrentBan is an SQL condition: the ban b applies at the time $2.
