@@ -97,6 +97,7 @@ CREATE INDEX app_user_banned_by_idx ON app_user USING btree (banned_by) WHERE ba
 CREATE INDEX app_user_banned_idx ON app_user USING btree (created_at, id) WHERE banned;
 CREATE INDEX app_user_banner_file_id_idx ON app_user USING btree (banner_file_id) WHERE banner_file_id IS NOT NULL;
 CREATE INDEX app_user_created_at_idx ON app_user USING btree (created_at, id);
+CREATE INDEX app_user_display_prefix_idx ON app_user USING btree ("left"(split_part(folded_name, chr(10), 2), 32));
 CREATE INDEX app_user_email_hash_idx ON app_user USING hash (email);
 CREATE INDEX app_user_erasing_at_idx ON app_user USING btree (erasing_at) WHERE erasing_at IS NOT NULL;
 CREATE INDEX app_user_leaving_at_idx ON app_user USING btree (leaving_at) WHERE leaving_at IS NOT NULL;
@@ -110,6 +111,7 @@ CASE
 END), id);
 CREATE INDEX app_user_unfolded_idx ON app_user USING btree (id) WHERE folded_name IS NULL;
 CREATE INDEX app_user_username_hash_idx ON app_user USING hash (username);
+CREATE INDEX app_user_username_prefix_idx ON app_user USING btree ("left"(folded_name, 32));
 CREATE UNIQUE INDEX app_user_email_key ON app_user USING btree (email COLLATE "C");
 CREATE UNIQUE INDEX app_user_username_key ON app_user USING btree (username COLLATE "C");
 CREATE TRIGGER app_user_name_changed BEFORE UPDATE ON app_user FOR EACH ROW WHEN (old.username IS DISTINCT FROM new.username OR old.display_name IS DISTINCT FROM new.display_name OR old.email IS DISTINCT FROM new.email) EXECUTE FUNCTION user_name_changed();
@@ -482,6 +484,7 @@ CREATE TABLE community_timeout (
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
 );
 CREATE INDEX community_timeout_community_id_expires_at_idx ON community_timeout USING btree (community_id, expires_at);
+CREATE INDEX community_timeout_list_idx ON community_timeout USING btree (community_id, created_at, id);
 CREATE INDEX community_timeout_moderator_id_idx ON community_timeout USING btree (moderator_id) WHERE moderator_id IS NOT NULL;
 CREATE INDEX community_timeout_user_id_idx ON community_timeout USING btree (user_id);
 
@@ -1074,7 +1077,7 @@ CREATE TABLE membership (
 CREATE INDEX membership_community_id_idx ON membership USING btree (community_id, joined_at, id);
 CREATE INDEX membership_community_id_user_id_idx ON membership USING btree (community_id, user_id);
 CREATE INDEX membership_level_all_idx ON membership USING btree (community_id) WHERE notification_level = 'all'::text;
-CREATE INDEX membership_nickname_search_idx ON membership USING btree (community_id) INCLUDE (folded_nickname, user_id, id) WHERE nickname IS NOT NULL;
+CREATE INDEX membership_nickname_prefix_idx ON membership USING btree (community_id, folded_nickname COLLATE "C") INCLUDE (user_id, id) WHERE nickname IS NOT NULL;
 CREATE TRIGGER membership_pending BEFORE INSERT ON membership FOR EACH ROW WHEN (new.pending IS NULL) EXECUTE FUNCTION membership_pending();
 CREATE TRIGGER name_changed AFTER UPDATE OF nickname ON membership FOR EACH ROW WHEN (old.nickname IS DISTINCT FROM new.nickname AND current_setting('rookery.own_nickname'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION record_ended_name();
 CREATE TRIGGER name_left AFTER DELETE ON membership FOR EACH ROW EXECUTE FUNCTION record_ended_name();

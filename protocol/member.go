@@ -88,6 +88,9 @@ type SearchMembers struct {
 	Query             string      `query:"query" json:"query" rule:"optional,string"`
 	Limit             int         `query:"limit" json:"limit" rule:"queryInt=10"`
 	ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // last user id of the previous page
+
+	// With "relevance", names that begin with Query come first, and there is only one page. The default is "username".
+	Order string `query:"order" json:"order,omitempty" rule:"optionalBlank,enum=username;relevance"`
 }
 
 // ListMemberships returns the memberships of a user. UserID must be the caller's own id, so the operation MemberOf

@@ -37,7 +37,13 @@ func (s *Service) memberPage(c command[protocol.ListMembers]) (page protocol.Mem
 
 func (s *Service) searchMembers(c command[protocol.SearchMembers], _ *protocol.MembersGrant) ([]protocol.Membership, error) {
 	return readPage(c.Req.ContinuationToken, func(after protocol.UserID) ([]protocol.Membership, error) {
-		return s.cfg.DB.SearchMembers(c, c.Req.CommunityID, c.Req.Query, after, c.Req.Limit)
+		switch {
+		case c.Req.Order != "relevance":
+			return s.cfg.DB.SearchMembers(c, c.Req.CommunityID, c.Req.Query, after, c.Req.Limit)
+		case after.IsZero():
+			return s.cfg.DB.CompleteMembers(c, c.Req.CommunityID, c.Req.Query, c.Req.Limit)
+		}
+		return nil, nil
 	})
 }
 

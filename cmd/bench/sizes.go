@@ -90,9 +90,9 @@ func (c *crowdCluster) measureOpen(ctx context.Context, name string, u user) {
 }
 
 func (c *crowdCluster) measureCompletion(ctx context.Context) {
-	c.measureJob(ctx, "complete a mention, four keys", goal{}, func() {
+	c.measureJob(ctx, "complete a mention, four keys", ratioAtMost(2), func() {
 		for _, typed := range []string{"s", "st", "sta", "star"} {
-			c.asOwner(ctx, "GET", "/api/membership/community/"+c.community+"/search?limit=16&query="+typed, nil)()
+			c.asOwner(ctx, "GET", "/api/membership/community/"+c.community+"/search?limit=16&order=relevance&query="+typed, nil)()
 		}
 	})
 }

@@ -38,7 +38,10 @@ async function loadUsers(where: Conversation, wanted: Wanted | undefined, name: 
   const communityId = communityIn(where);
   if (!wanted || !takesUsers(wanted) || name.length > longestName) return [];
   if (!communityId) return groupOf(where.id)?.members.map(({ user }) => user) ?? [];
-  return keepMembers(communityId, await read("member.search", { communityId, query: name, limit: maxSelectOptions }));
+  return keepMembers(
+    communityId,
+    await read("member.search", { communityId, query: name, limit: maxSelectOptions, order: "relevance" }),
+  );
 }
 
 export const userEntity = (where: Conversation, user: User): Entity => ({

@@ -13,7 +13,7 @@ export async function findAuthors(part: string, communityId: string | undefined,
 /** Finds nobody for a user who may not list the members. */
 async function findMembers(communityId: string, query: string, limit: number): Promise<User[]> {
   try {
-    return keepMembers(communityId, await read("member.search", { communityId, query, limit }));
+    return keepMembers(communityId, await read("member.search", { communityId, query, limit, order: "relevance" }));
   } catch (reason) {
     if (reason instanceof Failure && isRefusal(reason)) return [];
     throw reason;

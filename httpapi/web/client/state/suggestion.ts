@@ -40,7 +40,7 @@ export async function findPeople(where: Conversation, word: string) {
   const query = fold(word);
   if (people.peek().has(query) || (!communityId && people.peek().size > 0)) return;
   const users: User[] = await (communityId
-    ? read("member.search", { communityId, query: word, limit: 2 * maxSuggestions }).then((rows) =>
+    ? read("member.search", { communityId, query: word, limit: 2 * maxSuggestions, order: "relevance" }).then((rows) =>
         keepMembers(communityId, rows),
       )
     : read("dm.get", { id: where.id }).then(({ members }) => members.map(({ user }) => user)));

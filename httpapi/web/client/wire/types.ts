@@ -5090,6 +5090,7 @@ export interface SearchMembers {
   query?: string;
   limit?: number;
   continuationToken?: string;
+  order?: "username" | "relevance";
 }
 
 export interface SearchMessages {
