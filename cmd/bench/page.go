@@ -35,7 +35,8 @@ func runPage(ctx context.Context, args []string) {
 		c.startNodes(ctx, nodes)
 		base := c.measurePage(ctx, few)
 		for i, r := range c.measurePage(ctx, many) {
-			r.name, r.base, r.baseName = fmt.Sprintf("%d nodes, %s", nodes, r.name), base[i].value, "a tenth of the reactions"
+			r.name = fmt.Sprintf("%d-node cluster, %s", nodes, r.name)
+			r.base, r.baseName = base[i].value, "a tenth of the reactions"
 			c.results.add(r)
 		}
 		c.stopNodes()
