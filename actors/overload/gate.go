@@ -98,7 +98,10 @@ func (g *Gate) refuses(p Priority) bool {
 	now, unanswered := time.Now(), g.unanswered.Load()
 	var cpu, postgres time.Duration
 	if unanswered >= minBacklog {
-		cpu, postgres = g.waitIn(&g.cpu, now), g.waitIn(&g.postgres, now)
+		postgres = g.waitIn(&g.postgres, now)
+	}
+	if unanswered >= minBacklog || now.Before(g.overloadEnds) { // replies wait for a core too
+		cpu = g.waitIn(&g.cpu, now)
 	}
 	relay := g.waitIn(&g.relay, now)
 	wait := max(cpu, postgres, relay)

@@ -50,7 +50,7 @@ func TestGate(t *testing.T) {
 				expectAfter(overloadWait+graceTime/2, High)
 			}
 			expectAfter(time.Until(end)-time.Second, tt.lowestAdmitted)
-			g.unanswered.Store(minBacklog)
+			g.unanswered.Store(min(tt.unanswered, minBacklog))
 			expectAfter(2*time.Second, min(tt.lowestAdmitted, Normal))
 			expectAfter(recoveryTime, Low)
 		})
