@@ -21,6 +21,7 @@ func TestFirstScreenIsBounded(t *testing.T) {
 		SELECT gen_random_uuid(), $1, id, now() - interval '1 day' + substr(name, 2)::int * interval '1 second' FROM community`, me)
 	run(t, db, `INSERT INTO role (id, name, community_id, actions) SELECT gen_random_uuid(), 'r', id, '{READ_MESSAGE,READ_CHANNEL}' FROM community`)
 	run(t, db, `INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT gen_random_uuid(), $1, community_id, id FROM role WHERE community_id IS NOT NULL`, me)
+	run(t, db, `ALTER TABLE channel DISABLE TRIGGER channel_periods`) // for this many rows in one statement, it takes minutes
 	run(t, db, `INSERT INTO channel (id, name, community_id, position, type) SELECT gen_random_uuid(), n, c.id, n, 'TEXT' FROM community c, generate_series(1, 500) AS n`)
 	run(t, db, `INSERT INTO message (id, channel_id, seq, author_id) SELECT gen_random_uuid(), id, 1, $1 FROM channel WHERE position = 7`, other)
 	run(t, db, `ANALYZE`)
