@@ -7,8 +7,13 @@ async function expandPage(frame: ArrayBuffer): Promise<string> {
   const head: { id: number; counts: number[]; mine: number[] } = JSON.parse(
     new TextDecoder().decode(frame.slice(0, lineEnd)),
   );
-  const text = new Response(frame.slice(lineEnd + 1)).body?.pipeThrough(new DecompressionStream("deflate-raw"));
-  const page: MessagePage = await new Response(text).json();
+  const compressed = new ReadableStream({
+    start(stream) {
+      stream.enqueue(new Uint8Array(frame, lineEnd + 1));
+      stream.close();
+    },
+  });
+  const page: MessagePage = await new Response(compressed.pipeThrough(new DecompressionStream("deflate-raw"))).json();
   for (const [i, reaction] of page.messages.flatMap(({ reactions }) => reactions).entries()) {
     reaction.count = head.counts[i];
     if (head.mine.includes(i)) reaction.me = true;
