@@ -71,7 +71,9 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		return err
 	}
 	setUsageHeaders(x.w.Header(), &usage)
-	return x.route.handler(x)
+	err = x.route.handler(x)
+	s.cfg.Service.Finish(x.r.Context(), &x.Call, err)
+	return err
 }
 
 // maxBodyOf returns the size limit for the JSON or form of a request. r is nil for an unknown route.

@@ -12,6 +12,7 @@ const (
 	handshakeIntact      = "intact"
 	handshakeNoUpgrade   = "noUpgrade"   // a proxy has dropped the header Upgrade or Connection
 	handshakeWrongOrigin = "wrongOrigin" // for the server's own client: a proxy has replaced the header Host
+	handshakeRateLimited = "rateLimited"
 )
 
 const maxHandshakes = 4096

@@ -18,7 +18,7 @@ type TrustProxy struct {
 	networks []netip.Prefix // if not nil, proxies with these addresses are trusted, and hops does not matter
 }
 
-// namedNetworks are the names that the operator may use in --trust-proxy instead of addresses.
+// namedNetworks are the names that the operator may use instead of addresses.
 var namedNetworks = map[string][]string{
 	"loopback":    {"127.0.0.1/8", "::1/128"},
 	"linklocal":   {"169.254.0.0/16", "fe80::/10"},
@@ -38,7 +38,18 @@ func ParseTrustProxy(s string) (TrustProxy, error) {
 	if n, err := strconv.Atoi(s); err == nil && n >= 0 {
 		return TrustProxy{hops: n}, nil
 	}
-	var t TrustProxy
+	networks, err := ParseNetworks(s)
+	if err != nil {
+		return TrustProxy{}, fmt.Errorf("trusted proxy %w", err)
+	}
+	return TrustProxy{networks: networks}, nil
+}
+
+// ParseNetworks reads a comma-separated list of addresses, networks and their names, which may be empty.
+func ParseNetworks(s string) (networks []netip.Prefix, _ error) {
+	if strings.TrimSpace(s) == "" {
+		return nil, nil
+	}
 	for item := range strings.SplitSeq(s, ",") {
 		item = strings.TrimSpace(item)
 		list := namedNetworks[item]
@@ -48,12 +59,12 @@ func ParseTrustProxy(s string) (TrustProxy, error) {
 		for _, text := range list {
 			p, err := parseNetwork(text)
 			if err != nil {
-				return TrustProxy{}, fmt.Errorf("trusted proxy %q: %w", item, err)
+				return nil, fmt.Errorf("%q: %w", item, err)
 			}
-			t.networks = append(t.networks, p)
+			networks = append(networks, p)
 		}
 	}
-	return t, nil
+	return networks, nil
 }
 
 // parseNetwork parses a network, or an address as the network that contains only this address.

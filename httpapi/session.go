@@ -17,7 +17,7 @@ func (s *Server) loginHandler(op *protocol.Operation, run login.Handler) handler
 				return err
 			}
 		}
-		reply, err := run(x.r.Context(), x.LoginRequest())
+		reply, err := x.RunLogin(x.r.Context(), run)
 		if err != nil {
 			return err
 		}

@@ -11,7 +11,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -36,12 +35,11 @@ func (s *Server) serveTURN(conn net.Conn) {
 	defer panics.Log(s.log, "serve a TURN connection")
 	defer conn.Close()
 	client, _ := netip.ParseAddrPort(conn.RemoteAddr().String()) // can't fail for TCP
-	network := protocol.NetworkOf(client.Addr().Unmap())
-	_, err := s.cfg.Service.Limiter().Hit(context.Background(), "turn|"+network, ratelimit.Upgrades)
-	if err != nil || s.sockets.isFull(network) {
+	address := client.Addr().Unmap()
+	if s.admitSocket(context.Background(), "turn", address) != nil {
 		return
 	}
-	release := s.sockets.add(network)
+	release := s.sockets.add(protocol.NetworkOf(address))
 	defer release()
 	s.cfg.TURN(conn)
 }

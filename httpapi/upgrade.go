@@ -1,9 +1,11 @@
 package httpapi
 
 import (
+	"context"
 	"errors"
 	"math"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"strings"
 	"sync"
@@ -161,12 +163,9 @@ func isUpgrade(r *http.Request) bool {
 func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 	network := protocol.NetworkOf(x.address)
 	// Refuse the upgrade instead of accepting it and closing the socket: Socket.IO clients retry only after a refusal.
-	if _, err := s.cfg.Service.Limiter().Hit(x.r.Context(), "upgrade|"+network, ratelimit.Upgrades); err != nil {
-		x.fail(errors.Unwrap(err)) // without the name of the limit, which only responses of routes have
-		return
-	}
-	if s.sockets.isFull(network) {
-		x.fail(ratelimit.RefusalError(fullRetryAfter))
+	if err := s.admitSocket(x.r.Context(), "upgrade", x.address); err != nil {
+		s.handshakes.record(x.r, handshakeRateLimited)
+		x.fail(err)
 		return
 	}
 	ctx := protocol.WithPeer(protocol.WithRequestID(x.r.Context(), x.RequestID), protocol.Peer{
@@ -176,4 +175,19 @@ func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 	// x.response normally records the status for the log. accept bypasses it, so set the status here.
 	x.response.status = http.StatusSwitchingProtocols
 	accept(x.response.ResponseWriter, x.r.WithContext(ctx))
+}
+
+// admitSocket counts a new socket of a kind against the limits of its network.
+func (s *Server) admitSocket(ctx context.Context, kind string, address netip.Addr) error {
+	if s.cfg.Service.IsTrusted(address) {
+		return nil
+	}
+	network := protocol.NetworkOf(address)
+	if _, err := s.cfg.Service.Limiter().Hit(ctx, kind+"|"+network, ratelimit.Upgrades); err != nil {
+		return errors.Unwrap(err) // without the name of the limit, which only responses of routes have
+	}
+	if s.sockets.isFull(network) {
+		return ratelimit.RefusalError(fullRetryAfter)
+	}
+	return nil
 }

@@ -28,6 +28,12 @@ var (
 
 	insertInviteRegistration = query(`INSERT INTO invite_registration (id, inviter_id, registered_at) VALUES (gen_random_uuid(), $1, $2)`)
 
+	selectIsPrivateInvite = query(`
+		SELECT EXISTS (SELECT FROM instance_invite i WHERE i.code = $1
+			AND (` + invitesToInstance + ` OR (SELECT registration_mode <> $2 FROM instance_settings))
+			AND NOT EXISTS (SELECT FROM instance_invite_default_community d JOIN channel c ON c.community_id = d.community_id
+				WHERE d.invite_id = i.id AND c.publication ->> 'inviteId' = i.id::text))`)
+
 	selectHasTooManyInvites = query(`
 		SELECT count(*) >= $4 FROM instance_invite i JOIN instance_invite_default_community d ON d.invite_id = i.id
 		WHERE i.created_by = $1 AND d.community_id = $2 AND NOT i.disabled AND (i.valid_until IS NULL OR i.valid_until >= $3) AND i.id <> $5`)
@@ -60,4 +66,10 @@ func (db *DB) CheckOpenInvites(ctx context.Context, community protocol.Community
 		return errTooManyInvites
 	}
 	return err
+}
+
+// IsPrivateInvite reports whether an invite exists, and strangers can't simply get it. They can if public pages show it,
+// or if registration is open and any account could have created it.
+func (db *DB) IsPrivateInvite(ctx context.Context, code string) (bool, error) {
+	return readRowOrZero(ctx, db, "check invite", pgx.RowTo[bool], selectIsPrivateInvite, code, RegistrationOpen)
 }

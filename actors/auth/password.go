@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/crypto/bcrypt"
@@ -34,7 +35,10 @@ const (
 )
 
 var (
-	errBusy    = protocol.Unavailable(protocol.ReasonServerBusy, "Too many logins at the moment, please retry")
+	errBusy = &protocol.Error{
+		Code: protocol.CodeUnavailable, Reason: protocol.ReasonServerBusy, Message: "Too many logins at the moment, please retry",
+		RetryAfter: 6 * time.Second, // retries stay below the limit of attempts at one account
+	}
 	errTooLong = protocol.BadRequest(protocol.ReasonPasswordTooLong, fmt.Sprintf("The password must not be longer than %d bytes", maxPassword))
 )
 

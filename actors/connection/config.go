@@ -73,8 +73,7 @@ type Config struct {
 	Start  Start
 	// Profiles reads the public profiles of those users who exist, in any order, for the rows of member lists.
 	Profiles func(ctx context.Context, users []protocol.UserID) ([]protocol.PublicUser, error)
-	// Issued reports whether this instance issued a token, which may have expired. A login with such a token does not
-	// count toward Limits.FailedLogins: in the morning, all clients of an office return with expired tokens.
+	// Issued reports whether this instance issued a token, which may have expired.
 	Issued   func(token string) (expires time.Time, isOurs bool)
 	Accounts Accounts     // asked before every operation
 	Log      *slog.Logger // default slog.Default()
@@ -83,7 +82,7 @@ type Config struct {
 
 // Limits are the timeouts and rate limits of connections. Zero means the default.
 type Limits struct {
-	Off bool // for tests and benchmarks: no limits of events, frames, failed logins and connections
+	Off bool // for tests and benchmarks: no limits of events, frames and connections
 
 	ConnectTimeout time.Duration // for a client to send CONNECT (Socket.IO), and again for its login; default 45 s
 	HelloTimeout   time.Duration // for a native client to send hello; default 10 s
@@ -95,7 +94,6 @@ type Limits struct {
 	EventWindow        time.Duration // default 10 s
 	Frames             int           // of a native connection in FrameWindow; default 120
 	FrameWindow        time.Duration // default 10 s
-	FailedLogins       int           // of an IP address in a minute; default 20
 	ConnectionsPerUser int           // to this node; default 100
 }
 
@@ -106,7 +104,7 @@ const (
 
 func (l Limits) withDefaults() Limits {
 	if l.Off {
-		l.Events, l.Frames, l.FailedLogins, l.ConnectionsPerUser = 1e9, 1e9, 1e9, 1e9
+		l.Events, l.Frames, l.ConnectionsPerUser = 1e9, 1e9, 1e9
 	}
 	l.ConnectTimeout = cmp.Or(l.ConnectTimeout, 45*time.Second)
 	l.HelloTimeout = cmp.Or(l.HelloTimeout, rookeryws.HelloTimeout)
@@ -117,7 +115,6 @@ func (l Limits) withDefaults() Limits {
 	l.EventWindow = cmp.Or(l.EventWindow, 10*time.Second)
 	l.Frames = cmp.Or(l.Frames, 120)
 	l.FrameWindow = cmp.Or(l.FrameWindow, 10*time.Second)
-	l.FailedLogins = cmp.Or(l.FailedLogins, 20)
 	l.ConnectionsPerUser = cmp.Or(l.ConnectionsPerUser, 100)
 	return l
 }

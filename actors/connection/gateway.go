@@ -78,11 +78,9 @@ func (g GatewayConn) Close(code ws.StatusCode, reason string) { g.c.close(code, 
 
 // ServeGateway upgrades the request of a bot. It returns as soon as the connection runs.
 func (s *Server) ServeGateway(w http.ResponseWriter, r *http.Request, client GatewayClient) {
-	if s.mayConnect(w, r) {
-		s.upgrade(w, r, upgradeOptions{
-			codec: &gateway{client}, framing: socket.Gateway, sink: client, loginTimeout: s.cfg.Limits.ConnectTimeout,
-		})
-	}
+	s.upgrade(w, r, upgradeOptions{
+		codec: &gateway{client}, framing: socket.Gateway, sink: client, loginTimeout: s.cfg.Limits.ConnectTimeout,
+	})
 }
 
 // gateway is the codec for Discord's gateway protocol.

@@ -23,7 +23,6 @@ type loginAttempt struct {
 
 	// Set while the login runs.
 	err             error
-	suspicious      bool // this instance never issued the token, so the failure counts against the client's IP address
 	registered      bool // register was called; even if it failed, the user actor and the relay may know the connection
 	caller          *protocol.Caller
 	accountRevision uint32                       // of the caller's account
@@ -51,10 +50,6 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 	c.runInBackground(func() {
 		defer cancel()
 		l.err = l.run(ctx)
-		if l.err != nil && !retryable(l.err) {
-			_, isOurs := l.server.cfg.Issued(l.token)
-			l.suspicious = !isOurs
-		}
 	}, func() { c.onLoginDone(l) })
 }
 
@@ -182,9 +177,6 @@ func (c *conn) onLoginFailed(l *loginAttempt) {
 	case overload.IsRefusal(l.err): // the gate logs it, and not for each client
 	case !retryable(l.err):
 		c.failedLogins++
-		if l.suspicious {
-			c.server.loginFailures.record(c.handshake.address, socket.Now())
-		}
 	case !errors.Is(l.err, context.Canceled): // canceled means that the server is shutting down
 		c.server.cfg.Log.Warn("login failed for another reason than its token; the client will try again", "error", l.err)
 	}

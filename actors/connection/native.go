@@ -39,6 +39,7 @@ func (native) handleFrame(c *conn, data []byte) *request {
 	var isWithinLimit bool
 	c.frameBucketFullAt, isWithinLimit = c.server.frameLimit.times(frameFactor(c.caller)).take(c.frameBucketFullAt, socket.Now()) // a token bucket limits the frames
 	if !isWithinLimit {
+		c.logRateLimit("frames")
 		c.closeWithStandardReason(rookeryws.CloseTooMany)
 		return nil
 	}
@@ -184,6 +185,7 @@ func (c *conn) onTypingOrPresence(r *rookeryws.Request) {
 		c.replyError(r.ID, protocol.ErrUnavailable)
 		return
 	case !c.server.quotas.allow(c.eventQuota, rateLimit, socket.Now()):
+		c.logRateLimit(r.Op)
 		c.replyError(r.ID, errRateLimited)
 		return
 	}
@@ -255,10 +257,19 @@ func (native) sendResult(c *conn, r *request, result any) {
 	c.socket.SendReply(rookeryws.AppendOK(nil, r.id, value)) // not Send, because results may be large
 }
 
-func (native) sendError(c *conn, r *request, e *protocol.Error) { c.replyError(r.id, e) }
+func (native) sendError(c *conn, r *request, e *protocol.Error) {
+	if e.Code == protocol.CodeRateLimited {
+		c.logRateLimit(r.op.Name)
+	}
+	c.replyError(r.id, e)
+}
 
 // loginFailed closes the connection. The code asks the client to try again, or to get a new token.
 func (native) loginFailed(c *conn, err error) {
+	if e, ok := errors.AsType[*protocol.Error](err); ok && e.Retryable() && e.RetryAfter > 0 {
+		c.close(rookeryws.CloseUnavailable, rookeryws.DrainReason(e.RetryAfter))
+		return
+	}
 	if retryable(err) {
 		c.closeWithStandardReason(rookeryws.CloseUnavailable)
 		return

@@ -140,32 +140,9 @@ func (q *quotas) sweep(now int64) {
 	})
 }
 
-// loginFailures limits the failed logins per IP address.
-type loginFailures struct {
-	mu     sync.Mutex
-	rate   rateLimit
-	fullAt map[string]int64 // for each address, the state of its token bucket
-}
-
-func (f *loginFailures) init(rate rateLimit) { f.rate, f.fullAt = rate, map[string]int64{} }
-
-func (f *loginFailures) record(address string, now int64) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.fullAt[address], _ = f.rate.take(f.fullAt[address], now) // an empty bucket stays empty
-}
-
-// exceeded reports whether an address has no token left. If so, it gets its next token after retryAfter.
-func (f *loginFailures) exceeded(address string, now int64) (retryAfter time.Duration, exceeded bool) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	refillStart := f.fullAt[address] - f.rate.window // an empty bucket needs one window to become full
-	firstTokenAt := refillStart + f.rate.interval
-	return time.Duration(firstTokenAt - now), firstTokenAt > now
-}
-
-func (f *loginFailures) sweep(now int64) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	maps.DeleteFunc(f.fullAt, func(_ string, fullAt int64) bool { return fullAt <= now })
+// logRateLimit is for native connections what the access log's status 429 is for REST.
+func (c *conn) logRateLimit(limit string) {
+	if c.caller != nil {
+		c.server.cfg.Log.Info("a socket exceeded a rate limit", "limit", limit, "user", c.caller.UserID.String())
+	}
 }

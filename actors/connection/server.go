@@ -25,13 +25,12 @@ type Server struct {
 	operationsByEvent map[string]*protocol.Operation // by the name of their Socket.IO event
 	operationsByName  map[string]*protocol.Operation
 
-	conns         connSet
-	sessions      sessions
-	rosters       sharedRosters // the member lists that clients of this node show
-	quotas        quotas        // limit how much each user sends, and the number of their connections
-	frameLimit    rateLimit     // of each native connection
-	loginFailures loginFailures // limits the failed logins of each IP address
-	loginSlots    chan struct{} // one element per running login; its capacity limits them
+	conns      connSet
+	sessions   sessions
+	rosters    sharedRosters // the member lists that clients of this node show
+	quotas     quotas        // limit how much each user sends, and the number of their connections
+	frameLimit rateLimit     // of each native connection
+	loginSlots chan struct{} // one element per running login; its capacity limits them
 
 	ctx        context.Context // canceled by Close
 	cancel     context.CancelFunc
@@ -56,7 +55,6 @@ func NewServer(cfg Config) *Server {
 	}
 	s.quotas.init(newRateLimit(cfg.Limits.Events, cfg.Limits.EventWindow), cfg.Limits.ConnectionsPerUser)
 	s.frameLimit = newRateLimit(cfg.Limits.Frames, cfg.Limits.FrameWindow)
-	s.loginFailures.init(newRateLimit(cfg.Limits.FailedLogins, time.Minute))
 	s.conns.init()
 	s.sessions.init()
 	sessionProps := actor.PropsFromProducer(func() actor.Actor { return &sessionActor{s} }) // gives sessions to new sockets
@@ -95,7 +93,6 @@ func (s *Server) runHeartbeats() {
 			group = (group + 1) % heartbeatGroups
 		case <-sweep.C:
 			s.quotas.sweep(socket.Now())
-			s.loginFailures.sweep(socket.Now())
 		case <-s.ctx.Done():
 			return
 		}

@@ -59,10 +59,10 @@ func TestSocketIOAuthFailed(t *testing.T) {
 	}
 }
 
-func TestSocketIOFailedLoginsAreCounted(t *testing.T) {
-	env := newEnvironment(t, func(s *settings) { s.limits.FailedLogins = 5 })
+func TestFailedLoginsCloseOnlyTheirSocket(t *testing.T) {
+	env := newEnvironment(t)
 	node := env.nodes[0]
-	for range 2 {
+	for range 20 {
 		c := dial(t, node, socketIOPath, nil)
 		c.next()
 		for range 3 {
@@ -70,22 +70,6 @@ func TestSocketIOFailedLoginsAreCounted(t *testing.T) {
 			c.expect(`44{"message":"AUTH_FAILED"}`)
 		}
 		c.expectClose(0)
-	}
-	if _, err := tryDial(t, node, socketIOPath, nil); err == nil || !strings.Contains(err.Error(), "429") {
-		t.Fatalf("got %v, want 429", err)
-	}
-}
-
-// Tokens that were issued here and have expired do not count as failed logins of an address.
-func TestExpiredTokensAreNoFailures(t *testing.T) {
-	env := newEnvironment(t, func(s *settings) { s.limits.FailedLogins = 3 })
-	u := newUser()
-	env.update(func() { env.revoked[token(u)] = true })
-	for range 10 {
-		c := dial(t, env.nodes[0], socketIOPath, nil)
-		c.next()
-		c.send(`40{"token":"` + token(u) + `"}`)
-		c.expect(`44{"message":"AUTH_FAILED"}`)
 	}
 	login(t, env.nodes[0], newUser())
 }

@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"net/http"
-	"strconv"
 	"strings"
 	"time"
 	"unique"
@@ -28,40 +27,21 @@ const maxUserAgentBytes = 256
 
 // ServeSocketIO upgrades requests for /socket.io/. It returns as soon as the connection runs.
 func (s *Server) ServeSocketIO(w http.ResponseWriter, r *http.Request) {
-	if s.mayConnect(w, r) {
-		s.upgrade(w, r, upgradeOptions{
-			codec:   socketIO{supportsRecovery: supportsRecovery(r)},
-			framing: socket.SocketIO, loginTimeout: s.cfg.Limits.ConnectTimeout,
-			firstFrame: socketio.AppendOpen(nil, socketio.Open{
-				SID: newEngineID(), PingInterval: pingInterval, PingTimeout: pingTimeout, MaxPayload: socket.MaxSocketIOMessage,
-			}),
-		})
-	}
+	s.upgrade(w, r, upgradeOptions{
+		codec:   socketIO{supportsRecovery: supportsRecovery(r)},
+		framing: socket.SocketIO, loginTimeout: s.cfg.Limits.ConnectTimeout,
+		firstFrame: socketio.AppendOpen(nil, socketio.Open{
+			SID: newEngineID(), PingInterval: pingInterval, PingTimeout: pingTimeout, MaxPayload: socket.MaxSocketIOMessage,
+		}),
+	})
 }
 
 // ServeNative upgrades requests for /ws. It returns as soon as the connection runs.
 func (s *Server) ServeNative(w http.ResponseWriter, r *http.Request) {
-	if s.mayConnect(w, r) {
-		s.upgrade(w, r, upgradeOptions{
-			codec: native{}, framing: socket.Native, loginTimeout: s.cfg.Limits.HelloTimeout,
-			subprotocol: func(p string) bool { return p == rookeryws.Subprotocol },
-		})
-	}
-}
-
-// mayConnect reports whether a client may connect, and answers the request if it may not.
-func (s *Server) mayConnect(w http.ResponseWriter, r *http.Request) bool {
-	if s.conns.isClosed() || s.cfg.Node.OutReason() != "" { // the node drains, or is out of the cluster
-		// This closes the TCP connection without an answer. A proxy then tries the next node.
-		panic(http.ErrAbortHandler)
-	}
-	clientAddress := protocol.PeerOf(r.Context()).Address
-	if retryAfter, exceeded := s.loginFailures.exceeded(clientAddress, socket.Now()); exceeded {
-		w.Header().Set("Retry-After", strconv.Itoa(int(retryAfter/time.Second)+1))
-		http.Error(w, "Too many failed logins", http.StatusTooManyRequests)
-		return false
-	}
-	return true
+	s.upgrade(w, r, upgradeOptions{
+		codec: native{}, framing: socket.Native, loginTimeout: s.cfg.Limits.HelloTimeout,
+		subprotocol: func(p string) bool { return p == rookeryws.Subprotocol },
+	})
 }
 
 // newEngineID returns the id of an Engine.IO session. The protocol requires one, but neither side uses it.
@@ -81,8 +61,13 @@ type upgradeOptions struct {
 	loginTimeout time.Duration
 }
 
-// upgrade turns the request into a websocket, and starts an actor for it, which waits for the login.
+// upgrade turns the request into a websocket, and starts an actor for it, which waits for the login. Failed logins
+// don't count against an address: tokens can't be guessed, and others at the same address have valid ones.
 func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgradeOptions) {
+	if s.conns.isClosed() || s.cfg.Node.OutReason() != "" { // the node drains, or is out of the cluster
+		// This closes the TCP connection without an answer. A proxy then tries the next node.
+		panic(http.ErrAbortHandler)
+	}
 	tcp, buffered, _, err := ws.HTTPUpgrader{Protocol: options.subprotocol}.Upgrade(r, w)
 	if err != nil { // Upgrade has answered the request
 		if tcp != nil {

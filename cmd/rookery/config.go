@@ -52,6 +52,7 @@ type config struct {
 	corsOrigin    string // comma-separated
 	setupAccess   string // a httpapi.SetupAccess
 	trustProxy    string
+	trustNetworks string
 	secureCookies bool
 	apiDocs       string // on or off
 	web           string // directory of a web client, or off; empty: the built-in one
@@ -119,6 +120,8 @@ func (c *config) define(s *settings.Set) {
 			"anyone, or link (no one)")
 	s.Text(&c.trustProxy, "trust-proxy", "TRUST_PROXY", "",
 		"proxies trusted to set X-Forwarded-For: number of `hops`, loopback, networks, true or false")
+	s.Text(&c.trustNetworks, "trusted-networks", "ROOKERY_TRUSTED_NETWORKS", "",
+		"comma-separated `networks` without rate limits per IP address, such as a school's")
 	s.OnOff(&c.apiDocs, "api-docs", "ROOKERY_API_DOCS", defaultDocs(),
 		"`on or off`: serve the API reference at /api-docs and /api/openapi.json; $ENABLE_SWAGGER also works")
 	s.Text(&c.web, "web", "ROOKERY_WEB", "",

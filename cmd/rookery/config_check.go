@@ -136,6 +136,9 @@ func isHostPort(address string) bool {
 
 // checkClients checks the flags that decide what clients may do.
 func (c *config) checkClients() error {
+	if _, err := httpapi.ParseNetworks(c.trustNetworks); err != nil {
+		return fmt.Errorf("--trusted-networks: %w", err)
+	}
 	if _, err := httpapi.ParseTrustProxy(c.trustProxy); err != nil {
 		return fmt.Errorf("--trust-proxy: %w", err)
 	}

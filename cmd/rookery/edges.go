@@ -97,7 +97,11 @@ func (s *server) newOperationService() *operation.Service {
 		},
 	})
 	gated := overload.Dispatcher{Gate: s.gate, Next: s.dispatcher}
-	return operation.New(operation.Config{Do: gated.Do, Start: gated.Start, Logins: logins, Limiter: limiter})
+	trusted, _ := httpapi.ParseNetworks(s.cfg.trustNetworks) // checked with the other settings
+	return operation.New(operation.Config{
+		Do: gated.Do, Start: gated.Start, Logins: logins,
+		Limiter: limiter, TrustedNetworks: trusted, IsPrivateInvite: s.db.IsPrivateInvite,
+	})
 }
 
 // newSocketServer makes the WebSocket server. It speaks Socket.IO and Rookery's own (native) protocol.
@@ -106,7 +110,6 @@ func (s *server) newSocketServer() *connection.Server {
 		Node: s.node, Relay: s.relay, Poller: s.socketPoller, Gate: s.gate, Log: s.log,
 		Auth: s.authenticator.Authenticate, Accounts: s.authenticator,
 		// Issued reports whether this instance issued a token, even if the token has expired or was revoked since.
-		// Connecting with such a token does not count as a failed login.
 		Issued: func(token string) (time.Time, bool) {
 			_, expires, err := s.authenticator.ReadAccess(token) // accepts expired and revoked tokens
 			return expires, err == nil

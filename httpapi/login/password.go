@@ -13,10 +13,8 @@ import (
 // logInWithPassword starts a session for a user name and a password. An unknown user, a wrong password and a malformed
 // request get the same error. The first two also take the same time, so that nobody can find out which users exist.
 func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, error) {
-	fields := r.Input.BodyFields()
-	username, _ := fields["username"].(string)
-	username = strings.ToLower(strings.TrimSpace(username)) // phone keyboards append a space
-	password, _ := fields["password"].(string)
+	username := UsernameOf(r.Input)
+	password, _ := r.Input.BodyFields()["password"].(string)
 	if username == "" || password == "" || strings.ContainsRune(username, 0) { // Postgres accepts no zero bytes
 		return nil, protocol.ErrUnauthorized
 	}
@@ -49,11 +47,21 @@ func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, er
 	return reply, err
 }
 
+// UsernameOf returns the account that a login with a password names.
+func UsernameOf(in protocol.Input) string {
+	username, _ := in.BodyFields()["username"].(string)
+	return strings.ToLower(strings.TrimSpace(username)) // phone keyboards append a space
+}
+
 // matchPassword finds the account's password in a text that may end with a code, from a client that can't ask for one. It
 // tries the same readings for every account, so that the time doesn't reveal which accounts have a second factor.
 func (s *Service) matchPassword(ctx context.Context, account persistence.LoginRow, text string) (_ otp.Reading, isHashOutdated bool, _ error) {
-	for _, reading := range otp.Readings(text) {
-		if isCorrect, isOutdated, err := s.cfg.Auth.Verify(ctx, account.Hash, reading.Password); isCorrect || err != nil {
+	for i, reading := range otp.Readings(text) {
+		isCorrect, isOutdated, err := s.cfg.Auth.Verify(ctx, account.Hash, reading.Password)
+		if i > 0 && protocol.HasCode(err, protocol.CodeUnavailable) {
+			err = protocol.ErrUnavailable // rate limits refund SERVER_BUSY, but a guess has been checked already
+		}
+		if isCorrect || err != nil {
 			return reading, isOutdated, err
 		}
 	}

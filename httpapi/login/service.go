@@ -137,6 +137,8 @@ type Reply struct {
 	// EndOldSession, unless it is nil, closes the sockets of the session that a change of the password has ended. The edge
 	// calls it, and makes sure that the client gets the reply first: it needs the new tokens to reconnect.
 	EndOldSession func()
+	// HasRegistered means that the login has created an account, other than by an arrival from Discord.
+	HasRegistered bool
 }
 
 // perform passes a request to the dispatcher, for the part of an operation that runs in an actor.

@@ -26,6 +26,6 @@ func (s *Service) logInWithSSO(ctx context.Context, r *Request, req *protocol.Fi
 	}
 	tokens := reply.Body.(protocol.Tokens)
 	tokens.IsNewAccount = login.IsNew
-	reply.Body = tokens
+	reply.Body, reply.HasRegistered = tokens, login.IsNew && !login.IsDiscord
 	return reply, nil
 }

@@ -19,6 +19,9 @@ type Call struct {
 	// TokensInBody means that the client has no cookies, so it sends and receives its refresh token in the body.
 	TokensInBody bool
 	Device       login.Device // only for login operations over HTTP
+
+	attempt       *ratelimit.Attempt // nil unless the call is refundable
+	hasRegistered bool               // see login.Reply
 }
 
 // LoginRequest returns the call in the form that a login.Handler takes.
@@ -29,6 +32,13 @@ func (c *Call) LoginRequest() *login.Request {
 	}
 }
 
+// RunLogin passes the call to the handler of a login operation.
+func (c *Call) RunLogin(ctx context.Context, handler login.Handler) (*login.Reply, error) {
+	reply, err := handler(ctx, c.LoginRequest())
+	c.hasRegistered = err == nil && reply.HasRegistered
+	return reply, err
+}
+
 // Perform passes a call to the dispatcher, which validates the input and asks the actor that owns the data.
 func (s *Service) Perform(ctx context.Context, c *Call, op *protocol.Operation) (any, error) {
 	return s.cfg.Do(protocol.WithRequestID(ctx, c.RequestID), op, c.Caller, c.Input)
@@ -36,7 +46,7 @@ func (s *Service) Perform(ctx context.Context, c *Call, op *protocol.Operation) 
 
 // Count counts a call against the rate limits of a class, and returns a *ratelimit.Error if it exceeds one. Calls are
 // counted per user, and those of anonymous callers per network. Commands that the operator runs on the server's machine
-// (Caller.Operator) have no limits.
+// (Caller.Operator) have no limits. Pass the result of an anonymous call to Finish.
 func (s *Service) Count(ctx context.Context, c *Call, class protocol.RateClass) (ratelimit.Usage, error) {
 	limits := ratelimit.ByClass[class]
 	if s.cfg.Limiter == nil || limits == nil || c.Caller.Operator {
@@ -45,18 +55,12 @@ func (s *Service) Count(ctx context.Context, c *Call, class protocol.RateClass) 
 	if c.Caller.Bot && class == protocol.RateDefault {
 		limits = ratelimit.Bots
 	}
-	var client string                                          // whose calls are counted together
-	if c.Caller.Anonymous() || class == protocol.RateCapture { // more accounts must not allow more captures of clips
-		client = c.Caller.Network()
-	} else {
-		client = c.Caller.UserID.String()
+	if c.Caller.Anonymous() {
+		return s.countAnonymous(ctx, c, limits)
 	}
-	if c.Name == protocol.SessionRefresh.Name {
-		// The caller of a refresh is anonymous, but a valid refresh token names the user. Count per network and user,
-		// because everybody in an office shares one network and might refresh at once.
-		if user := s.cfg.Logins.RefreshingUser(c.LoginRequest()); user != "" {
-			client, limits = client+"|"+user, ratelimit.Refreshes
-		}
+	client := c.Caller.UserID.String()
+	if class == protocol.RateCapture { // more accounts must not allow more captures of clips
+		client = c.Caller.Network()
 	}
 	return s.cfg.Limiter.Hit(ctx, c.Name+"|"+client, limits)
 }

@@ -31,8 +31,7 @@ func isAllowed(t *testing.T, s *Service, op *protocol.Operation, c Call) bool {
 	return err == nil
 }
 
-// TestRefreshesFromOneAddress refreshes tokens like the clients of an office. Users have separate
-// limits, and all requests without a valid token share one.
+// TestRefreshesFromOneAddress refreshes tokens like the clients of an office. Users have separate limits.
 func TestRefreshesFromOneAddress(t *testing.T) {
 	now := time.Now()
 	s := newLimitedService(&now)
@@ -48,15 +47,12 @@ func TestRefreshesFromOneAddress(t *testing.T) {
 		}
 	}
 	user := protocol.NewRandomID[protocol.AnyID]().String() // userIDTokens reads it as the token of this user
-	perMinute := func(limits []ratelimit.Limit) int { return limits[len(limits)-1].Max }
-	for token, want := range map[string]int{user: perMinute(ratelimit.Refreshes), "not a token": perMinute(ratelimit.ByClass[protocol.RateLogin])} {
-		allowed := 0
-		for refresh(token) {
-			allowed++
-		}
-		if allowed != want {
-			t.Errorf("%d refreshes with %q, want %d", allowed, token, want)
-		}
+	allowed := 0
+	for refresh(user) {
+		allowed++
+	}
+	if want := ratelimit.Refreshes[2].Max; allowed != want {
+		t.Errorf("%d refreshes of one user, want %d", allowed, want)
 	}
 }
 

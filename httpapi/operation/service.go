@@ -2,6 +2,7 @@ package operation
 
 import (
 	"context"
+	"net/netip"
 
 	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
@@ -18,6 +19,11 @@ type Config struct {
 
 	Logins  *login.Service     // nil: one without a database, for tests
 	Limiter *ratelimit.Limiter // nil: no rate limits
+
+	// TrustedNetworks have no limits per network; nil: none.
+	TrustedNetworks []netip.Prefix
+	// IsPrivateInvite is persistence.DB.IsPrivateInvite. Only a Service with a Limiter needs it.
+	IsPrivateInvite func(ctx context.Context, code string) (bool, error)
 }
 
 // Service runs the calls of operations for the HTTP server and for sockets.

@@ -31,9 +31,25 @@ func (s *Service) Start(op *protocol.Operation, caller protocol.Caller, in proto
 	return func() { // counting may wait for Redis
 		if _, err := s.Count(context.Background(), c, op.Rate); err != nil {
 			onDone(nil, err)
-		} else if waitAndSend := s.cfg.Start(op, c.Caller, c.Input, onDone); waitAndSend != nil {
+		} else if waitAndSend := s.cfg.Start(op, c.Caller, c.Input, s.finishBefore(c, onDone)); waitAndSend != nil {
 			waitAndSend()
 		}
+	}
+}
+
+// finishBefore adds Finish to a callback, which must not block.
+func (s *Service) finishBefore(c *Call, onDone func(any, error)) func(any, error) {
+	if c.attempt == nil {
+		return onDone
+	}
+	return func(reply any, err error) {
+		go func() {
+			defer onDone(reply, err)
+			defer panics.Log(nil, "finish an attempt")
+			ctx, cancel := context.WithTimeout(context.Background(), loginTimeout)
+			defer cancel()
+			s.Finish(ctx, c, err)
+		}()
 	}
 }
 
@@ -61,7 +77,8 @@ func (s *Service) runLogin(c *Call, op *protocol.Operation, handler login.Handle
 	if _, err := s.Count(ctx, c, op.Rate); err != nil {
 		return nil, err
 	}
-	result, err := handler(ctx, c.LoginRequest())
+	result, err := c.RunLogin(ctx, handler)
+	s.Finish(ctx, c, err)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,9 @@
 // and while it does not respond, each node counts on its own. A hit that exceeds a limit starts a block, during
 // which all hits of its key are refused.
 //
+// An Attempt is a hit that can be taken back. Limits against guessing use it, so that many people who know their passwords
+// can share an address.
+//
 // # Concurrency
 //
 // Any goroutine may call a Limiter. It waits for Redis for at most 100 ms.

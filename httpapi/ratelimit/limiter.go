@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Limiter counts hits. A nil *Limiter refuses nothing.
+// Limiter counts hits. A nil *Limiter refuses no hit, and can begin no Attempt.
 type Limiter struct {
 	counter  counter
 	now      func() time.Time
@@ -24,6 +24,10 @@ type counter interface {
 	hit(ctx context.Context, key string, limits []Limit, now int64) hitResult
 	// clear deletes the hits and blocks of a key.
 	clear(ctx context.Context, key string)
+	// begin adds an attempt to those of a key, unless a limit refuses it.
+	begin(ctx context.Context, key string, limits []Limit, entry attemptEntry) hitResult
+	// end ends an attempt, unless it has expired.
+	end(ctx context.Context, key string, entry attemptEntry, end attemptEnd)
 }
 
 // hitResult says whether a hit was refused, and how many more hits the limits allow.
@@ -75,7 +79,10 @@ func (l *Limiter) Hit(ctx context.Context, key string, limits []Limit) (Usage, e
 	if l == nil {
 		return Usage{}, nil
 	}
-	r := l.counter.hit(ctx, key, limits, l.now().UnixMilli())
+	return l.usageOf(l.counter.hit(ctx, key, limits, l.now().UnixMilli()), limits)
+}
+
+func (l *Limiter) usageOf(r hitResult, limits []Limit) (Usage, error) {
 	if r.refusedBy == notRefused {
 		return Usage{Limits: limits, states: r.states}, nil
 	}

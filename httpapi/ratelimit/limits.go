@@ -59,8 +59,14 @@ var (
 	// Refreshes limit the requests that exchange a valid refresh token for new tokens. They are high, because every
 	// browser tab refreshes its token, and a client that is refused must log in again.
 	Refreshes = standardLimits(20, 60)
+	// Visits limit each of the cheap requests that every browser of a network sends without a login.
+	Visits = []Limit{{"short", 500, time.Second}, {"medium", 1000, 10 * time.Second}, {"long", 2000, time.Minute}}
+	// Refunds is how many successful attempts at one operation a network has for free. Further ones count like failures.
+	Refunds = []Limit{{"long", 1000, 10 * time.Minute}}
+	// RefundedRegistrations replaces Refunds for registrations with an invite. It bounds what a leaked invite allows.
+	RefundedRegistrations = []Limit{{"long", 300, time.Hour}}
 	// Upgrades limit the upgrades to websockets from one network.
-	Upgrades = []Limit{{"short", 200, time.Second}, {"medium", 600, 10 * time.Second}, {"long", 1200, time.Minute}}
+	Upgrades = []Limit{{"short", 500, time.Second}, {"medium", 1000, 10 * time.Second}, {"long", 2000, time.Minute}}
 	// LoginAttempts limit the attempts at one account from one network. A successful login resets their counters.
 	LoginAttempts = []Limit{{"short", 10, time.Minute}, {"medium", 20, 10 * time.Minute}, {"long", 50, time.Hour}}
 	// LoginAttemptsFromNewNetworks limit the attempts at one account from all new networks together. A network is new if

@@ -4,6 +4,8 @@ import (
 	"context"
 	"math"
 	"sync"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
 )
 
 // bucket counts the hits of one key against one limit. Times are Unix milliseconds.
@@ -44,12 +46,14 @@ const (
 
 // memoryCounter counts the hits of this node in memory.
 type memoryCounter struct {
-	mu   sync.Mutex
-	keys map[string]*[maxLimits]bucket
+	mu       sync.Mutex
+	keys     map[string]*[maxLimits]bucket
+	attempts *simplelru.LRU[string, []attemptEntry]
 }
 
 func newMemoryCounter() *memoryCounter {
-	return &memoryCounter{keys: map[string]*[maxLimits]bucket{}}
+	attempts, _ := simplelru.NewLRU[string, []attemptEntry](maxAttemptKeys, nil) // fails only without a size
+	return &memoryCounter{keys: map[string]*[maxLimits]bucket{}, attempts: attempts}
 }
 
 func (m *memoryCounter) hit(_ context.Context, key string, limits []Limit, now int64) hitResult {

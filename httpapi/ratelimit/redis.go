@@ -121,15 +121,22 @@ func (l *redisCounter) pause(now int64, err error) {
 	}
 }
 
-func (l *redisCounter) hitRedis(ctx context.Context, key string, limits []Limit) (hitResult, error) {
+func (l *redisCounter) run(ctx context.Context, script *redis.Script, key string, args ...any) *redis.Cmd {
 	// A client that disconnects must not cancel the script, because that would count as a failure of Redis.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.timeout)
 	defer cancel()
-	args := make([]any, 0, 2*maxLimits)
+	return script.Run(ctx, l.client, []string{key}, args...)
+}
+
+func appendLimits(args []any, limits []Limit) []any {
 	for _, limit := range limits {
 		args = append(args, limit.Max, limit.Per.Milliseconds())
 	}
-	out, err := hitScript.Run(ctx, l.client, []string{redisPrefix + key}, args...).Int64Slice()
+	return args
+}
+
+func (l *redisCounter) hitRedis(ctx context.Context, key string, limits []Limit) (hitResult, error) {
+	out, err := l.run(ctx, hitScript, redisPrefix+key, appendLimits(make([]any, 0, 2*maxLimits), limits)...).Int64Slice()
 	if err != nil {
 		return hitResult{}, err
 	}

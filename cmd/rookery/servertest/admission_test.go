@@ -25,7 +25,7 @@ import (
 // retry then. Then the node is drained and all clients connect to the other node.
 func TestAdmission(t *testing.T) {
 	t.Parallel()
-	const office, others = 260, 90 // the limit is 200 attempts per second and address
+	const office, others = 560, 90 // the limit is 500 attempts per second and address
 	db := pgtest.URL(t)
 	nodes := startCluster(t, db, 2, "--rate-limits", "on")
 	stage := newStage(t, db, nodes...)

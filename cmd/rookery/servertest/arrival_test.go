@@ -22,10 +22,10 @@ type move struct {
 	community string
 }
 
-func startMove(t *testing.T) move {
+func startMove(t *testing.T, flags ...string) move {
 	m, database := move{discord: fake.Start(fake.Sample())}, pgtest.URL(t)
 	t.Cleanup(func() { m.must(m.discord.Close()) })
-	m.ssoStage = ssoStage{T: t, nodes: startCluster(t, database, 2, append(m.discord.Flags(), "--rate-limits", "off")...), db: connectPool(t, database)}
+	m.ssoStage = ssoStage{T: t, nodes: startCluster(t, database, 2, append(m.discord.Flags(), flags...)...), db: connectPool(t, database)}
 	var err error
 	m.owner, err = m.nodes[0].api().Setup(within(t))
 	m.must(err)

@@ -72,7 +72,7 @@ type anonymousClients struct {
 }
 
 // requestsPerMinute is the rate limit of an address.
-const requestsPerMinute = 500
+const requestsPerMinute = 2000
 
 // countedRequests sends one request to each node from a new address, and returns how many of them the last
 // node has counted.

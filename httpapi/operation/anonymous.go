@@ -1,0 +1,95 @@
+package operation
+
+import (
+	"context"
+	"errors"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/rookery-chat/rookery/httpapi/login"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Anonymous callers are counted per network, and a network may be a whole school. So the operations on the way in don't
+// simply count against the limits of their class.
+
+// unguessable are the operations that check no secret, or only a signature. They have the limits ratelimit.Visits.
+var unguessable = []string{
+	protocol.SessionRefresh.Name, protocol.SessionLogout.Name, protocol.OnboardingGet.Name, protocol.InstancePublic.Name,
+}
+
+// refundable are the operations whose calls are a ratelimit.Attempt.
+var refundable = []string{
+	protocol.SessionLogin.Name, protocol.SessionSecondFactor.Name, protocol.SessionPasskeyChallenge.Name, protocol.SessionPasskey.Name,
+	protocol.DesktopRedeem.Name, protocol.SSOStart.Name, protocol.SSOLogin.Name, protocol.ArrivalInviteGet.Name,
+	protocol.InvitePublic.Name, protocol.PlaceholderGet.Name, protocol.UserRegister.Name, protocol.AccountReset.Name,
+}
+
+// IsTrusted reports whether an address is exempt from the limits per network.
+func (s *Service) IsTrusted(address netip.Addr) bool {
+	return slices.ContainsFunc(s.cfg.TrustedNetworks, func(network netip.Prefix) bool { return network.Contains(address) })
+}
+
+func (s *Service) countAnonymous(ctx context.Context, c *Call, limits []ratelimit.Limit) (usage ratelimit.Usage, err error) {
+	key := c.Name + "|" + c.Caller.Network()
+	if c.Name == protocol.SessionRefresh.Name {
+		if user := s.cfg.Logins.RefreshingUser(c.LoginRequest()); user != "" {
+			return s.cfg.Limiter.Hit(ctx, key+"|"+user, ratelimit.Refreshes)
+		}
+	}
+	address, _ := netip.ParseAddr(c.Caller.Address) // no network contains an unknown address
+	switch {
+	case s.IsTrusted(address):
+		return usage, nil
+	case slices.Contains(refundable, c.Name):
+		c.attempt, usage, err = s.cfg.Limiter.Begin(ctx, key, c.target(), limits)
+		return usage, err
+	case slices.Contains(unguessable, c.Name):
+		limits = ratelimit.Visits
+	}
+	return s.cfg.Limiter.Hit(ctx, key, limits)
+}
+
+// target returns the account whose password a call tries, or "".
+func (c *Call) target() string {
+	if c.Name != protocol.SessionLogin.Name {
+		return ""
+	}
+	return login.UsernameOf(c.Input)
+}
+
+// Finish takes the result of a call that Count has allowed, and refunds the call if it was no guess. It may wait for
+// Postgres and Redis.
+func (s *Service) Finish(ctx context.Context, c *Call, err error) {
+	if c.attempt == nil {
+		return
+	}
+	var reason protocol.Reason
+	if refusal, ok := errors.AsType[*protocol.Error](err); ok {
+		reason = refusal.Reason
+	}
+	hasSucceeded := err == nil || reason == protocol.ErrSecondFactorRequired.Reason
+	isRegistration := c.Name == protocol.UserRegister.Name
+	switch {
+	case isRegistration && (hasSucceeded || reason == protocol.ReasonUsernameTaken) && s.isInvited(ctx, c):
+		c.attempt.Refund(ctx, ratelimit.RefundedRegistrations, hasSucceeded)
+	case !isRegistration && hasSucceeded && !c.hasRegistered:
+		c.attempt.Refund(ctx, ratelimit.Refunds, true)
+	case reason == protocol.ReasonServerBusy:
+		c.attempt.Cancel(ctx)
+	default:
+		c.attempt.Keep(ctx)
+	}
+}
+
+// isInvited reports whether a registration whose code was accepted has one that not everybody can get.
+func (s *Service) isInvited(ctx context.Context, c *Call) bool {
+	code, _ := c.Input.BodyFields()["code"].(string)
+	if code = strings.TrimSpace(code); code == "" {
+		return false
+	}
+	isPrivate, err := s.cfg.IsPrivateInvite(ctx, code)
+	return err == nil && isPrivate
+}
