@@ -6,7 +6,7 @@ const send = WebSocket.prototype.send;
 WebSocket.prototype.send = function (frame) {
   const { id, op } = JSON.parse(frame);
   if (!unavailable.has(op)) return send.call(this, frame);
-  const err = { code: "unavailable", status: 503, message: "Service temporarily unavailable", retryAfterMs: 1 };
+  const err = { code: "deadline", status: 503, message: "No answer in time", retryAfterMs: 1 };
   setTimeout(() => this.dispatchEvent(new MessageEvent("message", { data: JSON.stringify({ id, err }) })));
 };
 

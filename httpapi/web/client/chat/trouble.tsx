@@ -1,4 +1,4 @@
-import { CloudOff, WifiOff } from "lucide";
+import { Clock, CloudOff, WifiOff } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Mark } from "../parts/bird";
 import { Button } from "../parts/button";
@@ -9,25 +9,38 @@ import { outbox } from "../state/outbox";
 import { text } from "../text";
 import { connectionState, retryAt, retryNow } from "../wire/connection";
 import { proxyFault } from "../wire/handshake";
+import { refusals } from "../wire/refusal";
 import * as css from "./trouble.module.css";
 
 /** The bar appears only after this time without a connection, in ms. */
 const barDelay = 1500;
 
-/** Says that there is no connection, how many messages wait to be sent, and when the client connects again. */
+/** Says that there is no connection or that the server refuses requests, and when the client tries again. */
 export function ConnectionBar({ floating }: { floating?: boolean }) {
-  const isBroken = connectionState.value === "waiting" || connectionState.value === "connecting";
+  const refusal = refusals.current.value;
+  const isBroken = !!refusal || connectionState.value === "waiting" || connectionState.value === "connecting";
   const [shown, setShown] = useState(false);
   useEffect(() => {
     if (!isBroken) return setShown(false);
     const delay = setTimeout(() => setShown(true), barDelay);
     return () => clearTimeout(delay);
   }, [isBroken]);
-  if (!shown) return null;
+  if (!shown || !isBroken) return null;
+  const classes = floating ? `${css.bar} ${css.floating}` : css.bar;
+  if (refusal)
+    return (
+      <div class={classes}>
+        <Icon of={Clock} />
+        <p role="status">
+          <b>{text.trouble.refusals[refusal.reason]}</b>
+        </p>
+        <NextTry at={refusal.retryAt} />
+      </div>
+    );
   const waiting = outbox.value.filter(({ state }) => state !== "refused").length;
   const online = navigator.onLine;
   return (
-    <div class={floating ? `${css.bar} ${css.floating}` : css.bar}>
+    <div class={classes}>
       <Icon of={online ? CloudOff : WifiOff} />
       <p role="status">
         {proxyFault.value ? (
@@ -41,7 +54,7 @@ export function ConnectionBar({ floating }: { floating?: boolean }) {
           </>
         )}
       </p>
-      <NextTry />
+      <NextTry at={connectionState.value === "waiting" ? retryAt.value : 0} afterward={text.trouble.reconnecting} />
       <Button size="small" disabled={connectionState.value !== "waiting"} onClick={retryNow}>
         {text.trouble.tryNow}
       </Button>
@@ -49,32 +62,40 @@ export function ConnectionBar({ floating }: { floating?: boolean }) {
   );
 }
 
-/** Counts down until the client connects again. Screen readers do not announce it. */
-function NextTry() {
+/** Counts down until the client tries again. Screen readers do not announce it. */
+function NextTry({ at, afterward }: { at: number; afterward?: string }) {
   const [now, setNow] = useState(Date.now());
   useEffect(() => {
     const timer = setInterval(() => setNow(Date.now()), 1000);
     return () => clearInterval(timer);
   }, []);
-  const seconds = Math.ceil((retryAt.value - now) / 1000);
-  return (
-    <span class={css.next}>
-      {connectionState.value === "waiting" && seconds > 0 ? text.trouble.nextTry(seconds) : text.trouble.reconnecting}
-    </span>
-  );
+  const seconds = Math.ceil((at - now) / 1000);
+  return <span class={css.next}>{seconds > 0 ? text.trouble.nextTry(seconds) : afterward}</span>;
 }
 
 /**
  * Replaces the whole page if the server has not answered since the page was opened. The client tries again by itself.
  */
-export const Unreachable = () => (
-  <main class={css.page}>
-    <Mark />
-    <h1>{navigator.onLine ? text.trouble.noAnswer : text.trouble.offline}</h1>
-    <p role="status">{isLogoutPending() ? text.trouble.loggedOut : text.trouble.unreachable}</p>
-    <Button onClick={() => location.reload()}>{text.trouble.tryNow}</Button>
-  </main>
-);
+export function Unreachable() {
+  const refusal = refusals.current.value;
+  if (refusal)
+    return (
+      <main class={css.page}>
+        <Mark />
+        <h1>{text.trouble.refusals[refusal.reason]}</h1>
+        <p role="status">{text.trouble.willRetry}</p>
+        <NextTry at={refusal.retryAt} />
+      </main>
+    );
+  return (
+    <main class={css.page}>
+      <Mark />
+      <h1>{navigator.onLine ? text.trouble.noAnswer : text.trouble.offline}</h1>
+      <p role="status">{isLogoutPending() ? text.trouble.loggedOut : text.trouble.unreachable}</p>
+      <Button onClick={() => location.reload()}>{text.trouble.tryNow}</Button>
+    </main>
+  );
+}
 
 /** Shown until the client knows whether a user is logged in. The styles delay it, because this is usually fast. */
 export const Starting = () => (

@@ -1,9 +1,13 @@
 import { toast, toastFailure } from "../parts/toast";
 import { text } from "../text";
 import type { Failure } from "../wire/failure";
+import { recall, remember } from "../wire/memory";
 import { rest } from "../wire/rest";
 import type { CreateCommunity, OnboardingStatus, SetupInstance } from "../wire/types";
 import { logInWithPassword } from "./finish";
+
+/** The localStorage entry with the name of an account that this browser may have created, until it has logged in. */
+const unconfirmedKey = "registering";
 
 /**
  * Logs in after a request to create an account. The request may be the repetition of one that got no answer, but has
@@ -17,16 +21,23 @@ async function logInAfter(
   displayName = "",
   prepare?: () => Promise<unknown>,
 ) {
+  const isRepeated = recall(unconfirmedKey) === username;
+  remember(unconfirmedKey, username);
   const refusal: Failure | undefined = await created.then(
     () => undefined,
     (reason) => reason,
   );
+  if (refusal && !refusal.temporary && !isRepeated) {
+    remember(unconfirmedKey, undefined);
+    throw refusal; // a login would be a wrong password for someone else's account, and count against the whole network
+  }
   if (refusal?.temporary || refusal?.status === 400) throw refusal;
   await logInWithPassword(username, password, () =>
     setDisplayName(displayName.trim() || username, username).then(prepare),
   ).catch((reason) => {
     throw refusal ?? reason;
   });
+  remember(unconfirmedKey, undefined);
   return !refusal;
 }
 

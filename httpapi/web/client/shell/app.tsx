@@ -62,7 +62,7 @@ export function App() {
       <Boundary resetOn={phase.value}>
         <Page />
       </Boundary>
-      {phase.value === "in" && isSettings(route.value) && <ConnectionBar floating />}
+      {(phase.value === "in" ? isSettings(route.value) : phase.value !== "unreachable") && <ConnectionBar floating />}
       {call.value && cameraOn.value && <SelfView />}
       <LoadErrorBar />
       <Toasts />

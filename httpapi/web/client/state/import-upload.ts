@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { command, connectionState } from "../wire/connection";
 import { Failure } from "../wire/failure";
 import { importPartSize, maxExportFileName } from "../wire/limits";
+import { refusals } from "../wire/refusal";
 import { transfer } from "../wire/transfer";
 import type { CreateImport, CreateSemaphoreImport, Import } from "../wire/types";
 import { isUpgrading, readPart, sendParts } from "../wire/upload-part";
@@ -134,7 +135,7 @@ async function uploadParts(entry: Import, file: File, stop: AbortSignal) {
     } catch (reason) {
       if (stop.aborted || !(reason instanceof Failure && reason.temporary)) throw reason;
       if (reason.code !== "rate_limited") change(id, { state: "waiting", failure: reason });
-      await delay(Math.max(reason.retryAfterMs, Math.min(longestDelay, 1000 * 2 ** failedAttempts++)), stop);
+      await delay(Math.max(refusals.waitAfter(reason), Math.min(longestDelay, 1000 * 2 ** failedAttempts++)), stop);
       stop.throwIfAborted();
     }
   }

@@ -3,6 +3,7 @@ import { clearAccessToken, renewAccessToken, setAccessToken } from "../wire/acce
 import { command, connect, connectionState, disconnect, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { recall, remember } from "../wire/memory";
+import { refusals } from "../wire/refusal";
 import { rest } from "../wire/rest";
 import { forgetRetryKey } from "../wire/retry-key";
 import { cacheStorage } from "../wire/secure";
@@ -58,13 +59,13 @@ export async function start() {
     if ((reason as Failure).status === 401) {
       disconnect();
       await showLogin(publicInfo).catch(retry);
-    } else if (!wasLoggedIn) retry(); // a connection that was started retries by itself
+    } else if (!wasLoggedIn) retry(reason as Failure); // a connection that was started retries by itself
   }
 }
 
-function retry() {
+function retry(failure?: Failure) {
   phase.value = "unreachable";
-  setTimeout(start, 3000);
+  setTimeout(start, (failure && refusals.waitAfter(failure)) || 3000);
 }
 
 /** Shows the client for a user who is logged in, and connects. */

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { command, connectionState, notify, on } from "../wire/connection";
 import type { Failure } from "../wire/failure";
+import { refusals } from "../wire/refusal";
 import type { MemberWindow, Roster as Reply, RosterGroup, RosterRow } from "../wire/types";
 import { keepMembers } from "./nickname";
 import { setOnline } from "./presence";
@@ -20,7 +21,7 @@ const firstCount = 50;
 const maxCount = 100;
 /** A window begins at a multiple of this where it can, so that the server reads the same rows for many clients. */
 const step = 25;
-/** In ms. The server closes connections that send too many requests. */
+/** In ms. Scrolling must leave room for other requests. */
 const betweenRequests = 150;
 const retryDelay = 5000;
 
@@ -139,9 +140,10 @@ export class Roster {
 
   #fail(failure: Failure) {
     if (connectionState.peek() !== "online") return; // the next connection opens the window
-    this.#failure.value = failure;
+    const wait = refusals.waitAfter(failure);
+    if (!wait) this.#failure.value = failure; // the connection bar explains a wait
     if (isRefusal(failure)) this.#shown.value = undefined;
-    else this.#retryTimer = setTimeout(() => this.#reopen(), retryDelay);
+    else this.#retryTimer = setTimeout(() => this.#reopen(), wait || retryDelay);
   }
 }
 

@@ -3,6 +3,7 @@ import { elapsed } from "../wire/clock";
 import { command, on, onResync, read } from "../wire/connection";
 import { type Failure, type FailureFacts, offline } from "../wire/failure";
 import { hasUnstored } from "../wire/memory";
+import { refusals } from "../wire/refusal";
 import type { Message, SendMessage } from "../wire/types";
 import { newUuid } from "../wire/uuid";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
@@ -127,7 +128,7 @@ async function sendNext(conversationId: string): Promise<void> {
   busy.add(conversationId);
   const failure = await (next.state === "withdrawn" ? withdraw(next) : send(next)).catch((error: Failure) => error);
   busy.delete(conversationId);
-  if (failure) return sendLater(conversationId, Math.max(1000, failure.retryAfterMs));
+  if (failure) return sendLater(conversationId, Math.max(1000, refusals.waitAfter(failure)));
   return sendNext(conversationId);
 }
 

@@ -2,6 +2,7 @@ import { elapsed } from "../wire/clock";
 import { read } from "../wire/connection";
 import type { Failure, FailureFacts } from "../wire/failure";
 import { maxAttachments } from "../wire/limits";
+import { refusals } from "../wire/refusal";
 import type { Memo } from "../wire/types";
 import { upload } from "../wire/upload";
 import { newUuid } from "../wire/uuid";
@@ -240,7 +241,7 @@ function afterFailure(id: string, reason: Failure): Partial<Upload> {
     return { state: "refused", reason: { code: "server", failure: reason.facts } };
   if (count >= maxAttempts) return { state: "refused", reason: { code: "broken" } };
   failures.set(id, count);
-  setTimeout(resume, Math.max(reason.retryAfterMs, 500 * 2 ** count), id);
+  setTimeout(resume, Math.max(refusals.waitAfter(reason), 500 * 2 ** count), id);
   return { state: "waiting" };
 }
 

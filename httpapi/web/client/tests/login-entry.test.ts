@@ -14,12 +14,14 @@ function setStatuses(statuses: Record<string, number>) {
 }
 
 test("a repeated registration logs in to the account that the first one has created", async () => {
+  setStatuses({ "/api/users": 504 });
+  await register("mia", "larch-tern-oakum", "CODE").catch(() => undefined);
   setStatuses({ "/api/users": 409 });
   assert.equal(await register("mia", "larch-tern-oakum", "CODE"), false);
 });
 
-test("registering a name that belongs to somebody else fails", async () => {
-  setStatuses({ "/api/users": 409, "/api/auth/login": 401 });
+test("registering a name that belongs to somebody else fails without a login", async () => {
+  setStatuses({ "/api/users": 409 });
   await assert.rejects(register("mia", "larch-tern-oakum", "CODE"), ({ status }: Failure) => status === 409);
 });
 

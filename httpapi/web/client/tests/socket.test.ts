@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Failure } from "../wire/failure";
 import { EventHandlers } from "../wire/handlers";
+import { Refusals } from "../wire/refusal";
 import { Socket, type TransportListener } from "../wire/socket";
 import { FakeClock } from "./fake-clock";
 
@@ -77,6 +78,7 @@ class World {
     },
     isHidden: () => this.hidden,
     random: () => this.random,
+    refusals: new Refusals(this.clock, () => 0),
   });
 
   constructor() {
@@ -234,6 +236,7 @@ test("the close code decides when the client connects again, and whether it resu
   for (const [code, reason, delay, resumes] of [
     [4000, '{"retryAfterMs":1200}', 1200, true],
     [4000, "going away", 250, true],
+    [4012, '{"retryAfterMs":7000}', 7000, true],
     [4010, "", 250, true],
     [4011, "", 250, false],
   ] as const) {
@@ -371,10 +374,11 @@ test("without a connection a read waits, and a command fails", async () => {
   assert.deepEqual(sent, ["hello", "instance.public", "focus", "community.mine"]);
 });
 
-test("the client sends a read to a busy server five times, a command once, and neither again when refused", async () => {
+test("the client repeats a read while the server is busy or fails, but no command and nothing forbidden", async () => {
   const forbidden = { code: "forbidden", status: 403, message: "no" };
   for (const [send, err, times] of [
-    ["read", busy, 5],
+    ["read", busy, 25],
+    ["read", { ...busy, code: "deadline" }, 5],
     ["command", busy, 1],
     ["read", forbidden, 1],
   ] as const) {

@@ -16,8 +16,10 @@ export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }
   if (broken) return explainRule(broken);
   switch (code) {
     case "offline":
-      return proxyFault.value ? text.trouble.noWebSockets : text.trouble.offline;
+      if (proxyFault.value) return text.trouble.noWebSockets;
+      return navigator.onLine ? text.trouble.noAnswer : text.trouble.offline;
     case "unavailable":
+      return retryAfterMs ? text.trouble.refusals.busy : text.trouble.noAnswer;
     case "deadline":
       return text.trouble.noAnswer;
     case "new_version":
@@ -34,7 +36,7 @@ export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }
     case "file_too_large":
       return text.trouble.tooLong;
     case "rate_limited":
-      return text.trouble.tooMany;
+      return retryAfterMs > 10_000 ? text.trouble.tooManyFor(Math.ceil(retryAfterMs / 60_000)) : text.trouble.tooMany;
     default:
       return text.trouble.unknown;
   }

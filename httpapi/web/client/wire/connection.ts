@@ -4,6 +4,7 @@ import { expandingPages } from "./compressed-page";
 import { EventHandlers } from "./handlers";
 import { handshakeFailed, handshakeSucceeded, socketPath } from "./handshake";
 import { pendingWork } from "./pending-work";
+import { refusals } from "./refusal";
 import { Socket, type Transport, type TransportListener } from "./socket";
 
 // The page's connection to the server: one Socket, with the browser as its environment.
@@ -14,6 +15,7 @@ const socket = new Socket({
   open: openWebSocket,
   token: { current: accessToken, ready: accessTokenReady, renew: renewAccessToken },
   handlers,
+  refusals,
   beginWork: () => pendingWork.begin(),
   isHidden: () => document.hidden,
   random: Math.random,
@@ -37,7 +39,7 @@ function openWebSocket(listener: TransportListener): Transport {
     handshakeSucceeded();
     listener.opened();
   };
-  webSocket.onerror = () => hasOpened || handshakeFailed();
+  webSocket.onerror = () => hasOpened || handshakeFailed().then((refusal) => refusal && socket.postpone(refusal));
   const expanding = expandingPages(listener, (error) => {
     reportError(error);
     webSocket.close(); // the next connection repeats the request
@@ -54,7 +56,7 @@ function openWebSocket(listener: TransportListener): Transport {
 /** Checks the connection whenever the network changes or the user returns to the page. */
 export function watchNetwork() {
   const check = () => {
-    retryNow();
+    if (!refusals.remainingMs) retryNow();
     socket.ping();
   };
   addEventListener("offline", socket.ping);

@@ -64,7 +64,10 @@ const codeByStatus: Record<number, string> = {
 export async function failureFrom(response: Response): Promise<Failure> {
   const { status, statusText, headers } = response;
   const body = (await response.json().catch(() => ({}))) as Partial<FailureFacts> & { message?: string | string[] };
-  const retryAfterMs = 1000 * Number(headers.get("Retry-After") ?? 0);
+  const retryAfter = headers.get("Retry-After") ?? "0"; // seconds, or a proxy's date
+  const retryAfterMs = /^\d+$/.test(retryAfter)
+    ? 1000 * Number(retryAfter)
+    : Math.max(0, Date.parse(retryAfter) - Date.now() || 0);
   return new Failure(codeByStatus[status] ?? "refused", status, `${body.message ?? statusText}`, {
     ...body,
     retryAfterMs,

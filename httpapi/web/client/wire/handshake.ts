@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import type { FailureFacts } from "./failure";
 import { newUuid } from "./uuid";
 
 /**
@@ -17,12 +18,13 @@ export function handshakeSucceeded() {
   proxyFault.value = undefined;
 }
 
-/** Asks the server over HTTP how the handshake has arrived. */
-export async function handshakeFailed() {
+/** Asks the server over HTTP how the handshake has arrived. Returns the refusal, if a rate limit has stopped it. */
+export async function handshakeFailed(): Promise<FailureFacts | undefined> {
   const asked = id;
   const result = await fetch(socketPath(), { cache: "no-store" })
     .then((response) => (response.ok ? response.text() : undefined))
     .catch(() => undefined);
   if (asked !== id || result === "") return; // this node has seen none
   proxyFault.value = result === "noUpgrade" || result === "wrongOrigin" ? result : undefined;
+  return result === "rateLimited" ? { code: "rate_limited", retryAfterMs: 10_000 } : undefined;
 }

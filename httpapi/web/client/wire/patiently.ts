@@ -1,15 +1,16 @@
 import { Failure } from "./failure";
+import { refusalOf, refusals } from "./refusal";
 
-/** Sends one of many requests, and waits whenever the server's rate limit refuses it. */
+/** Sends one of many requests, and waits whenever the server is busy or its rate limit refuses it. */
 export async function patiently<T>(request: () => Promise<T>): Promise<T> {
   for (;;) {
-    // This keeps the socket below the rate at which the server closes it.
+    // This keeps the requests below the usual rate limits.
     const pause = wait(120);
     try {
       return (await Promise.all([request(), pause]))[0];
     } catch (reason) {
-      if (!(reason instanceof Failure) || reason.code !== "rate_limited") throw reason;
-      await wait(Math.max(1000, reason.retryAfterMs));
+      if (!(reason instanceof Failure) || (reason.code !== "rate_limited" && !refusalOf(reason))) throw reason;
+      await wait(Math.max(1000, refusals.waitAfter(reason)));
     }
   }
 }

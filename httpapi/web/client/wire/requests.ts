@@ -1,11 +1,17 @@
-import type { Clock } from "./clock";
+import type { Cancel, Clock } from "./clock";
 import { Failure, offline } from "./failure";
 import type { Frame } from "./frame";
+import { type Refusals, refusalOf } from "./refusal";
+
+/** A read waits out this many refusals by a busy server before they count as failed attempts. */
+const maxRefusals = 20;
 
 interface Request {
   frame: { id: number; op: string; d: unknown };
-  /** How often the request may still be sent while the server is busy. 0: it has an effect, so it is never repeated. */
+  /** How often the request may still be sent while the server fails. 0: it has an effect, so it is never repeated. */
   attemptsLeft: number;
+  refusalCount: number;
+  cancelRetry?: Cancel;
   resolve: (value: never) => void;
   reject: (reason: Failure) => void;
 }
@@ -14,13 +20,15 @@ interface Request {
 export class PendingRequests {
   readonly #byId = new Map<number, Request>();
   readonly #clock: Clock;
+  readonly #refusals: Refusals;
   readonly #send: (frame: object) => void;
   readonly #onSizeChange: () => void;
   #lastId = 0;
 
   /** `send` drops the frame while there is no connection. */
-  constructor(clock: Clock, send: (frame: object) => void, onSizeChange: () => void) {
+  constructor(clock: Clock, refusals: Refusals, send: (frame: object) => void, onSizeChange: () => void) {
     this.#clock = clock;
+    this.#refusals = refusals;
     this.#send = send;
     this.#onSizeChange = onSizeChange;
   }
@@ -33,7 +41,7 @@ export class PendingRequests {
   add<T>(op: string, payload: unknown, attemptsLeft: number): Promise<T> {
     return new Promise((resolve, reject) => {
       const frame = { id: ++this.#lastId, op, d: payload };
-      this.#byId.set(frame.id, { frame, attemptsLeft, resolve, reject });
+      this.#byId.set(frame.id, { frame, attemptsLeft, refusalCount: 0, resolve, reject });
       this.#onSizeChange();
       this.#send(frame);
     });
@@ -48,8 +56,10 @@ export class PendingRequests {
     const request = this.#byId.get(id);
     if (!request) return;
     const failure = err && new Failure(err.code, err.status, err.message, err);
-    if (failure?.temporary && --request.attemptsLeft > 0) {
-      this.#clock.after(failure.retryAfterMs || 1000, () => this.#byId.has(id) && this.#send(request.frame));
+    if (failure?.temporary && takeAttempt(request, failure)) {
+      request.cancelRetry = this.#clock.after(this.#refusals.waitAfter(failure) || 1000, () =>
+        this.#send(request.frame),
+      );
       return;
     }
     this.#byId.delete(id);
@@ -61,10 +71,17 @@ export class PendingRequests {
   /** Fails the requests that must not be repeated, or all of them. */
   fail(which: "commands" | "all") {
     for (const [id, request] of this.#byId) {
+      request.cancelRetry?.(); // the next connection sends it
       if (which === "commands" && request.attemptsLeft > 0) continue;
       this.#byId.delete(id);
       request.reject(offline());
     }
     this.#onSizeChange();
   }
+}
+
+/** Commands are never repeated here, because a late one could undo what the user has done since. */
+function takeAttempt(request: Request, failure: Failure): boolean {
+  if (request.attemptsLeft === 0) return false;
+  return (refusalOf(failure) === "busy" && ++request.refusalCount <= maxRefusals) || --request.attemptsLeft > 0;
 }

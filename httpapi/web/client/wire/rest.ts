@@ -1,11 +1,34 @@
 import { accessToken, withAccessToken } from "./access";
 import { Failure, failureFrom, offline } from "./failure";
 import { pendingWork } from "./pending-work";
+import { refusalOf, refusals } from "./refusal";
 
 /**
  * Sends a request to the REST API. The client uses it only for what the websocket can't do, such as setting cookies.
  */
-export const rest = <T>(method: string, path: string, body?: unknown) => pendingWork.track(send<T>(method, path, body));
+export const rest = <T>(method: string, path: string, body?: unknown) =>
+  pendingWork.track(sendUntilAdmitted<T>(method, path, body));
+
+/** How long a request may wait out refusals, in ms. A change that is much later than its click would be a surprise. */
+function longestWait(method: string, path: string): number {
+  if (path === "/api/auth/logout") return 0; // a late one could end the next login
+  return method === "GET" || !accessToken() ? 180_000 : 10_000;
+}
+
+async function sendUntilAdmitted<T>(method: string, path: string, body: unknown): Promise<T> {
+  for (let msLeft = longestWait(method, path); ; ) {
+    try {
+      return await send<T>(method, path, body);
+    } catch (reason) {
+      const failure = reason as Failure;
+      const mayHaveEffect = method !== "GET" && !failure.errorCode; // the answer is a proxy's
+      if (!refusalOf(failure) || mayHaveEffect || failure.retryAfterMs > msLeft) throw failure;
+      const ms = refusals.waitAfter(failure);
+      msLeft -= ms;
+      await new Promise((resolve) => setTimeout(resolve, ms));
+    }
+  }
+}
 
 /** Here, status 401 is about a password or code, which must not count as two failed attempts. */
 const loginPath = /^\/api\/auth\/(login|second-factor|passkey|sso)/;

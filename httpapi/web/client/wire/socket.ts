@@ -1,11 +1,13 @@
 import { batch, signal } from "@preact/signals";
 import { type Cancel, type Clock, elapsed } from "./clock";
 import { parseFrame } from "./ditto";
-import { Failure, offline } from "./failure";
+import { Failure, type FailureFacts, offline } from "./failure";
 import type { Frame } from "./frame";
 import type { EventHandlers } from "./handlers";
 import { NewestAnswers } from "./newest-answers";
+import { Pacer } from "./pacer";
 import { StreamPositions } from "./positions";
+import type { Refusals } from "./refusal";
 import { PendingRequests } from "./requests";
 import type { Operations } from "./types";
 
@@ -40,6 +42,7 @@ export interface Environment {
     renew(): Promise<unknown>;
   };
   handlers: EventHandlers;
+  refusals: Refusals;
   /** Called when the socket starts to wait for the server. Returns a function to call when the wait is over. */
   beginWork(): () => void;
   /** Whether nobody sees the page. */
@@ -52,7 +55,7 @@ type Greeting = { session: string; user?: { id: string }; replayed?: number; lim
 
 /** The close codes of the protocol that need a special reaction. After all others the client resumes its session. */
 const closeCode = { goingAway: 4000, badToken: 4003, loginEnded: 4004, sessionTaken: 4011 };
-/** How often a read is sent while the server is busy. */
+/** How often a read is sent while the server fails. */
 const readAttempts = 5;
 /** Room in a frame for the id and the name of the operation. */
 const envelopeBytes = 512;
@@ -85,6 +88,7 @@ export class Socket {
   readonly #env: Environment;
   readonly #clock: Clock;
   readonly #requests: PendingRequests;
+  readonly #pacer: Pacer;
   readonly #answers = new NewestAnswers();
   readonly #positions = new StreamPositions();
 
@@ -114,8 +118,10 @@ export class Socket {
   constructor(env: Environment) {
     this.#env = env;
     this.#clock = env.clock;
+    this.#pacer = new Pacer(env.clock, (text) => this.#transport?.send(text));
     this.#requests = new PendingRequests(
       env.clock,
+      env.refusals,
       (frame) => this.#sendIfOnline(frame),
       () => this.#reportWork(),
     );
@@ -183,6 +189,13 @@ export class Socket {
     this.#endSession("closed");
   };
 
+  /** Moves the next attempt to connect, because the server has refused the last one. */
+  postpone = (refusal: FailureFacts) => {
+    if (this.state.value !== "waiting") return;
+    this.#cancelReconnect?.();
+    this.#reconnectLater(this.#env.refusals.waitAfter(refusal));
+  };
+
   /** Connects at once instead of at `retryAt`. */
   retryNow = () => {
     if (this.state.value === "waiting") this.connect();
@@ -232,7 +245,7 @@ export class Socket {
   }
 
   #sendIfOnline(frame: object) {
-    if (this.state.value === "online") this.#transport?.send(JSON.stringify(frame));
+    if (this.state.value === "online") this.#pacer.send(JSON.stringify(frame));
   }
 
   /** Sends the first frame of a connection. It resumes the session, if there is one. */
@@ -333,11 +346,14 @@ export class Socket {
 
   #handleClose(code: number, reason: string) {
     this.#transport = undefined;
+    this.#pacer.reset();
     this.#requests.fail("commands");
     if (code === closeCode.loginEnded) return this.#endSession("ended");
     if (code === closeCode.sessionTaken) this.#session = "";
     if (code === closeCode.badToken) return this.#reconnectWithNewToken();
-    this.#reconnectLater(code === closeCode.goingAway ? delayOf(reason) : undefined);
+    const retryAfterMs = delayOf(reason);
+    if (code === closeCode.goingAway || !retryAfterMs) return this.#reconnectLater(retryAfterMs);
+    this.#reconnectLater(this.#env.refusals.waitAfter({ code: "unavailable", retryAfterMs }));
   }
 
   #reconnectWithNewToken() {
@@ -354,10 +370,10 @@ export class Socket {
         this.#hasNewToken = true;
         this.connect();
       },
-      ({ status, retryAfterMs }: Failure) => {
+      (failure: Failure) => {
         if (isCanceled) return;
-        if (status === 401) return this.#endSession("ended");
-        this.#reconnectLater((retryAfterMs || 0) + this.#nextDelay());
+        if (failure.status === 401) return this.#endSession("ended");
+        this.#reconnectLater(this.#env.refusals.waitAfter(failure) + this.#nextDelay());
       },
     );
   }
@@ -381,6 +397,7 @@ export class Socket {
     this.#session = "";
     this.#queuedEvents = [];
     this.#resetEventNumbers();
+    this.#pacer.reset();
     this.#requests.fail("all");
     this.state.value = state;
   }
@@ -390,7 +407,7 @@ export class Socket {
 const isLarger = (text: string, bytes: number) =>
   text.length * 3 > bytes && new TextEncoder().encode(text).length > bytes;
 
-/** A server that stops informs each client how long to wait, so that they do not all reconnect at the same moment. */
+/** A server that is busy says how long to wait. One that stops gives each client a different time. */
 function delayOf(reason: string): number | undefined {
   try {
     return (JSON.parse(reason) as { retryAfterMs?: number }).retryAfterMs;

@@ -4,6 +4,8 @@ export const trouble: Texts["trouble"] = {
   noAnswer: "Der Server antwortet nicht.",
   unreachable: "Diese Seite öffnet sich, sobald die Verbindung wieder steht.",
   offline: "Du bist offline.",
+  refusals: { busy: "Der Server ist ausgelastet.", rateLimited: "Zu viele Anfragen von dir oder aus deinem Netzwerk." },
+  willRetry: "Diese Seite versucht es von selbst noch einmal.",
   noWebSockets: "Ein Proxy blockiert WebSockets, die der Chat braucht.",
   proxyFaults: {
     noUpgrade: "Wer ihn betreibt, muss WebSocket-Upgrades weiterleiten.",
@@ -44,6 +46,7 @@ export const trouble: Texts["trouble"] = {
   forbidden: "Das darfst du nicht.",
   tooLong: "Das ist zu lang.",
   tooMany: "Das war zu schnell. Warte einen Moment.",
+  tooManyFor: (minutes) => `Zu viele Versuche. Warte ${minutes === 1 ? "eine Minute" : `${minutes} Minuten`}.`,
   unknown: "Das hat nicht geklappt.",
   newVersion: "Diese Seite ist von einer älteren Version.",
   reload: "Neu laden",

@@ -3,6 +3,8 @@ export const trouble = {
   noAnswer: "Can't reach the server.",
   unreachable: "This page will load once you're reconnected.",
   offline: "You're offline.",
+  refusals: { busy: "The server is busy.", rateLimited: "Too many requests from you or your network." },
+  willRetry: "This page will retry automatically.",
   noWebSockets: "A proxy is blocking WebSockets, which chat needs.",
   proxyFaults: {
     noUpgrade: "Its admin needs to forward WebSocket upgrades.",
@@ -41,6 +43,8 @@ export const trouble = {
   forbidden: "You don't have permission to do that.",
   tooLong: "This is too long.",
   tooMany: "You're doing that too fast. Try again in a moment.",
+  tooManyFor: (minutes: number) =>
+    `Too many attempts. Try again in ${minutes === 1 ? "a minute" : `${minutes} minutes`}.`,
   unknown: "Something went wrong.",
   newVersion: "A new version is available.",
   reload: "Reload",

@@ -1,0 +1,50 @@
+package web_test
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// refuseRequests answers logins with status 429 while isLimited is set, and the socket's requests with 503 while isBusy is.
+const refuseRequests = `{
+	Object.assign(globalThis, { isLimited: true, isBusy: false });
+	const { fetch } = globalThis, { send } = WebSocket.prototype;
+	globalThis.fetch = async (path, options) => isLimited && path === "/api/auth/login"
+		? Response.json({ errorCode: "RATE_LIMITED" }, { status: 429, headers: { "Retry-After": 2 } })
+		: fetch(path, options);
+	WebSocket.prototype.send = function (frame) {
+		const { id } = JSON.parse(frame), err = { code: "unavailable", status: 503, retryAfterMs: 2000 };
+		if (!isBusy || !id) return send.call(this, frame);
+		setTimeout(() => this.dispatchEvent(new MessageEvent("message", { data: JSON.stringify({ id, err }) })));
+	};
+}`
+
+func TestClientWaitsOutRefusals(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	general := bea.PathOf("general")
+	bea.Go(general)
+	phone := server.NewVisitor(t, webtest.Phone)
+	phone.RunOnLoad(refuseRequests)
+	phone.Open("/")
+	phone.Fill("Username", "bea")
+	phone.Fill("Password", webtest.Password)
+	phone.Press("Enter")
+	phone.See("Too many requests from you or your network.")
+	phone.Screenshot("rate-limited")
+	phone.Until(`!(isLimited = false)`)
+	phone.See("general")
+
+	phone.Go(general)
+	phone.Fill("Message", "Sent by itself")
+	webtest.Eval[bool](phone, `isBusy = true`)
+	phone.Press("Ctrl+Enter")
+	phone.See("The server is busy.")
+	phone.Screenshot("server-busy")
+	phone.Until(`!(isBusy = false)`)
+	bea.See("Sent by itself")
+	phone.SeeNot("The server is busy.")
+}
