@@ -8,7 +8,8 @@
 // A BasicPerson can do only what the main flow needs. Each has its own Firefox, which can't reach other hosts, or its
 // own WebKit, which reaches the server over a slow link.
 //
-// A test fails if a browser reports an error, or if its server logs an error or a panic.
+// A test fails if a browser reports an error, or if its server logs an error or a panic. Servers have the default rate
+// limits, and a test also fails if one of them refuses the client, unless it calls ExpectRateLimit.
 //
 // # Waiting
 //

@@ -30,3 +30,16 @@ func TestErrorsInLogFailTest(t *testing.T) {
 		t.Errorf("got the errors %q, want the two panics", got.errors)
 	}
 }
+
+func TestRateLimitsInLogFailTest(t *testing.T) {
+	var s Server
+	s.ExpectRateLimit("expected")
+	s.log.lines = []string{
+		`msg=request route=user.get status=429 request=1`, `msg="a socket exceeded a rate limit" limit=frames user=1`,
+		`msg=request route=user.get status=429 request=test-setup`, `msg=request route=expected status=429 request=1`,
+	}
+	got := &errorRecorder{TB: t}
+	if s.log.report(got); len(got.errors) != 2 || got.errors[1] != s.log.lines[1] {
+		t.Errorf("got the errors %q, want the first two lines", got.errors)
+	}
+}

@@ -23,7 +23,7 @@ import (
 // waitTimeout limits each wait of a test. It is long, because the machine may be busy.
 const waitTimeout = 2 * time.Minute
 
-// Server is a running server with the web client. Its test fails if it logs an error.
+// Server is a running server with the web client. Its test fails if it logs an error, or if a rate limit refuses the client.
 type Server struct {
 	URL  string
 	Data string // the server's data directory
@@ -135,7 +135,7 @@ func newServer(t testing.TB, database string, args []string) *Server {
 	const nowhere = "http://127.0.0.1:1"
 	s.args = append([]string{
 		"serve", "--listen", addr, "--data", s.Data, "--database-url", databaseURL,
-		"--rate-limits", "off", "--voice", "off", "--link-previews", "off", // tests send links to real websites
+		"--voice", "off", "--link-previews", "off", // tests send links to real websites
 		"--discord-url", nowhere, "--discord-cdn-url", nowhere, "--discord-media-url", nowhere,
 	}, args...)
 	t.Cleanup(func() {
@@ -193,6 +193,11 @@ func (s *Server) SetupPath(t testing.TB) string {
 		t.Fatal("the server printed no setup link")
 		return ""
 	}
+}
+
+// ExpectRateLimit lets the client exceed the rate limit of an operation, such as "session.login".
+func (s *Server) ExpectRateLimit(operation string) {
+	s.log.expectedLimits = append(s.log.expectedLimits, operation)
 }
 
 // Kill kills the process, like a crash.
