@@ -51,7 +51,8 @@ export interface Environment {
   random(): number;
 }
 
-type Greeting = { session: string; user?: { id: string }; replayed?: number; limits?: { frameBytes: number } };
+type Limits = { frameBytes: number; frames: number; frameWindowMs: number };
+type Greeting = { session: string; user?: { id: string }; replayed?: number; limits?: Limits };
 
 /** The close codes of the protocol that need a special reaction. After all others the client resumes its session. */
 const closeCode = { goingAway: 4000, badToken: 4003, loginEnded: 4004, sessionTaken: 4011 };
@@ -298,6 +299,7 @@ export class Socket {
     if (user) this.userId.value = user.id;
     this.#session = session;
     this.#maxFrameBytes = limits?.frameBytes ?? this.#maxFrameBytes;
+    if (limits?.frames) this.#pacer.setLimit(limits.frames, limits.frameWindowMs);
     this.#failedAttempts = 0;
     this.#hasNewToken = false;
     // Subscribers of the state send their own requests at once, and those must not be sent twice.
