@@ -32,7 +32,7 @@ export function ConnectionBar({ floating }: { floating?: boolean }) {
       <div class={classes}>
         <Icon of={Clock} />
         <p role="status">
-          <b>{text.trouble.refusals[refusal.reason]}</b>
+          <b>{text.trouble.refusals[refusal.reason]}</b> <span>{text.trouble.willRetry}</span>
         </p>
         <NextTry at={refusal.retryAt} />
       </div>

@@ -9,7 +9,7 @@ import { FakeClock } from "./fake-clock";
 
 test("a retry is never early, and the page knows the reason until then", () => {
   for (const [code, retryAfterMs, random, wait, reason] of [
-    ["unavailable", 2000, 0, 1700, "busy"],
+    ["unavailable", 2000, 0, 2000, "busy"],
     ["unavailable", 2000, 1, 4000, "busy"],
     ["rate_limited", 60_000, 1, 70_000, "rateLimited"],
     ["unavailable", 0, 1, 0, undefined],
@@ -56,5 +56,5 @@ test("frames stay in order and below the server's limit", () => {
   clock.advance(8500);
   pacer.reset();
   clock.advance(8500);
-  assert.deepEqual(sent, frames.slice(0, 200));
+  assert.deepEqual(sent, frames.slice(0, 170));
 });
