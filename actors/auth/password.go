@@ -37,7 +37,7 @@ const (
 var (
 	errBusy = &protocol.Error{
 		Code: protocol.CodeUnavailable, Reason: protocol.ReasonServerBusy, Message: "Too many logins at the moment, please retry",
-		RetryAfter: 6 * time.Second, // retries stay below the limit of attempts at one account
+		RetryAfter: 10 * time.Second, // three minutes of retries stay below the limit of attempts at one account
 	}
 	errTooLong = protocol.BadRequest(protocol.ReasonPasswordTooLong, fmt.Sprintf("The password must not be longer than %d bytes", maxPassword))
 )

@@ -139,6 +139,9 @@ func (c *config) checkClients() error {
 	if _, err := httpapi.ParseNetworks(c.trustNetworks); err != nil {
 		return fmt.Errorf("--trusted-networks: %w", err)
 	}
+	if c.trustNetworks != "" && strings.TrimSpace(c.trustProxy) == "true" {
+		return errors.New("--trusted-networks: with --trust-proxy true, anyone could claim a trusted address; name your proxy instead")
+	}
 	if _, err := httpapi.ParseTrustProxy(c.trustProxy); err != nil {
 		return fmt.Errorf("--trust-proxy: %w", err)
 	}

@@ -67,8 +67,9 @@ func (s *Service) Finish(ctx context.Context, c *Call, err error) {
 		return
 	}
 	var reason protocol.Reason
+	var wasTurnedAway bool // at the edge; a busy actor names no time, and refuses after the password was hashed
 	if refusal, ok := errors.AsType[*protocol.Error](err); ok {
-		reason = refusal.Reason
+		reason, wasTurnedAway = refusal.Reason, refusal.Reason == protocol.ReasonServerBusy && refusal.RetryAfter > 0
 	}
 	hasSucceeded := err == nil || reason == protocol.ErrSecondFactorRequired.Reason
 	isRegistration := c.Name == protocol.UserRegister.Name
@@ -77,7 +78,7 @@ func (s *Service) Finish(ctx context.Context, c *Call, err error) {
 		c.attempt.Refund(ctx, ratelimit.RefundedRegistrations, hasSucceeded)
 	case !isRegistration && hasSucceeded && !c.hasRegistered:
 		c.attempt.Refund(ctx, ratelimit.Refunds, true)
-	case reason == protocol.ReasonServerBusy:
+	case wasTurnedAway:
 		c.attempt.Cancel(ctx)
 	default:
 		c.attempt.Keep(ctx)

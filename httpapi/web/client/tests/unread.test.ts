@@ -243,19 +243,25 @@ test("a channel that was unread at the start gets its exact count when it opens,
   assert.equal(peekUnread("mole").messages, 8);
 });
 
-test("a user who follows a channel marks it about every ten seconds, and on looking away", async () => {
-  await start("stage");
-  isAttentive.value = true;
-  endInView.value = "stage";
-  for (let n = 2; n < 17; n++) {
-    markRead({ kind: "channel", id: "stage" }, `m${n}`);
-    await waitForCounts();
-  }
-  isAttentive.value = false;
-  await handled();
-  const marked = socket.requests("receipt.mark").map(({ d }) => d.lastReadMessageId);
-  assert.deepEqual([marked.length, marked[0], marked[2]], [3, "m2", "m16"]);
-});
+for (const [name, isAnswered, wanted] of [
+  ["a user who follows a channel marks it about every ten seconds, and on looking away", true, 3],
+  ["marks don't pile up while the server is busy", false, 2],
+] as const)
+  test(name, async () => {
+    for (let i = 0; i < 25; i++) await waitForCounts();
+    await start("stage");
+    isAttentive.value = true;
+    endInView.value = "stage";
+    for (let n = 2; n < 17; n++) {
+      markRead({ kind: "channel", id: "stage" }, `m${n}`);
+      await waitForCounts();
+      if (isAnswered) await answer("receipt.mark", {});
+    }
+    isAttentive.value = false;
+    await answer("receipt.mark", {});
+    const marked = socket.requests("receipt.mark").map(({ d }) => d.lastReadMessageId);
+    assert.deepEqual([marked.length, marked[0], marked.at(-1)], [wanted, "m2", "m16"]);
+  });
 
 test("a new author causes no request", async () => {
   await start("fair");

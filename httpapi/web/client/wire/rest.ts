@@ -15,6 +15,9 @@ function longestWait(method: string, path: string): number {
   return method === "GET" || !accessToken() ? 180_000 : 10_000;
 }
 
+/** Changes when the user logs in or out, or leaves a visitor's form. */
+const situation = () => (accessToken() ? "logged in" : location.pathname);
+
 async function sendUntilAdmitted<T>(method: string, path: string, body: unknown): Promise<T> {
   for (let msLeft = longestWait(method, path); ; ) {
     try {
@@ -25,7 +28,9 @@ async function sendUntilAdmitted<T>(method: string, path: string, body: unknown)
       if (!refusalOf(failure) || mayHaveEffect || failure.retryAfterMs > msLeft) throw failure;
       const ms = refusals.waitAfter(failure);
       msLeft -= ms;
+      const before = situation();
       await new Promise((resolve) => setTimeout(resolve, ms));
+      if (method !== "GET" && situation() !== before) throw failure; // a late login would replace the next user's
     }
   }
 }
