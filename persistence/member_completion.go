@@ -3,6 +3,8 @@ package persistence
 import (
 	"context"
 	"slices"
+	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5"
@@ -41,11 +43,19 @@ func (db *DB) CompleteMembers(ctx context.Context, community protocol.CommunityI
 	if err != nil || len(list) == limit {
 		return list, err
 	}
-	others, err := db.SearchMembers(ctx, community, text, protocol.UserID{}, limit)
-	for _, other := range others {
+	const candidates = 100 // so that "lee" finds Bruce Lee among many Kathleens
+	others, err := db.SearchMembers(ctx, community, text, protocol.UserID{}, max(limit, candidates))
+	atWordStart := slices.DeleteFunc(slices.Clone(others), func(m protocol.Membership) bool { return !hasWordWith(prefix, m) })
+	for _, other := range append(atWordStart, others...) {
 		if len(list) < limit && !slices.ContainsFunc(list, func(m protocol.Membership) bool { return m.ID == other.ID }) {
 			list = append(list, other)
 		}
 	}
 	return list, err
+}
+
+func hasWordWith(prefix string, m protocol.Membership) bool {
+	names := fulltext.FoldName(m.User.Username + " " + protocol.ValueOr(m.User.DisplayName, "") + " " + protocol.ValueOr(m.Nickname, ""))
+	words := strings.FieldsFunc(names, func(r rune) bool { return !unicode.IsLetter(r) })
+	return slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, prefix) })
 }

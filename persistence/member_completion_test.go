@@ -11,7 +11,7 @@ func TestCompleteMembers(t *testing.T) {
 	t.Parallel()
 	r, community := newReader(t), protocol.CommunityID{1}
 	r.exec(`WITH given (username, display, nickname) AS (VALUES ('a', 'Ada Zola', NULL), ('b', NULL, 'zora'), ('c', 'Zoë', NULL),
-			('zo', 'Zoltan', NULL), ('zoa-stranger', NULL, NULL), ('enzo', NULL, NULL)
+			('zo', 'Zoltan', NULL), ('zoa-stranger', NULL, NULL), ('enzo', NULL, NULL), ('kathleen', NULL, NULL), ('x', '🌸Lee', NULL)
 		), u AS (
 			INSERT INTO app_user (id, username, display_name, password_hash)
 			SELECT gen_random_uuid(), username, display, 'x' FROM given RETURNING *
@@ -27,7 +27,7 @@ func TestCompleteMembers(t *testing.T) {
 		want  string
 	}{
 		{"ZO", 1, "zo"}, {"zo", 3, "zo c b"}, {"zo", 4, "zo c b a"}, {"zo", 10, "zo c b a enzo"},
-		{"zoé", 10, "c"}, {"z_", 10, ""}, {"%", 10, ""}, {"", 1, "a"},
+		{"zoé", 10, "c"}, {"z_", 10, ""}, {"%", 10, ""}, {"", 1, "a"}, {"lee", 1, "x"},
 	} {
 		list, err := r.db.CompleteMembers(t.Context(), community, tt.typed, tt.limit)
 		var names []string
