@@ -30,11 +30,14 @@ func TestClientWaitsOutRefusals(t *testing.T) {
 	phone := server.NewVisitor(t, webtest.Phone)
 	phone.RunOnLoad(refuseRequests)
 	phone.Open("/")
-	phone.Fill("Username", "bea")
+	phone.Fill("Username", "ben")
 	phone.Fill("Password", webtest.Password)
 	phone.Press("Enter")
 	phone.See("Too many requests from you or your network.")
 	phone.Screenshot("rate-limited")
+	phone.Fill("Username", "bea") // ends the wait for ben's login
+	phone.Fill("Password", webtest.Password)
+	phone.Press("Enter")
 	phone.Until(`!(isLimited = false)`)
 	phone.See("general")
 

@@ -15,8 +15,18 @@ function longestWait(method: string, path: string): number {
   return method === "GET" || !accessToken() ? 180_000 : 10_000;
 }
 
-/** Changes when the user logs in or out, or leaves a visitor's form. */
+/** Changes when the user logs in or out, or leaves a visitor's page. */
 const situation = () => (accessToken() ? "logged in" : location.pathname);
+
+/** Waits, and returns whether a change is still wanted. A late login would replace that of whoever has typed since. */
+function isWantedAfter(ms: number): Promise<boolean> {
+  const before = situation();
+  const waiting = new AbortController();
+  return new Promise<boolean>((resolve) => {
+    if (!accessToken()) addEventListener("input", () => resolve(false), { signal: waiting.signal });
+    setTimeout(() => resolve(situation() === before), ms);
+  }).finally(() => waiting.abort());
+}
 
 async function sendUntilAdmitted<T>(method: string, path: string, body: unknown): Promise<T> {
   for (let msLeft = longestWait(method, path); ; ) {
@@ -28,9 +38,8 @@ async function sendUntilAdmitted<T>(method: string, path: string, body: unknown)
       if (!refusalOf(failure) || mayHaveEffect || failure.retryAfterMs > msLeft) throw failure;
       const ms = refusals.waitAfter(failure);
       msLeft -= ms;
-      const before = situation();
-      await new Promise((resolve) => setTimeout(resolve, ms));
-      if (method !== "GET" && situation() !== before) throw failure; // a late login would replace the next user's
+      if (method === "GET") await new Promise((resolve) => setTimeout(resolve, ms));
+      else if (!(await isWantedAfter(ms))) throw failure;
     }
   }
 }
