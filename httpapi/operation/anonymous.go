@@ -72,9 +72,10 @@ func (s *Service) Finish(ctx context.Context, c *Call, err error) {
 		reason, wasTurnedAway = refusal.Reason, refusal.Reason == protocol.ReasonServerBusy && refusal.RetryAfter > 0
 	}
 	hasSucceeded := err == nil || reason == protocol.ErrSecondFactorRequired.Reason
+	isFormError := reason == protocol.ReasonUsernameTaken || protocol.HasCode(err, protocol.CodeInvalid)
 	isRegistration := c.Name == protocol.UserRegister.Name
 	switch {
-	case isRegistration && (hasSucceeded || reason == protocol.ReasonUsernameTaken) && s.isInvited(ctx, c):
+	case isRegistration && (hasSucceeded || isFormError) && s.isInvited(ctx, c):
 		c.attempt.Refund(ctx, ratelimit.RefundedRegistrations, hasSucceeded)
 	case !isRegistration && hasSucceeded && !c.hasRegistered:
 		c.attempt.Refund(ctx, ratelimit.Refunds, true)
@@ -85,7 +86,7 @@ func (s *Service) Finish(ctx context.Context, c *Call, err error) {
 	}
 }
 
-// isInvited reports whether a registration whose code was accepted has one that not everybody can get.
+// isInvited reports whether a registration has a code that not everybody can get.
 func (s *Service) isInvited(ctx context.Context, c *Call) bool {
 	code, _ := c.Input.BodyFields()["code"].(string)
 	if code = strings.TrimSpace(code); code == "" {

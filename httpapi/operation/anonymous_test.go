@@ -29,6 +29,7 @@ func TestCallsOfOneNetworkInAMinute(t *testing.T) {
 		{preview, "", unknown, 20},
 		{register, "private", nil, 310},
 		{register, "private", taken, 310},
+		{register, "private", &protocol.Error{Code: protocol.CodeInvalid}, 310},
 		{register, "public", nil, 10},
 		{register, " ", nil, 10},
 		{register, "", taken, 10},
