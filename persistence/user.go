@@ -111,7 +111,8 @@ func (db *DB) readUsers(ctx context.Context, ids []protocol.UserID) (map[protoco
 	var communities []protocol.CommunityID
 	var until protocol.Instant
 	var availability protocol.Availability
-	err := db.forEachBatchedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldPointers(&user, &communities, &until, &availability), func() {
+	columns := fieldPointers(&user, &communities, &until, &availability)
+	err := db.forEachBatchedRow(ctx, selectUsersWithCommunities, []any{ids}, columns, func() {
 		users[user.ID] = UserRows{User: new(user), Communities: communities, MayBeOnlineUntil: until, Availability: availability}
 		user, communities, until = protocol.PublicUser{}, nil, 0 // so that the next row gets its own memory
 	})
