@@ -36,7 +36,7 @@ local running, target = 'running:' .. ARGV[1], ARGV[2] .. ':'
 local startedAt = redis.call('ZSCORE', KEYS[1], running)
 if startedAt and ARGV[3] == '0' then
 	redis.call('ZADD', KEYS[1], startedAt, target .. ARGV[1])
-elseif startedAt and ARGV[3] == '2' then
+elseif ARGV[3] == '2' then
 	for _, member in ipairs(redis.call('ZRANGE', KEYS[1], 0, -1)) do
 		if member:sub(1, #target) == target then
 			redis.call('ZREM', KEYS[1], member)
@@ -61,14 +61,11 @@ func (l *redisCounter) begin(ctx context.Context, key string, limits []Limit, en
 	return checkAttempt(earlier, limits, entry.startedAt)
 }
 
-// end ends the attempt wherever it has begun. If Redis fails, the attempt counts there until it expires.
+// end ends the attempt wherever it has begun. It tries Redis even during a pause, which one slow answer can start:
+// otherwise, all attempts that were running then would count as guesses until they expire.
 func (l *redisCounter) end(ctx context.Context, key string, entry attemptEntry, end attemptEnd) {
 	l.local.end(ctx, key, entry, end)
-	now := time.Now().UnixMilli()
-	if now < l.pausedUntil.Load() {
-		return
-	}
 	if err := l.run(ctx, endScript, attemptsPrefix+key, entry.id, entry.target, int(end)).Err(); err != nil {
-		l.pause(now, err)
+		l.pause(time.Now().UnixMilli(), err)
 	}
 }

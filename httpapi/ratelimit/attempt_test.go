@@ -71,3 +71,17 @@ func TestFailedAttemptsExpireOneByOne(t *testing.T) {
 		}
 	}
 }
+
+func TestRefundWhileRedisIsPaused(t *testing.T) {
+	c := sharedCounter(redistest.New(t))
+	l := &Limiter{counter: c, now: time.Now}
+	for range 2 {
+		c.pausedUntil.Store(0)
+		a, _, err := l.Begin(t.Context(), "k", "", []Limit{{"long", 1, time.Hour}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.pause(time.Now().UnixMilli(), nil)
+		a.Refund(t.Context(), Refunds, true)
+	}
+}

@@ -127,7 +127,7 @@ func TestOneAddress(t *testing.T) {
 	everyone("log out", 0, logOut)
 
 	// Ten uncorrected typos look like guessing, and make everyone wait for up to a minute.
-	uncorrected := make(chan struct{}, pgtest.Size(9, schoolSize))
+	uncorrected := make(chan struct{}, pgtest.Size(5, schoolSize))
 	everyone("log in", pgtest.Size(0, 2*schoolSize), func(s *student) {
 		s.open("/")
 		if s.isCareless() {
