@@ -42,6 +42,7 @@ type membership struct {
 	delegate       *gossipDelegate // records which nodes are alive according to gossip
 	joinProgress   joinProgress    // how far this node has come in joining the seeds
 	draining       bool
+	resigned       []string        // see View.Resigned
 	stopped        bool            // shutdown was called; the view does not change any more
 	isRestarting   bool            // delegate is that of the previous term
 	lastView       map[string]bool // ids of the members in the view
@@ -213,6 +214,7 @@ func (g *membership) updateView() {
 	}
 	t, version := g.term, g.term.version
 	view := newView(t.id, append(g.otherMembers(), g.selfMember()))
+	view.Resigned = g.resigned
 	if len(view.Members) > 1 {
 		g.joinProgress.joined = true
 	}

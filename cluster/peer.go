@@ -227,6 +227,8 @@ func (g *membership) handlePing(env *wirepb.Envelope) *wirepb.Envelope {
 	case p != nil && !p.isOut && request.Problem != "":
 		g.endTerm(t, request.Problem)
 	case p != nil && request.IsLeaving:
+		const remembered = 32
+		g.resigned = append(g.resigned[max(0, len(g.resigned)-remembered):], request.From)
 		p.isOut, p.leaseEnd = true, time.Time{}
 		p.stop()
 		g.updateRequests.send()

@@ -42,6 +42,8 @@ func (m *Member) acceptsKind(kind string) bool {
 // View is the list of members as this node knows it. It is immutable.
 type View struct {
 	Members []Member // sorted by ID; always contains this node
+	// Resigned has the IDs of the latest nodes that left on purpose. A quick drain can end before any view has shown it.
+	Resigned []string
 
 	self string // id of this node
 }

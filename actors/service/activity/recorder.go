@@ -106,6 +106,7 @@ func (r *Recorder) ViewChanged(self string, v cluster.View) {
 	_, hadSameID := r.members[self] // false after this node has rejoined the cluster; then v may lack nodes that still run
 	for id, m := range r.members {
 		if _, remains := members[id]; !remains && hadSameID {
+			m.Draining = m.Draining || slices.Contains(v.Resigned, id)
 			r.stats.Departures = append(dropOldest(r.stats.Departures, maxDepartures), Departure{Node: m, At: now})
 		}
 	}

@@ -120,6 +120,11 @@ func TestDepartures(t *testing.T) {
 	if got := r.Stats().Departures; len(got) != 2 {
 		t.Errorf("after a new id of this node there are %d departures", len(got))
 	}
+	r.ViewChanged("self", view(self, cluster.Member{ID: "quick"}))
+	r.ViewChanged("self", cluster.View{Members: []cluster.Member{self}, Resigned: []string{"quick"}})
+	if got := r.Stats().Departures; len(got) != 3 || !got[2].Node.Draining {
+		t.Errorf("a node that left before its drain was seen: %+v", got)
+	}
 }
 
 func BenchmarkMessagePublished(b *testing.B) {
