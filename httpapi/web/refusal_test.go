@@ -35,7 +35,9 @@ func TestClientWaitsOutRefusals(t *testing.T) {
 	phone.Press("Enter")
 	phone.See("Too many requests from you or your network.")
 	phone.Screenshot("rate-limited")
-	phone.Fill("Username", "bea") // ends the wait for ben's login
+	// Fill waits until nothing is pending, so typing must have ended the wait for ben's login.
+	phone.Until(`dispatchEvent(new Event("input"))`)
+	phone.Fill("Username", "bea")
 	phone.Fill("Password", webtest.Password)
 	phone.Press("Enter")
 	phone.Until(`!(isLimited = false)`)
