@@ -230,7 +230,7 @@ const frameScript = `globalThis.gaps = [], globalThis.last = performance.now(), 
 // messages must not move.
 func TestThousandMembersSendAtOnce(t *testing.T) {
 	t.Parallel()
-	server := webtest.Start(t)
+	server := webtest.Start(t, "--trusted-networks", "127.0.0.1") // more connect at once than one address may
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUpInstance("bea", "Heron & Hull")
 	server.ExecSQL(t, members)
