@@ -37,6 +37,9 @@ func TestReconnectAfterOutage(t *testing.T) {
 	t.Parallel()
 	reconcileAndWait := func(w *world) {
 		w.t.Helper()
+		for len(w.listed) > 0 { // an earlier one would end the outage before the actor has seen it
+			<-w.listed
+		}
 		w.reconcile()
 		w.awaitReconciliation()
 	}
