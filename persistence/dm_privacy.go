@@ -8,12 +8,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The functions below build SQL conditions. Their arguments are aliases of app_user.
+// The functions below build SQL conditions. Their arguments are aliases of app_user. They avoid EXISTS, for which Postgres
+// may hash all pairs of members, as it does when a crowd has joined since the last statistics.
 
 func areFriends(a, b string) string {
-	return `EXISTS (SELECT FROM friendship f WHERE f.status = 'ACCEPTED'
+	return RowExists(`FROM friendship f WHERE f.status = 'ACCEPTED'
 		AND least(f.user_a_id, f.user_b_id) = least(` + a + `.id, ` + b + `.id)
-		AND greatest(f.user_a_id, f.user_b_id) = greatest(` + a + `.id, ` + b + `.id))`
+		AND greatest(f.user_a_id, f.user_b_id) = greatest(` + a + `.id, ` + b + `.id)`)
 }
 
 // isChosen takes an alias of membership. It is false if someone else has added the member, who hasn't written there since.
@@ -26,17 +27,17 @@ func isChosen(membership string) string {
 
 // shareCommunity counts a community if the recipient has chosen it, and the sender has no rules left to accept.
 func shareCommunity(recipient, sender string) string {
-	return `EXISTS (SELECT FROM membership theirs JOIN membership ours ON ours.community_id = theirs.community_id
+	return RowExists(`FROM membership theirs JOIN membership ours ON ours.community_id = theirs.community_id
 		JOIN community c ON c.id = theirs.community_id AND c.deleted_at IS NULL
 		WHERE theirs.user_id = ` + sender + `.id AND NOT theirs.pending AND ours.user_id = ` + recipient + `.id
-			AND ` + isChosen("ours") + `)`
+			AND ` + isChosen("ours"))
 }
 
 func isBannedFromCommunityOf(recipient, sender string) string {
-	return `EXISTS (SELECT FROM community_ban b JOIN membership ours ON ours.community_id = b.community_id
+	return RowExists(`FROM community_ban b JOIN membership ours ON ours.community_id = b.community_id
 		JOIN community c ON c.id = b.community_id AND c.deleted_at IS NULL
 		WHERE b.user_id = ` + sender + `.id AND b.active AND (b.expires_at IS NULL OR b.expires_at > now())
-			AND ours.user_id = ` + recipient + `.id)`
+			AND ours.user_id = ` + recipient + `.id`)
 }
 
 // acceptsDirectMessages is the rule of protocol.PrivacySettings. Whatever the setting is, a bot reaches only the members of
