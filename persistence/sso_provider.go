@@ -42,13 +42,16 @@ var (
 	selectHasUnmappableRole = query(`
 		SELECT EXISTS (SELECT FROM unnest($1::uuid[]) AS wanted WHERE NOT EXISTS (` + mappableRoles + ` AND r.id = wanted))`)
 
-	// saveSSOProvider keeps the stored secret unless $13 is true.
+	// saveSSOProvider keeps the stored secret unless $13 is true. It also keeps the mappings into the trash, which owners don't see.
 	saveSSOProvider = query(`
 		INSERT INTO sso_provider AS p (id, slug, name, issuer, client_id, scopes, enabled, allows_registration, required_claim,
 			required_value, role_mappings, encrypted_client_secret)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
 		ON CONFLICT (slug) DO UPDATE SET name = $3, issuer = $4, client_id = $5, scopes = $6, enabled = $7, allows_registration = $8,
-			required_claim = $9, required_value = $10, role_mappings = $11,
+			required_claim = $9, required_value = $10, role_mappings = $11::jsonb || (
+				SELECT coalesce(jsonb_agg(m.mapping), '[]') FROM jsonb_array_elements(p.role_mappings) AS m (mapping)
+				JOIN role r ON r.id = (m.mapping ->> 'roleId')::uuid
+				JOIN community c ON c.id = r.community_id AND c.deleted_at IS NOT NULL),
 			encrypted_client_secret = CASE WHEN $13 THEN $12 ELSE p.encrypted_client_secret END`)
 
 	deleteSSOProvider = query(`DELETE FROM sso_provider WHERE slug = $1`)

@@ -70,7 +70,9 @@ func (s *State) putAutoModRule(t turn.Turn, id protocol.AnyID, sent protocol.Aut
 		list = append(list, stored)
 	} else {
 		for _, exempt := range list[i].ExemptChannelIDs {
-			if c, exists := s.channelByID(exempt); exists && !s.lists(t.Caller, c) {
+			c, exists := s.channelByID(exempt)
+			mayBeRestored := !exists && len(stored.ExemptChannelIDs) < protocol.MaxChannels // only Postgres knows the trash
+			if mayBeRestored || exists && !s.lists(t.Caller, c) {
 				stored.ExemptChannelIDs = append(stored.ExemptChannelIDs, exempt)
 			}
 		}

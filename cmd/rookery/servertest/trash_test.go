@@ -48,6 +48,7 @@ func TestTrash(t *testing.T) {
 		t.Run(c.kind+" looks purged", func(t *testing.T) { c.checkLooksPurged(begin(t)) })
 		t.Run(c.kind+" gets erasure and retention", func(t *testing.T) { c.checkErasure(begin(t)) })
 	}
+	t.Run("settings outlast it", func(t *testing.T) { checkSettingsOutlastTrash(begin(t)) })
 	t.Run("who decides", func(t *testing.T) { checkTrashAuthority(begin(t)) })
 	expectCleanLogs(t, nodes...)
 }
@@ -96,6 +97,23 @@ func (c trashable) checkRestore(it *interactionTest) {
 	it.must("founder", c.kind+".delete", c.deletion)
 	it.must("me", c.kind+".restore", c.restoration)
 	it.expect(it.must("me", "channel.get", `{"id":"$forum"}`), "name", "forum", "publication", "")
+}
+
+// checkSettingsOutlastTrash saves settings as a client sees them while what they name is in the trash.
+func checkSettingsOutlastTrash(it *interactionTest) {
+	rule := `{"communityId":"$community","ruleId":"$autoModRule","rule":{"name":"Scams","enabled":true,` + blocksScams
+	it.must("me", "automod.update", rule+`,"exemptChannelIds":["$general"]}}`)
+	it.must("me", "channel.delete", `{"id":"$general"}`)
+	it.must("me", "automod.update", rule+`}}`)
+	it.must("me", "channel.restore", `{"communityId":"$community","channelId":"$general"}`)
+	it.sendInGeneral("target", "this scam is still exempt")
+
+	provider := `{"slug":"school","name":"School","issuer":"http://127.0.0.1:1","clientId":"x","enabled":false,"allowsRegistration":false`
+	it.must("owner", "sso.saveProvider", provider+`,"roleMappings":[{"claim":"groups","value":"staff","roleId":"$role"}]}`)
+	it.must("me", "community.delete", `{"id":"$community"}`)
+	it.must("owner", "sso.saveProvider", provider+`}`)
+	it.must("me", "community.restore", `{"id":"$community"}`)
+	it.expect(it.must("owner", "sso.settings", `{}`), `providers.#(slug=="school").roleMappings.#.value`, `["staff"]`)
 }
 
 // checkLooksPurged makes every request of the matrix that reads, as an admin and as an owner of the server.
