@@ -41,7 +41,6 @@ type socket struct {
 	received atomic.Int64 // bytes
 	closing  atomic.Bool
 	discards atomic.Bool
-	acks     throttle
 	done     chan struct{} // closed when the connection has ended
 
 	writeMutex sync.Mutex // held while a frame is written
@@ -65,7 +64,6 @@ func (c *Crowd) dial(ctx context.Context, hello fields) (*socket, error) {
 	s := &socket{
 		crowd: c, conn: conn, in: bufio.NewReaderSize(conn, 8192), done: make(chan struct{}), replies: map[int]chan []byte{},
 	}
-	s.acks = throttle{delay: ackInterval, run: s.acknowledge}
 	timeout := time.AfterFunc(Timeout, func() { _ = conn.Close() })
 	defer timeout.Stop()
 	s.notify("hello", hello)
@@ -129,6 +127,7 @@ func (s *socket) readPayload(size int) ([]byte, error) {
 func (s *socket) read(onEvent func(name string, frame []byte)) {
 	defer close(s.done)
 	defer s.conn.Close()
+	s.acknowledgeRegularly()
 	for {
 		if s.discards.Load() {
 			_, _ = io.Copy(io.Discard, s.in) // nextFrame reports the end
@@ -170,8 +169,16 @@ func (s *socket) countEvent(n int) {
 	s.mu.Unlock()
 	if isDue {
 		s.acknowledge()
-	} else {
-		s.acks.trigger()
+	}
+}
+
+// acknowledgeRegularly counts from the start of the connection. Timers that an event starts would fire for everyone at once.
+func (s *socket) acknowledgeRegularly() {
+	select {
+	case <-s.done:
+	default:
+		s.acknowledge()
+		time.AfterFunc(ackInterval, s.acknowledgeRegularly)
 	}
 }
 
