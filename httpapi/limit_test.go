@@ -66,6 +66,14 @@ func TestRateLimitHeaders(t *testing.T) {
 	}
 }
 
+func TestNetworksInIPv6Notation(t *testing.T) {
+	for text, want := range map[string]string{"::ffff:10.1.2.3/112": "10.1.0.0/16", "::ffff:10.1.2.3": "10.1.2.3/32"} {
+		if got, err := ParseNetworks(text); err != nil || got[0].String() != want {
+			t.Errorf("%s = %v, %v, want %s", text, got, err, want)
+		}
+	}
+}
+
 // TestUntrustedProxy checks that the warning about a proxy is logged once, and only if the proxy is
 // not trusted.
 func TestUntrustedProxy(t *testing.T) {

@@ -32,6 +32,8 @@ func TestCommandsAgreeOnInvalidSettings(t *testing.T) {
 		{"--vapid-public-key AAAA --vapid-private-key AAAA", "VAPID key"},
 		{"--public-url https://chat.test --tls-cert /nowhere.pem --tls-key /nowhere.pem", "/nowhere.pem"},
 		{"--setup-access everyone", "--setup-access"},
+		{"--trusted-networks school", "--trusted-networks"},
+		{"--trusted-networks 10.0.0.0/8 --trust-proxy true", "name your proxy"},
 		{"--voice maybe", "on or off"},
 		{"--jwt-secret ********", "jwt-secret has ********"},
 	} {

@@ -43,7 +43,7 @@ export function expandingPages(listener: Omit<TransportListener, "opened">, fail
       } catch (error) {
         fail(error);
       }
-      await nextTask(); // as between two frames, so that whoever awaits a reply has run
+      await nextTask(); // as between two frames, so that the code that awaits a reply has run
     }
   }
   const inOrder = (step: () => void) => (waiting.length > 0 ? enqueue(step) : step());

@@ -18,7 +18,7 @@ function longestWait(method: string, path: string): number {
 /** Changes when the user logs in or out, or leaves a visitor's page. */
 const situation = () => (accessToken() ? "logged in" : location.pathname);
 
-/** Waits, and returns whether a change is still wanted. A late login would replace that of whoever has typed since. */
+/** Waits, and returns whether a change is still wanted. A late login would replace one that a user has typed since. */
 function isWantedAfter(ms: number): Promise<boolean> {
   const before = situation();
   const waiting = new AbortController();
