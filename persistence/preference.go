@@ -29,20 +29,24 @@ var (
 			suppress_everyone = coalesce($5, suppress_everyone), suppress_roles = coalesce($6, suppress_roles), hide_muted = coalesce($7, hide_muted)
 		WHERE ` + ownMembership)
 
-	// muteChannel sets the mute of $5. It keeps only mutes that are in effect, of what the user can still hear from.
+	// muteChannel sets the mute of $5. It keeps only mutes that are in effect, of what the user can still hear from or
+	// what is in the trash.
 	muteChannel = query(`
 		UPDATE membership m SET mutes = (
 			SELECT jsonb_object_agg(key, value)
 			FROM jsonb_each_text(coalesce(m.mutes, '{}') || jsonb_build_object($5::uuid, ` + newMutedUntil + `))
 			WHERE value::timestamptz > now() AND key::uuid IN (
 				SELECT unnest(ARRAY[c.id, c.category_id]) FROM channel c JOIN readable_channels($1) AS readable ON readable.id = c.id
-				WHERE c.community_id = $2))
+				WHERE c.community_id = $2
+				UNION ALL SELECT trashed FROM channel c, unnest(ARRAY[c.id, c.category_id]) AS trashed
+				WHERE c.community_id = $2 AND c.deleted_at IS NOT NULL AND m.mutes ? trashed::text))
 		WHERE ` + ownMembership)
 
 	arrangeCommunities = query(`
 		UPDATE membership m SET list_position = array_position($2::uuid[], m.community_id),
 			folder = nullif(($3::text[])[array_position($2::uuid[], m.community_id)], '')
-		WHERE m.id = ANY (ARRAY (SELECT id FROM membership WHERE user_id = $1 ORDER BY id FOR NO KEY UPDATE))`)
+		WHERE m.id = ANY (ARRAY (SELECT id FROM membership WHERE user_id = $1 ORDER BY id FOR NO KEY UPDATE))
+			AND ` + isLiveCommunity("m.community_id"))
 )
 
 // UpdatePreferences returns ErrForbidden if the user is not a member.

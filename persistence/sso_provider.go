@@ -42,7 +42,8 @@ var (
 	selectHasUnmappableRole = query(`
 		SELECT EXISTS (SELECT FROM unnest($1::uuid[]) AS wanted WHERE NOT EXISTS (` + mappableRoles + ` AND r.id = wanted))`)
 
-	// saveSSOProvider keeps the stored secret unless $13 is true. It also keeps the mappings into the trash, which owners don't see.
+	// saveSSOProvider keeps the stored secret unless $13 is true. Unless the issuer changes, it also keeps the mappings into
+	// the trash, which owners don't see.
 	saveSSOProvider = query(`
 		INSERT INTO sso_provider AS p (id, slug, name, issuer, client_id, scopes, enabled, allows_registration, required_claim,
 			required_value, role_mappings, encrypted_client_secret)
@@ -51,7 +52,7 @@ var (
 			required_claim = $9, required_value = $10, role_mappings = $11::jsonb || (
 				SELECT coalesce(jsonb_agg(m.mapping), '[]') FROM jsonb_array_elements(p.role_mappings) AS m (mapping)
 				JOIN role r ON r.id = (m.mapping ->> 'roleId')::uuid
-				JOIN community c ON c.id = r.community_id AND c.deleted_at IS NOT NULL),
+				JOIN community c ON c.id = r.community_id AND c.deleted_at IS NOT NULL WHERE p.issuer = $4),
 			encrypted_client_secret = CASE WHEN $13 THEN $12 ELSE p.encrypted_client_secret END`)
 
 	deleteSSOProvider = query(`DELETE FROM sso_provider WHERE slug = $1`)

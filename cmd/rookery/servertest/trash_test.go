@@ -103,17 +103,22 @@ func (c trashable) checkRestore(it *interactionTest) {
 func checkSettingsOutlastTrash(it *interactionTest) {
 	rule := `{"communityId":"$community","ruleId":"$autoModRule","rule":{"name":"Scams","enabled":true,` + blocksScams
 	it.must("me", "automod.update", rule+`,"exemptChannelIds":["$general"]}}`)
+	it.must("me", "preference.mute", `{"id":"$community","targetId":"$general"}`)
 	it.must("me", "channel.delete", `{"id":"$general"}`)
 	it.must("me", "automod.update", rule+`}}`)
+	it.must("me", "preference.mute", `{"id":"$community","targetId":"$forum"}`)
 	it.must("me", "channel.restore", `{"communityId":"$community","channelId":"$general"}`)
 	it.sendInGeneral("target", "this scam is still exempt")
 
 	provider := `{"slug":"school","name":"School","issuer":"http://127.0.0.1:1","clientId":"x","enabled":false,"allowsRegistration":false`
 	it.must("owner", "sso.saveProvider", provider+`,"roleMappings":[{"claim":"groups","value":"staff","roleId":"$role"}]}`)
+	it.must("me", "preference.arrange", `{"communities":[{"communityId":"$community","folder":"Work"}]}`)
 	it.must("me", "community.delete", `{"id":"$community"}`)
 	it.must("owner", "sso.saveProvider", provider+`}`)
+	it.must("me", "preference.arrange", `{"communities":[]}`)
 	it.must("me", "community.restore", `{"id":"$community"}`)
 	it.expect(it.must("owner", "sso.settings", `{}`), `providers.#(slug=="school").roleMappings.#.value`, `["staff"]`)
+	it.expect(it.must("me", "start.get", `{}`), "preferences.0.folder", "Work", "preferences.0.mutes.#", "2")
 }
 
 // checkLooksPurged makes every request of the matrix that reads, as an admin and as an owner of the server.
