@@ -18,13 +18,14 @@ func membersWhere(condition string) string {
 
 var (
 	// selectMemberGroups groups the members by their roles: each row has a set of roles, and the members with exactly
-	// these roles. A community may have 100,000 members, but has few different sets.
+	// these roles. A community may have 100,000 members, but has few different sets. A join could take quadratic time for a
+	// community that the statistics don't know yet.
 	selectMemberGroups = query(`
 		SELECT roles, array_agg(user_id) FROM (
-			SELECT m.user_id, coalesce(array_agg(a.role_id ORDER BY a.role_id) FILTER (WHERE a.role_id IS NOT NULL), '{}') AS roles
-			FROM membership m
-			LEFT JOIN role_assignment a ON a.user_id = m.user_id AND a.community_id = m.community_id
-			WHERE m.community_id = $1 GROUP BY m.user_id
+			SELECT user_id, array_remove(array_agg(role_id ORDER BY role_id), NULL) AS roles FROM (
+				SELECT user_id, NULL::uuid AS role_id FROM membership WHERE community_id = $1
+				UNION ALL SELECT user_id, role_id FROM role_assignment WHERE community_id = $1
+			) AS held GROUP BY user_id HAVING bool_or(role_id IS NULL)
 		) AS member GROUP BY roles`)
 
 	// selectMembers returns up to $4 members of the community $1 that follow the cursor (joined_at $2, id $3).

@@ -23,9 +23,10 @@ var (
 const (
 	newcomerRows = `SELECT n.user_id, n.joined_at, u.created_at, n.released FROM newcomer n JOIN app_user u ON u.id = n.user_id`
 
-	// unbannedNewcomers are those of the community $1 at the time $2 who have joined since $3.
+	// unbannedNewcomers are those of the community $1 at the time $2 who have joined since $3. (SELECT $1) hides the community
+	// from the planner, which would read all bans for each newcomer if its statistics have none.
 	unbannedNewcomers = `FROM newcomer n WHERE n.community_id = $1 AND n.joined_at >= $3
-		AND NOT EXISTS (SELECT FROM community_ban b WHERE b.community_id = $1 AND b.user_id = n.user_id AND ` + isCurrentBan + `)`
+		AND NOT EXISTS (SELECT FROM community_ban b WHERE b.community_id = (SELECT $1) AND b.user_id = n.user_id AND ` + isCurrentBan + `)`
 )
 
 var (

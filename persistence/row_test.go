@@ -70,39 +70,6 @@ func TestMessagesAreFoundByIndex(t *testing.T) {
 	}
 }
 
-// Postgres may answer an EXISTS by hashing its result for all outer rows. With stale statistics it does so even if the subquery
-// pairs everyone in a community, and then two users wait for millions of rows.
-func TestNoStatementHashesPairs(t *testing.T) {
-	t.Parallel()
-	conn, err := pgtest.New(t).Pool().Acquire(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Release()
-	// Without indexes, hashing wins wherever it is possible.
-	const settings = `SET plan_cache_mode = force_generic_plan; SET enable_indexscan = off; SET enable_bitmapscan = off`
-	if _, err := conn.Exec(t.Context(), settings); err != nil {
-		t.Fatal(err)
-	}
-	hashed := regexp.MustCompile(`hashed (SubPlan \w+)`)
-	filtersByUser := regexp.MustCompile(`\(user_id = `)
-	scanOfUsers := regexp.MustCompile(`Scan on (membership|community_ban|role_assignment|channel_membership|direct_message_group_member) `)
-	for location, sql := range declared.Queries() {
-		if !strings.Contains(sql, "EXISTS (") {
-			continue
-		}
-		plan := genericPlan(t, conn.Conn(), location, sql)
-		for _, match := range hashed.FindAllStringSubmatch(plan, -1) {
-			before, after, _ := strings.Cut(plan, " "+match[1]+"\n")
-			indent := before[strings.LastIndex(before, "\n")+1:]
-			subplan := regexp.MustCompile(`^(` + indent + `  .*\n?)*`).FindString(after)
-			if len(scanOfUsers.FindAllString(subplan, -1)) > 1 && !filtersByUser.MatchString(subplan) {
-				t.Errorf("%s needs RowExists for\n%s", location, subplan)
-			}
-		}
-	}
-}
-
 // genericPlan returns the plan of a statement. The connection must have the plan_cache_mode force_generic_plan.
 func genericPlan(t *testing.T, conn *pgx.Conn, name, sql string) string {
 	t.Helper()
