@@ -54,7 +54,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|automod|history|search|"+
-			"sizes|page|memberships|messages|recording|call|import|fanout|nodes|crowd [flags]")
+			"sizes|page|memberships|messages|recording|call|import|move|fanout|nodes|crowd [flags]")
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

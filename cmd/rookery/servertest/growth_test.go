@@ -22,6 +22,8 @@ var growingRows = map[string][]string{
 		"instance.stats", "storage.instance", "storage.list", "sso.settings", "community.pages", "community.inspect", "member.browse",
 	},
 	"takes a channel from all members": {"community.delete", "community.remove", "channel.update/close"},
+	"loads the community":              {"community.restore", "community.purge"},
+	"counts up to 100,000 messages":    {"retention.previewChannel"},
 	"reads the whole database":         {"backup.download"},
 	"searches the whole history":       {"search.community", "search.community/author", "search.messages"},
 }
