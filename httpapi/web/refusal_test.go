@@ -53,3 +53,19 @@ func TestClientWaitsOutRefusals(t *testing.T) {
 	bea.See("Sent by itself")
 	phone.SeeNot("The server is busy.")
 }
+
+func TestFormErrorScrollsIntoView(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	server.NewVisitor(t, webtest.Desktop).SetUp("bea", "Heron & Hull")
+	phone := server.NewVisitor(t, webtest.Window{Width: 320, Height: 200, Phone: true}) // the keyboard takes the rest
+	phone.Open("/")
+	phone.Fill("Username", "bea")
+	phone.Fill("Password", webtest.Password)
+	phone.Until(`!!(globalThis.fetch = async () => Response.json({}, { status: 500 }))`)
+	phone.Press("Enter")
+	phone.Until(`[...document.querySelectorAll("form > [role=alert]")].some((error) => {
+		const { left, bottom } = error.getBoundingClientRect();
+		return document.elementFromPoint(left + 20, bottom - 2) === error;
+	})`)
+}

@@ -35,6 +35,7 @@ export function Form({ submit, explainFields, children }: Props) {
 
   useEffect(() => {
     if (Object.keys(errors).length > 0) form.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
+    if (errors.form) form.current?.lastElementChild?.scrollIntoView({ block: "nearest" });
   }, [errors]);
 
   const handleSubmit = async (event: SubmitEvent) => {

@@ -131,7 +131,7 @@ export const reasons: ReasonTexts = {
   INVITE_EXHAUSTED: "Diese Einladung ist aufgebraucht. Bitte um eine neue.",
   INVITE_EXPIRED: "Diese Einladung ist abgelaufen. Bitte um eine neue.",
   INVITE_LIMIT_REACHED:
-    "Heute haben sich zu viele mit Einladungen von Mitgliedern registriert. Versuch es morgen wieder.",
+    "Heute haben sich zu viele mit Einladungen von Mitgliedern registriert. Versuch es morgen wieder oder bitte den Eigentümer des Servers um eine Einladung.",
   INVITE_NOT_FOUND: "Diese Einladung gilt nicht mehr. Bitte um eine neue.",
   MEMBERSHIP_REQUIRED: "Das können nur Mitglieder.",
   MEMBER_NOT_FOUND: "Diese Person ist kein Mitglied.",

@@ -123,7 +123,8 @@ export const reasons: ReasonTexts = {
   INVITE_DISABLED: "This invite has been disabled. Ask for a new one.",
   INVITE_EXHAUSTED: "This invite has no uses left. Ask for a new one.",
   INVITE_EXPIRED: "This invite has expired. Ask for a new one.",
-  INVITE_LIMIT_REACHED: "Too many people have signed up with member invites today. Try again tomorrow.",
+  INVITE_LIMIT_REACHED:
+    "Too many people have signed up with member invites today. Try again tomorrow, or ask the server's owner for an invite.",
   INVITE_NOT_FOUND: "This invite is no longer valid. Ask for a new one.",
   MEMBERSHIP_REQUIRED: "Only members can do that.",
   MEMBER_NOT_FOUND: "This user isn't a member.",
