@@ -38,7 +38,10 @@ const (
 	// A wait of overloadWait begins an overload. It's long, so that a burst passes. The waits in limits are short, because a
 	// request queues several times.
 	overloadWait = time.Second
-	graceTime    = time.Second     // for refusing the lower priorities to help, before the wait counts for High
+	// During graceTime, refusing the lower priorities gets its chance: after the first message of a live event, it's the
+	// readers' receipts that fill the queues. Until then, only a wait of graceWait counts for High.
+	graceTime    = 5 * time.Second
+	graceWait    = 3 * time.Second
 	recoveryTime = 3 * time.Second // within the limits of Normal, after which the overload has ended
 
 	probeInterval = 100 * time.Millisecond
@@ -117,10 +120,10 @@ func (g *Gate) refuses(p Priority) bool {
 	if exceeds(Normal, wait) {
 		g.overloadEnds = now.Add(recoveryTime)
 	}
-	if p == High && now.Sub(g.overloadBegan) < graceTime {
-		wait = 0
-	} else if p == High {
-		wait = max(cpu, relay)
+	if p == High {
+		if wait = max(cpu, relay); wait < graceWait && now.Sub(g.overloadBegan) < graceTime {
+			wait = 0
+		}
 	}
 	if !exceeds(p, wait) {
 		return false

@@ -20,6 +20,7 @@ func TestGate(t *testing.T) {
 	}{
 		"busy":                        {900 * ms, 900 * ms, 5000, Low},
 		"deliveries are late":         {1500 * ms, 0, 0, High + 1},
+		"deliveries are very late":    {4000 * ms, 0, 0, High + 1},
 		"few wait for Postgres":       {0, 9000 * ms, 100, Low},
 		"many wait for Postgres":      {0, 9000 * ms, 1000, High},
 		"many are unanswered":         {0, 0, 6000, High},
@@ -46,7 +47,9 @@ func TestGate(t *testing.T) {
 				synctest.Wait()
 			}
 			g.unanswered.Store(tt.unanswered)
-			if tt.relay > overloadWait {
+			if tt.relay > graceWait {
+				expectAfter(overloadWait+graceTime/2, High+1)
+			} else if tt.relay > overloadWait {
 				expectAfter(overloadWait+graceTime/2, High)
 			}
 			expectAfter(time.Until(end)-time.Second, tt.lowestAdmitted)
