@@ -35,13 +35,13 @@ var limits = [...]struct {
 }
 
 const (
-	// A wait of overloadWait begins an overload. It's long, so that a burst passes. The waits in limits are short, because a
-	// request queues several times.
+	// A wait of overloadWait begins an overload, unless it's a burst: shorter than burstTime, and with waits below burstWait.
+	// The first message of a live event causes one, because all readers store a receipt. The waits in limits are much shorter,
+	// because a request queues several times.
 	overloadWait = time.Second
-	// During graceTime, refusing the lower priorities gets its chance: after the first message of a live event, it's the
-	// readers' receipts that fill the queues. Until then, only a wait of graceWait counts for High.
-	graceTime    = 5 * time.Second
-	graceWait    = 3 * time.Second
+	burstWait    = 3 * time.Second
+	burstTime    = 5 * time.Second
+	graceTime    = time.Second     // for refusing the lower priorities to help, before the wait counts for High
 	recoveryTime = 3 * time.Second // within the limits of Normal, after which the overload has ended
 
 	probeInterval = 100 * time.Millisecond
@@ -66,6 +66,7 @@ type Gate struct {
 	mu                          sync.Mutex
 	cpu, postgres, relay        queue
 	overloadBegan, overloadEnds time.Time
+	fastAt                      time.Time // when the wait was last below overloadWait
 	refused                     uint64
 	loggedAt                    time.Time
 }
@@ -112,7 +113,10 @@ func (g *Gate) refuses(p Priority) bool {
 		return wait >= limits[p].wait || unanswered >= limits[p].requestsPerCore*g.cores
 	}
 	if now.After(g.overloadEnds) {
-		if wait < overloadWait && !exceeds(Normal, 0) {
+		if wait < overloadWait {
+			g.fastAt = now
+		}
+		if wait < burstWait && now.Sub(g.fastAt) < burstTime && !exceeds(Normal, 0) {
 			return false
 		}
 		g.overloadBegan = now
@@ -120,10 +124,10 @@ func (g *Gate) refuses(p Priority) bool {
 	if exceeds(Normal, wait) {
 		g.overloadEnds = now.Add(recoveryTime)
 	}
-	if p == High {
-		if wait = max(cpu, relay); wait < graceWait && now.Sub(g.overloadBegan) < graceTime {
-			wait = 0
-		}
+	if p == High && now.Sub(g.overloadBegan) < graceTime {
+		wait = 0
+	} else if p == High {
+		wait = max(cpu, relay)
 	}
 	if !exceeds(p, wait) {
 		return false

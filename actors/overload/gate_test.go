@@ -47,9 +47,10 @@ func TestGate(t *testing.T) {
 				synctest.Wait()
 			}
 			g.unanswered.Store(tt.unanswered)
-			if tt.relay > graceWait {
-				expectAfter(overloadWait+graceTime/2, High+1)
+			if tt.relay > burstWait {
+				expectAfter(burstWait+graceTime/2, High)
 			} else if tt.relay > overloadWait {
+				expectAfter(burstTime, Low)
 				expectAfter(overloadWait+graceTime/2, High)
 			}
 			expectAfter(time.Until(end)-time.Second, tt.lowestAdmitted)
