@@ -22,6 +22,10 @@ type AuditChange struct {
 	Before  json.RawMessage `json:"before,omitempty"`  // absent: there was no value
 	After   json.RawMessage `json:"after,omitempty"`   // absent: there is no value
 	Omitted int             `json:"omitted,omitempty"` // how many items of long lists are left out
+
+	// Previous is the whole override before a change of its allowed or denied actions. Absent: the override is new, or the
+	// entry is from an earlier release.
+	Previous json.RawMessage `json:"previous,omitempty"`
 }
 
 // AuditEntry is an entry of an audit log.

@@ -56,6 +56,8 @@ type ImportCount struct {
 // ImportPreview is what the check of an export predicts.
 type ImportPreview struct {
 	Damage string `json:"damage"` // in English: how the archive is damaged; empty: it is intact
+	// IsSampled means that the preview has read only some messages of each channel, so Misplaced is a lower bound.
+	IsSampled bool `json:"isSampled,omitempty"`
 	// Misplaced counts the messages that will appear below newer ones, because those are already here.
 	Misplaced   int64          `json:"misplaced"`
 	MisplacedIn []string       `json:"misplacedIn"` // names of the channels that get the most of them

@@ -60,7 +60,7 @@ type MessageExtra struct {
 	Call *CallSummary `json:"call,omitempty"` // with AnnouncesCall
 
 	// Announces is what the server announces about the author. Clients say that in the reader's language, in place of the text.
-	Announces string `json:"announces,omitempty" enum:"JOIN,POLL_RESULTS,CALL"`
+	Announces string `json:"announces,omitempty" enum:"JOIN,POLL_RESULTS,CALL,PIN"`
 }
 
 // AnnouncesJoin means that the author of a message has joined the community.

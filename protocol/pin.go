@@ -1,14 +1,22 @@
 package protocol
 
+// AnnouncesPin means that the author of a message has pinned the one that it replies to.
+const AnnouncesPin = "PIN"
+
 // Requests about pins.
 type (
 	// PinMessage pins a message to its channel.
 	PinMessage struct {
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 		Reason    *string   `json:"reason" rule:"optional,string"`
+		// Announce posts a notice of the pin. In a community with a bot that happens anyway, except for a forum's posts.
+		Announce bool `json:"announce" rule:"optional,bool"`
 	}
 	// UnpinMessage unpins a message.
-	UnpinMessage PinMessage
+	UnpinMessage struct {
+		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
+		Reason    *string   `json:"reason" rule:"optional,string"`
+	}
 	// ListPins returns the pinned messages of a channel, in the order in which they were pinned.
 	ListPins struct {
 		ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`

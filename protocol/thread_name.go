@@ -19,6 +19,8 @@ type NamedThread struct {
 	Emptied   bool    `json:"emptied,omitempty"`   // the message was deleted, and stays without content for the sake of its replies
 	Automatic bool    `json:"automatic,omitempty"` // no one chose the name: it follows the text of the message
 
+	UntilReply bool `json:"untilReply,omitempty"` // the next reply ends Solved, as it reopens an archived thread on Discord
+
 	// Who wrote the current name, and when. Without NamedAt it was the creator, or else the message's author.
 	NamedBy *UserID  `json:"namedBy,omitempty"`
 	NamedAt *Instant `json:"namedAt,omitempty"`
@@ -55,6 +57,7 @@ type UpdateThread struct {
 	TagIDs          *[]AnyID  `json:"tagIds" rule:"optional,arrayMax=5,array,eachUUID"`
 	Locked          *bool     `json:"locked" rule:"optional,bool"`
 	Solved          *bool     `json:"solved" rule:"optional,bool"`
+	UntilReply      bool      `json:"untilReply" rule:"optional,bool"` // with Solved
 }
 
 // RemoveThreadName removes the name of a thread or the title of a post. Those who can change the thread can do that, and

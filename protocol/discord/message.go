@@ -5,6 +5,7 @@ import "encoding/json"
 // Values of Message.Type.
 const (
 	MessageDefault     = 0
+	MessagePinned      = 6
 	MessageUserJoin    = 7
 	MessageReply       = 19
 	MessageCommand     = 20

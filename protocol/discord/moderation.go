@@ -48,6 +48,10 @@ const (
 	AuditBulkDelete    AuditAction = 73
 	AuditPin           AuditAction = 74
 	AuditUnpin         AuditAction = 75
+
+	AuditOverwriteCreate AuditAction = 13
+	AuditOverwriteUpdate AuditAction = 14
+	AuditOverwriteDelete AuditAction = 15
 )
 
 // AuditEntry is an entry of the audit log.

@@ -100,7 +100,7 @@ var equivalents = []equivalent{
 	{bit: MoveMembers, needs: set(protocol.ActionMoveParticipant)},
 }
 
-// PermissionsOf returns the bits of some actions. It never includes Administrator, which only Community Admin shows.
+// PermissionsOf returns the bits of some actions. It never includes Administrator.
 func PermissionsOf(actions protocol.ActionSet) (p Permissions) {
 	for _, e := range equivalents {
 		if e.needs.Without(actions).IsEmpty() {
@@ -108,6 +108,15 @@ func PermissionsOf(actions protocol.ActionSet) (p Permissions) {
 		}
 	}
 	return p
+}
+
+// PermissionsOfBot is PermissionsOf for a bot. One that has every bit with a meaning here gets all others too, with
+// Administrator: bots check for bits that they never use, and refuse to work without them.
+func PermissionsOfBot(actions protocol.ActionSet) Permissions {
+	if p := PermissionsOf(actions); p != PermissionsOf(protocol.EveryAction()) {
+		return p
+	}
+	return AllPermissions
 }
 
 // Actions returns what the bits grant. Administrator grants what all bits do.
