@@ -72,11 +72,17 @@ type ImportExpiry struct {
 }
 
 // ImportProgress says how far a running import has got. Share starts at 0 in each phase. In the phase COPYING, the
-// server joins the uploaded parts into one temporary file. Imports from Discord's API have the phases STRUCTURE and FETCHING.
+// server joins the uploaded parts into one temporary file. Imports from Discord's API have the phases STRUCTURE and FETCHING,
+// and after IMPORTING, when the messages can be read, REACTIONS and FILES.
 type ImportProgress struct {
-	Phase       string  `json:"phase" enum:"COPYING,CHECKING,IMPORTING,STRUCTURE,FETCHING"`
+	Phase       string  `json:"phase" enum:"COPYING,CHECKING,IMPORTING,STRUCTURE,FETCHING,REACTIONS,FILES"`
 	Share       float64 `json:"share"`       // from 0 to 1
 	SecondsLeft int64   `json:"secondsLeft"` // an estimate; 0: not known yet
+
+	// Only imports from Discord's API have these.
+	TotalShare       float64 `json:"totalShare,omitempty"` // of all phases
+	TotalSecondsLeft int64   `json:"totalSecondsLeft,omitempty"`
+	WaitSeconds      int64   `json:"waitSeconds,omitempty"` // until it continues after a rate limit or an outage
 }
 
 // ImportResult is what has happened to the records of an export.
@@ -84,6 +90,11 @@ type ImportResult struct {
 	Kinds    []ImportedKind `json:"kinds"`
 	Reasons  []ImportReason `json:"reasons"`
 	Expiring ImportExpiry   `json:"expiring,omitzero"`
+
+	// Only imports from Discord's API have these.
+	Missing   int64 `json:"missing,omitempty"`   // downloads that have failed, and that the next import tries again
+	Removable int64 `json:"removable,omitempty"` // messages that DiscordSource.RemoveDeleted would have removed
+	Removed   int64 `json:"removed,omitempty"`
 }
 
 // ImportedKind counts records of a kind. Each record counts as imported, known or left out.

@@ -9,6 +9,9 @@ type DiscordSource struct {
 	GuildID  string `json:"guildId,omitempty"`
 	History  bool   `json:"history,omitempty"`
 	Reread   bool   `json:"reread,omitempty"` // also the messages that earlier imports have read, for their edits and reactions
+
+	SkipReactions bool `json:"skipReactions,omitempty"` // they wait for a later import
+	RemoveDeleted bool `json:"removeDeleted,omitempty"` // with Reread: the messages that were deleted on Discord since their import
 }
 
 // CheckDiscordBot asks Discord what a bot can read. The token isn't stored.
@@ -40,6 +43,9 @@ type CreateDiscordImport struct {
 	GuildID  string `json:"guildId" rule:"optional,trim,max=20,string"` // optional if the bot has only one
 	History  bool   `json:"history" rule:"optional,bool"`
 	Reread   bool   `json:"reread" rule:"optional,bool"`
+
+	SkipReactions bool `json:"skipReactions" rule:"optional,bool"`
+	RemoveDeleted bool `json:"removeDeleted" rule:"optional,bool"` // implies Reread
 }
 
 // Operations that read from Discord.
@@ -67,3 +73,11 @@ var (
 
 	ReasonDiscordGuildUnknown = defineReason("DISCORD_GUILD_UNKNOWN")
 )
+
+// NeededRevision implements RevisionDependent, because any node may carry out the import.
+func (c *CreateDiscordImport) NeededRevision() Revision {
+	if c.SkipReactions || c.RemoveDeleted {
+		return 3
+	}
+	return 0
+}

@@ -130,6 +130,9 @@ type Embed struct {
 	// preview are plain. The preview of a direct link to an image has only Link and Image.
 	Link string `json:"link,omitempty"`
 	Site string `json:"site,omitempty"` // name of the website of a link preview
+
+	// VideoID is an attachment that plays in a silent loop in place of a preview's Image. Discord's GIFs are such videos.
+	VideoID *FileID `json:"videoId,omitempty"`
 }
 
 // EmbedField is a row of an embed, or a cell if it is inline.
