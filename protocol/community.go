@@ -29,6 +29,10 @@ type CreateCommunity struct {
 	Template *string `json:"template" rule:"optional,enum=FRIENDS;CLUB;PUBLIC"`
 	Language *string `json:"language" rule:"optional,enum=en;de"` // of the template's names; null: English
 
+	// DiscordTemplate replaces Template. It is a link such as https://discord.new/CODE, or the JSON of a template.
+	DiscordTemplate *string    `json:"discordTemplate" rule:"optional,trim,max=100000,string"`
+	Blueprint       *Blueprint `json:"-" cbor:"blueprint,omitempty"` // what the edge has made of it
+
 	Owned *bool `json:"owned" rule:"optional,bool"` // the caller also becomes its owner
 
 	ID CommunityID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
@@ -36,7 +40,7 @@ type CreateCommunity struct {
 
 // NeededRevision implements RevisionDependent.
 func (c *CreateCommunity) NeededRevision() Revision {
-	if ValueOr(c.Owned, false) {
+	if ValueOr(c.Owned, false) || c.DiscordTemplate != nil {
 		return 3
 	}
 	return 0

@@ -63,6 +63,8 @@ type ImportPreview struct {
 	MisplacedIn []string       `json:"misplacedIn"` // names of the channels that get the most of them
 	Reasons     []ImportReason `json:"reasons"`     // why records will be repaired or left out
 	Expiring    ImportExpiry   `json:"expiring,omitzero"`
+
+	Permissions *PermissionReview `json:"permissions,omitempty"`
 }
 
 // ImportExpiry estimates how much of an import is older than the retention periods here, which will delete it.
@@ -95,6 +97,8 @@ type ImportResult struct {
 	Missing   int64 `json:"missing,omitempty"`   // downloads that have failed, and that the next import tries again
 	Removable int64 `json:"removable,omitempty"` // messages that DiscordSource.RemoveDeleted would have removed
 	Removed   int64 `json:"removed,omitempty"`
+
+	Permissions *PermissionReview `json:"permissions,omitempty"`
 }
 
 // ImportedKind counts records of a kind. Each record counts as imported, known or left out.
@@ -159,6 +163,10 @@ type (
 		DatabaseURL   string `json:"databaseUrl" rule:"optional,trim,max=2000,string"`   // Semaphore: required after a failure
 		RefreshSecret string `json:"refreshSecret" rule:"optional,trim,max=2000,string"` // Semaphore: see CreateSemaphoreImport
 		Token         string `json:"token" rule:"optional,trim,max=200,string"`          // of a Discord bot: required after a failure
+
+		// See ImportConsent.
+		AcceptPermissions string `json:"acceptPermissions" rule:"optional,trim,max=64,string"`
+		ImportWithheld    string `json:"importWithheld" rule:"optional,trim,max=64,string"`
 	}
 	// DeleteImport deletes an import with the uploaded export. What was imported stays.
 	DeleteImport struct {

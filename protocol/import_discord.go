@@ -12,6 +12,8 @@ type DiscordSource struct {
 
 	SkipReactions bool `json:"skipReactions,omitempty"` // they wait for a later import
 	RemoveDeleted bool `json:"removeDeleted,omitempty"` // with Reread: the messages that were deleted on Discord since their import
+
+	Consent ImportConsent `json:"consent,omitzero"`
 }
 
 // CheckDiscordBot asks Discord what a bot can read. The token isn't stored.

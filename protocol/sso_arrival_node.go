@@ -5,6 +5,7 @@ type Arrive struct {
 	Account     UserID            `json:"a"` // zero: the placeholder becomes the account
 	Profile     SSOProfile        `json:"p"`
 	Memberships []GuildMembership `json:"m"`
+	IsInvited   bool              `json:"i,omitempty"` // an invite has created the account, so it needs no membership
 }
 
 // GuildMembership is what Discord has just said about a member. Its IDs are Discord's.

@@ -45,6 +45,7 @@ export const reasons: ReasonTexts = {
   DISCORD_NOT_MEMBER:
     "So können nur Mitglieder des Discord-Servers beitreten, die seine Regeln akzeptiert haben und nicht gesperrt sind.",
   DISCORD_TEMPLATE_INVALID: "Diese Vorlage gibt es nicht. Ihr Link beginnt mit discord.new.",
+  DISCORD_TEMPLATE_UNUSABLE: "Diese Discord-Vorlage ist beschädigt oder zu groß.",
   DISCORD_TIMED_OUT: "Du kannst beitreten, wenn deine Auszeit vorbei ist.",
   DISCORD_TOKEN_INVALID: "Das ist kein gültiges Bot-Token.",
   DISCORD_UNREACHABLE: "Dieser Server erreicht Discord nicht.",

@@ -43,6 +43,7 @@ export const reasons: ReasonTexts = {
   DISCORD_NOT_MEMBER:
     "Only members of the Discord server who have accepted its rules and aren't banned can join this way.",
   DISCORD_TEMPLATE_INVALID: "There's no such template. Its link starts with discord.new.",
+  DISCORD_TEMPLATE_UNUSABLE: "This Discord template is damaged or too large.",
   DISCORD_TIMED_OUT: "You can join when your timeout ends.",
   DISCORD_TOKEN_INVALID: "This isn't a valid bot token.",
   DISCORD_UNREACHABLE: "This server can't reach Discord.",
