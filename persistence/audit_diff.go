@@ -52,6 +52,9 @@ func diffObjects(at protocol.AuditChange, before, after map[string]any) (changes
 		} else {
 			inner.Field = key
 		}
+		if at.Field == "overrides" && at.Of == nil {
+			inner.Previous = encodeAuditValue(before[key])
+		}
 		changes = append(changes, diffValues(inner, before[key], after[key])...)
 	}
 	return changes

@@ -15,17 +15,18 @@ func (s *State) announceJoin(t turn.Turn, req *protocol.AnnounceJoin) (turn.Outc
 	if s.isDeleted() || s.byID[req.Message] != nil {
 		return turn.Outcome{}, nil
 	}
-	spans, err := rules.NewSpans(req.Message, []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(joinText)}})
-	if err != nil {
-		return turn.Outcome{}, err
-	}
-	out := s.addMessage(t, &protocol.Message{
-		ID: req.Message, ChannelID: s.channel, AuthorID: new(req.User), SentAt: t.Now, Spans: spans, SearchText: rules.SearchText(spans),
-		Reactions: []protocol.Reaction{}, Attachments: []protocol.Attachment{}, PendingAttachments: new(0),
-		Extra: &protocol.MessageExtra{Announces: protocol.AnnouncesJoin},
-	}, nil /* no parent */)
+	out := s.addMessage(t, s.newAnnouncement(t, req.Message, req.User, protocol.AnnouncesJoin, joinText), nil /* no parent */)
 	out.Reply = nil
 	return out, nil
+}
+
+func (s *State) newAnnouncement(t turn.Turn, id protocol.MessageID, author protocol.UserID, announces, text string) *protocol.Message {
+	spans, _ := rules.NewSpans(id, []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: &text}}) // the texts are constants
+	return &protocol.Message{
+		ID: id, ChannelID: s.channel, AuthorID: &author, SentAt: t.Now, Spans: spans, SearchText: rules.SearchText(spans),
+		Reactions: []protocol.Reaction{}, Attachments: []protocol.Attachment{}, PendingAttachments: new(0),
+		Extra: &protocol.MessageExtra{Announces: announces},
+	}
 }
 
 func isAnnouncement(m *protocol.Message) bool { return m.Extra != nil && m.Extra.Announces != "" }

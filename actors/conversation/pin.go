@@ -12,7 +12,7 @@ var (
 )
 
 func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, error) {
-	return s.withMessage(t, req.MessageID, protocol.MessagePin.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+	return s.withMessageAndParent(t, req.MessageID, protocol.MessagePin.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		switch {
 		case e == nil:
 			return turn.Outcome{}, errNoMessage
@@ -28,8 +28,30 @@ func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, 
 		events := s.pinEvents(t, e, s.recordEvent(t, protocol.EventMessagePinned.With(pinned))) // recorded for clients that reconnect
 		pinRow := &persistence.PinRow{ID: m.ID, Pinned: true, At: at, By: by}
 		logRow := s.moderationRow(t, m.ID, protocol.LogPin, req.Reason, nil /* no metadata */)
-		return s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{pinRow, logRow}, events), nil
+		out := s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{pinRow, logRow}, events)
+		s.announcePin(t, e, req.Announce, &out)
+		return out, nil
 	})
+}
+
+// announcePin posts the notice that Discord's bots expect after a pin: some delete the newest message to clean it up.
+func (s *State) announcePin(t turn.Turn, pinned *entry, isRequested bool, out *turn.Outcome) {
+	var thread *entry
+	if parent := pinned.msg.ParentMessageID; parent != nil {
+		if thread = s.byID[*parent]; thread == nil {
+			return
+		}
+	} else if s.rules.Forum() != nil {
+		thread = pinned
+	}
+	if isWanted := isRequested || s.rules.HasBots() && thread != pinned; !isWanted || !s.acceptsAnnouncements(t) {
+		return
+	}
+	m := s.newAnnouncement(t, newMessageID(), t.Caller.UserID, protocol.AnnouncesPin, "Pinned a message.")
+	m.Extra.Bot = t.Caller.Bot
+	m.SetQuote(protocol.QuoteOf(pinned.msg))
+	notice := s.addMessage(turn.Turn{Now: t.Now, Self: t.Self, Lease: t.Lease}, m, thread)
+	out.Rows, out.Events, out.OnRefused = append(out.Rows, notice.Rows...), append(out.Events, notice.Events...), notice.OnRefused
 }
 
 func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outcome, error) {

@@ -59,6 +59,11 @@ func (s *State) checkWritesIn(t turn.Turn, isThread bool) error {
 // addReply updates the parent's reply count in memory, and adds the events and subscriptions of the new reply to out.
 func (s *State) addReply(t turn.Turn, reply, parent *entry, out *turn.Outcome) {
 	isFirst := parent.msg.LastReplyAt == nil // not ReplyCount == 0, which is also true after all replies were deleted
+	if thread := protocol.ValueOr(parent.msg.Thread(), protocol.NamedThread{}); thread.UntilReply && !isAnnouncement(reply.msg) {
+		thread.Solved, thread.UntilReply = false, false
+		reopened := s.setThread(t, parent, rules.WithThread(*parent.msg, thread))
+		out.Rows, out.Events = append(out.Rows, reopened.Rows...), reopened.Events
+	}
 	updated := *parent.msg
 	updated.ReplyCount++
 	updated.LastReplyAt = reply.msg.SentAt.Ptr()
@@ -68,7 +73,7 @@ func (s *State) addReply(t turn.Turn, reply, parent *entry, out *turn.Outcome) {
 	}
 	replyEvent := s.recordEvent(t, protocol.EventNewThreadReply.WithEncoded(replyPayload(reply))) // recorded for clients that reconnect
 	replyEvent = s.asNewMessage(t, reply, replyEvent)                                             // adds the seq and id, which relays need
-	out.Events = []protocol.Event{replyEvent, s.replyCountEvent(t, parent.msg)}
+	out.Events = append(out.Events, replyEvent, s.replyCountEvent(t, parent.msg))
 	if isFirst && parent.msg.Thread() == nil {
 		out.Events = append(s.threadChangedEvents(parent, true /* created */), out.Events...)
 	}

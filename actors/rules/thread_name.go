@@ -48,6 +48,9 @@ func ChangeThread(
 	case isFirstName && !isAuthor:
 		thread.CreatorID = &user
 	}
+	if req.Solved != nil {
+		thread.UntilReply = *req.Solved && req.UntilReply
+	}
 	err := CheckUnlocked(first, actions)
 	if err == nil && req.TagIDs != nil {
 		thread.TagIDs, err = ChooseTags(forum, thread.TagIDs, *req.TagIDs, moderates)

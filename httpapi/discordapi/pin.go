@@ -102,12 +102,13 @@ func (r *request) pinNamedMessage(isPinned bool) error {
 	if err != nil {
 		return err
 	}
-	return r.setPinned(m.ID, isPinned)
+	return r.setPinned(m.ID, isPinned, true /* announces */)
 }
 
-func (r *request) setPinned(id protocol.MessageID, isPinned bool) error {
+func (r *request) setPinned(id protocol.MessageID, isPinned, announces bool) error {
 	fields := translate.Fields{"messageId": id, "reason": r.reason()}
 	if isPinned {
+		fields["announce"] = announces
 		return unless(protocol.ReasonAlreadyPinned, do(r, protocol.MessagePin, fields))
 	}
 	return unless(protocol.ReasonNotPinned, do(r, protocol.MessageUnpin, fields))

@@ -138,7 +138,7 @@ func (r *request) editThread(c translate.Conversation, body *channelRequest) (an
 	}
 	fields := translate.Fields{}
 	if body.Archived != nil && *body.Archived != old.Metadata.Archived {
-		fields["solved"] = *body.Archived
+		fields["solved"], fields["untilReply"] = *body.Archived, true
 	}
 	if body.Locked != nil && *body.Locked != old.Metadata.Locked {
 		fields["locked"] = *body.Locked
@@ -154,7 +154,7 @@ func (r *request) editThread(c translate.Conversation, body *channelRequest) (an
 		err = do(r, protocol.ThreadUpdate, fields)
 	}
 	if flags := protocol.ValueOr(body.Flags, old.Flags); err == nil && c.InForum && (flags^old.Flags)&discord.ChannelPinned != 0 {
-		err = r.setPinned(c.Parent, flags&discord.ChannelPinned != 0)
+		err = r.setPinned(c.Parent, flags&discord.ChannelPinned != 0, false /* announces */)
 	}
 	if err != nil {
 		return nil, err

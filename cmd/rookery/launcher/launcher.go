@@ -36,7 +36,7 @@ func ParseServer(address string) (*url.URL, error) {
 
 // Run runs the command until it ends. If that fails, the error is an ExitStatus.
 func Run(ctx context.Context, cfg Config) error {
-	if err := checkServer(ctx, cfg.Server); err != nil {
+	if err := awaitServer(ctx, cfg); err != nil {
 		return err
 	}
 	dir, err := newDirectory(cfg.Notices)
@@ -70,28 +70,6 @@ func warnUnlessConnected(cfg Config, r *relay) {
 	if !r.hasConnected.Load() {
 		cfg.Notices.Printf("the bot has not connected to the gateway after %s. %s. See %s/help/bots", cfg.WarnAfter, advice, cfg.Server)
 	}
-}
-
-// checkServer finds a wrong address, which the bot would report as an outage of Discord.
-func checkServer(ctx context.Context, server *url.URL) error {
-	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, server.String()+discord.APIPath+"/v10/gateway", nil)
-	if err != nil {
-		return fmt.Errorf("reach %s: %w", server, err)
-	}
-	res, err := http.DefaultTransport.RoundTrip(req)
-	if err != nil {
-		return fmt.Errorf("reach %s: %w", server, err)
-	}
-	defer res.Body.Close()
-	if to, err := res.Location(); err == nil {
-		return fmt.Errorf("%s redirects to %s://%s; --server needs the final address", server, to.Scheme, to.Host)
-	}
-	if res.StatusCode != http.StatusOK || !strings.HasPrefix(res.Header.Get("Content-Type"), "application/json") {
-		return fmt.Errorf("%s doesn't answer like a Rookery server (status %d)", server, res.StatusCode)
-	}
-	return nil
 }
 
 // listen serves the relay and the proxy until ctx ends.

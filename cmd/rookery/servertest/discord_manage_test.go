@@ -338,7 +338,7 @@ func TestDiscordManagesPinsAndPolls(t *testing.T) {
 		{"manager", "GET /guilds/$guild/audit-logs?action_type=74", "", `200; audit_log_entries.#.options.channel_id=["$general","$general"]; ` +
 			`audit_log_entries.#(options.message_id=="$one").target_id=$plain`},
 
-		{"target", "GET /api/messages/channel/$our_general", "", "200; @our_poll=messages.0.id; messages.1.searchText=vote!"},
+		{"target", "GET /api/messages/channel/$our_general", "", "200; @our_poll=messages.2.id; messages.3.searchText=vote!"},
 		{"target", "PUT /api/polls/$our_poll/vote", `{"answers":[1]}`, "200"},
 		{"plain", "GET " + channel + "/polls/$poll/answers/2", "", `200; users.#.id=["$target"]`},
 		{"plain", "GET " + channel + "/polls/$poll/answers/2?after=$target", "", "200; users=[]"},

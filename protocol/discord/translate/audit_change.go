@@ -26,6 +26,8 @@ var auditCounterparts = []auditCounterpart{
 	{discord.AuditChannelCreate, discord.KindCategory, []string{"category.create"}},
 	{discord.AuditChannelUpdate, discord.KindCategory, []string{"category.rename"}},
 	{discord.AuditChannelDelete, discord.KindCategory, []string{"category.delete"}},
+	{discord.AuditOverwriteUpdate, discord.KindChannel, []string{"override.set", "override.change", "override.sync"}},
+	{discord.AuditOverwriteUpdate, discord.KindCategory, []string{"override.setOfCategory", "override.changeOfCategory"}},
 	{discord.AuditMemberRoles, discord.KindUser, []string{"role.assign", "role.unassign", "role.setOfMember"}},
 	{discord.AuditBotAdd, discord.KindUser, []string{"bot.add"}},
 	{discord.AuditRoleCreate, discord.KindRole, []string{"role.create"}},
@@ -51,7 +53,7 @@ func (o *Outline) settingEntries(q AuditQuery, users map[discord.Snowflake]disco
 	byKind := map[string]auditCounterpart{}
 	for _, c := range auditCounterparts {
 		for _, kind := range c.kinds {
-			if q.Action == 0 || q.Action == c.action {
+			if q.Action == 0 || q.Action == c.action || isOverwriteAction(q.Action) && isOverwriteAction(c.action) {
 				kinds, byKind[kind] = append(kinds, kind), c
 			}
 		}
@@ -68,8 +70,10 @@ func (o *Outline) settingEntries(q AuditQuery, users map[discord.Snowflake]disco
 			return nil, err
 		}
 		for _, e := range log.Entries {
-			if entry := page.entry(e, byKind[e.Kind]); !e.Hidden && q.selects(entry) {
-				entries = append(entries, entry)
+			for _, entry := range page.entries(e, byKind[e.Kind]) {
+				if !e.Hidden && q.selects(entry) {
+					entries = append(entries, entry)
+				}
 			}
 		}
 		if fields["continuationToken"] = log.ContinuationToken; log.ContinuationToken == nil || len(log.Entries) < protocol.MaxPage {
@@ -84,12 +88,13 @@ type auditPage struct {
 	community protocol.CommunityID
 	ids       IDs
 	names     map[string]string
+	guild     discord.Snowflake
 }
 
 func (o *Outline) newAuditPage(
 	log protocol.AuditLog, byKind map[string]auditCounterpart, users map[discord.Snowflake]discord.User,
 ) (auditPage, error) {
-	page := auditPage{community: o.Native.Community.ID, names: log.Names}
+	page := auditPage{community: o.Native.Community.ID, names: log.Names, guild: o.GuildID}
 	var named []protocol.UserID
 	for _, u := range log.Users {
 		named = append(named, u.ID)
@@ -99,6 +104,9 @@ func (o *Outline) newAuditPage(
 		refs = append(refs, page.target(e, byKind[e.Kind].target))
 		removed, added := changedRoles(e)
 		refs = append(refs, Refs(discord.KindRole, append(removed, added...)...)...)
+		for _, change := range changedOverrides(e) {
+			refs = append(refs, page.overwriteTarget(change.of))
+		}
 	}
 	profiles, errUsers := o.v.Users(named...)
 	ids, err := o.v.IDs(refs...)
@@ -123,10 +131,13 @@ func (p auditPage) target(e protocol.AuditEntry, kind discord.Kind) discord.Ref 
 	}
 }
 
-func (p auditPage) entry(e protocol.AuditEntry, c auditCounterpart) discord.AuditEntry {
+func (p auditPage) entries(e protocol.AuditEntry, c auditCounterpart) []discord.AuditEntry {
 	entry := discord.AuditEntry{
 		ID: discord.NewSnowflake(e.CreatedAt, e.ID), Action: c.action, Reason: e.Reason,
 		UserID: p.ids.Of(discord.KindUser, protocol.ValueOr(e.ActorID, protocol.UserID{})), TargetID: p.ids[p.target(e, c.target)],
+	}
+	if isOverwriteAction(c.action) {
+		return p.overwriteEntries(entry, changedOverrides(e))
 	}
 	for _, change := range e.Changes {
 		if key := auditKeys[change.Field]; key != "" {
@@ -139,7 +150,7 @@ func (p auditPage) entry(e protocol.AuditEntry, c auditCounterpart) discord.Audi
 		removed, added := changedRoles(e)
 		entry.Changes = append(p.roleChange("$add", added), p.roleChange("$remove", removed)...)
 	}
-	return entry
+	return []discord.AuditEntry{entry}
 }
 
 func (p auditPage) roleChange(key string, ids []protocol.RoleID) []discord.AuditChange {

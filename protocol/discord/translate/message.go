@@ -28,7 +28,7 @@ func (v *View) Messages(messages ...protocol.Message) (discord.List[discord.Mess
 	list := make([]discord.Message, len(messages))
 	for i := range messages {
 		list[i] = b.message(&messages[i])
-		if original := b.originals[orZero(messages[i].ReplyToID)]; original != nil {
+		if original := b.originals[orZero(messages[i].ReplyToID)]; original != nil && list[i].Type != discord.MessagePinned {
 			list[i].Referenced = new(new(b.message(original)))
 		} else if list[i].Type == discord.MessageReply {
 			list[i].Referenced = new(*discord.Message) // null
@@ -216,6 +216,8 @@ func (b *messageBatch) message(m *protocol.Message) discord.Message {
 	switch {
 	case extra.Announces == protocol.AnnouncesJoin:
 		out.Type, out.Content, out.Mentions = discord.MessageUserJoin, "", nil
+	case extra.Announces == protocol.AnnouncesPin:
+		out.Type, out.Content, out.Reference = discord.MessagePinned, "", b.reference(&out, orZero(m.ReplyToID))
 	case extra.Announces == protocol.AnnouncesPollResults:
 		out.Type, out.Content, out.Embeds = discord.MessagePollResult, "", pollResultEmbeds(extra.EndedPoll)
 		out.Reference = b.reference(&out, orZero(extra.EndedPoll).MessageID)

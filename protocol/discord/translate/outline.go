@@ -84,7 +84,7 @@ func (o *Outline) Guild() (discord.Guild, error) {
 
 // Permissions returns what the caller may do in the community itself.
 func (o *Outline) Permissions() discord.Permissions {
-	return discord.PermissionsOf(protocol.ParseActionSet(o.Native.Actions))
+	return discord.PermissionsOfBot(protocol.ParseActionSet(o.Native.Actions))
 }
 
 // Roles returns the roles in the order of Native.Roles, the highest first. No two of them have the same position.
@@ -103,6 +103,7 @@ func (o *Outline) Roles() discord.List[discord.Role] {
 		case r.Kind == protocol.RoleCommunityAdmin:
 			role.Permissions |= discord.Administrator
 		case r.BotID != nil:
+			role.Permissions = discord.PermissionsOfBot(protocol.ParseActionSet(r.Actions))
 			role.Managed, role.Tags = true, &discord.RoleTags{BotID: o.IDs.Of(discord.KindUser, *r.BotID)}
 		}
 		roles[i] = role

@@ -10,6 +10,7 @@ type Written = Pick<Message, "spans" | "extra" | "editedAt">;
 export function announcement({ extra, editedAt }: Written) {
   if (!extra?.announces || extra.endedPoll || editedAt) return undefined;
   if (extra.call) return text.call.started;
+  if (extra.announces === "PIN") return text.chat.pinNotice;
   return extra.announces === "JOIN" ? text.chat.joined : text.chat.pollDeleted;
 }
 

@@ -45,6 +45,7 @@ export const chat: Texts["chat"] = {
   unsubscribe: "Antworten nicht mehr melden",
   message: "Nachricht",
   poll: "Umfrage",
+  pinNotice: "Hat eine Nachricht angeheftet.",
   pollDeleted: "Die Umfrage wurde gelöscht.",
   pollEnded: "Umfrage beendet",
   createPoll: "Umfrage erstellen",

@@ -43,6 +43,7 @@ export const chat = {
   unsubscribe: "Unfollow thread",
   message: "Message",
   poll: "Poll",
+  pinNotice: "Pinned a message.",
   pollDeleted: "The poll was deleted.",
   pollEnded: "Poll ended",
   createPoll: "Create poll",
