@@ -33,7 +33,13 @@ var (
 	selectSitemaps = query(withPublished(`true`) + `
 		SELECT published.id, number, tail.changed_at FROM published,
 			LATERAL (SELECT coalesce(min(seq), 0) / $1 AS first, coalesce(max(seq), 0) / $1 AS last FROM message WHERE channel_id = published.id) AS span,
-			generate_series(span.first, span.last) AS number,
+			LATERAL (
+				WITH RECURSIVE used (number) AS (
+					SELECT span.first UNION ALL
+					SELECT (SELECT min(seq) / $1 FROM message WHERE channel_id = published.id AND seq >= (number + 1) * $1)
+					FROM used WHERE number < span.last
+				) TABLE used
+			) AS ranges,
 			LATERAL (
 				SELECT max(` + changedAt + `) FILTER (WHERE ` + isPublicWithPost + `) AS changed_at,
 					max(coalesce(m.position_at, m.sent_at)) AS ends_at

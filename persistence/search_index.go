@@ -47,6 +47,17 @@ var (
 		(SELECT max(seq) FROM message WHERE channel_id = $1),
 		(SELECT max(seq) FROM message WHERE direct_message_group_id = $1)), 0)`)
 
+	// selectGapEnd returns the seq before the next message of the channel $1 after the seq $2.
+	selectGapEnd = query(`SELECT coalesce(min(seq) - 1, $2) FROM message WHERE channel_id = $1 AND seq > $2`)
+
+	// rewindSearch removes the segments of the conversation $1 that reach the seq $2, so that they are built again. Before
+	// that, holdSearchState waits for a running indexer, and keeps the next one away.
+	holdSearchState = query(`INSERT INTO search_state (context_id) VALUES ($1) ON CONFLICT (context_id) DO UPDATE SET context_id = $1`)
+	rewindSearch    = query(`
+		WITH segments AS (DELETE FROM search_segment WHERE context_id = $1 AND last_seq >= $2 RETURNING first_seq),
+			shards AS (DELETE FROM search_shard WHERE context_id = $1 AND first_seq >= (SELECT min(first_seq) FROM segments))
+		UPDATE search_state SET indexed_seq = least($2, (SELECT min(first_seq) FROM segments)) - 1 WHERE context_id = $1 AND indexed_seq >= $2`)
+
 	// selectLastSegments returns the first seq of each of the newest 32 segments. mergeStart rarely merges that many.
 	selectLastSegments = query(`SELECT first_seq FROM search_segment WHERE context_id = $1 ORDER BY first_seq DESC LIMIT 32`)
 
@@ -151,6 +162,16 @@ func (db *DB) indexConversation(ctx context.Context, id protocol.AnyID) error {
 		if err := tx.QueryRow(ctx, selectNewestSeq, id).Scan(&newest); err != nil || newest-indexed < minSegmentMessages {
 			return err // nil if there are too few new messages
 		}
+		var gapEnd int64
+		if err := tx.QueryRow(ctx, selectGapEnd, id, indexed).Scan(&gapEnd); err != nil {
+			return err
+		}
+		if gapEnd-indexed >= fulltext.MaxTexts { // reserved or expired seqs
+			b := &pgx.Batch{}
+			b.Queue(deleteSearchChanged, id, indexed+1, gapEnd)
+			b.Queue(updateSearchState, id, gapEnd)
+			return tx.SendBatch(ctx, b).Close()
+		}
 		last, err := segmentEnd(ctx, tx, id, indexed+1, min(indexed+fulltext.MaxTexts, newest)) // MaxTexts: a full segment
 		if err != nil {
 			return err
@@ -166,6 +187,12 @@ func (db *DB) indexConversation(ctx context.Context, id protocol.AnyID) error {
 		return err
 	})
 	return TranslateError(err, "index messages of "+id.String())
+}
+
+// QueueReindex belongs in a transaction that stores messages, from a seq on, before existing ones.
+func QueueReindex(b *pgx.Batch, in protocol.Place, from int64) {
+	b.Queue(holdSearchState, in.ID())
+	b.Queue(rewindSearch, in.ID(), from)
 }
 
 // mergeStart decides how many earlier segments to merge into a new segment for the seqs first to last (see maxMergeRatio). It

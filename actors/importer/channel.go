@@ -40,6 +40,7 @@ func (w *recordWriter) addChannel(location string, c Channel) {
 	w.addRow(importdb.CategorizedChannels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
 		name, w.optionalID("community", c.Community), createdAt, &channelType,
 		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)), w.optionalID("category", c.Category))
+	w.queueUpdate(importdb.Reservation{Channel: w.idOf("channel", c.Key)})
 	w.addChannelSettings(location, c)
 	if c.Details != nil {
 		w.mirrorChannel(c)

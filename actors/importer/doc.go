@@ -61,7 +61,7 @@
 // Each transaction also stores the report of its step. So an interrupted import continues with the right numbers, and a
 // record that is stored already is recognised by its id: see importdb.Import.
 //
-// A message keeps its time even if newer ones are already in its channel, but is appended after them: see
+// A message keeps its time even if newer ones are already in its channel, but may be appended after them: see
 // persistence/importdb/order.go. Files pass the checks of uploads: see Store.StoreContent. Nothing may be dropped or changed
 // without a line in the report. merge.go decides what a repeated import changes in a stored message. A dry run
 // runs the same steps with a Store that only predicts: see dryrun.go.

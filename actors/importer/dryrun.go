@@ -33,6 +33,7 @@ type dryRun struct {
 	channelNames map[string]string // by id
 
 	channelCommunities map[string]*string
+	isSampled          bool // see protocol.ImportPreview
 }
 
 // doubt is about records that require a row which has not come yet. It may still come, because messages are in any order.
@@ -191,14 +192,14 @@ func (s *Store) predictMessages(ctx context.Context, messages []*MessageRow) err
 	if err := s.lookUpRequired(ctx, required); err != nil {
 		return err
 	}
-	var latest map[protocol.AnyID]protocol.Instant
+	var order importdb.Order
 	if s.Import != nil {
-		if latest, err = s.Import.LatestTimes(ctx, lists); err != nil {
+		if order, err = s.Import.OrderOf(ctx, lists); err != nil {
 			return err
 		}
 	}
 	for _, m := range fresh {
-		s.predictNewMessage(m, latest)
+		s.predictNewMessage(m, order)
 	}
 	return nil
 }
@@ -207,8 +208,8 @@ func parentOf(m *MessageRow) importdb.Requirement {
 	return importdb.Requirement{Table: "message", ID: m.ParentMessageID.String()}
 }
 
-// predictNewMessage handles a message that is not here yet. latest is the result of importdb.Import.LatestTimes.
-func (s *Store) predictNewMessage(m *MessageRow, latest map[protocol.AnyID]protocol.Instant) {
+// predictNewMessage handles a message that is not here yet.
+func (s *Store) predictNewMessage(m *MessageRow, order importdb.Order) {
 	d := s.dryRun
 	d.remember("message", m.ID.String(), true /* added */)
 	place, _ := m.RequiredPlace()
@@ -216,10 +217,10 @@ func (s *Store) predictNewMessage(m *MessageRow, latest map[protocol.AnyID]proto
 		d.addDoubt(doubt{Requirement: place, kind: KindMessage}, m.Location)
 	}
 	switch {
-	case m.SentAt < latest[m.List()]:
+	case order.Misplaces(&m.Message, m.List()):
 		d.misplaced[place.ID]++
 		m.Changes = append(m.Changes, importdb.Misplaced)
-	case m.SentAt < latest[m.Place().ID()] && d.lacks("message", m.ParentMessageID.String()):
+	case order.Misplaces(&m.Message, m.Place().ID()) && d.lacks("message", m.ParentMessageID.String()):
 		// Without its thread, a reply goes into the history of the place.
 		d.addDoubt(doubt{Requirement: parentOf(m), kind: KindMessage, misplacedIn: place.ID}, m.Location)
 	}

@@ -38,7 +38,7 @@ func execSQL(t *testing.T, to importer.Target, sql string, args ...any) {
 	}
 }
 
-// writeHere appends a message of this server to the only channel.
+// writeHere appends a message of this server to the only channel, like a node that knows no reserved seqs.
 func writeHere(t *testing.T, to importer.Target, sentAt time.Time) {
 	t.Helper()
 	execSQL(t, to, `INSERT INTO message (id, channel_id, seq, sent_at, search_text)

@@ -12,7 +12,7 @@ import (
 )
 
 // maxMisplacedIn is how many channels with misplaced messages a preview names.
-const maxMisplacedIn = 10
+const maxMisplacedIn = 500
 
 // Preview predicts what a job would repair, leave out and misplace, and stores nothing. It needs only target.DB, which
 // is nil if there is no database yet, and target.RefusedTypes.
@@ -21,7 +21,7 @@ func Preview(ctx context.Context, target Target, job Job, options Options) (prot
 	if err != nil {
 		return protocol.ImportPreview{}, err
 	}
-	preview := protocol.ImportPreview{Reasons: s.report.result().Reasons, Expiring: s.report.expiring()}
+	preview := protocol.ImportPreview{Reasons: s.report.result().Reasons, Expiring: s.report.expiring(), IsSampled: s.dryRun.isSampled}
 	preview.Misplaced, preview.MisplacedIn = s.dryRun.misplacedSummary()
 	if damage := job.damage(); damage != nil {
 		preview.Damage = damage.Error()

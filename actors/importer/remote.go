@@ -15,6 +15,7 @@ import (
 // to read twice. For the same reason, a dry run opens none of its files.
 type Remote interface {
 	Source
+	Sampler
 	// RunName identifies an interrupted import in place of the origin, so that no other source continues it.
 	RunName() string
 	// Warnings say what the import would miss, and how to change that.
@@ -59,7 +60,7 @@ func remoteSteps(source Remote, parts []Step, store Step) []Step {
 	fetch := Step{Name: "fetching messages", Phase: phaseFetching, Size: WholeHistory, Repeats: true, DeletesInput: true}
 	fetch.Run = func(ctx context.Context, s *Store) error {
 		if s.IsDryRun() {
-			return nil
+			return s.sampleOrder(ctx, source)
 		}
 		w, err := newRecordWriter(ctx, s, source)
 		if err != nil {

@@ -48,7 +48,7 @@ type Import struct {
 	conn *pgx.Conn
 	run  int32 // ID of the row in import_run
 
-	latest map[protocol.AnyID]protocol.Instant // cache of LatestTimes
+	order Order // a cache
 
 	Started   protocol.Instant // when the run began, maybe before an interruption
 	Continued bool             // an earlier call of Start has begun this run

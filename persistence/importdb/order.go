@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
+	"math"
 
 	"github.com/jackc/pgx/v5"
 
@@ -15,11 +15,17 @@ import (
 // An import appends messages, because cursors, read receipts and the search index refer to seqs. A message keeps its time
 // even if it follows newer ones: see persistence.PositionTime. It is misplaced if readers see that, because a newer message is above
 // it in the same list: the history of its place, or the replies of its thread.
+//
+// So that this is rare, an imported channel has two ends to append to: the messages sent here begin after ReservedSeqs, and
+// history goes before that.
+
+// ReservedSeqs is less than discord.SeqPeriod, so that a bot's message ID usually takes one lookup.
+const ReservedSeqs = 4_000_000
 
 // Misplaced describes a misplaced message in reports.
 const Misplaced = "it is older than messages that are already here: it keeps its time, but appears below them"
 
-// maxCachedLists limits Import.latest.
+// maxCachedLists limits an Order.
 const maxCachedLists = 100_000
 
 var (
@@ -27,13 +33,28 @@ var (
 		protocol.KindChannel: lastPositionQuery("channel_id"), protocol.KindDM: lastPositionQuery("direct_message_group_id"),
 	}
 
-	// selectLatestTimes returns the latest time in each of the lists $1, which are channels, groups and threads.
-	selectLatestTimes = query(`
-		SELECT l.id, greatest(
-			(SELECT max(sent_at) FROM message WHERE channel_id = l.id AND parent_message_id IS NULL AND deleted_at IS NULL),
-			(SELECT max(sent_at) FROM message WHERE direct_message_group_id = l.id AND parent_message_id IS NULL AND deleted_at IS NULL),
-			(SELECT max(sent_at) FROM message WHERE parent_message_id = l.id AND deleted_at IS NULL))
-		FROM unnest($1::uuid[]) AS l (id)`)
+	reserveSeqs = query(`
+		UPDATE channel SET reserved_seqs = $2 WHERE id = $1 AND reserved_seqs = 0 AND NOT EXISTS (SELECT FROM message WHERE channel_id = $1)`)
+
+	// selectListTimes returns a listTimes for each of the channels, groups and threads $1. $2 is ReservedSeqs.
+	selectListTimes = query(`
+		SELECT l.id, latest.*, c.id IS NOT NULL, (
+			SELECT coalesce(min(m.sent_at) FILTER (WHERE ` + persistence.RowExists(`FROM import_row r WHERE r.kind = 'message' AND r.id = m.id`) + `),
+				max(m.sent_at) FILTER (WHERE m.deleted_at IS NULL))
+			FROM message m WHERE m.channel_id = c.id AND m.seq >= $2)
+		FROM unnest($1::uuid[]) AS l (id) LEFT JOIN channel c ON c.id = l.id AND c.reserved_seqs = $2, LATERAL (
+			SELECT max(sent_at), max(sent_at) FILTER (WHERE seq < $2) FROM (
+				SELECT * FROM message WHERE channel_id = l.id AND parent_message_id IS NULL
+				UNION ALL SELECT * FROM message WHERE direct_message_group_id = l.id AND parent_message_id IS NULL
+				UNION ALL SELECT * FROM message WHERE parent_message_id = l.id
+			) AS listed WHERE deleted_at IS NULL
+		) AS latest`)
+
+	// markBackdated keeps persistence.PositionTime true for the messages of the channel $1 from the seq $2 on, when one of the
+	// time $3 goes before them.
+	markBackdated = query(`
+		UPDATE message m SET position_at = $3 WHERE m.channel_id = $1 AND m.seq >= $2 AND ` + persistence.PositionTime + ` < $3
+			AND (SELECT ` + persistence.PositionTime + ` FROM message m WHERE m.channel_id = $1 AND m.seq >= $2 ORDER BY m.seq LIMIT 1) < $3`)
 
 	// restoreTimes gives the imported messages $1 their original times $2, if they have later ones. It returns the
 	// messages that it has changed, and marks them as changed for the search index.
@@ -56,43 +77,82 @@ var (
 )
 
 func lastPositionQuery(placeColumn string) string {
-	return query(`SELECT m.seq, ` + persistence.PositionTime + ` FROM message m WHERE m.` + placeColumn + ` = $1 ORDER BY m.seq DESC LIMIT 1`)
+	return query(`SELECT m.seq, ` + persistence.PositionTime + ` FROM message m
+		WHERE m.` + placeColumn + ` = $1 AND m.seq < $2 ORDER BY m.seq DESC LIMIT 1`)
 }
 
-// setPositions appends messages to their places, and notes those that are misplaced.
+// Reservation reserves the lowest seqs of a channel for its history.
+type Reservation struct{ Channel protocol.AnyID }
+
+// Store does nothing if the channel has a message.
+func (r Reservation) Store(ctx context.Context, tx pgx.Tx) error {
+	_, err := tx.Exec(ctx, reserveSeqs, r.Channel, ReservedSeqs)
+	return persistence.TranslateError(err, "reserve seqs")
+}
+
+// setPositions gives messages their seqs, and notes those that are misplaced.
 func (i *Import) setPositions(ctx context.Context, tx pgx.Tx, messages []*Message) error {
-	type position struct {
-		seq int64
-		at  protocol.Instant // see persistence.PositionTime
-	}
-	ends := map[protocol.Place]position{}
-	var backdated []*Message
+	byPlace := map[protocol.Place][]*Message{}
+	var lists []protocol.AnyID
 	for _, m := range messages {
-		in := m.Place()
-		end, known := ends[in]
-		if !known {
-			err := tx.QueryRow(ctx, selectLastPosition[in.Kind()], in.ID()).Scan(&end.seq, &end.at)
-			if err != nil && !errors.Is(err, pgx.ErrNoRows) {
-				return fmt.Errorf("read newest message of %s: %w", in, err)
-			}
-		}
-		m.Seq, m.positionAt = end.seq+1, nil
-		if m.SentAt < end.at {
-			m.positionAt, backdated = &end.at, append(backdated, m)
-		}
-		ends[in] = position{m.Seq, max(end.at, m.SentAt)}
+		byPlace[m.Place()], lists = append(byPlace[m.Place()], m), append(lists, m.Place().ID(), m.List())
 	}
-	lists := make([]protocol.AnyID, len(backdated))
-	for n, m := range backdated {
-		lists[n] = m.List()
+	order, err := i.OrderOf(ctx, lists)
+	if err != nil {
+		return err
 	}
-	latest, err := i.LatestTimes(ctx, lists)
-	for _, m := range backdated {
-		if m.SentAt < latest[m.List()] {
-			m.recordChange(Misplaced)
+	for in, list := range byPlace {
+		if err := order.appendTo(ctx, tx, in, list); err != nil {
+			return fmt.Errorf("find positions in %s: %w", in, err)
 		}
 	}
-	return err
+	return nil
+}
+
+type position struct {
+	seq int64
+	at  protocol.Instant // see persistence.PositionTime
+}
+
+func lastPosition(ctx context.Context, tx pgx.Tx, in protocol.Place, before int64) (last position, err error) {
+	if err = tx.QueryRow(ctx, selectLastPosition[in.Kind()], in.ID(), before).Scan(&last.seq, &last.at); errors.Is(err, pgx.ErrNoRows) {
+		err = nil
+	}
+	return last, err
+}
+
+// append puts a message after the position, which then is the message's. latest is the newest time above it in its list.
+func (p *position) append(m *Message, latest protocol.Instant) {
+	p.seq, p.at = p.seq+1, max(p.at, m.SentAt)
+	if m.Seq, m.positionAt = p.seq, nil; m.SentAt < p.at {
+		m.positionAt = new(p.at)
+	}
+	if m.SentAt < latest {
+		m.recordChange(Misplaced)
+	}
+}
+
+func (o Order) appendTo(ctx context.Context, tx pgx.Tx, in protocol.Place, messages []*Message) error {
+	history, errHistory := lastPosition(ctx, tx, in, ReservedSeqs)
+	end, err := lastPosition(ctx, tx, in, math.MaxInt64)
+	if err := errors.Join(errHistory, err); err != nil {
+		return err
+	}
+	first := history.seq + 1
+	for ; len(messages) > 0 && o.isHistory(messages[0]) && history.seq+1 < ReservedSeqs; messages = messages[1:] {
+		history.append(messages[0], o[messages[0].List()].LatestOfHistory)
+	}
+	end = position{max(end.seq, history.seq), max(end.at, history.at)}
+	for _, m := range messages {
+		end.append(m, o[m.List()].Latest)
+	}
+	if history.seq < first {
+		return nil
+	}
+	b := &pgx.Batch{}
+	b.Queue(markBackdated, in.ID(), ReservedSeqs, history.at)
+	persistence.QueueReindex(b, in, first)
+	return tx.SendBatch(ctx, b).Close()
 }
 
 // List returns the ID of the list in which readers see a message: its thread, or else its channel or group.
@@ -103,27 +163,54 @@ func (m *Message) List() protocol.AnyID {
 	return m.Place().ID()
 }
 
-// LatestTimes returns the time of the newest message in each of the lists, by Message.List. It reads each list only
-// once, because that takes a scan of the list. The caller must not change the map.
-func (i *Import) LatestTimes(ctx context.Context, lists []protocol.AnyID) (map[protocol.AnyID]protocol.Instant, error) {
-	if i.latest == nil || len(i.latest) > maxCachedLists {
-		i.latest = map[protocol.AnyID]protocol.Instant{}
+// Order says where messages go, by the IDs of their places and lists.
+type Order map[protocol.AnyID]listTimes
+
+type listTimes struct {
+	ID                      protocol.AnyID
+	Latest, LatestOfHistory protocol.Instant // of all messages, and of those with reserved seqs
+	HasReservedSeqs         bool
+	// HistoryEnds is the time of the newest message sent here, or zero. Once imported messages follow that one, it's the time
+	// of the first of them, so that they keep their order.
+	HistoryEnds protocol.Instant
+}
+
+func (o Order) isHistory(m *Message) bool {
+	place := o[m.Place().ID()]
+	return place.HasReservedSeqs && (place.HistoryEnds == 0 || m.SentAt < place.HistoryEnds)
+}
+
+// Misplaces reports whether a message would be below a newer one in a list.
+func (o Order) Misplaces(m *Message, list protocol.AnyID) bool {
+	if o.isHistory(m) {
+		return m.SentAt < o[list].LatestOfHistory
+	}
+	return m.SentAt < o[list].Latest
+}
+
+// OrderOf returns an Order that has the lists. It reads each only once, because that takes a scan of the list. The caller
+// must not change the map.
+func (i *Import) OrderOf(ctx context.Context, lists []protocol.AnyID) (Order, error) {
+	if i.order == nil || len(i.order) > maxCachedLists {
+		i.order = Order{}
 	}
 	var unknown []protocol.AnyID
 	for id := range setOf(lists) {
-		if _, isKnown := i.latest[id]; !isKnown {
+		if _, isKnown := i.order[id]; !isKnown {
 			unknown = append(unknown, id)
 		}
 	}
 	if len(unknown) == 0 {
-		return i.latest, nil
+		return i.order, nil
 	}
-	found, err := persistence.CollectMap[protocol.AnyID, protocol.Instant](ctx, i.conn, selectLatestTimes, unknown)
+	found, err := persistence.Collect(ctx, i.conn, pgx.RowToStructByPos[listTimes], selectListTimes, unknown, ReservedSeqs)
 	if err != nil {
 		return nil, fmt.Errorf("look for the newest messages: %w", err)
 	}
-	maps.Copy(i.latest, found)
-	return i.latest, nil
+	for _, times := range found {
+		i.order[times.ID] = times
+	}
+	return i.order, nil
 }
 
 // restoreOriginalTimes corrects messages to which an import of an earlier release gave the times of their predecessors.

@@ -78,7 +78,7 @@ func (c Command) preview(ctx context.Context, target importer.Target, job import
 	if err != nil {
 		return err
 	}
-	writeMisplaced(c.Out, preview.Misplaced, preview.MisplacedIn)
+	writeMisplaced(c.Out, preview)
 	if err := writePlan(c.Out, job); err != nil {
 		return err
 	}

@@ -33,14 +33,18 @@ func writePlan(out io.Writer, job importer.Job) error {
 	return nil
 }
 
-func writeMisplaced(out io.Writer, count int64, places []string) {
-	if count == 0 {
+func writeMisplaced(out io.Writer, preview protocol.ImportPreview) {
+	if preview.Misplaced == 0 {
 		return
 	}
-	fmt.Fprintf(out, "Warning: messages that would be out of order: %d (in %s)\n"+
+	bound := ""
+	if preview.IsSampled {
+		bound = "at least "
+	}
+	fmt.Fprintf(out, "Warning: messages that would be out of order: %s%d (in %s)\n"+
 		"They are older than messages that are already here. They keep their original times, but appear below the newer\n"+
-		"messages. For the right order, import this export into a new server, or restore a backup from before those messages.\n\n",
-		count, strings.Join(places, ", "))
+		"messages. For the right order, import into a new server, or restore a backup from before those messages.\n\n",
+		bound, preview.Misplaced, strings.Join(preview.MisplacedIn, ", "))
 }
 
 func writeExpiring(out io.Writer, e protocol.ImportExpiry) {

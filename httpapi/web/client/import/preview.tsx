@@ -6,12 +6,16 @@ import { ExpiryWarning, Reasons } from "./result";
 import * as css from "./result.module.css";
 
 /** What the owner must know before starting an import. */
-export const Warnings = ({ preview: { damage, misplaced, misplacedIn, expiring } }: { preview: ImportPreview }) => (
+export const Warnings = ({
+  preview: { damage, misplaced, misplacedIn, isSampled, expiring },
+}: {
+  preview: ImportPreview;
+}) => (
   <>
     <ExpiryWarning of={expiring} />
     {misplaced > 0 && (
       <p class={entryCss.error} role="alert">
-        {text.imports.misplaced(misplaced)} <bdi>{misplacedIn.join(", ")}</bdi>
+        {isSampled ? text.imports.someMisplaced : text.imports.misplaced(misplaced)} <bdi>{misplacedIn.join(", ")}</bdi>
       </p>
     )}
     {damage && (

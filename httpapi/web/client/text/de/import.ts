@@ -79,6 +79,7 @@ export const imports: Texts["imports"] = {
     IMPORTING: "Der Server kopiert Nachrichten und Dateien",
   },
   queued: "Der Server beginnt bald, nach anderen Importen.",
+  someMisplaced: "Importierte Nachrichten behalten ihre ursprüngliche Zeit, stehen aber unter neueren Nachrichten in:",
   misplaced: (n) =>
     n === 1
       ? "1 Nachricht ist älter als Nachrichten, die schon hier sind. Sie behält ihre ursprüngliche Zeit, steht aber unter den neueren Nachrichten in:"

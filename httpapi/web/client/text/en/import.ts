@@ -76,6 +76,7 @@ export const imports = {
     IMPORTING: "Importing messages and files",
   },
   queued: "Waiting for other imports to finish.",
+  someMisplaced: "Imported messages will keep their original times, but appear below newer messages in:",
   misplaced: (n: number) =>
     n === 1
       ? "1 message is older than messages that are already here. It will keep its original time, but appear below the newer messages in:"
