@@ -161,7 +161,8 @@ func TestGatewayMessageEvents(t *testing.T) {
 	c.do("POST"+reaction, added)
 	c.do(`POST /api/moderation/remove-reactions/$one`, "MESSAGE_REACTION_REMOVE_ALL message_id=$One"+at)
 
-	c.do(`POST /api/moderation/pin/$one`, "MESSAGE_UPDATE id=$One pinned=true", "CHANNEL_PINS_UPDATE"+at)
+	c.do(`POST /api/moderation/pin/$one`, "MESSAGE_UPDATE id=$One pinned=true", "CHANNEL_PINS_UPDATE"+at,
+		"MESSAGE_CREATE type=6 message_reference.message_id=$One")
 	c.do(`DELETE /api/moderation/pin/$one`, "MESSAGE_UPDATE id=$One pinned=false", "CHANNEL_PINS_UPDATE"+at)
 
 	c.do(`poll=POST /api/polls {"channelId":"$general","question":"Tea?","answers":[{"text":"Yes"},{"text":"No"}]}`, "MESSAGE_CREATE id>Poll")
