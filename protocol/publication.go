@@ -6,6 +6,8 @@ type Publication struct {
 	IncludesEarlier bool      `json:"includesEarlier"`       // messages from before the channel was published
 	IncludesBots    bool      `json:"includesBots"`          // and webhooks, both of which may bridge people who never agreed
 	InviteID        *InviteID `json:"inviteId,omitempty"`    // behind "Join to reply"
+
+	ShowsGuidelines bool `json:"showsGuidelines,omitempty"` // of a forum
 }
 
 // PublishChannel publishes a forum or a channel in which members can't send messages, or changes its Publication. Every
@@ -16,6 +18,41 @@ type PublishChannel struct {
 	IncludesEarlier *bool     `json:"includesEarlier" rule:"optional,bool"`
 	IncludesBots    *bool     `json:"includesBots" rule:"optional,bool"`
 	InvitesVisitors *bool     `json:"invitesVisitors" rule:"optional,bool"` // creates an invite of the caller, or deletes it
+
+	ShowsGuidelines *bool `json:"showsGuidelines,omitempty" rule:"optional,bool"` // at first true for a forum
+}
+
+// NeededRevision implements RevisionDependent.
+func (p *PublishChannel) NeededRevision() Revision {
+	if p.ShowsGuidelines != nil {
+		return 3
+	}
+	return 0
+}
+
+// MaxCountedPosts is how many of a forum's newest posts a PublicationStatus covers.
+const MaxCountedPosts = 10_000
+
+// GetPublicationStatus asks what keeps a channel's posts off the web, and its visitors from joining.
+type GetPublicationStatus UnpublishChannel
+
+// PublicationStatus is the answer to GetPublicationStatus. It is all zero while the pages are offline.
+type PublicationStatus struct {
+	Posts           int `json:"posts"` // of a forum
+	PublicPosts     int `json:"publicPosts"`
+	EarlierPosts    int `json:"earlierPosts"`    // that need includesEarlier
+	AwaitingArrival int `json:"awaitingArrival"` // imported posts that no account has claimed
+	AwaitingConsent int `json:"awaitingConsent"` // imported posts whose authors have yet to answer the ConsentQuestion
+
+	// The publications of one member can create VisitorsPerDay accounts in 24 hours.
+	AdmitsVisitors bool `json:"admitsVisitors"` // the invite can create an account now
+	VisitorsPerDay int  `json:"visitorsPerDay"` // 0: no limit applies
+	VisitorsToday  int  `json:"visitorsToday"`
+}
+
+// ConsentQuestion says whether to ask the caller about PrivacySettings.PublishesImported. Setting that field answers it.
+type ConsentQuestion struct {
+	ChannelIDs []ChannelID `json:"channelIds"` // published channels with imported messages of the caller; empty: don't ask
 }
 
 // UnpublishChannel takes a channel off the web, and deletes that invite.
@@ -29,6 +66,13 @@ var (
 		Name: "publication.set", Method: "PUT", Path: "/api/channels/{id}/publication",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateCommunity,
 		Audit: LoggedChange(AuditChannel), PeopleOnly: true,
+	})
+	PublicationStatusGet = DefineGranted[GetPublicationStatus, TimedGrant, PublicationStatus](Operation{
+		Name: "publication.status", Method: "GET", Path: "/api/channels/{id}/publication",
+		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateCommunity, PeopleOnly: true, Revision: 3,
+	})
+	ConsentQuestionGet = Define[None, ConsentQuestion](Operation{
+		Name: "publication.question", Method: "GET", Path: "/api/privacy-settings/question", Home: KindEdge, PeopleOnly: true,
 	})
 	PublicationDelete = Define[UnpublishChannel, Channel](Operation{
 		Name: "publication.delete", Method: "DELETE", Path: "/api/channels/{id}/publication",

@@ -15,6 +15,8 @@ type NamedThread struct {
 	Locked bool    `json:"locked,omitempty"` // only members with MANAGE_THREADS can reply or change the thread
 	Solved bool    `json:"solved,omitempty"`
 
+	AnswerID *MessageID `json:"answerId,omitempty"` // the accepted reply of a solved post
+
 	CreatorID *UserID `json:"creatorId,omitempty"` // who gave the thread its first name, if that was not the message's author
 	Emptied   bool    `json:"emptied,omitempty"`   // the message was deleted, and stays without content for the sake of its replies
 	Automatic bool    `json:"automatic,omitempty"` // no one chose the name: it follows the text of the message
@@ -56,8 +58,18 @@ type UpdateThread struct {
 	Name            *string   `json:"name" rule:"optional,name,max=100,string,nonempty"`
 	TagIDs          *[]AnyID  `json:"tagIds" rule:"optional,arrayMax=5,array,eachUUID"`
 	Locked          *bool     `json:"locked" rule:"optional,bool"`
-	Solved          *bool     `json:"solved" rule:"optional,bool"`
+	Solved          *bool     `json:"solved" rule:"optional,bool"`     // false also withdraws the accepted answer
 	UntilReply      bool      `json:"untilReply" rule:"optional,bool"` // with Solved
+
+	AnswerID *MessageID `json:"answerId,omitempty" rule:"optional,uuid"` // accepts a reply to a post, which makes the post solved
+}
+
+// NeededRevision implements RevisionDependent.
+func (u *UpdateThread) NeededRevision() Revision {
+	if u.AnswerID != nil {
+		return 3
+	}
+	return 0
 }
 
 // RemoveThreadName removes the name of a thread or the title of a post. Those who can change the thread can do that, and
