@@ -27,6 +27,8 @@ type Content struct {
 	// OriginalChecksum is that of the file before its metadata was removed.
 	OriginalChecksum string
 	Changes          []string // for the report
+
+	isPostponed bool // the download has failed, and retryDownloads adds the bytes
 }
 
 // NoContentError means that the bytes of a file are not imported, because they are missing or fail a check.

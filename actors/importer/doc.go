@@ -49,6 +49,7 @@
 //   - Keep nothing in memory that grows with the number of messages. Decode files as streams.
 //
 // A Remote reads a running server instead of files. It also knows permissions, which later imports update: see mirror.go.
+// After its messages come those that were deleted (removal.go), reactions (reaction.go) and failed downloads (download.go).
 //
 // NewJob makes the job for a source. A new source also needs a subcommand in cmd/rookery/import.go and a case in sources.Open.
 // Its tests need no database: they implement Output and compare the records.
@@ -68,6 +69,7 @@
 //
 // # Concurrency
 //
-// The core calls the methods of a Source on one goroutine. A Source must call those of Output on one goroutine too.
+// The core calls the methods of a Source one at a time, except where Remote says otherwise. A Source must call those of
+// Output one at a time too.
 // The core calls each Part.Read twice: first to count the records, then for the import or the dry run.
 package importer

@@ -28,7 +28,7 @@ func (w *recordWriter) addEmoji(location string, e Emoji) error {
 	if w.seen[id] {
 		return nil
 	}
-	fileID, community := w.idOf("file", e.Key, protocol.FileEmoji), w.optionalID("community", e.Community)
+	fileID, community := w.ownFileID(e.Key, protocol.FileEmoji), w.optionalID("community", e.Community)
 	file, whyMissing, err := w.importFile(location, e.Image, fileMetadata{
 		id: fileID, resource: protocol.FileEmoji, uploadedAt: w.now, community: community,
 	})

@@ -3,15 +3,12 @@ package importer
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
-	"io/fs"
 	"mime"
 	"path"
 	"slices"
 	"strconv"
 	"unicode/utf8"
 
-	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
@@ -49,20 +46,22 @@ func (w *recordWriter) importContent(location string, f File, meta fileMetadata)
 		r.Changes = append(r.Changes, "its name is too long: shortened")
 	}
 	id := meta.id.String()
-	needsNoContent, err := w.FilesNeedingNoContent(w.ctx, []string{id})
+	c, err := w.copyOnce(f, meta)
 	if err != nil {
 		return nil, content, "", err
 	}
-	storagePath := blob.NewPath()
-	if !needsNoContent[id] {
-		content, err = w.copyFile(f, meta.resource, storagePath)
-		if missing, ok := errors.AsType[*NoContentError](err); ok {
-			whyMissing = missing.Reason
-			r.Changes = append(r.Changes, whyMissing+": only its name is imported")
-		} else if err != nil {
-			return nil, content, "", err
-		}
-		r.Changes = append(r.Changes, content.Changes...)
+	content, storagePath := c.content, c.storagePath
+	r.Changes = append(r.Changes, content.Changes...)
+	switch needsContent := meta.resource == protocol.FileEmoji || meta.resource == protocol.FileSound; {
+	case c.whyMissing == reasonUnavailable && !needsContent:
+		content.isPostponed = true
+		w.queueUpdate(importdb.Download{File: meta.id, Origin: w.remote.RunName(), Path: f.Path})
+	case c.whyMissing == reasonUnavailable: // each import passes on all emoji and sounds
+		w.report.of(KindFile).Missing++
+		fallthrough
+	case c.whyMissing != "":
+		whyMissing = c.whyMissing
+		r.Changes = append(r.Changes, whyMissing+": only its name is imported")
 	}
 	mediaType := cmp.Or(content.MediaType, declaredType(f), protocol.TypeUnknown)
 	r.Values = []*string{ // the id, and then the columns of importdb.Files
@@ -82,24 +81,6 @@ func memoValue(memo *protocol.Memo, mediaType string) *string {
 	}
 	encoded, _ := json.Marshal(memo) // a number and a string can't fail
 	return new(string(encoded))
-}
-
-// copyFile copies a file of the export into the storage, as Store.StoreContent does.
-func (w *recordWriter) copyFile(f File, resource, storagePath string) (Content, error) {
-	if _, isRemote := w.source.(Remote); isRemote && w.IsDryRun() {
-		return Content{}, nil
-	}
-	file, err := w.source.OpenFile(w.ctx, f.Path)
-	switch {
-	case errors.Is(err, ErrUnreachable), err != nil && w.ctx.Err() != nil:
-		return Content{}, err
-	case errors.Is(err, fs.ErrNotExist):
-		return Content{}, &NoContentError{"its content is missing in the export"}
-	case err != nil:
-		return Content{}, errUnreadable
-	}
-	defer func() { _ = file.Close() }()
-	return w.StoreContent(w.ctx, file, declaredType(f), resource, storagePath)
 }
 
 // declaredType returns the media type that the export or the name of the file suggests, or "".
@@ -130,11 +111,20 @@ func (w *recordWriter) addFile(location string, f File, meta fileMetadata) (hasC
 	return true, nil
 }
 
+// ownFileID returns the id of the one file that a user, community, emoji or sound has.
+func (w *recordWriter) ownFileID(owner Key, resource string) protocol.AnyID {
+	return w.idOf("file", owner, Key(resource))
+}
+
+func (w *recordWriter) messageAvatarID(a *MessageAvatar) protocol.AnyID {
+	return w.idOf("file", a.Community, cmp.Or(a.File.Key, Key(a.File.Path)), protocol.FileMessageAvatar)
+}
+
 // addAvatar adds the avatar of a user or community, whose key is ownerKey. In meta, the caller sets only the field
 // resource, and either user or community.
 func (w *recordWriter) addAvatar(location string, f File, ownerKey Key,
 	meta fileMetadata) (id protocol.FileID, hasContent bool, err error) {
-	meta.id = w.idOf("file", ownerKey, Key(meta.resource)) // a hash of these keys, so every import computes the same id
+	meta.id = w.ownFileID(ownerKey, meta.resource)
 	meta.uploader, meta.uploadedAt = meta.user, w.now
 	hasContent, err = w.addFile(location, f, meta)
 	return protocol.FileID(meta.id), hasContent, err
@@ -146,7 +136,7 @@ func (w *recordWriter) addMessageAvatar(location string, a *MessageAvatar) (*pro
 	if a == nil {
 		return nil, nil //nolint:nilnil // a missing avatar is not an error
 	}
-	id := w.idOf("file", a.Community, cmp.Or(a.File.Key, Key(a.File.Path)), protocol.FileMessageAvatar)
+	id := w.messageAvatarID(a)
 	hasContent, isKnown := w.avatarHasContent[id]
 	if !isKnown {
 		var err error
@@ -166,6 +156,45 @@ func (w *recordWriter) addMessageAvatar(location string, a *MessageAvatar) (*pro
 
 const kindAttachment Kind = "attachments"
 
+// attachment is a file that becomes an attachment of a message.
+type attachment struct {
+	File
+	key      Key      // unique in the message
+	picture  *Picture // nil unless it belongs to the extra
+	isLinked bool
+}
+
+// attachmentsOf lists the files of a message, except the images of its link previews.
+func attachmentsOf(entry *spooled) (list []attachment) {
+	m := entry.Message
+	var optional, videos []attachment
+	for i, f := range m.Files { // these may exceed the limit on attachments, because they would be lost otherwise
+		list = append(list, attachment{File: f, key: cmp.Or(f.Key, Key(strconv.Itoa(i)))})
+	}
+	for _, p := range m.Pictures {
+		if p.Of == PreviewVideo {
+			videos = append(videos, attachment{File: p.File, key: "video " + Key(strconv.Itoa(p.Index)), picture: &p})
+		} else if !isOfPreview(m.Extra, p) {
+			key := cmp.Or(p.File.Key, Key(strconv.Itoa(len(list)+len(optional))))
+			optional = append(optional, attachment{File: p.File, key: key, picture: &p})
+		}
+	}
+	for _, f := range m.LinkedFiles {
+		optional = append(optional, attachment{File: f, key: "link " + f.Key, isLinked: true})
+	}
+	for _, a := range slices.Concat(optional, videos) {
+		switch {
+		case len(list) >= protocol.MaxAttachments:
+			addChange(&entry.Changes, "it has too many images in embeds and stickers: the last ones are links or names")
+		case a.picture != nil && !hasPlaceFor(m.Extra, *a.picture):
+			addChange(&entry.Changes, "an image belongs to no embed or sticker: left out")
+		default:
+			list = append(list, a)
+		}
+	}
+	return list
+}
+
 // addFiles copies the uploaded files of a message, and the pictures of its embeds and stickers, into the storage. It
 // appends their rows to files and attachments. stored is the message's row in the spool, and entry its decoded content.
 //
@@ -173,38 +202,25 @@ const kindAttachment Kind = "attachments"
 // refer only to attachments of its message, so the pictures get attachment rows too.
 func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, files, attachments, altTexts *Rows) error {
 	m := entry.Message
-	all := slices.Clone(m.Files)
-	pictures := slices.DeleteFunc(slices.Clone(m.Pictures), func(p Picture) bool { return isOfPreview(m.Extra, p) })
-	for _, p := range pictures {
-		all = append(all, p.File)
-	}
-	for i, f := range all {
-		isPicture := i >= len(m.Files)
-		// Uploaded files may exceed the limit on attachments, because they would be lost otherwise. Pictures come last, and
-		// are left out beyond the limit: clients can show their links instead.
-		if isPicture && i >= protocol.MaxAttachments {
-			addChange(&entry.Changes, "it has too many images in embeds and stickers: the last ones are links or names")
-			return nil
-		}
-		if isPicture && !hasPlaceFor(m.Extra, pictures[i-len(m.Files)]) {
-			addChange(&entry.Changes, "an image belongs to no embed or sticker: left out")
-			continue
-		}
-		key := cmp.Or(f.Key, Key(strconv.Itoa(i)))
-		id, messageID := w.idOf("file", m.Key, key), new(stored.ID.String())
-		r, whyMissing, err := w.importFile(entry.Location, f, fileMetadata{
+	for i, f := range attachmentsOf(entry) {
+		id, messageID := w.idOf("file", m.Key, f.key), new(stored.ID.String())
+		r, whyMissing, err := w.importFile(entry.Location, f.File, fileMetadata{
 			id: id, resource: protocol.FileAttachment, uploader: w.optionalID("app_user", m.Author), uploadedAt: stored.SentAt,
 			message: messageID,
 		})
-		if err != nil {
+		switch {
+		case err != nil:
 			return err
-		}
-		if isPicture {
-			if whyMissing != "" {
-				addChange(&entry.Changes, "image of an embed or sticker: "+whyMissing+": it is a link or name")
-				continue
-			}
-			setPicture(m.Extra, pictures[i-len(m.Files)], protocol.FileID(id))
+		case whyMissing != "" && f.picture != nil:
+			addChange(&entry.Changes, "image of an embed or sticker: "+whyMissing+": it is a link or name")
+			continue
+		case whyMissing != "" && f.isLinked:
+			addChange(&entry.Changes, changeDeadLink)
+			continue
+		case f.picture != nil:
+			setPicture(m.Extra, *f.picture, protocol.FileID(id))
+		case f.isLinked:
+			w.redirectToFile(m, f.Key, id)
 		}
 		files.Rows = append(files.Rows, r)
 		if text := optionalText("alt text", f.AltText, protocol.MaxFileDescription, &r.Changes); text != nil {
@@ -212,7 +228,7 @@ func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, 
 		}
 		a := &Row{Location: entry.Location, Kind: kindAttachment}
 		// The id, and then the columns of importdb.Attachments.
-		a.Values = []*string{new(w.idOf("message_attachment", m.Key, key).String()), messageID, new(id.String()),
+		a.Values = []*string{new(w.idOf("message_attachment", m.Key, f.key).String()), messageID, new(id.String()),
 			new(strconv.Itoa(i))}
 		attachments.Rows = append(attachments.Rows, a)
 	}
@@ -237,10 +253,13 @@ func setPicture(e *protocol.MessageExtra, p Picture, file protocol.FileID) {
 		return
 	}
 	embed := &e.Embeds[p.Index]
-	if p.Of == EmbedThumbnail {
+	switch p.Of {
+	case PreviewVideo:
+		embed.VideoID = &file
+	case EmbedThumbnail:
 		embed.Thumbnail = cmp.Or(embed.Thumbnail, &protocol.EmbedPicture{})
 		embed.Thumbnail.FileID = &file
-	} else {
+	default:
 		embed.Image = cmp.Or(embed.Image, &protocol.EmbedPicture{})
 		embed.Image.FileID = &file
 	}

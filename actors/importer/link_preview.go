@@ -10,9 +10,13 @@ import (
 
 const changeNoPreviewImage = "the export doesn't have the image of a link preview: left out"
 
-// isOfPreview reports whether p belongs to a link preview of e.
+// isOfPreview reports whether p is the image of a link preview of e.
 func isOfPreview(e *protocol.MessageExtra, p Picture) bool {
-	return hasPlaceFor(e, p) && p.Of != StickerImage && e.Embeds[p.Index].IsPreview()
+	return hasPlaceFor(e, p) && p.Of != StickerImage && p.Of != PreviewVideo && e.Embeds[p.Index].IsPreview()
+}
+
+func (w *recordWriter) previewImageID(m *Message, embed int) protocol.AnyID {
+	return w.idOf("file", m.Key, protocol.FilePreview, Key(m.Extra.Embeds[embed].Link))
 }
 
 // addPreviewImages copies the images of a message's link previews into the storage, and appends their rows to images.
@@ -32,12 +36,12 @@ func (w *recordWriter) addPreviewImages(entry *spooled, stored importdb.SpooledM
 		if preview.Image != nil {          // a preview shows one image
 			preview.Thumbnail = nil
 		}
-		found := slices.IndexFunc(m.Pictures, func(p Picture) bool { return p.Index == i && p.Of != StickerImage })
+		found := slices.IndexFunc(m.Pictures, func(p Picture) bool { return p.Index == i && isOfPreview(m.Extra, p) })
 		if found < 0 {
 			addChange(&entry.Changes, changeNoPreviewImage)
 			continue
 		}
-		id := w.idOf("file", m.Key, protocol.FilePreview, Key(preview.Link))
+		id := w.previewImageID(m, i)
 		r, content, whyMissing, err := w.importContent(entry.Location, m.Pictures[found].File, fileMetadata{
 			id: id, resource: protocol.FilePreview, uploadedAt: stored.SentAt, message: new(stored.ID.String()),
 		})
@@ -46,7 +50,7 @@ func (w *recordWriter) addPreviewImages(entry *spooled, stored importdb.SpooledM
 			return err
 		case whyMissing != "":
 			addChange(&entry.Changes, changeNoPreviewImage)
-		case content.Size > 0: // otherwise an earlier import has copied it, and the stored preview stays
+		case content.Size > 0 || content.isPostponed: // otherwise an earlier import has copied it, and the stored preview stays
 			*picture = protocol.EmbedPicture{
 				FileID: new(protocol.FileID(id)), MimeType: content.MediaType, Width: content.Width, Height: content.Height,
 			}

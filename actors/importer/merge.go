@@ -34,17 +34,35 @@ func (v version) richness() (n int) {
 			n++
 		}
 		text := protocol.ValueOr(s.Text, "")
-		n += strings.Count(text, "<t:") + richnessOfLinks(text)
+		n += strings.Count(text, "<t:")
 	}
 	for _, preview := range v.embeds(true /* previews */) {
-		n += 1 + len(preview.Files())
+		n += 1 + mediaOf(preview)
 	}
-	for _, has := range []bool{v.extra.Name != "", v.extra.Poll != nil} {
+	for _, has := range []bool{v.extra.Name != "", v.extra.Poll != nil, len(v.extra.Components) > 0} {
 		if has {
 			n++
 		}
 	}
+	return n + v.ownLinks()
+}
+
+func (v version) ownLinks() (n int) {
+	for _, s := range v.text {
+		n += richnessOfLinks(protocol.ValueOr(s.Text, ""))
+	}
 	return n
+}
+
+func mediaOf(preview protocol.Embed) int {
+	if preview.VideoID != nil {
+		return len(preview.Files()) + 1
+	}
+	return len(preview.Files())
+}
+
+func (v version) contains(link string) bool {
+	return slices.ContainsFunc(v.text, func(s protocol.Span) bool { return strings.Contains(protocol.ValueOr(s.Text, ""), link) })
 }
 
 // embeds returns either the link previews or the other embeds.
@@ -72,6 +90,7 @@ func mergeMessage(stored importdb.Content, exported *importdb.Message, isNewerEd
 	keepsQuote := !isNewerEdit && !isSameText && ours.beginsWith("> **") // an earlier release put it in place of the reply
 	gainsReply := stored.ReplyToID == nil && exported.ReplyToID != nil && *exported.ReplyToID != exported.ID && !keepsQuote
 
+	gainsLinks := theirs.ownLinks() > ours.ownLinks() // even if their previews become attachments
 	gainsState := ours.addThreadState(theirs.extra.Thread)
 	next := ours
 	switch completed := complete(ours, theirs); {
@@ -79,7 +98,7 @@ func mergeMessage(stored importdb.Content, exported *importdb.Message, isNewerEd
 		next, stored.EditedAt = theirs, exported.EditedAt
 		next.extra.Thread, next.extra.RemovedPreviews = ours.extra.Thread, ours.extra.RemovedPreviews
 		next.extra.Embeds = slices.Concat(theirs.embeds(false), mergePreviews(ours, theirs))
-	case isSameText && (gainsName || gainsReply || completed.richness() > ours.richness()):
+	case isSameText && (gainsName || gainsReply || completed.richness() > ours.richness() || gainsLinks):
 		next = completed
 	case !gainsName && !gainsReply && !gainsState:
 		return stored, false
@@ -99,13 +118,20 @@ func complete(ours, theirs version) version {
 	next := version{text: theirs.text, extra: ours.extra}
 	next.extra.Name, next.extra.Bot = cmp.Or(ours.extra.Name, theirs.extra.Name), ours.extra.Bot || theirs.extra.Bot
 	next.extra.WebhookID, next.extra.Poll = cmp.Or(ours.extra.WebhookID, theirs.extra.WebhookID), cmp.Or(ours.extra.Poll, theirs.extra.Poll)
+	if len(ours.extra.Components) == 0 {
+		next.extra.Components = theirs.extra.Components
+	}
 	others := ours.embeds(false)
 	if len(others) != len(theirs.embeds(false)) { // an earlier release stored some previews as ordinary embeds
 		others = theirs.embeds(false)
 	}
 	previews := mergePreviews(ours, theirs)
+	isRedirected := func(link string) bool { return ours.contains(link) && !theirs.contains(link) }
+	if slices.ContainsFunc(ours.extra.RemovedPreviews, isRedirected) { // it must not return under its new link
+		previews = nil
+	}
 	for _, own := range ours.embeds(true) {
-		if !slices.ContainsFunc(previews, func(p protocol.Embed) bool { return p.Link == own.Link }) {
+		if !isRedirected(own.Link) && !slices.ContainsFunc(previews, func(p protocol.Embed) bool { return p.Link == own.Link }) {
 			previews = append(previews, own)
 		}
 	}
@@ -119,6 +145,7 @@ func mergePreviews(ours, theirs version) (merged []protocol.Embed) {
 	for _, preview := range theirs.embeds(true) {
 		i := slices.IndexFunc(stored, func(own protocol.Embed) bool { return own.Link == preview.Link })
 		if i >= 0 && len(stored[i].Files()) >= len(preview.Files()) {
+			stored[i].VideoID = cmp.Or(stored[i].VideoID, preview.VideoID)
 			preview = stored[i]
 		}
 		if !slices.Contains(ours.extra.RemovedPreviews, preview.Link) {

@@ -16,8 +16,8 @@ type Linkable interface {
 
 var (
 	// codeOrLink matches code too, so that the links in it stay as they are.
-	codeOrLink = regexp.MustCompile("`+[^`]+`+|" + `https?://[\w./@?=&%#:-]*[\w/]`)
-	ownLink    = regexp.MustCompile(`://([^/\s]+)/(?:c|dm)/[0-9a-f-]{36}/`)
+	codeOrLink = regexp.MustCompile("`+[^`]+`+|" + `https?://[\w./@?=&%#:-]*[\w/&]`)
+	ownLink    = regexp.MustCompile(`://([^/\s]+)/(?:(?:c|dm)/[0-9a-f-]{36}/|api/file/)`)
 )
 
 // richnessOfLinks counts the links that lead here, and twice those with a public address.
@@ -30,7 +30,17 @@ func richnessOfLinks(text string) (n int) {
 	return n
 }
 
-// replaceLinks replaces the links in the text and the embeds of a message.
+// Links returns the links in the text, the embeds and the buttons of a message.
+func (m *Message) Links() (links []string) {
+	m.replaceLinks(func(link string) string {
+		if isCode := link[0] == '`'; !isCode {
+			links = append(links, link)
+		}
+		return link
+	})
+	return links
+}
+
 func (m *Message) replaceLinks(replace func(link string) string) {
 	var texts []*string
 	for i := range m.Text {
@@ -41,6 +51,11 @@ func (m *Message) replaceLinks(replace func(link string) string) {
 		texts = append(texts, &e.Link, &e.URL, &e.AuthorURL, &e.Description)
 		for j := range e.Fields {
 			texts = append(texts, &e.Fields[j].Value)
+		}
+	}
+	for i := 0; m.Extra != nil && i < len(m.Extra.Components); i++ {
+		for j := range m.Extra.Components[i].Components {
+			texts = append(texts, &m.Extra.Components[i].Components[j].URL)
 		}
 	}
 	for _, text := range texts {

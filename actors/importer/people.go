@@ -117,7 +117,7 @@ func (w *recordWriter) addUser(location string, u User) error {
 		nil,          // time of the ban
 		new("true"),  // placeholder
 	)
-	if user := w.userOf(u.Key); !added || u.Avatar == nil || user != protocol.UserID(id) || w.erased[user] {
+	if !added || !w.needsAvatar(u) {
 		return nil
 	}
 	file, hasContent, err := w.addAvatar(location, *u.Avatar, u.Key,
@@ -128,6 +128,12 @@ func (w *recordWriter) addUser(location string, u User) error {
 	// The user and the file refer to each other. So w.flush first stores both rows, and then sets the avatar.
 	w.userLinks = append(w.userLinks, importdb.UserLinks{User: protocol.UserID(id), Avatar: file})
 	return nil
+}
+
+// needsAvatar is false for a placeholder that was claimed or erased.
+func (w *recordWriter) needsAvatar(u User) bool {
+	user := w.userOf(u.Key)
+	return u.Avatar != nil && user == protocol.UserID(w.idOf("app_user", u.Key)) && !w.erased[user]
 }
 
 // addCommunity adds a community with the roles that every new one gets.

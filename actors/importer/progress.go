@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"sync"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence/importdb"
@@ -9,9 +10,13 @@ import (
 // Progress is how far an import has come.
 type Progress struct {
 	Step      string        // name of the current step
-	Phase     string        // of that step; the other fields are about the phase
+	Phase     string        // of that step; the next two fields are about the phase
 	Share     float64       // the completed fraction of the work, from 0 to 1
 	Remaining time.Duration // estimated time to the end; 0: there is no estimate yet
+
+	// The same for all phases, if the job has several.
+	TotalShare     float64
+	TotalRemaining time.Duration
 }
 
 // progressInterval is the time between two calls of Options.OnProgress.
@@ -25,6 +30,11 @@ type progressMeter struct {
 	phase      string
 	totals     map[string]int64 // work that this process has to do in each phase: the sum of Step.Size
 	completed  int64            // the part of the phase's total that belongs to completed steps
+
+	forecasts  []Step // those with a Forecast that aren't complete; nil if the job has none
+	stepsDone  int
+	totalShare float64
+	totaled    time.Time
 }
 
 // newProgressMeter returns the meter before the first step. begunSteps has the steps that began before an interruption, by
@@ -32,6 +42,9 @@ type progressMeter struct {
 func newProgressMeter(options Options, steps []Step, begunSteps map[string]importdb.Step) *progressMeter {
 	m := &progressMeter{onProgress: options.OnProgress, started: time.Now(), updated: time.Now(), totals: map[string]int64{}}
 	for _, step := range steps {
+		if step.Forecast != nil {
+			m.forecasts, m.totaled = append(m.forecasts, step), m.started
+		}
 		if !step.isDone(begunSteps) {
 			m.totals[step.Phase] += step.Size
 		}
@@ -51,6 +64,10 @@ func (m *progressMeter) update(step Step, doneInStep int64) {
 	if elapsed := time.Since(m.started); done > 0 && elapsed > time.Second {
 		p.Remaining = time.Duration(float64(elapsed) * float64(total-done) / float64(done))
 	}
+	if m.forecasts != nil {
+		m.addTotal(&p, m.updated.Sub(m.totaled))
+		m.totaled = m.updated
+	}
 	m.onProgress(p)
 }
 
@@ -60,4 +77,32 @@ func (m *progressMeter) beginStep(step Step) {
 	}
 }
 
-func (m *progressMeter) completeStep(step Step) { m.completed += step.Size }
+func (m *progressMeter) completeStep(step Step) {
+	m.completed += step.Size
+	if m.stepsDone++; step.Forecast != nil {
+		m.forecasts = m.forecasts[1:]
+	}
+}
+
+// Wait is how long an import waits for a Remote, whose requests each report their own waits. It is safe for concurrent use.
+type Wait struct {
+	mu    sync.Mutex
+	until time.Time
+}
+
+// Extend reports whether that makes the wait noticeably longer.
+func (w *Wait) Extend(until time.Time) (isLonger bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if isLonger = until.Sub(w.until) > time.Second; isLonger {
+		w.until = until
+	}
+	return isLonger
+}
+
+// Left returns 0 if the import isn't waiting.
+func (w *Wait) Left() time.Duration {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return max(time.Until(w.until), 0)
+}

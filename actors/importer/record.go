@@ -151,6 +151,9 @@ type Message struct {
 	Votes     []Vote `json:",omitempty"` // in the poll of Extra
 	Files     []File
 
+	Unfetched   []UnfetchedReaction `json:",omitempty"` // only from a Remote
+	LinkedFiles []File              `json:",omitempty"` // only from a FileLinkable
+
 	// Extra may be nil. The core shortens the texts in Extra, and adds the file ids of Avatar and Pictures. Older
 	// clients cannot show an Extra, so the core also describes its content at the end of the message's text.
 	Extra    *protocol.MessageExtra
@@ -191,6 +194,7 @@ const (
 	EmbedImage PictureOf = iota
 	EmbedThumbnail
 	StickerImage
+	PreviewVideo // see protocol.Embed.VideoID
 )
 
 // Span is a part of the text of a message: plain text, one mention or one custom emoji.

@@ -36,6 +36,7 @@ type recordWriter struct {
 
 	ctx    context.Context //nolint:containedctx // Output.Add has none, and a recordWriter lives only for one step
 	source Source
+	remote Remote           // the source, or nil if it is an export
 	now    protocol.Instant // when the step began; a later time in a record is treated as impossible
 
 	importStarted protocol.Instant // maybe before an interruption
@@ -61,6 +62,7 @@ type recordWriter struct {
 	pendingBytes   int // size of these messages
 
 	// Caches.
+	prefetched map[protocol.AnyID]*fileCopy
 	seen       map[protocol.AnyID]bool     // ids of rows that need not be stored again
 	spooledIDs map[protocol.MessageID]bool // of the messages that w has recently put into the spool
 	// A message can show an avatar other than its author's. By the file id of such an avatar: whether the export has it.
@@ -77,7 +79,7 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWri
 		rows: map[*importdb.Table][]*Row{}, seen: map[protocol.AnyID]bool{},
 		avatarHasContent: map[protocol.AnyID]bool{}, spooledIDs: map[protocol.MessageID]bool{},
 	}
-	if s.Import == nil {
+	if w.remote, _ = source.(Remote); s.Import == nil {
 		return w, nil
 	}
 	w.importStarted = s.Import.Started

@@ -138,7 +138,7 @@ func TestGuildContinues(t *testing.T) {
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	firstPages := 0
-	for _, stopAt := range []string{"/reactions/", "/" + fake.IDAt(2020).String() + "/messages", "/bed.png", "never"} {
+	for _, stopAt := range []string{"/polls/", "/" + fake.IDAt(2020).String() + "/messages", "/bed.png", "/reactions/", "never"} {
 		ctx, stop := context.WithCancel(t.Context())
 		s.Edit(func() {
 			s.OnRequest = func(r *http.Request) {
@@ -158,6 +158,7 @@ func TestGuildContinues(t *testing.T) {
 		}
 	}
 	wantRows(t, to, `SELECT count(*)::text FROM message UNION ALL SELECT filename FROM file WHERE size = 0`, sampleMessages, "deleted.txt")
+	wantRows(t, to, `SELECT count(*)::text FROM message_reaction`, "3")
 	if firstPages != 1 {
 		t.Errorf("the first page was read %d times", firstPages)
 	}

@@ -24,6 +24,11 @@ type counts struct {
 	SourceChanges map[string]reason `json:"sourceChanges,omitempty"` // repairs by the source
 	Expiring      int64             `json:"expiring,omitempty"`      // see protocol.ImportExpiry
 	LosingFiles   int64             `json:"losingFiles,omitempty"`
+
+	// See protocol.ImportResult.
+	Missing   int64 `json:"missing,omitempty"`
+	Removable int64 `json:"removable,omitempty"`
+	Removed   int64 `json:"removed,omitempty"`
 }
 
 // reason is why some records were repaired or left out.
@@ -68,6 +73,9 @@ func (r report) merge(step report) {
 		to.Added += from.Added
 		to.Expiring += from.Expiring
 		to.LosingFiles += from.LosingFiles
+		to.Missing += from.Missing
+		to.Removable += from.Removable
+		to.Removed += from.Removed
 		to.Known += from.Known
 		to.Changed += from.Changed
 		addReasons(&to.Changes, from.Changes)
@@ -82,6 +90,7 @@ func (r report) restarted() report {
 	kept := report{}
 	for kind, c := range r {
 		kept[kind] = &counts{Added: c.Added, Changed: c.Changed, Changes: c.Changes, Expiring: c.Expiring, LosingFiles: c.LosingFiles}
+		kept[kind].Removed = c.Removed
 	}
 	return kept
 }
@@ -117,6 +126,9 @@ func (r report) result() protocol.ImportResult {
 	result := protocol.ImportResult{Kinds: []protocol.ImportedKind{}, Reasons: []protocol.ImportReason{}, Expiring: r.expiring()}
 	for _, kind := range slices.Sorted(maps.Keys(r)) {
 		c := r[kind]
+		result.Missing += c.Missing
+		result.Removable += c.Removable
+		result.Removed += c.Removed
 		if c.found() > 0 {
 			result.Kinds = append(result.Kinds, protocol.ImportedKind{
 				Kind: string(kind), Imported: c.Added, Known: c.Known, LeftOut: sum(c.LeftOut), Repaired: c.repaired(),

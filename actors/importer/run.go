@@ -37,6 +37,8 @@ type Job struct {
 	Steps  []Step
 	// Damage is optional. It does what Damageable.Damage does.
 	Damage func() error
+
+	isReread bool // see HistoryOptions
 }
 
 var errNothingFound = errors.New("there is nothing to import")
@@ -63,6 +65,8 @@ type Step struct {
 	Name  string // unique in a job, and the same after an interruption
 	Size  int64  // how much work it is: about the number of rows
 	Phase string // each phase has its own progress; most jobs have only the empty one
+	// Forecast estimates how long Run will take, for the progress of all phases. It may be nil.
+	Forecast func() time.Duration
 	// Run does the work. After an interruption it is called again, and must not store a record twice.
 	Run func(ctx context.Context, s *Store) error
 	// DeletesInput is true if Run deletes each record from its input, such as the spool, after storing it. After an
@@ -109,6 +113,11 @@ func Copy(ctx context.Context, target Target, job Job, options Options) (protoco
 		return protocol.ImportResult{}, err
 	}
 	defer run.Close()
+	if job.isReread {
+		if err := run.BeginReread(ctx, job.Origin, storeStep); err != nil {
+			return protocol.ImportResult{}, err
+		}
+	}
 	if run.Continued && options.OnContinue != nil {
 		options.OnContinue()
 	}

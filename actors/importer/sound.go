@@ -8,7 +8,7 @@ import (
 )
 
 func (w *recordWriter) addSound(location string, s Sound) error {
-	fileID, community := w.idOf("file", s.Key, protocol.FileSound), w.optionalID("community", s.Community)
+	fileID, community := w.ownFileID(s.Key, protocol.FileSound), w.optionalID("community", s.Community)
 	file, whyMissing, err := w.importFile(location, s.Audio, fileMetadata{id: fileID, resource: protocol.FileSound, uploadedAt: w.now, community: community})
 	if err != nil {
 		return err

@@ -58,6 +58,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 			return err
 		}
 	}
+	w.indexFiles(&m)
 	entry := spooled{Location: Printable(location), Changes: changes, Message: &m}
 	w.spool(entry, importdb.SpooledMessage{
 		ID: protocol.MessageID(w.idOf("message", m.Key)), Place: place, SentAt: at, Position: m.Order})
@@ -160,7 +161,7 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 	var messages []*MessageRow
 	var pins []importdb.Pin
-	var polls []importdb.Poll
+	defer func() { w.updates = nil }()
 	pinRows := Rows{} // only for the report, so it has no Table
 	files, attachments, altTexts := Rows{Table: importdb.Files}, Rows{Table: importdb.Attachments}, Rows{Table: importdb.AltTexts}
 	previewImages, reactions := Rows{Table: importdb.PreviewImages}, Rows{Table: importdb.Reactions}
@@ -186,8 +187,9 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 			}
 		}
 		if m := entry.Message; m.Extra != nil && m.Extra.Poll != nil {
-			polls = append(polls, w.pollOf(spoolRow.ID, m))
+			w.queueUpdate(w.pollOf(spoolRow.ID, m))
 		}
+		w.postponeReactions(entry, spoolRow.ID)
 		if err := w.addPreviewImages(&entry, spoolRow, &previewImages); err != nil {
 			return err
 		}
@@ -203,8 +205,8 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 				return err
 			}
 		}
-		for _, p := range polls {
-			if err := p.Store(w.ctx, tx); err != nil {
+		for _, u := range w.updates {
+			if err := u.Store(w.ctx, tx); err != nil {
 				return err
 			}
 		}
@@ -244,8 +246,14 @@ func (w *recordWriter) decodeBatch(list []importdb.SpooledMessage) (entries []sp
 		if entries[i], err = decodeSpooled(list[i].Data); err != nil {
 			return nil, err
 		}
+		if err := w.resolveLinkedFiles(&entries[i]); err != nil {
+			return nil, err
+		}
 	}
-	return entries, w.redirectLinks(entries)
+	if err := w.redirectLinks(entries); err != nil {
+		return nil, err
+	}
+	return entries, w.prefetchFilesOf(entries)
 }
 
 const reasonOldPin = "this import has not added its message"
@@ -363,6 +371,10 @@ func (w *recordWriter) reactionRows(entry spooled, spoolRow importdb.SpooledMess
 	for _, exported := range entry.Message.Reactions {
 		if utf8.RuneCountInString(exported.Emoji) > maxEmoji || rules.CheckEmoji(exported.Emoji) != nil {
 			w.LeaveOut(entry.Location, KindReaction, "its emoji is not valid")
+			continue
+		}
+		if w.erased[w.userOf(exported.User)] {
+			w.LeaveOut(entry.Location, KindReaction, importdb.ReasonErased)
 			continue
 		}
 		at := cmp.Or(instantOrZero(exported.At), spoolRow.SentAt)

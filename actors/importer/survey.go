@@ -9,6 +9,8 @@ import (
 	"strings"
 )
 
+const storeStep = "messages"
+
 // NewJob reads an export once to find out what it has, and returns the job that imports it. It fails if the export has
 // nothing that could be imported.
 func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
@@ -54,7 +56,7 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	// After an interruption, the next steps run again even if they were complete (Repeats). The import may be
 	// continued with a newer export, which has more messages.
 	store := Step{
-		Name: "messages", Run: storeMessages(source), Repeats: true,
+		Name: storeStep, Run: storeMessages(source), Repeats: true,
 		Size:         2 * messages, // storing a message is about twice the work of reading a record
 		DeletesInput: true,         // it deletes stored messages from the spool
 	}
@@ -64,7 +66,8 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	}
 	forums := Step{Name: "forums", Run: settleForums(source, tally.forums, tally.otherChannels), Repeats: true}
 	if remote, isRemote := source.(Remote); isRemote {
-		job.Origin, job.Notes, job.Steps = remote.RunName(), remote.Warnings(), append(remoteSteps(remote, job.Steps, store), index)
+		job.Origin, job.Notes, job.Steps = remote.RunName(), remote.Warnings(), remoteSteps(remote, job.Steps, store, index)
+		job.isReread = remote.HistoryOptions().Reread
 	} else {
 		job.Steps = append(job.Steps, store, forums, index)
 	}
@@ -82,6 +85,9 @@ func readingStep(source Source, p Part, records int64) Step {
 		w.toRecords = func(done int64) int64 {
 			fractionRead := float64(done) / float64(max(p.Size, 1))
 			return int64(fractionRead * float64(records))
+		}
+		if w.remote != nil {
+			return w.lookAhead(func(out *lookahead) error { return p.Read(ctx, out) })
 		}
 		if err := p.Read(ctx, w); err != nil {
 			return err

@@ -66,10 +66,10 @@ func fitEmbed(embed protocol.Embed, charactersLeft *int) (protocol.Embed, bool) 
 		*charactersLeft -= utf8.RuneCountInString(text)
 		return text
 	}
-	embed.Author, embed.AuthorURL = fit(embed.Author, protocol.MaxEmbedTitle), fitURL(embed.AuthorURL)
-	embed.AuthorIconURL, embed.FooterIconURL = fitURL(embed.AuthorIconURL), fitURL(embed.FooterIconURL)
-	embed.Link, embed.Site = fitURL(embed.Link), fit(embed.Site, protocol.MaxEmbedTitle)
-	embed.Title, embed.URL = fit(embed.Title, protocol.MaxEmbedTitle), fitURL(embed.URL)
+	embed.Author, embed.AuthorURL = fit(embed.Author, protocol.MaxEmbedTitle), FitURL(embed.AuthorURL)
+	embed.AuthorIconURL, embed.FooterIconURL = FitURL(embed.AuthorIconURL), FitURL(embed.FooterIconURL)
+	embed.Link, embed.Site = FitURL(embed.Link), fit(embed.Site, protocol.MaxEmbedTitle)
+	embed.Title, embed.URL = fit(embed.Title, protocol.MaxEmbedTitle), FitURL(embed.URL)
 	embed.Description = fit(embed.Description, protocol.MaxEmbedDescription)
 	embed.Fields = fitList(embed.Fields, protocol.MaxEmbedFields, func(f protocol.EmbedField) (protocol.EmbedField, bool) {
 		f.Name, f.Value = fit(f.Name, protocol.MaxEmbedTitle), fit(f.Value, protocol.MaxEmbedValue)
@@ -81,7 +81,7 @@ func fitEmbed(embed protocol.Embed, charactersLeft *int) (protocol.Embed, bool) 
 		embed.Color = 0
 	}
 	hasText := embed.Author != "" || embed.Title != "" || embed.Description != "" || len(embed.Fields) > 0 || embed.Footer != ""
-	return embed, hasText || embed.URL != "" || embed.Image != nil || embed.Thumbnail != nil
+	return embed, hasText || embed.URL != "" || embed.Image != nil || embed.Thumbnail != nil || embed.VideoID != nil
 }
 
 // fitPicture removes an invalid link. It returns nil if the picture has neither a file nor a valid link.
@@ -90,14 +90,14 @@ func fitPicture(p *protocol.EmbedPicture) *protocol.EmbedPicture {
 		return nil
 	}
 	fitted := *p
-	if fitted.URL = fitURL(p.URL); fitted.URL == "" && fitted.FileID == nil {
+	if fitted.URL = FitURL(p.URL); fitted.URL == "" && fitted.FileID == nil {
 		return nil
 	}
 	return &fitted
 }
 
-// fitURL trims the white space around an http(s) link. It returns "" for any other text, or a link that cannot be stored.
-func fitURL(text string) string {
+// FitURL trims the white space around an http(s) link. It returns "" for any other text, or a link that cannot be stored.
+func FitURL(text string) string {
 	text = strings.TrimSpace(text)
 	u, err := url.Parse(text)
 	isLink := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""

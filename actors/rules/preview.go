@@ -16,7 +16,7 @@ import (
 // IsFetchable reports whether the server may request an address: an http(s) URL without a password that can be stored.
 func IsFetchable(address string) bool {
 	u, err := url.Parse(address)
-	return err == nil && u.User == nil && address != "" && fitURL(address) == address
+	return err == nil && u.User == nil && address != "" && FitURL(address) == address
 }
 
 var escapeOrUnescaped = regexp.MustCompile(`%[[:xdigit:]]{2}|[% ]`)

@@ -83,6 +83,7 @@ func fitProgramEmbeds(embeds []protocol.Embed, m *protocol.Message) []protocol.E
 		if embed.IsPreview() {
 			return embed, false
 		}
+		embed.VideoID = nil // only imports set it
 		embed.Site, embed.Image, embed.Thumbnail = "", resolvePicture(embed.Image, m), resolvePicture(embed.Thumbnail, m)
 		return fitEmbed(embed, &charactersLeft)
 	})

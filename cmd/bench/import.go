@@ -49,19 +49,20 @@ func importing(ctx context.Context, s *setup) {
 	measureImport(ctx, s, "an export of Discord", export)
 }
 
+// The fake Discord of moving.
+const (
+	movedChannels  = 10
+	discordLatency = 150 * time.Millisecond
+)
+
 // moving is importing with a bot, from a fake Discord that has only the global rate limit.
 func moving(ctx context.Context, s *setup) {
-	guild := discordtest.Sample()
-	guild.Channels = nil
-	for i := range exportChannels {
-		guild.Channels = append(guild.Channels, &discordtest.Channel{
-			ID: discordtest.IDAt(100 + i), Name: fmt.Sprint("channel-", i), Filler: (s.targetMessages + i) / exportChannels,
-		})
-	}
+	guild := discordtest.Archive(movedChannels, s.targetMessages)
 	for i := range exportAuthors {
 		guild.Members = append(guild.Members, &discordtest.Member{ID: discordtest.IDAt(1000 + i), Name: fmt.Sprint("author", i)})
 	}
 	fake, tokenFile := discordtest.Start(guild), filepath.Join(s.dataDir, "token")
+	fake.Edit(func() { fake.Latency = discordLatency })
 	check(os.WriteFile(tokenFile, []byte(discordtest.Token), 0o600))
 	measureImport(ctx, s, "Discord's API", append(fake.Flags(), "--token-file", tokenFile, "--history")...)
 	check(fake.Close())
@@ -77,8 +78,18 @@ func measureImport(ctx context.Context, s *setup, source string, args ...string)
 	defer server.stop()
 	must((client.API{Base: "http://" + server.addr}).Setup(ctx)) // creates the first user and community
 	progress("import: %d messages", messages)
+	db := fresh.connectDatabase(ctx)
+	defer db.Close(context.WithoutCancel(ctx))
 	otherPrograms, began := watchOtherLoad(), time.Now()
-	peak, cpu := runImport(ctx, s.binary, append([]string{"import", "discord", "--data", fresh.dataDir}, args...)...)
+	var untilReadable time.Duration
+	var isReadable bool
+	watch := func() {
+		if !isReadable {
+			check(db.QueryRow(ctx, "SELECT EXISTS (SELECT FROM import_part WHERE name = 'search index' AND done)").Scan(&isReadable))
+			untilReadable = time.Since(began)
+		}
+	}
+	peak, cpu := runImport(ctx, watch, s.binary, append([]string{"import", "discord", "--data", fresh.dataDir}, args...)...)
 	seconds, otherCPUs := time.Since(began).Seconds(), otherPrograms.cpus()
 	stored := fresh.queryNumber(ctx, "SELECT count(*) FROM import_row WHERE kind = 'message'")
 	if stored != messages {
@@ -90,6 +101,8 @@ func measureImport(ctx context.Context, s *setup, source string, args ...string)
 		note: fmt.Sprintf("%d messages in %.0f s; the import used %.0f s of processor time, without Postgres",
 			messages, seconds, cpu.Seconds()),
 	})
+	s.results.add(result{name: "time until the messages can be read and searched, s", value: untilReadable.Seconds(), otherCPUs: otherCPUs})
+	s.results.add(result{name: "time until the import is done, s", value: seconds, otherCPUs: otherCPUs})
 	s.results.add(result{
 		name: "highest memory of the import, MB", value: float64(peak) / 1e6, otherCPUs: otherCPUs,
 		note: "without the server and Postgres",
@@ -101,8 +114,8 @@ func measureImport(ctx context.Context, s *setup, source string, args ...string)
 const memoryInterval = 50 * time.Millisecond
 
 // runImport runs the server's binary with the arguments of an import. It returns the highest resident memory in bytes,
-// and the processor time.
-func runImport(ctx context.Context, binary string, args ...string) (peak int, cpu time.Duration) {
+// and the processor time. It calls watch whenever it reads the memory.
+func runImport(ctx context.Context, watch func(), binary string, args ...string) (peak int, cpu time.Duration) {
 	var out bytes.Buffer
 	cmd := exec.CommandContext(ctx, binary, args...)
 	cmd.Stdout, cmd.Stderr = &out, os.Stderr
@@ -115,6 +128,7 @@ func runImport(ctx context.Context, binary string, args ...string) (peak int, cp
 	for {
 		select {
 		case <-tick.C:
+			watch()
 			peak = max(peak, peakRSS(cmd.Process.Pid))
 		case err := <-done:
 			if err != nil {

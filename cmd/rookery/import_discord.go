@@ -48,6 +48,8 @@ func discordImportCommand() *cli.Command {
 		&cli.StringFlag{Name: "guild", Usage: "`ID` of the server, if the bot is in several"},
 		&cli.BoolFlag{Name: "history", Usage: "with a bot: also import the messages that earlier imports haven't read"},
 		&cli.BoolFlag{Name: "reread", Usage: "like --history, but read all messages again, for their edits and reactions"},
+		&cli.BoolFlag{Name: "remove-deleted", Usage: "like --reread, and permanently remove the messages that were deleted on Discord"},
+		&cli.BoolFlag{Name: "skip-reactions", Usage: "with --history: don't fetch reactions, which take the longest"},
 		&cli.BoolFlag{Name: "public", Usage: "with an export: let every member read the channels; otherwise only users who posted or reacted there can"})
 	command.ArgsUsage = "[TEMPLATE-LINK | FILE.zip | FOLDER | FILE.json]"
 	return command
@@ -55,6 +57,7 @@ func discordImportCommand() *cli.Command {
 
 func openDiscord(ctx context.Context, cfg *config, command *cli.Command) (source importSource, err error) {
 	req := protocol.CreateDiscordImport{GuildID: command.String("guild"), History: command.Bool("history"), Reread: command.Bool("reread")}
+	req.SkipReactions, req.RemoveDeleted = command.Bool("skip-reactions"), command.Bool("remove-deleted")
 	switch file := command.String("token-file"); {
 	case file != "" && (command.Args().Present() || command.Bool("public")):
 		return source, fmt.Errorf("--token-file takes no export, template or --public, %w", errUsage)
@@ -65,7 +68,7 @@ func openDiscord(ctx context.Context, cfg *config, command *cli.Command) (source
 		}
 		req.Token = string(token)
 	case req != protocol.CreateDiscordImport{}:
-		return source, fmt.Errorf("--guild, --history and --reread need --token-file, %w", errUsage)
+		return source, fmt.Errorf("--guild, --history and the other options for bots need --token-file, %w", errUsage)
 	case !command.Args().Present():
 		return source, fmt.Errorf("name one export, a template link or --token-file, %w", errUsage)
 	case command.Args().Len() == 1 && discordimport.TemplateCode(command.Args().First()) != "":
@@ -74,6 +77,7 @@ func openDiscord(ctx context.Context, cfg *config, command *cli.Command) (source
 		return openArgument(ctx, cfg, command)
 	}
 	reader := cfg.discord.reader()
+	reader.OnWait = importcli.ShowWaits(os.Stderr)
 	resolved, name, err := reader.Resolve(ctx, req)
 	if refusal, ok := errors.AsType[*protocol.Error](err); ok {
 		return source, errors.New(refusal.Message)

@@ -26,7 +26,8 @@ var (
 
 	selectUnfinishedRun = query(`SELECT id, started_at FROM import_run WHERE origin = $1 AND finished_at IS NULL`)
 	startRun            = query(`INSERT INTO import_run (origin) VALUES ($1) RETURNING id, started_at`)
-	finishRun           = query(`UPDATE import_run SET finished_at = now() WHERE id = $1`)
+	finishRun           = query(`
+		WITH unlisted AS (DELETE FROM import_listing WHERE run_id = $1) UPDATE import_run SET finished_at = now() WHERE id = $1`)
 
 	selectImportSteps = query(`SELECT name, done, report FROM import_part WHERE run_id = $1`)
 	putImportStep     = query(`

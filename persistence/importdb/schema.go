@@ -158,10 +158,15 @@ var (
 		"its link preview was removed, or its message was changed on this server",
 	}}, Files.columns[1:]...)
 
-	Attachments = newTable("message_attachment", nil,
+	messageHasContent = []rowCheck{{
+		`NOT ` + persistence.RowExists(`FROM message m WHERE m.id = i.message_id AND m.extra -> 'thread' -> 'emptied' IS NOT NULL`),
+		"its message was deleted on this server",
+	}}
+
+	Attachments = newCheckedTable("message_attachment", nil, messageHasContent,
 		reference("message_id", "message", mustBeImported), reference("file_id", "file", mustBeImported), column("position", "integer"))
 
-	Reactions = newTable("message_reaction", nil,
+	Reactions = newCheckedTable("message_reaction", nil, messageHasContent,
 		reference("message_id", "message", mustExist), column("emoji", "text"), reference("user_id", "app_user", mustBeImported), column("created_at", "timestamptz"))
 
 	Subscribers = newTable("thread_subscriber", nil,

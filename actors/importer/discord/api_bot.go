@@ -15,7 +15,7 @@ import (
 )
 
 // How long a request is repeated.
-const shortPatience, longPatience = 3 * time.Second, 15 * time.Minute
+const shortPatience, longPatience = 3 * time.Second, time.Hour
 
 // Bits of an application's flags. Each intent has one for small applications, and one for approved ones.
 const membersIntent, contentIntent = 1<<14 | 1<<15, 1<<18 | 1<<19
@@ -23,6 +23,14 @@ const membersIntent, contentIntent = 1<<14 | 1<<15, 1<<18 | 1<<19
 // Reader reads from Discord's API.
 type Reader struct {
 	Site discord.Site
+
+	// Optional: see rest.Retry.
+	FirstPause time.Duration
+	OnWait     func(until time.Time)
+}
+
+func (r Reader) retry(patience time.Duration) rest.Retry {
+	return rest.Retry{Patience: patience, FirstPause: r.FirstPause, OnWait: r.OnWait}
 }
 
 var botToken = regexp.MustCompile(`^(?i:Bot )?([\w-]+\.[\w-]+\.[\w-]+)$`)
@@ -33,7 +41,7 @@ func (r Reader) client(token string, patience time.Duration) (*rest.Client, erro
 	if found == nil {
 		return nil, protocol.ErrDiscordToken
 	}
-	return rest.NewClient(r.Site, found[1], patience), nil
+	return rest.NewClient(r.Site, found[1], r.retry(patience)), nil
 }
 
 // Bot describes the bot of a token.
@@ -77,7 +85,9 @@ func (r Reader) Resolve(ctx context.Context, req protocol.CreateDiscordImport) (
 	if err != nil {
 		return source, "", err
 	}
+	req.Reread = req.Reread || req.RemoveDeleted
 	source = protocol.DiscordSource{GuildID: req.GuildID, History: req.History || req.Reread, Reread: req.Reread}
+	source.SkipReactions, source.RemoveDeleted = req.SkipReactions, req.RemoveDeleted
 	chosen, err := chooseGuild(bot, source)
 	source.GuildID = chosen.ID
 	return source, names.Clean(chosen.Name), err

@@ -18,6 +18,7 @@ import (
 type apiMessage struct {
 	discord.Message
 	Attachments []apiAttachment                `json:"attachments"`
+	Embeds      []apiEmbed                     `json:"embeds"`
 	Stickers    []apiSticker                   `json:"sticker_items"`
 	Components  json.RawMessage                `json:"components"`
 	Snapshots   []struct{ Message apiMessage } `json:"message_snapshots"`
@@ -29,6 +30,17 @@ type apiMessage struct {
 	} `json:"interaction"`
 
 	isDamaged bool
+	voters    [][]discord.User // for each answer of its poll
+}
+
+type apiEmbed struct {
+	discord.Embed
+	video discord.EmbedPicture
+}
+
+// UnmarshalJSON adds the video, which bots can't send.
+func (e *apiEmbed) UnmarshalJSON(b []byte) error {
+	return cmp.Or(e.Embed.UnmarshalJSON(b), json.Unmarshal(b, &struct{ Video *discord.EmbedPicture }{&e.video}))
 }
 
 type apiAttachment struct {
@@ -101,11 +113,12 @@ func (m *apiMessage) exported(route string) *message {
 }
 
 func (m *apiMessage) exportedContent(route string) *forwarded {
-	text, embeds := m.Content, []discord.Embed(m.Embeds)
+	text, embeds := m.Content, m.Embeds
 	if m.Flags&discord.FlagComponentsV2 != 0 {
 		layout := discord.MessageRequest{Components: discord.Some(m.Components)}
 		_, _ = layout.ActionRows() // without content, the message is reported
-		text, embeds = layout.Content.OrZero(), layout.Embeds.OrZero()
+		text = layout.Content.OrZero()
+		embeds = convertAll(layout.Embeds.OrZero(), func(e discord.Embed) apiEmbed { return apiEmbed{Embed: e} })
 		var components []fileComponent
 		_ = json.Unmarshal(m.Components, &components)
 		m.addFilesOf(components)
@@ -114,7 +127,7 @@ func (m *apiMessage) exportedContent(route string) *forwarded {
 	}
 	return &forwarded{
 		Timestamp: exportedTime(m.Timestamp), Content: text, Stickers: rawList(convertAll(m.Stickers, exportedSticker)),
-		Embeds: rawList(convertAll(embeds, func(e discord.Embed) embed { return exportedEmbed(e, route) })),
+		Embeds: rawList(convertAll(embeds, func(e apiEmbed) embed { return exportedEmbed(e, route) })),
 		Attachments: rawList(convertAll(m.Attachments, func(a apiAttachment) attachment {
 			f := rest.FileAt(a.URL)
 			f.Message = route
@@ -160,7 +173,7 @@ func exportedSticker(s apiSticker) sticker {
 	return sticker{Name: s.Name, SourceURL: rest.File{Path: "/stickers/" + s.ID.String() + ".png"}.String()}
 }
 
-func exportedEmbed(e discord.Embed, route string) embed {
+func exportedEmbed(e apiEmbed, route string) embed {
 	picture := func(p discord.EmbedPicture) *embedPicture {
 		if p.URL == "" {
 			return nil
@@ -170,6 +183,7 @@ func exportedEmbed(e discord.Embed, route string) embed {
 		return &embedPicture{URL: f.String(), CanonicalURL: p.URL}
 	}
 	return embed{
+		Video: picture(e.video), Type: e.Type,
 		Title: e.Title, URL: e.URL, Timestamp: exportedTime(e.Timestamp), Description: e.Description, Color: hexOf(e.Color),
 		Author: embedAuthor{e.Author.Name, e.Author.URL}, Footer: embedFooter{e.Footer.Text}, Thumbnail: picture(e.Thumbnail), Image: picture(e.Image),
 		Fields: rawList(convertAll(e.Fields, func(f discord.EmbedField) embedField { return embedField{f.Name, f.Value, bool(f.Inline)} })),

@@ -36,6 +36,9 @@ type Guild struct {
 	access         *access.Guild
 	unreadable     map[discord.Snowflake]bool // channels whose history the bot can't read
 	gaps           []gap
+
+	hasAllThreads map[discord.Snowflake]bool // channels whose public threads were all listed
+	backlogs      []*backlog                 // of PlanHistory
 }
 
 // gap is something that the import doesn't get.
@@ -168,6 +171,9 @@ func (g *Guild) Parts(context.Context) ([]importer.Part, error) {
 func (g *Guild) OpenFile(ctx context.Context, path string) (io.ReadCloser, error) {
 	return g.client.Open(ctx, path)
 }
+
+// LinkedFile implements importer.FileLinkable.
+func (*Guild) LinkedFile(address string) importer.Key { return new(Export).LinkedFile(address) }
 
 // LinkTarget implements importer.Linkable.
 func (*Guild) LinkTarget(address string) importer.Key { return new(Export).LinkTarget(address) }

@@ -3,15 +3,12 @@ package discord
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/actors/importer/discord/rest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/names"
@@ -27,6 +24,7 @@ type messageWriter struct {
 	// Of the current message.
 	votes       []importer.Vote
 	attachments []apiAttachment
+	reactions   []importer.UnfetchedReaction
 }
 
 // Add implements importer.Output.
@@ -35,7 +33,9 @@ func (w *messageWriter) Add(location string, r importer.Record) error {
 	case importer.Member, importer.Emoji:
 		return nil
 	case importer.Message:
-		r.Votes = w.votes
+		if !r.IsStandIn {
+			r.Votes, r.Unfetched = w.votes, w.reactions
+		}
 		for i, a := range w.attachments[:min(len(w.attachments), len(r.Files))] {
 			r.Files[i].AltText = a.Description
 			r.Files[i].Memo, _ = protocol.ParseMemo(1000*a.DurationSecs, a.Waveform) // it fails unless this is a voice message
@@ -53,7 +53,7 @@ func (w *messageWriter) Add(location string, r importer.Record) error {
 			}
 		}
 		if slices.ContainsFunc(r.Text, func(s importer.Span) bool { return w.isForeign(s.Emoji) }) ||
-			slices.ContainsFunc(r.Reactions, func(r importer.Reaction) bool { return w.isForeign(r.Custom) }) {
+			slices.ContainsFunc(r.Unfetched, func(r importer.UnfetchedReaction) bool { return w.isForeign(r.Custom) }) {
 			w.Repaired(location, importer.KindMessage, "it has an emoji that was deleted or belongs to another server: only its name is imported")
 		}
 		return w.Output.Add(location, r)
@@ -67,24 +67,27 @@ func (g *Guild) isForeign(emoji importer.Key) bool {
 	return isCustom && !slices.ContainsFunc(g.guild.Emojis, func(e discord.Emoji) bool { return e.ID == wanted })
 }
 
-func (w *messageWriter) addMessage(ctx context.Context, m *apiMessage) (err error) {
+func messageRoute(channel string, id discord.Snowflake) string {
+	return "/channels/" + channel + "/messages/" + id.String()
+}
+
+func (w *messageWriter) addMessage(m *apiMessage) (err error) {
 	id := m.ID.String()
-	route := "/channels/" + w.reader.place.channel.ID + "/messages/" + id
+	route := messageRoute(w.reader.place.channel.ID, m.ID)
 	if m.isDamaged {
 		w.reader.reportRepair(id, "a detail of it can't be read: left out")
 	}
-	if len(m.Components) > len("null") {
+	converted := m.exported(route)
+	var hasOthers bool
+	if converted.buttons, hasOthers = m.linkButtons(); hasOthers {
 		w.reader.reportRepair(id, "its buttons and menus work only with its bot on Discord: left out")
 	}
-	converted := m.exported(route)
-	if converted.Reactions, err = w.fetchReactions(ctx, route, m); err != nil {
-		return err
-	}
+	w.reactions = w.unfetchedReactions(route, m)
 	if w.votes, w.attachments = nil, m.Attachments; len(m.Snapshots) > 0 {
 		w.attachments = slices.Concat(m.Attachments, m.Snapshots[0].Message.Attachments)
 	}
 	if m.Poll != nil && len(m.Poll.Answers) > 0 {
-		if converted.poll, err = w.fetchPoll(ctx, m); err != nil {
+		if converted.poll, err = w.convertPoll(m); err != nil {
 			return err
 		}
 	}
@@ -117,40 +120,8 @@ func (w *messageWriter) endPage() error {
 	return err
 }
 
-func (w *messageWriter) fetchUsers(ctx context.Context, route string) ([]user, error) {
-	found, err := rest.List(ctx, w.client, route, 100, func(u *discord.User) discord.Snowflake { return u.ID })
-	if rest.IsInaccessible(err) { // the message or the emoji was deleted
-		err = nil
-	}
-	return convertAll(found, exportedUser), err
-}
-
-func (w *messageWriter) fetchReactions(ctx context.Context, route string, m *apiMessage) (json.RawMessage, error) {
-	var list []reaction
-	for _, r := range m.Reactions {
-		e, name := emoji{Name: r.Emoji.Name}, r.Emoji.Name
-		if r.Emoji.ID != 0 {
-			e = emoji{ID: r.Emoji.ID.String(), Name: cmp.Or(name, "deleted")}
-			name = e.Name + ":" + e.ID
-		}
-		var users []user
-		for reactionType, count := range []int{r.Count - r.CountDetails.Burst, r.CountDetails.Burst} {
-			if count <= 0 || name == "" {
-				continue
-			}
-			found, err := w.fetchUsers(ctx, fmt.Sprintf("%s/reactions/%s?type=%d&", route, url.PathEscape(name), reactionType))
-			if err != nil {
-				return nil, err
-			}
-			users = append(users, found...)
-		}
-		list = append(list, reaction{Emoji: e, Count: r.Count, Users: rawList(users)})
-	}
-	return rawList(list), nil
-}
-
-// fetchPoll also sets w.votes.
-func (w *messageWriter) fetchPoll(ctx context.Context, m *apiMessage) (*protocol.Poll, error) {
+// convertPoll also sets w.votes.
+func (w *messageWriter) convertPoll(m *apiMessage) (*protocol.Poll, error) {
 	fit := func(text string, limit int) string {
 		return cmp.Or(fmt.Sprintf("%.*s", limit, names.Clean(text)), "…")
 	}
@@ -169,13 +140,12 @@ func (w *messageWriter) fetchPoll(ctx context.Context, m *apiMessage) (*protocol
 			w.reader.reportRepair(m.ID.String(), "an answer of its poll has a custom emoji: left out")
 		}
 		poll.Answers = append(poll.Answers, answer)
-		voters, err := w.fetchUsers(ctx, fmt.Sprintf("/channels/%s/polls/%s/answers/%d?", w.reader.place.channel.ID, m.ID, a.ID))
-		for n := 0; err == nil && n < len(voters); n++ {
-			_, err = w.reader.addUser(w.reader.locationOf(m.ID.String()), &voters[n], asReactor)
-			w.votes = append(w.votes, importer.Vote{User: voters[n].key(), Answer: i})
-		}
-		if err != nil {
-			return nil, err
+		for _, voter := range m.voters[i] {
+			key, err := w.reader.addUser(w.reader.locationOf(m.ID.String()), new(exportedUser(voter)), asReactor)
+			if err != nil {
+				return nil, err
+			}
+			w.votes = append(w.votes, importer.Vote{User: key, Answer: i})
 		}
 	}
 	return poll, nil

@@ -46,7 +46,7 @@ func (r Reader) fetchTemplate(ctx context.Context, code string, patience time.Du
 		return nil, protocol.ErrDiscordTemplate
 	}
 	var t template
-	err := rest.NewClient(r.Site, "" /* token */, patience).Get(ctx, "/guilds/templates/"+code, &t)
+	err := rest.NewClient(r.Site, "" /* token */, r.retry(patience)).Get(ctx, "/guilds/templates/"+code, &t)
 	if rest.IsInaccessible(err) {
 		err = protocol.ErrDiscordTemplate
 	}

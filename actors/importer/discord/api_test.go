@@ -64,6 +64,9 @@ func checkAnyJSON(t rapid.TB, content []byte) {
 	if json.Unmarshal(content, &m) == nil && m.exported("").ID != m.ID.String() {
 		t.Fatalf("%s has lost its ID", content)
 	}
+	if rows, _ := m.linkButtons(); len(rows) > 0 && !strings.HasPrefix(strings.ToLower(rows[0].Components[0].URL), "http") {
+		t.Fatalf("%s has a button that is no link", content)
+	}
 }
 
 func TestDamagedTemplates(t *testing.T) {
@@ -81,5 +84,6 @@ func FuzzAPIDocument(f *testing.F) {
 	intact, _ := json.Marshal(discordtest.Sample().Template())
 	f.Add(intact)
 	f.Add([]byte(`{"id":"5","flags":32768,"components":[{"type":10}],"message_snapshots":[{"message":{"embeds":[{"image":{"url":"a"}}]}}]}`))
+	f.Add([]byte(`{"components":[{"type":1,"components":[{"url":"data:"},{"url":"https://a.test"}]}],"embeds":[{"video":{"url":"a"}}]}`))
 	f.Fuzz(func(t *testing.T, content []byte) { checkAnyJSON(t, content) })
 }

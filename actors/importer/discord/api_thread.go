@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/url"
 	"slices"
+	"sync"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/discord/access"
@@ -42,30 +43,82 @@ func (g *Guild) findUnreadable(ctx context.Context) error {
 	return nil
 }
 
-// fetchThreads lists the active threads twice, because threads move between the lists meanwhile.
-func (g *Guild) fetchThreads(ctx context.Context) error {
-	found, parents := map[discord.Snowflake]discord.Channel{}, map[discord.Snowflake]discord.Channel{}
-	if err := g.listThreads(ctx, g.route("/threads/active"), found); err != nil {
-		return err
+// threadList is one of Discord's lists of threads.
+type threadList struct {
+	route    string
+	parent   *discord.Channel // of archived threads
+	isPublic bool
+
+	hasGap bool
+	err    error
+}
+
+// foundThreads collects the threads of lists that are read at the same time.
+type foundThreads struct {
+	sync.Mutex
+	byID map[discord.Snowflake]discord.Channel
+}
+
+func (f *foundThreads) add(threads []discord.Channel) (oldest discord.Time, err error) {
+	f.Lock()
+	defer f.Unlock()
+	for _, thread := range threads {
+		if thread.Thread != nil {
+			f.byID[thread.ID], oldest = thread, thread.Metadata.ArchiveTimestamp
+		}
 	}
+	if len(f.byID) > maxThreads {
+		err = fmt.Errorf("the server has more than %d threads", maxThreads)
+	}
+	return oldest, err
+}
+
+// findThreads lists the active threads twice, because threads move between the lists meanwhile.
+func (g *Guild) findThreads(ctx context.Context, archived []*threadList) (map[discord.Snowflake]discord.Channel, error) {
+	found, active := &foundThreads{byID: map[discord.Snowflake]discord.Channel{}}, &threadList{route: g.route("/threads/active")}
+	if err := g.listThreads(ctx, active, found); err != nil {
+		return nil, err
+	}
+	err := importer.InParallel(ctx, archived, func(ctx context.Context, l *threadList) error {
+		if l.err = g.listThreads(ctx, l, found); rest.IsInaccessible(l.err) {
+			return nil
+		}
+		return l.err
+	})
+	if err != nil {
+		return nil, err
+	}
+	g.hasAllThreads = map[discord.Snowflake]bool{}
+	for _, l := range archived {
+		switch {
+		case l.err != nil:
+			_ = g.excuse(l.err, locationOf(l.parent), kindThread) // it is excusable
+		case l.hasGap:
+			g.leaveOut(locationOf(l.parent), kindThread, "more than a page of them were archived at the same moment: some may be missing")
+		case l.isPublic:
+			g.hasAllThreads[l.parent.ID] = true
+		}
+	}
+	return found.byID, g.listThreads(ctx, active, found)
+}
+
+func (g *Guild) fetchThreads(ctx context.Context) error {
+	var lists []*threadList
+	parents := map[discord.Snowflake]discord.Channel{}
 	for _, c := range g.channels {
 		if !hasThreads(c.Type) || g.unreadable[c.ID] {
 			continue
 		}
 		parents[c.ID] = c
 		archived := "/channels/" + c.ID.String() + "/threads/archived/"
-		var err error
 		if g.source.History {
-			err = g.listThreads(ctx, archived+"public?limit=100", found)
+			lists = append(lists, &threadList{route: archived + "public?limit=100", parent: &c, isPublic: true})
 		}
-		if err == nil && c.Type == discord.ChannelText {
-			err = g.listThreads(ctx, archived+"private?limit=100", found)
-		}
-		if err := g.excuse(err, locationOf(&c), kindThread); err != nil {
-			return err
+		if c.Type == discord.ChannelText {
+			lists = append(lists, &threadList{route: archived + "private?limit=100", parent: &c})
 		}
 	}
-	err := g.listThreads(ctx, g.route("/threads/active"), found)
+	found, err := g.findThreads(ctx, lists)
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(found))) {
 		thread := found[id]
 		switch parent, hasParent := parents[thread.ParentID]; {
@@ -85,33 +138,28 @@ func (g *Guild) fetchThreads(ctx context.Context) error {
 	return err
 }
 
-func (g *Guild) listThreads(ctx context.Context, route string, found map[discord.Snowflake]discord.Channel) error {
+func (g *Guild) listThreads(ctx context.Context, l *threadList, found *foundThreads) error {
 	var before discord.Time
-	for query := ""; len(found) <= maxThreads; query = "&before=" + url.QueryEscape(protocol.Instant(before).String()) {
+	for query := ""; ; query = "&before=" + url.QueryEscape(protocol.Instant(before).String()) {
 		var page struct {
 			Threads []discord.Channel
 			HasMore bool `json:"has_more"`
 		}
-		if err := g.client.Get(ctx, route+query, &page); err != nil {
+		if err := g.client.Get(ctx, l.route+query, &page); err != nil {
 			return err
 		}
-		var oldest discord.Time
-		for _, thread := range page.Threads {
-			if thread.Thread != nil {
-				found[thread.ID], oldest = thread, thread.Metadata.ArchiveTimestamp
-			}
-		}
-		switch {
-		case !page.HasMore || oldest == 0 || before != 0 && oldest > before:
+		switch oldest, err := found.add(page.Threads); {
+		case err != nil || !page.HasMore:
+			return err
+		case oldest == 0 || before != 0 && oldest > before:
+			l.hasGap = true
 			return nil
 		case before == 0 || oldest+1 < before: // the next page may have more of the same millisecond
 			before = oldest + 1
 		default:
-			before--
-			g.leaveOut(route, kindThread, "more than a page of them were archived at the same moment: some may be missing")
+			before, l.hasGap = before-1, true
 		}
 	}
-	return fmt.Errorf("the server has more than %d threads", maxThreads)
 }
 
 // addReaders passes on the members of a private thread.

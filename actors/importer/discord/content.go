@@ -14,14 +14,15 @@ import (
 
 // content collects what a message shows.
 type content struct {
-	reader   *placeReader
-	id       string // of the message
-	mentions []mentioned
-	text     *text
-	emoji    []emoji // the custom emoji in its text
-	files    []importer.File
-	pictures []importer.Picture // of the embeds and stickers in extra
-	extra    protocol.MessageExtra
+	reader    *placeReader
+	id        string // of the message
+	mentions  []mentioned
+	text      *text
+	emoji     []emoji // the custom emoji in its text
+	files     []importer.File
+	pictures  []importer.Picture // of the embeds and stickers in extra
+	extra     protocol.MessageExtra
+	previewed []*embedPicture // the videos and images of its link previews
 }
 
 func (r *placeReader) newContent(m *message, mentions []mentioned, used []emoji) *content {
@@ -37,7 +38,7 @@ func (c *content) addAll(m *message) bool {
 	c.addFiles(m.Attachments)
 	c.addEmbeds(m.Embeds, m.Content, !m.Author.IsBot)
 	c.addStickers(m.Stickers)
-	c.extra.Poll = m.poll
+	c.extra.Poll, c.extra.Components = m.poll, m.buttons
 	var forwardedText, fileName, pictureName string
 	if m.ForwardedMessage != nil {
 		forwardedText = c.addForwarded(m.ForwardedMessage, m.Reference)
@@ -48,7 +49,7 @@ func (c *content) addAll(m *message) bool {
 	if len(c.pictures) > 0 {
 		pictureName = c.pictures[0].File.Name
 	}
-	return strings.TrimSpace(cmp.Or(ownText, forwardedText, fileName, c.describeExtra(), pictureName)) != ""
+	return len(m.buttons) > 0 || strings.TrimSpace(cmp.Or(ownText, forwardedText, fileName, c.describeExtra(), pictureName)) != ""
 }
 
 // addMarkdown adds text that somebody wrote. It returns the same text as a plain string, with mentions as names.

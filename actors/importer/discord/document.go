@@ -56,7 +56,9 @@ type (
 		ForwardedMessage *forwarded      `json:"forwardedMessage"`
 		Interaction      *interaction    `json:"interaction"`
 
-		poll *protocol.Poll // only from the API
+		// Only from the API.
+		poll    *protocol.Poll
+		buttons []protocol.ActionRow
 	}
 
 	user struct {
@@ -130,9 +132,11 @@ type (
 		Author      embedAuthor     `json:"author"`
 		Thumbnail   *embedPicture   `json:"thumbnail"`
 		Image       *embedPicture   `json:"image"`
+		Video       *embedPicture   `json:"video"`
 		Images      json.RawMessage `json:"images"` // the first one repeats Image
 		Footer      embedFooter     `json:"footer"`
 		Fields      json.RawMessage `json:"fields"`
+		Type        string          `json:"type"` // only from the API
 	}
 
 	embedAuthor struct {

@@ -33,7 +33,11 @@ func (c *content) addEmbeds(list json.RawMessage, text string, isFromPerson bool
 	}
 	finder := newPreviewFinder(text, markup.LinksOf(c.parseMarkdown(text)), embeds, isFromPerson)
 	for _, exported := range embeds {
-		if link, isPreview := finder.linkOf(&exported); isPreview {
+		link, isPreview := finder.linkOf(&exported)
+		if keepsVideo := isPreview && (exported.isGIF() || attachmentLink.MatchString(link)); exported.Video != nil && !keepsVideo {
+			c.reader.reportRepair(c.id, "an embed has a video: left out")
+		}
+		if isPreview {
 			c.addPreview(exported, link)
 			continue
 		}

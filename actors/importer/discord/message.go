@@ -108,6 +108,7 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 	if hasExtra || len(c.pictures) > 0 {
 		converted.Extra = &c.extra // at full length: the core adds the pictures first and shortens the extra afterwards
 	}
+	converted.LinkedFiles = c.linkedFiles(converted.Links())
 	if r.place.isDirect() {
 		converted.Conversation = r.place.destination()
 	} else {

@@ -3,6 +3,7 @@ package discord
 import (
 	"bytes"
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -53,6 +54,13 @@ func (f *previewFinder) linkOf(e *embed) (link string, isPreview bool) {
 	return link, true
 }
 
+var gifProvider = regexp.MustCompile(`^https://([\w-]+\.)?(tenor|giphy|klipy)\.com/`)
+
+// isGIF reports whether Discord plays the video like a GIF. Exports don't have the type.
+func (e *embed) isGIF() bool {
+	return e.Video != nil && (e.Type == "gifv" || gifProvider.MatchString(e.URL))
+}
+
 func (c *content) addPreview(exported embed, link string) {
 	if link == "" {
 		c.reader.reportRepair(c.id, "the link of a preview is in a spoiler, in code, or uncertain: only the link is imported")
@@ -63,6 +71,11 @@ func (c *content) addPreview(exported embed, link string) {
 		return
 	}
 	preview := protocol.Embed{Link: link, Author: exported.Author.Name, Title: exported.Title, Description: exported.Description}
+	c.previewed = append(c.previewed, cmp.Or(exported.Video, exported.Image, exported.Thumbnail, &embedPicture{}))
+	if exported.isGIF() {
+		preview = protocol.Embed{Link: link}
+		c.addPicture(importer.PreviewVideo, len(c.extra.Embeds), "GIF", exported.Video.URL)
+	}
 	// Discord calls the image of a page a thumbnail, and also the image to which a link leads.
 	if isImageLink := preview.Title == "" && preview.Description == ""; isImageLink || exported.Image != nil {
 		preview.Image = c.addEmbedPicture(importer.EmbedImage, cmp.Or(exported.Image, exported.Thumbnail))

@@ -17,7 +17,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 	r.wantReports(t,
 		in+`fields | the field "poll" of messages is not imported`,
 		in+`fields | the field with another name of messages is not imported`,
-		in+`fields | the field "embeds.video" of messages is not imported`,
+		in+`repaired messages | an embed has a video: left out`,
 		in+"repaired messages | an embed has several images: only the first is imported",
 		`general.json | fields | the field "events" of exported files is not imported`,
 		"old.html | exported files | nothing that is imported uses it")

@@ -64,5 +64,7 @@ func (t *task) storeProgress(ctx context.Context) (hasClaim bool, err error) {
 	if p == nil { // the task has not begun its first phase, in which it copies the uploaded parts into one file
 		p = &protocol.ImportProgress{Phase: phaseCopying}
 	}
-	return importdb.ExtendClaim(ctx, t.Target.DB, t.ID, t.workerID, *p)
+	shown := *p
+	shown.WaitSeconds = int64(t.wait.Left().Seconds())
+	return importdb.ExtendClaim(ctx, t.Target.DB, t.ID, t.workerID, shown)
 }

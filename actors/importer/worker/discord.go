@@ -2,6 +2,7 @@ package worker
 
 import (
 	"context"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 )
@@ -13,7 +14,9 @@ func (t *task) openDiscord(ctx context.Context, _ string) (job importer.Job, clo
 	if err != nil {
 		return job, nil, t.explain(err)
 	}
-	source, err := t.DiscordReader.Open(ctx, *t.Discord, token)
+	reader := t.DiscordReader
+	reader.OnWait = func(until time.Time) { t.wait.Extend(until) }
+	source, err := reader.Open(ctx, *t.Discord, token)
 	if err == nil {
 		job, err = importer.NewJob(ctx, source, importer.Options{DB: t.Target.DB})
 	}

@@ -37,6 +37,7 @@ type task struct {
 
 	log      *slog.Logger
 	progress atomic.Pointer[protocol.ImportProgress]
+	wait     importer.Wait
 }
 
 // showPhase sets the phase that clients see. It returns a function that updates the progress within that phase: share
@@ -45,7 +46,10 @@ func (t *task) showPhase(phase string) func(importer.Progress) {
 	t.progress.Store(&protocol.ImportProgress{Phase: phase})
 	return func(p importer.Progress) {
 		seconds := int64(p.Remaining.Seconds())
-		t.progress.Store(&protocol.ImportProgress{Phase: cmp.Or(p.Phase, phase), Share: min(p.Share, 1), SecondsLeft: seconds})
+		t.progress.Store(&protocol.ImportProgress{
+			Phase: cmp.Or(p.Phase, phase), Share: min(p.Share, 1), SecondsLeft: seconds,
+			TotalShare: p.TotalShare, TotalSecondsLeft: int64(p.TotalRemaining.Seconds()),
+		})
 	}
 }
 

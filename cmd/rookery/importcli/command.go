@@ -60,6 +60,10 @@ func (c Command) Run(ctx context.Context, target importer.Target, job importer.J
 	}
 	fmt.Fprintln(c.Out)
 	err = writeResult(c.Out, result)
+	writeDeleted(c.Out, result)
+	if result.Missing > 0 {
+		err = errors.Join(err, fmt.Errorf("the import is incomplete (failed downloads: %d): run it again later", result.Missing))
+	}
 	if job.Damage != nil {
 		if damage := job.Damage(); damage != nil {
 			err = errors.Join(err, fmt.Errorf("only a part of the export was imported, and importing the intact file adds the rest: %w", damage))

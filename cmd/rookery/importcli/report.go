@@ -54,6 +54,16 @@ func writeExpiring(out io.Writer, e protocol.ImportExpiry) {
 	}
 }
 
+func writeDeleted(out io.Writer, result protocol.ImportResult) {
+	if result.Removed > 0 {
+		fmt.Fprintf(out, "\nMessages that were deleted on Discord, and are now removed here: %d\n", result.Removed)
+	}
+	if result.Removable > 0 {
+		fmt.Fprintf(out, "\nMessages that were deleted on Discord, but are still here: %d\n"+
+			"To remove them, import again with --remove-deleted.\n", result.Removable)
+	}
+}
+
 // writeResult prints a table, and the reasons below it.
 func writeResult(out io.Writer, result protocol.ImportResult) error {
 	table := newTable(out)

@@ -36,6 +36,9 @@ func (s *statusLine) show(p importer.Progress) {
 	}
 	s.updated = time.Now()
 	line := fmt.Sprintf("%s: %d%%", importer.Printable(p.Step), int(100*p.Share))
+	if p.TotalShare > 0 {
+		line, p.Remaining = fmt.Sprintf("%s; in all %d%%", line, int(100*p.TotalShare)), p.TotalRemaining
+	}
 	if p.Remaining > 0 {
 		line += ", about " + p.Remaining.Round(time.Second).String() + " left"
 	}
@@ -49,5 +52,17 @@ func (s *statusLine) show(p importer.Progress) {
 func (s *statusLine) clear() {
 	if s.isTerminal {
 		fmt.Fprint(s.out, eraseLine)
+	}
+}
+
+// ShowWaits returns a function that says how long an import waits for Discord. It is safe for concurrent use.
+func ShowWaits(out *os.File) func(until time.Time) {
+	wait, status := new(importer.Wait), newStatusLine(out)
+	return func(until time.Time) {
+		if wait.Extend(until) {
+			status.clear()
+			fmt.Fprintf(out, "Discord is limiting requests or unavailable. Continuing in %s, at %s.\n",
+				wait.Left().Round(time.Second), until.Format(time.TimeOnly))
+		}
 	}
 }

@@ -18,10 +18,11 @@ type refusal struct {
 }
 
 var (
-	unauthorized  = refusal{http.StatusUnauthorized, 0, "401: Unauthorized"}
-	missingAccess = refusal{http.StatusForbidden, 50001, "Missing Access"}
-	unknown       = refusal{http.StatusNotFound, 10004, "Unknown"}
-	badLimit      = refusal{http.StatusBadRequest, 50035, "Invalid Form Body"}
+	unauthorized   = refusal{http.StatusUnauthorized, 0, "401: Unauthorized"}
+	missingAccess  = refusal{http.StatusForbidden, 50001, "Missing Access"}
+	unknown        = refusal{http.StatusNotFound, 10004, "Unknown"}
+	unknownMessage = refusal{http.StatusNotFound, 10008, "Unknown Message"}
+	badLimit       = refusal{http.StatusBadRequest, 50035, "Invalid Form Body"}
 )
 
 func answer(w http.ResponseWriter, body any) {
@@ -151,14 +152,18 @@ func (s *Server) listMessages(r *http.Request, c *Channel) any {
 }
 
 func (s *Server) partOfMessage(r *http.Request, c *Channel) any {
-	i := slices.IndexFunc(c.Messages, func(m *Message) bool { return m.ID == idOf(r.PathValue("message")) })
-	switch {
-	case i < 0:
-		return unknown
-	case r.PathValue("emoji") != "":
-		return page(r, c.Messages[i].Reactions[r.PathValue("emoji")], 100, s.user)
-	case r.PathValue("answer") != "":
-		return Object{"users": page(r, c.Messages[i].Voters[idOf(r.PathValue("answer"))-1], 100, s.user)}
+	i, isFound := sort.Find(c.Filler+len(c.Messages), func(i int) int {
+		return cmp.Compare(idOf(r.PathValue("message")), s.messageAt(c, i).ID)
+	})
+	if !isFound {
+		return unknownMessage
 	}
-	return s.message(c, c.Messages[i], false /* expired */)
+	m := s.messageAt(c, i)
+	switch {
+	case r.PathValue("emoji") != "":
+		return page(r, m.Reactions[r.PathValue("emoji")], 100, s.user)
+	case r.PathValue("answer") != "":
+		return Object{"users": page(r, m.Voters[idOf(r.PathValue("answer"))-1], 100, s.user)}
+	}
+	return s.message(c, m, false /* expired */)
 }

@@ -83,6 +83,7 @@ type Channel struct {
 
 	Filler   int        // plain messages, one a second after the channel's creation, which take no memory
 	Messages []*Message // the later ones, by ID
+	Reacted  int        // of 100 filler messages, this many have a reaction
 
 	ArchivedAt ID // of a thread; 0: active
 	IsLocked   bool
@@ -124,5 +125,10 @@ func (g *Guild) messageAt(c *Channel, i int) *Message {
 		return c.Messages[i-c.Filler]
 	}
 	id := c.ID + ID((i+1)*1000<<22+slices.Index(g.Channels, c)+1)
-	return &Message{ID: id, Author: g.Members[i%len(g.Members)].ID, Content: fmt.Sprintf("message %d says something of ordinary length, as people do", i)}
+	m := &Message{ID: id, Author: g.Members[i%len(g.Members)].ID}
+	m.Content = fmt.Sprintf("message %d says something of ordinary length, as people do", i)
+	if i*c.Reacted%100 < c.Reacted {
+		m.Reactions = map[string][]ID{"👍": {g.Owner}}
+	}
+	return m
 }

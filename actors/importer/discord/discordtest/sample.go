@@ -79,3 +79,14 @@ func sampleMessages(emoji ID) []*Message {
 		{ID: IDAt(1008), Author: Leo, Content: "Odd fields", More: Object{"edited_timestamp": "never", "flags": "none"}},
 	}
 }
+
+// Archive returns Sample with other channels. They have 20 reactions per 100 messages, as real ones do.
+func Archive(channels, messages int) *Guild {
+	g := Sample()
+	g.Channels = nil
+	for i := range channels {
+		c := &Channel{ID: IDAt(100 + i), Name: fmt.Sprint("channel-", i), Filler: (messages + i) / channels, Reacted: 20}
+		g.Channels = append(g.Channels, c)
+	}
+	return g
+}

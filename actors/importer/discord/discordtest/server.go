@@ -39,6 +39,9 @@ type Server struct {
 	// IsRough makes buckets small, lets links expire, and fails some requests with status 429 or 502 or a broken connection.
 	IsRough   bool
 	OnRequest func(r *http.Request) // may be nil
+	// Intercept may delay a request, or answer it in the fake's place. Unlike OnRequest, it runs concurrently. It may be nil.
+	Intercept func(w http.ResponseWriter, r *http.Request) (isAnswered bool)
+	Latency   time.Duration
 
 	Requests   int
 	Violations []string // of Discord's rules, or of ours about the token
@@ -46,13 +49,13 @@ type Server struct {
 	mu           sync.Mutex
 	servers      []*httptest.Server
 	buckets      map[string]*bucket
-	blockedUntil time.Time
-	grants       map[string]ID // codes and access tokens
+	blockedUntil map[string]time.Time // by URL, because other requests may be on their way already
+	grants       map[string]ID        // codes and access tokens
 }
 
 // Start starts a Server. The caller must call Close.
 func Start(g *Guild) *Server {
-	s := &Server{Guild: g, buckets: map[string]*bucket{}, grants: map[string]ID{}}
+	s := &Server{Guild: g, buckets: map[string]*bucket{}, grants: map[string]ID{}, blockedUntil: map[string]time.Time{}}
 	routes := http.NewServeMux()
 	s.addAPI(routes)
 	s.addOAuth(routes)
@@ -62,6 +65,12 @@ func Start(g *Guild) *Server {
 
 func (s *Server) listen(serve http.HandlerFunc) string {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		s.mu.Lock()
+		intercept, latency := s.Intercept, s.Latency
+		s.mu.Unlock()
+		if time.Sleep(latency); intercept != nil && intercept(w, r) {
+			return
+		}
 		s.Edit(func() {
 			if s.Requests++; s.OnRequest != nil {
 				s.OnRequest(r)
@@ -115,12 +124,12 @@ func (s *Server) violate(r *http.Request, rule string) {
 
 func (s *Server) roughen(serve http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		if time.Now().Before(s.blockedUntil) {
+		if time.Now().Before(s.blockedUntil[r.RequestURI]) {
 			s.violate(r, "it ignores retry_after")
 		}
 		switch {
 		case s.IsRough && s.Requests%23 == 0:
-			s.blockedUntil = time.Now().Add(150 * time.Millisecond)
+			s.blockedUntil[r.RequestURI] = time.Now().Add(150 * time.Millisecond)
 			w.Header().Set("Retry-After", "1")
 			reply(w, http.StatusTooManyRequests, Object{"message": "You are being rate limited.", "retry_after": 0.15, "global": true})
 		case s.IsRough && s.Requests%19 == 0:

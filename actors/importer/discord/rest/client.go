@@ -19,9 +19,8 @@ import (
 )
 
 const (
-	maxResponseBytes         = 32 << 20
-	silenceTimeout           = time.Minute // without a byte of the response
-	firstPause, longestPause = 100 * time.Millisecond, 30 * time.Second
+	maxResponseBytes = 32 << 20
+	silenceTimeout   = time.Minute // without a byte of the response
 )
 
 // dispensable matches the routes whose failure must not hold up an import.
@@ -29,16 +28,18 @@ var dispensable = regexp.MustCompile(`/reactions/|/(onboarding|scheduled-events|
 
 // Client reads as one bot.
 type Client struct {
-	site     discord.Site
-	token    string // empty: anonymous
-	patience time.Duration
-	http     http.Client
-	limits   limits
+	site            discord.Site
+	token           string // empty: anonymous
+	http            http.Client
+	limits          *limits
+	api, cdn, media host
 }
 
-// NewClient returns a Client that repeats a failing request until patience has passed.
-func NewClient(site discord.Site, token string, patience time.Duration) *Client {
-	c := &Client{site: site, token: token, patience: patience, limits: newLimits()}
+// NewClient returns a Client for the bot with this token.
+func NewClient(site discord.Site, token string, retry Retry) *Client {
+	retry.FirstPause = cmp.Or(retry.FirstPause, defaultFirstPause)
+	c := &Client{site: site, token: token, limits: newLimits()}
+	c.api.Retry, c.cdn.Retry, c.media.Retry = retry, retry, retry
 	c.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	return c
 }
@@ -57,26 +58,32 @@ func (r *Refusal) Error() string {
 // IsInaccessible reports whether the bot may not read something, or it was deleted or is broken.
 func IsInaccessible(err error) bool {
 	r, ok := errors.AsType[*Refusal](err)
-	return ok && (r.Code != 0 || r.Status == http.StatusNotFound && r.Message != "" || r.Status >= http.StatusInternalServerError)
+	return ok && (r.Code != 0 || r.Status == http.StatusNotFound && r.Message != "") || errors.Is(err, importer.ErrUnavailable)
+}
+
+// IsForbidden reports whether the bot lacks a permission.
+func IsForbidden(err error) bool {
+	r, ok := errors.AsType[*Refusal](err)
+	return ok && r.Code != 0 && r.Status == http.StatusForbidden
 }
 
 // Get decodes the reply of a route, such as /channels/1/messages?limit=100.
 func (c *Client) Get(ctx context.Context, route string, reply any) error {
 	var body bytes.Buffer
-	badResponses := 0
-	err := c.retry(ctx, func() error {
-		if err := c.limits.wait(ctx, route); err != nil {
+	err := c.api.retry(ctx, func() error {
+		release, err := c.limits.acquire(ctx, route, &c.api)
+		if err != nil {
 			return err
 		}
+		defer release()
 		body.Reset()
 		status, header, err := c.get(ctx, c.site.API(route), c.token, &body, maxResponseBytes)
-		c.limits.update(route, header)
-		if status >= http.StatusInternalServerError && dispensable.MatchString(route) {
-			if badResponses++; badResponses == maxBadResponses {
-				return &Refusal{Status: status}
-			}
+		err = cmp.Or(err, c.api.errorOf(status, header, body.Bytes()))
+		c.limits.update(route, header, err)
+		if status >= http.StatusInternalServerError && !isRateLimit(err) && dispensable.MatchString(route) {
+			return importer.ErrUnavailable
 		}
-		return cmp.Or(err, errorOf(status, header, body.Bytes()))
+		return err
 	})
 	if r, ok := errors.AsType[*Refusal](err); ok && r.Status == http.StatusUnauthorized {
 		return protocol.ErrDiscordToken
@@ -90,38 +97,22 @@ func (c *Client) Get(ctx context.Context, route string, reply any) error {
 	return nil
 }
 
-func errorOf(status int, header http.Header, body []byte) error {
+// errorOf also pauses the host if the response says so.
+func (h *host) errorOf(status int, header http.Header, body []byte) error {
 	switch {
 	case status == http.StatusOK:
 		return nil
-	case status == http.StatusTooManyRequests:
-		return rateLimitOf(header, body)
+	case status == http.StatusTooManyRequests,
+		status == http.StatusServiceUnavailable && parseSeconds(header.Get("Retry-After")) > h.longWait():
+		limited := rateLimitOf(header, body)
+		h.pause(time.Duration(limited))
+		return limited
 	case status >= http.StatusInternalServerError:
 		return fmt.Errorf("status %d", status)
 	}
 	refusal := &Refusal{Status: status}
 	_ = json.Unmarshal(body, refusal) // it may be a page
 	return refusal
-}
-
-// retry repeats an attempt until it succeeds or is refused.
-func (c *Client) retry(ctx context.Context, attempt func() error) error {
-	deadline := time.Now().Add(c.patience)
-	for pause := firstPause; ; pause = min(2*pause, longestPause) {
-		err := attempt()
-		_, isRefused := errors.AsType[*Refusal](err)
-		if err == nil || isRefused || isAboutDisk(err) {
-			return err
-		}
-		limited, _ := errors.AsType[rateLimit](err)
-		wait := max(pause, time.Duration(limited))
-		if time.Until(deadline) < wait { // as text, because callers would take a network error for one of Postgres
-			return cmp.Or(ctx.Err(), fmt.Errorf("%w (%s)", importer.ErrUnreachable, err.Error()))
-		}
-		if err := sleep(ctx, wait); err != nil {
-			return err
-		}
-	}
 }
 
 // get copies at most limit bytes of a response. The status is 0 if there is none.
@@ -152,12 +143,4 @@ type keepAlive struct{ silence *time.Timer }
 func (k keepAlive) Write(p []byte) (int, error) {
 	k.silence.Reset(silenceTimeout)
 	return len(p), nil
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
-	}
-	return ctx.Err()
 }

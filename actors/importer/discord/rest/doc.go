@@ -3,5 +3,6 @@
 //
 // # Concurrency
 //
-// Only one goroutine may use a Client.
+// A Client is safe for concurrent use. The requests about one channel or guild go one at a time, because Discord limits
+// them together.
 package rest

@@ -20,9 +20,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxBadResponses is how often a server that does answer may fail, before a file or a dispensable route counts as lost.
-const maxBadResponses = 6
-
 // File is a file on one of Discord's file servers.
 type File struct {
 	IsMedia     bool   // it is on Site.Media instead of Site.CDN
@@ -60,11 +57,13 @@ func (c *Client) Open(ctx context.Context, file string) (io.ReadCloser, error) {
 	}
 	_ = os.Remove(temporary.Name()) // it lasts until it is closed, and not beyond a crash
 	err = c.download(ctx, f, temporary)
-	if _, isRefused := errors.AsType[*Refusal](err); isRefused && strings.Contains(f.Query, "ex=") {
+	if _, isRefused := errors.AsType[*Refusal](err); isRefused && f.Message != "" && strings.Contains(f.Query, "ex=") {
 		var message any
 		if err = c.Get(ctx, f.Message, &message); err == nil {
 			f.Query = queryOf(f.Path, message)
 			err = c.download(ctx, f, temporary)
+		} else if IsForbidden(err) {
+			err = importer.ErrUnavailable
 		} else if !IsInaccessible(err) {
 			err = fmt.Errorf("%w: %w", importer.ErrUnreachable, err)
 		}
@@ -84,24 +83,28 @@ func isAboutDisk(err error) bool {
 }
 
 func (c *Client) download(ctx context.Context, f File, to *os.File) error {
-	host, badResponses := c.site.CDN, 0
+	address, from, failures := c.site.CDN, &c.cdn, 0
 	if f.IsMedia {
-		host = c.site.Media
+		address, from = c.site.Media, &c.media
 	}
+	address = strings.TrimSuffix(address+f.Path+"?"+f.Query, "?")
 	isProxied := strings.HasPrefix(f.Path, "/external/") // from a website, which may be long gone
-	return c.retry(ctx, func() error {
-		if err := to.Truncate(0); err != nil {
+	return from.retry(ctx, func() error {
+		if err := cmp.Or(from.awaitResume(ctx), to.Truncate(0)); err != nil {
 			return err
 		}
 		content := disk.KeepReserve(os.TempDir(), io.NewOffsetWriter(to, 0))
-		status, header, err := c.get(ctx, strings.TrimSuffix(host+f.Path+"?"+f.Query, "?"), "" /* token */, content, protocol.MaxUpload+1)
-		if isAboutDisk(err) {
-			return err
-		}
-		if err = cmp.Or(err, errorOf(status, header, nil)); err != nil && (isProxied || status != 0 && status != http.StatusTooManyRequests) {
-			if badResponses++; badResponses == maxBadResponses || isProxied && badResponses > 1 && status != http.StatusTooManyRequests {
+		status, header, err := c.get(ctx, address, "" /* token */, content, protocol.MaxUpload+1)
+		err = cmp.Or(err, from.errorOf(status, header, nil))
+		_, isRefused := errors.AsType[*Refusal](err)
+		switch {
+		case err == nil || isRefused || isRateLimit(err) || isAboutDisk(err):
+		case isProxied && status != http.StatusServiceUnavailable && status != http.StatusOK:
+			if failures++; failures > 1 {
 				return &Refusal{Status: status}
 			}
+		case status != 0:
+			return importer.ErrUnavailable
 		}
 		return err
 	})

@@ -1,11 +1,12 @@
 import { X } from "lucide";
+import { useState } from "preact/hooks";
 import { shownSize } from "../attachment/size";
 import { Cover, isCovered } from "../attachment/spoiler";
 import { viewPictures } from "../attachment/viewer";
 import { Link } from "../markdown/link";
 import { fileUrl, previewUrl } from "../parts/avatar";
 import { IconButton } from "../parts/button";
-import { freezeForLessMotion } from "../parts/freeze";
+import { freezeForLessMotion, wantsLessMotion } from "../parts/freeze";
 import { openDialog } from "../parts/open";
 import { useBrokenImages } from "../parts/retry-image";
 import { channelOf } from "../state/channel";
@@ -25,7 +26,13 @@ export function Preview({ embed, message }: { embed: Embed; message: Message }) 
   const [broken, onError] = useBrokenImages(); // a retention period deletes images before their messages
   const hasExpired = broken.length > 0;
   const host = hostOf(link);
-  const large = image?.fileId && !hasExpired && <LargeImage image={image} link={link} onError={onError} />;
+  const [cantPlay, setCantPlay] = useState(false);
+  const video = !cantPlay && message.attachments.find(({ id }) => id === embed.videoId);
+  const large = video ? (
+    <Loop video={video} embed={embed} onError={() => setCantPlay(true)} />
+  ) : (
+    image?.fileId && !hasExpired && <LargeImage image={image} link={link} onError={onError} />
+  );
   const remove = mayRemove(message) && (
     <IconButton
       icon={X}
@@ -88,6 +95,28 @@ function mayRemove({ authorId, channelId }: Message): boolean {
   const channel = channelOf(channelId ?? "");
   const mayModerate = channel && (may("DELETE_ANY_MESSAGE", channel) || may("DELETE_MESSAGE", channel));
   return authorId === me.value?.id || !!mayModerate;
+}
+
+/** A video that plays like a GIF. Browsers pause it while it's out of sight. */
+function Loop({ video, embed: { image, link }, onError }: { video: Attachment; embed: Embed; onError: () => void }) {
+  const [width, height] = shownSize(
+    video.width ? video : { width: image?.width ?? null, height: image?.height ?? null },
+    3 / 2,
+  );
+  return (
+    <video
+      class={css.loop}
+      style={{ width: `${width}px`, aspectRatio: `${width} / ${height}` }}
+      src={fileUrl(video.id)}
+      aria-label={text.preview.image(hostOf(link))}
+      autoplay={!wantsLessMotion()}
+      controls={wantsLessMotion()}
+      loop
+      muted
+      playsInline
+      onError={onError}
+    />
+  );
 }
 
 /** It has its size before it loads, and a click opens the viewer. */

@@ -100,11 +100,21 @@ function ImportForm({ bot, latest }: { bot: Connection; latest?: Import }) {
   const [guildId, setGuildId] = useState(latest?.discord?.guildId);
   const [wantsHistory, setWantsHistory] = useState(!!latest?.discord?.history);
   const [reread, setReread] = useState(false);
+  const [reactions, setReactions] = useState(!latest?.discord?.skipReactions);
+  const [removeDeleted, setRemoveDeleted] = useState(false);
   const guild = bot.guilds.find(({ id }) => id === guildId) ?? bot.guilds[0];
   if (!guild) return null;
   const texts = text.imports.moving;
   const history = wantsHistory && bot.hasContentIntent;
-  const preview = () => importFromDiscord({ token: bot.token, guildId: guild.id, history, reread: history && reread });
+  const preview = () =>
+    importFromDiscord({
+      token: bot.token,
+      guildId: guild.id,
+      history,
+      reread: history && reread,
+      skipReactions: history && !reactions,
+      removeDeleted: history && reread && removeDeleted,
+    });
 
   return (
     <Form submit={preview}>
@@ -129,8 +139,24 @@ function ImportForm({ bot, latest }: { bot: Connection; latest?: Import }) {
               disabled={!bot.hasContentIntent}
               onChange={setWantsHistory}
             />
-            {history && latest?.state === "DONE" && (
+            {history && (
+              <SwitchRow
+                label={texts.reactions}
+                hint={texts.reactionsHint}
+                checked={reactions}
+                onChange={setReactions}
+              />
+            )}
+            {history && (
               <SwitchRow label={texts.reread} hint={texts.rereadHint} checked={reread} onChange={setReread} />
+            )}
+            {history && reread && (
+              <SwitchRow
+                label={texts.removeDeleted}
+                hint={texts.removeDeletedHint}
+                checked={removeDeleted}
+                onChange={setRemoveDeleted}
+              />
             )}
           </Rows>
           <FormActions>

@@ -5,7 +5,7 @@ import { Confirm } from "../settings/confirm";
 import { deleteImport } from "../state/import";
 import { exportUploadOf, stopUpload } from "../state/import-upload";
 import { text } from "../text";
-import { bytes, moment } from "../text/format";
+import { bytes, moment, number } from "../text/format";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
 import { platformNames, titleOf } from "./platform";
@@ -19,6 +19,8 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
   const { id, source, name, fileName, fileSize, createdAt, state } = entry;
   const title = titleOf(entry);
   const upload = state === "UPLOADING" ? exportUploadOf(id) : undefined;
+  const { missing, removable, removed } = entry.result ?? {};
+  const shownState = missing ? "incomplete" : (upload?.state ?? state);
   const remove = async () => {
     stopUpload(id);
     await deleteImport(id);
@@ -38,8 +40,8 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
             {moment(createdAt)}
           </small>
         </div>
-        <span class={state === "FAILED" || upload?.state === "failed" ? css.bad : css.state} role="status">
-          {text.imports.states[upload?.state ?? state]}
+        <span class={["FAILED", "failed", "incomplete"].includes(shownState) ? css.bad : css.state} role="status">
+          {text.imports.states[shownState]}
         </span>
         {(state !== "IMPORTING" || entry.discord) && (
           <IconButton icon={Trash2} label={text.imports.delete(title)} onClick={() => setDeleting(true)} />
@@ -47,8 +49,12 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
       </header>
       {state === "UPLOADING" && <UploadProgress entry={entry} upload={upload} />}
       {(state === "CHECKING" || state === "IMPORTING") && <Running entry={entry} />}
+      {state === "READY" && entry.discord?.removeDeleted && <p class={css.error}>{text.imports.moving.willRemove}</p>}
       {state === "READY" && <Ready entry={entry} />}
       {state === "FAILED" && <Stopped entry={entry} />}
+      {!!missing && <p class={css.error}>{text.imports.moving.missing(number(missing))}</p>}
+      {!!removable && <p>{text.imports.moving.removable(number(removable))}</p>}
+      {!!removed && <p>{text.imports.moving.removed(number(removed))}</p>}
       {state === "DONE" && entry.result && <Result result={entry.result} source={source} isOpen={isNewest} />}
       {deleting && (
         <Confirm

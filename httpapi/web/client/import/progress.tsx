@@ -18,14 +18,19 @@ export function Running({ entry }: { entry: Import }) {
   const { progress } = entry;
   const mustWait = imports.value?.some((other) => other.id !== entry.id && isRunning(other));
   if (!progress) return <p class={css.note}>{mustWait ? text.imports.queued : text.common.loading}</p>;
-  const { phase, share, secondsLeft } = progress;
+  const { phase, share, totalShare, waitSeconds } = progress;
+  const secondsLeft = totalShare ? progress.totalSecondsLeft : progress.secondsLeft;
+  const { moving } = text.imports;
   return (
     <>
-      <progress class={css.progress} max={1} value={share} aria-label={titleOf(entry)} />
+      <progress class={css.progress} max={1} value={totalShare ?? share} aria-label={titleOf(entry)} />
       <p class={css.note}>
         {text.imports.phases[phase]}: {percent(share)}
-        {secondsLeft > 0 && `, ${text.imports.left(roughly(secondsLeft))}`}
+        {!!totalShare && `. ${moving.overall(percent(totalShare))}`}
+        {!!secondsLeft && !waitSeconds && `, ${text.imports.left(roughly(secondsLeft))}`}
       </p>
+      {!!waitSeconds && <p>{moving.waiting(roughly(waitSeconds))}</p>}
+      {entry.discord?.history && (phase === "REACTIONS" || phase === "FILES") && <p>{moving.readable}</p>}
     </>
   );
 }

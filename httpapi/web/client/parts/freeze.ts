@@ -1,4 +1,4 @@
-const wantsLessMotion = () =>
+export const wantsLessMotion = () =>
   document.documentElement.dataset.motion === "less" || matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /**

@@ -37,7 +37,8 @@ export const ownSpans = (message: Written) =>
 export function ownAttachments({ attachments, extra }: Message) {
   if (!extra) return attachments;
   const shown = new Set<string | null | undefined>(extra.stickers?.map(({ fileId }) => fileId));
-  for (const { image, thumbnail } of extra.embeds ?? []) shown.add(image?.fileId).add(thumbnail?.fileId);
+  for (const { image, thumbnail, videoId } of extra.embeds ?? [])
+    shown.add(image?.fileId).add(thumbnail?.fileId).add(videoId);
   return attachments.filter(({ id }) => !shown.has(id));
 }
 

@@ -322,7 +322,9 @@ export interface Operations {
   "privateAnswer.list": { in: ListPrivateAnswers; out: Message[] };
   "profile.update": { in: UpdateProfile; out: PublicUser };
   "publication.delete": { in: UnpublishChannel; out: Channel };
+  "publication.question": { in: Record<string, never>; out: ConsentQuestion };
   "publication.set": { in: PublishChannel; out: Channel };
+  "publication.status": { in: GetPublicationStatus; out: PublicationStatus };
   "push.debug": { in: Record<string, never>; out: PushTested };
   "push.devices": { in: Record<string, never>; out: PushDevice[] };
   "push.key": { in: Record<string, never>; out: PushKey };
@@ -836,6 +838,7 @@ export interface AuditChange {
   before?: unknown;
   after?: unknown;
   omitted?: number;
+  previous?: unknown;
 }
 
 export interface AuditEntry {
@@ -1586,6 +1589,10 @@ export interface ConnectionTest {
   nodeId: string;
 }
 
+export interface ConsentQuestion {
+  channelIds: string[];
+}
+
 export interface Console {
   at: string;
   nodeCount: number;
@@ -1689,6 +1696,7 @@ export interface CreateCommunity {
   banner?: string | null;
   template?: "FRIENDS" | "CLUB" | "PUBLIC" | null;
   language?: "en" | "de" | null;
+  discordTemplate?: string | null;
   owned?: boolean | null;
 }
 
@@ -1710,6 +1718,8 @@ export interface CreateDiscordImport {
   guildId?: string;
   history?: boolean;
   reread?: boolean;
+  skipReactions?: boolean;
+  removeDeleted?: boolean;
 }
 
 export interface CreateEmoji {
@@ -2083,6 +2093,9 @@ export interface DiscordSource {
   guildId?: string;
   history?: boolean;
   reread?: boolean;
+  skipReactions?: boolean;
+  removeDeleted?: boolean;
+  consent?: ImportConsent;
 }
 
 export interface DismissNotification {
@@ -2177,6 +2190,7 @@ export interface Embed {
   footerIconUrl?: string;
   link?: string;
   site?: string;
+  videoId?: string;
 }
 
 export interface EmbedField {
@@ -2652,6 +2666,10 @@ export interface GetPresences {
 export interface GetPublicSettings {
 }
 
+export interface GetPublicationStatus {
+  id: string;
+}
+
 export interface GetRaidProtection {
   communityId: string;
 }
@@ -2761,6 +2779,11 @@ export interface Import {
   discord?: DiscordSource;
 }
 
+export interface ImportConsent {
+  permissions?: string;
+  withheld?: string;
+}
+
 export interface ImportCount {
   kind: string;
   count: number;
@@ -2773,16 +2796,21 @@ export interface ImportExpiry {
 
 export interface ImportPreview {
   damage: string;
+  isSampled?: boolean;
   misplaced: number;
   misplacedIn: string[];
   reasons: ImportReason[];
   expiring?: ImportExpiry;
+  permissions?: PermissionReview;
 }
 
 export interface ImportProgress {
-  phase: "COPYING" | "CHECKING" | "IMPORTING" | "STRUCTURE" | "FETCHING";
+  phase: "COPYING" | "CHECKING" | "IMPORTING" | "STRUCTURE" | "FETCHING" | "REACTIONS" | "FILES";
   share: number;
   secondsLeft: number;
+  totalShare?: number;
+  totalSecondsLeft?: number;
+  waitSeconds?: number;
 }
 
 export interface ImportReason {
@@ -2798,6 +2826,10 @@ export interface ImportResult {
   kinds: ImportedKind[];
   reasons: ImportReason[];
   expiring?: ImportExpiry;
+  missing?: number;
+  removable?: number;
+  removed?: number;
+  permissions?: PermissionReview;
 }
 
 export interface ImportedKind {
@@ -2829,6 +2861,7 @@ export interface InstanceSettings {
   logRetentionDays: number | null;
   allowsPublishing?: boolean;
   publicContact?: string;
+  visitorsPerDay?: number;
 }
 
 export interface InstanceStats {
@@ -3668,7 +3701,7 @@ export interface MessageExtra {
   poll?: Poll;
   endedPoll?: EndedPoll;
   call?: CallSummary;
-  announces?: "JOIN" | "POLL_RESULTS" | "CALL";
+  announces?: "JOIN" | "POLL_RESULTS" | "CALL" | "PIN";
 }
 
 export interface MessagePage {
@@ -3850,9 +3883,11 @@ export interface NamedThread {
   tagIds?: string[];
   locked?: boolean;
   solved?: boolean;
+  answerId?: string;
   creatorId?: string;
   emptied?: boolean;
   automatic?: boolean;
+  untilReply?: boolean;
   namedBy?: string;
   namedAt?: string;
 }
@@ -4080,6 +4115,15 @@ export interface PendingRetention {
   changedBy: string | null;
 }
 
+export interface PermissionChange {
+  kind: "ROLE" | "ORDER" | "OVERRIDE" | "PRIVATE" | "PUBLIC";
+  place: string;
+  target: string;
+  allow?: string[];
+  deny?: string[];
+  inherit?: string[];
+}
+
 export interface PermissionDecision {
   action: string;
   allowed: boolean;
@@ -4093,6 +4137,15 @@ export interface PermissionExplanation {
   decisions: PermissionDecision[];
 }
 
+export interface PermissionReview {
+  isLocked: boolean;
+  code: string;
+  isAccepted: boolean;
+  changes: PermissionChange[];
+  unlisted: number;
+  withheld: string[];
+}
+
 export interface PinDirect {
   id: string;
   messageId: string;
@@ -4102,6 +4155,7 @@ export interface PinDirect {
 export interface PinMessage {
   messageId: string;
   reason?: string | null;
+  announce?: boolean;
 }
 
 export interface PinnedMessage {
@@ -4298,6 +4352,18 @@ export interface Publication {
   includesEarlier: boolean;
   includesBots: boolean;
   inviteId?: string;
+  showsGuidelines?: boolean;
+}
+
+export interface PublicationStatus {
+  posts: number;
+  publicPosts: number;
+  earlierPosts: number;
+  awaitingArrival: number;
+  awaitingConsent: number;
+  admitsVisitors: boolean;
+  visitorsPerDay: number;
+  visitorsToday: number;
 }
 
 export interface PublishChannel {
@@ -4306,6 +4372,7 @@ export interface PublishChannel {
   includesEarlier?: boolean | null;
   includesBots?: boolean | null;
   invitesVisitors?: boolean | null;
+  showsGuidelines?: boolean | null;
 }
 
 export interface PulseVoice {
@@ -4504,7 +4571,7 @@ export interface Reader {
   readAt: string;
 }
 
-export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
 
 export interface Reauthenticate {
   password?: string;
@@ -5520,6 +5587,8 @@ export interface StartImport {
   databaseUrl?: string;
   refreshSecret?: string;
   token?: string;
+  acceptPermissions?: string;
+  importWithheld?: string;
 }
 
 export interface StartImportErasure {
@@ -5918,6 +5987,7 @@ export interface UpdateInstanceSettings {
   logRetentionDays?: number | null;
   allowsPublishing?: boolean | null;
   publicContact?: string | null;
+  visitorsPerDay?: number | null;
 }
 
 export interface UpdateJoining {
@@ -6001,6 +6071,8 @@ export interface UpdateThread {
   tagIds?: string[] | null;
   locked?: boolean | null;
   solved?: boolean | null;
+  untilReply?: boolean;
+  answerId?: string | null;
 }
 
 export interface UpdateWebhook {

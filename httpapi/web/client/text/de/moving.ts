@@ -30,6 +30,20 @@ export const moving: Texts["imports"]["moving"] = {
     "Discords Bedingungen erlauben das Kopieren nicht eindeutig. Sag deinen Mitgliedern vorher Bescheid; sie können ihre Nachrichten löschen lassen.",
   reread: "Alte Nachrichten erneut lesen",
   rereadHint: "Übernimmt spätere Änderungen und Reaktionen, dauert aber viel länger.",
+  reactions: "Reaktionen importieren",
+  reactionsHint: "Sie dauern am längsten und kommen deshalb zuletzt. Auch ein späterer Import kann sie ergänzen.",
+  removeDeleted: "Auf Discord gelöschte Nachrichten entfernen",
+  removeDeletedHint: "Das lässt sich nicht rückgängig machen. Hier geschriebene Nachrichten und Antworten bleiben.",
+  willRemove: "Importierte Nachrichten, die auf Discord gelöscht wurden, werden hier endgültig entfernt.",
+  removable: (n: string) =>
+    `Auf Discord gelöschte Nachrichten, die noch hier sind: ${n}. Um sie zu entfernen, lies alte Nachrichten mit „Auf Discord gelöschte Nachrichten entfernen“ erneut.`,
+  removed: (n: string) => `Entfernte Nachrichten, die auf Discord gelöscht wurden: ${n}`,
+  missing: (n: string) =>
+    `Dateien und Reaktionen, die Discord nicht geliefert hat: ${n}. Importiere später erneut, um sie zu holen.`,
+  overall: (share: string) => `Insgesamt: ${share}`,
+  waiting: (time: string) =>
+    `Discord begrenzt die Anfragen oder ist nicht erreichbar. Der Import geht in etwa ${time} weiter. Lösche ihn, um ihn abzubrechen.`,
+  readable: "Mitglieder können die Nachrichten schon lesen.",
   preview: "Vorschau erstellen",
   changeOptions: "Optionen ändern",
   withHistory: "mit Verlauf",
