@@ -61,6 +61,7 @@ func TestHistoryFromDiscord(t *testing.T) {
 	bea.See("continues in about 30 min")
 	bea.See("Members can already read the messages")
 	bea.Screenshot("history-waiting")
+	bea.Until(`matchMedia = ((real) => (query) => real(query.includes("motion") ? "not all" : query))(matchMedia)`) // allows motion
 	bea.Go("/c/" + webtest.Ask[[]struct{ ID string }](bea, "GET", "/api/instance/arrivals", nil)[0].ID)
 	bea.Until(`document.querySelector("video[loop]")?.currentTime > 0`)
 	bea.See("Rules")
