@@ -104,7 +104,7 @@ func communityOfGuild(guild string) protocol.CommunityID {
 	return protocol.CommunityID(ImportedID(discordOrigin, "community", guild))
 }
 
-// dropRefusedMemberships fails if no membership is left, unless the account has claimed the placeholder before. A timeout
+// dropRefusedMemberships fails if no membership is left, unless the account is invited or has the placeholder. A timeout
 // delays the arrival, because Discord's forbids more than ours.
 func (a *arrival) dropRefusedMemberships(ctx context.Context, h *holder) error {
 	type admission struct{ IsTimedOut, IsPaused bool }
@@ -125,7 +125,7 @@ func (a *arrival) dropRefusedMemberships(ctx context.Context, h *holder) error {
 			admitted = append(admitted, m)
 		}
 	}
-	if a.Memberships = admitted; len(admitted) == 0 && h.IsPlaceholder {
+	if a.Memberships = admitted; len(admitted) == 0 && h.IsPlaceholder && !a.IsInvited {
 		return refusal
 	}
 	return nil
@@ -152,7 +152,10 @@ func (a *arrival) claim(ctx context.Context, placeholder protocol.UserID, quota 
 	if err != nil {
 		return err
 	}
-	defer func() { a.result.Communities = former }()
+	defer func() { // a merge adds those that have a sanction
+		isFormer := func(id protocol.CommunityID) bool { return slices.Contains(former, id) }
+		a.result.Communities = append(slices.DeleteFunc(a.result.Communities, isFormer), former...)
+	}()
 	b := &pgx.Batch{}
 	for _, community := range former {
 		if !slices.ContainsFunc(a.Memberships, func(m protocol.GuildMembership) bool { return communityOfGuild(m.Guild) == community }) {

@@ -63,3 +63,20 @@ func (db *DB) EraseDiscordUser(ctx context.Context, discordUser string, now prot
 	})
 	return TranslateError(err, "erase imported user")
 }
+
+// selectBannedForInvite says whether the placeholder $1 is banned from the server, or from a community of the invite $2.
+var selectBannedForInvite = query(`
+	SELECT EXISTS (SELECT FROM app_user WHERE id = $1 AND banned AND leaving_at IS NULL AND erasing_at IS NULL) OR EXISTS (
+		SELECT FROM instance_invite i JOIN instance_invite_default_community d ON d.invite_id = i.id
+		JOIN community_ban b ON b.community_id = d.community_id AND b.user_id = $1
+		WHERE i.code = $2 AND b.active AND coalesce(b.expires_at > now(), true))`)
+
+// CheckInvitedDiscordUser refuses a person who would evade a ban with an invite.
+func (db *DB) CheckInvitedDiscordUser(ctx context.Context, discordUser, inviteCode string) error {
+	var isBanned bool
+	err := db.pool.QueryRow(ctx, selectBannedForInvite, placeholderOf(discordUser), inviteCode).Scan(&isBanned)
+	if isBanned {
+		return protocol.ErrNotDiscordMember
+	}
+	return TranslateError(err, "look for bans of a Discord user")
+}

@@ -74,6 +74,7 @@ type CommunityRows struct {
 	Joining         JoiningRows
 	Emoji           []protocol.CustomEmoji
 	AutoMod         []protocol.AutoModRule // oldest first
+	FromDiscord     bool                   // see rules.Member.IsConfined
 }
 
 // MemberGroup lists the members of a community who have the same roles.
@@ -121,6 +122,7 @@ func (r *CommunityRows) queue(b *pgx.Batch, id protocol.CommunityID, now protoco
 	queueRowOrNil(b, &r.Protection, scanStruct[RaidProtection], selectRaidProtection, id)
 	queueList(b, &r.Newcomers, scanStruct[Newcomer], selectNewcomers, id, protocol.NewcomersSince(now))
 	queueList(b, &r.Calls, pgx.RowTo[protocol.ChannelID], selectChannelsWithCall, id)
+	queueRowOrZero(b, &r.FromDiscord, selectFromDiscord, id)
 	queueRowOrZero(b, &r.Joining, selectJoining, id)
 	queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, id)
 	queueList(b, &r.AutoMod, scanAutoModRule, selectAutoModRules, id)
@@ -138,6 +140,8 @@ type NewCommunity struct {
 	Overrides  []OverrideChange
 	Protection *RaidProtection // may be nil
 	AutoMod    []protocol.AutoModRule
+
+	FromDiscord bool
 }
 
 // CreateCommunity stores a community in one transaction. It returns a conflict if the name is taken, and NotFound if
@@ -158,6 +162,9 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 	c := created.Community
 	b := &pgx.Batch{}
 	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description, c.OwnerID)
+	if created.FromDiscord {
+		b.Queue(markFromDiscord, c.ID)
+	}
 	b.Queue(insertMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, created.Founder, c.ID, false /* no bot */, false /* not unasked */)
 	b.Queue(updateJoining, c.ID, created.Joining.Rules, created.Joining.JoinChannelID) // only now, or the founder would be pending
 	queueLayoutChange(b, LayoutChange{Categories: created.Categories})

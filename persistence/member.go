@@ -252,8 +252,11 @@ type MemberRows struct {
 	PrivateChannels []protocol.ChannelID // private channels that the member may enter
 	Overrides       []OverrideList       // only the entries for the member
 	IsInstanceOwner bool
-	Newcomer        *Newcomer // nil: the member isn't new
+	Newcomer        *Newcomer        // nil: the member isn't new
+	TimedOutUntil   protocol.Instant // may be over
 }
+
+var selectTimeoutEnd = query(`SELECT expires_at FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 
 // Member reads one member in one round trip.
 func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user protocol.UserID) (MemberRows, error) {
@@ -264,6 +267,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	queueList(b, &r.PrivateChannels, pgx.RowTo[protocol.ChannelID], selectPrivateChannelsOfMember, community, user)
 	queueList(b, &r.Overrides, scanStruct[OverrideList], selectOverridesOfMember, community, user)
 	queueRowOrNil(b, &r.Newcomer, scanStruct[Newcomer], selectNewcomer, community, user)
+	queueRowOrZero(b, &r.TimedOutUntil, selectTimeoutEnd, community, user)
 	queueRowOrZero(b, &r.IsInstanceOwner, selectIsInstanceOwner, user)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return r, TranslateError(err, "read member "+user.String()+" of "+community.String())

@@ -58,8 +58,6 @@ var (
 		SELECT gen_random_uuid(), $2, j.community_id, r.id FROM joined j JOIN role r ON r.community_id = j.community_id AND ` + hasKind(protocol.RoleMember) + `
 		ON CONFLICT (user_id, community_id, role_id) WHERE community_id IS NOT NULL DO NOTHING`)
 
-	moveSanctions = []string{moveSanction("community_ban"), moveSanction("community_voice_mute"), moveSanction("community_voice_deafen")}
-
 	// moveChannelMemberships and moveAliasMemberships must run after moveMemberships, because they leave out
 	// communities of which the user $2 is no member.
 	moveChannelMemberships = query(`
@@ -150,14 +148,6 @@ var moveStatements = []string{
 		SELECT id FROM found`),
 }
 
-// moveSanction returns a statement that gives the user $2 the rows of the placeholder $1, except where that user is already known.
-func moveSanction(table string) string {
-	return query(`
-		UPDATE ` + table + ` s SET user_id = $2 WHERE s.user_id = $1
-			AND NOT EXISTS (SELECT FROM membership m WHERE m.user_id = $2 AND m.community_id = s.community_id)
-			AND NOT EXISTS (SELECT FROM ` + table + ` own WHERE own.user_id = $2 AND own.community_id = s.community_id)`)
-}
-
 // moveRows returns a statement of moveStatements that replaces the user in a column.
 func moveRows(table, column string) string {
 	return query(`UPDATE ` + table + ` SET ` + column + ` = $3
@@ -215,9 +205,11 @@ func (db *DB) BeginMerge(
 func (m *BegunMerge) store(ctx context.Context, tx pgx.Tx, b *pgx.Batch, now protocol.Instant) error {
 	queueList(b, &m.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, m.Placeholder)
 	queueList(b, &m.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, m.Placeholder)
+	b.Queue(addDenials, m.Placeholder, m.Into)
 	b.Queue(moveOverrides, m.Placeholder, m.Into) // first, because the end of a membership drops what they allow
-	for _, move := range moveSanctions {
-		b.Queue(move, m.Placeholder, m.Into)
+	sanctionedIn, err := queueSanctions(ctx, tx, b, m.Merge)
+	if err != nil {
+		return err
 	}
 	b.Queue(moveMemberships, m.Placeholder, m.Into, now)
 	b.Queue(moveRoles, m.Placeholder, m.Into)
@@ -233,7 +225,8 @@ func (m *BegunMerge) store(ctx context.Context, tx pgx.Tx, b *pgx.Batch, now pro
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return err
 	}
-	_, err := tx.Exec(ctx, insertUnacknowledgedGroups, m.Groups) // each group's actor must announce its new member
+	m.Communities = append(m.Communities, sanctionedIn...)
+	_, err = tx.Exec(ctx, insertUnacknowledgedGroups, m.Groups) // each group's actor must announce its new member
 	return err
 }
 

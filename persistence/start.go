@@ -23,6 +23,7 @@ var (
 		FROM (
 			SELECT m.community_id, m.joined_at, m.id,
 				m.community_id IN (` + permittedCommunities("$1", protocol.ActionUpdateChannel) + `)
+					AND (NOT co.from_discord OR m.community_id IN (` + permittedCommunities("$1", protocol.ActionCreateMember) + `))
 					AND (m.community_id IN (` + permittedCommunities("$1", protocol.ActionReadChannel) + `)
 						OR EXISTS (` + viewableChannels + ` AND s.community_id = m.community_id)) AS lists_all
 			FROM membership m JOIN community co ON co.id = m.community_id

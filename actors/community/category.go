@@ -34,12 +34,19 @@ func (s *State) listedCategories(caller protocol.Caller) []protocol.Category {
 	return slices.DeleteFunc(list, func(k protocol.Category) bool { return !hasListedChannel[k.ID] })
 }
 
-// checkCategory refuses a category that is not in the caller's list. id is nil for no category.
+// checkCategory refuses a category that is not in the caller's list, or hidden from a confined one. id is nil for no category.
 func (s *State) checkCategory(caller protocol.Caller, id *protocol.CategoryID) error {
-	if id != nil && !slices.ContainsFunc(s.listedCategories(caller), func(k protocol.Category) bool { return k.ID == *id }) {
+	if id == nil {
+		return nil
+	}
+	if !slices.ContainsFunc(s.listedCategories(caller), func(k protocol.Category) bool { return k.ID == *id }) {
 		return errNoCategory
 	}
-	return nil
+	if slices.ContainsFunc(s.channels, func(c protocol.Channel) bool { return categoryOf(c) == *id && s.lists(caller, c) }) {
+		return nil
+	}
+	_, err := s.categoryToManage(caller, *id, protocol.ActionReadChannel)
+	return err
 }
 
 func (s *State) createCategory(t turn.Turn, req protocol.CreateCategory) (turn.Outcome, error) {
@@ -56,18 +63,18 @@ func (s *State) createCategory(t turn.Turn, req protocol.CreateCategory) (turn.O
 }
 
 func (s *State) renameCategory(t turn.Turn, req protocol.RenameCategory) (turn.Outcome, error) {
+	if _, err := s.categoryToManage(t.Caller, req.ID, protocol.ActionUpdateChannel); err != nil {
+		return turn.Outcome{}, err
+	}
 	categories := slices.Clone(s.categories)
 	i := slices.IndexFunc(categories, func(k protocol.Category) bool { return k.ID == req.ID })
-	if i < 0 {
-		return turn.Outcome{}, errNoCategory
-	}
 	categories[i].Name = req.Name
 	return s.changeLayout(t, categories, s.channels, func() any { return new(s.categories[i]) })
 }
 
 func (s *State) deleteCategory(t turn.Turn, req protocol.DeleteCategory) (turn.Outcome, error) {
-	if _, exists := s.categoryByID(req.ID); !exists {
-		return turn.Outcome{}, errNoCategory
+	if _, err := s.categoryToManage(t.Caller, req.ID, protocol.ActionUpdateChannel); err != nil {
+		return turn.Outcome{}, err
 	}
 	var others, released []protocol.Channel
 	for _, c := range s.channels {
@@ -82,9 +89,12 @@ func (s *State) deleteCategory(t turn.Turn, req protocol.DeleteCategory) (turn.O
 }
 
 func (s *State) moveCategory(t turn.Turn, req protocol.MoveCategory) (turn.Outcome, error) {
-	k, exists := s.categoryByID(req.ID)
+	k, err := s.categoryToManage(t.Caller, req.ID, protocol.ActionUpdateChannel)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
 	categories, hasPlace := placeBefore(s.categories, k, req.BeforeID, func(k protocol.Category) protocol.CategoryID { return k.ID })
-	if !exists || !hasPlace {
+	if !hasPlace {
 		return turn.Outcome{}, errNoCategory
 	}
 	return s.changeLayout(t, categories, s.channels, func() any { return new(s.listedCategories(t.Caller)) })
@@ -100,7 +110,9 @@ func (s *State) toViewersOfCategory(id protocol.CategoryID, e protocol.Event) pr
 	if slices.ContainsFunc(channels, func(c protocol.Channel) bool { return !s.isRestricted(c) }) {
 		return s.toMembers(e)
 	}
-	topics := s.observerTopics(protocol.Channel{IsPrivate: true}) // the managers
+	topics := s.topicsOfPossibleObservers(func(u protocol.UserID) bool {
+		return rules.CommunityActions(s.member(u)).Has(protocol.ActionUpdateChannel)
+	})
 	for _, c := range channels {
 		topics = append(topics, s.toViewersOf(c, e).Topics...)
 	}

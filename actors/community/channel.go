@@ -156,7 +156,8 @@ func (s *State) accessibleChannel(caller protocol.Caller, id protocol.ChannelID)
 	switch {
 	case !ok && caller.Owner:
 		return c, errNoChannel
-	case !ok || rules.CallerActions(caller, s.channelActions(caller, c)).IsEmpty():
+	case !ok || rules.CallerActions(caller, s.channelActions(caller, c)).IsEmpty(),
+		!s.confinementAllows(caller, c, protocol.ActionReadChannel):
 		return c, protocol.ErrForbidden
 	}
 	return c, nil
@@ -171,6 +172,14 @@ func (s *State) managedChannel(caller protocol.Caller, id protocol.ChannelID) (p
 	return s.accessibleChannel(caller, id)
 }
 
+// channelToChange is managedChannel for one of rules.ManagingActions.
+func (s *State) channelToChange(caller protocol.Caller, id protocol.ChannelID, action protocol.Action) (protocol.Channel, error) {
+	if c, err := s.managedChannel(caller, id); err != nil {
+		return c, err
+	}
+	return s.channelToManage(caller, id, action)
+}
+
 // listMentionable replies with the channels that the caller may access, and therefore mention, sorted by name.
 func (s *State) listMentionable(t turn.Turn, _ protocol.ListMentionable) (turn.Outcome, error) {
 	list := s.channelsWhere(func(c protocol.Channel) bool { return s.channelActions(t.Caller, c).Has(protocol.ActionReadChannel) })
@@ -180,7 +189,7 @@ func (s *State) listMentionable(t turn.Turn, _ protocol.ListMentionable) (turn.O
 
 // updateChannel changes the given fields. If the channel becomes private, it gets its firstMembers.
 func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Outcome, error) {
-	old, err := s.managedChannel(t.Caller, req.ID)
+	old, err := s.channelToChange(t.Caller, req.ID, protocol.ActionUpdateChannel)
 	if err != nil {
 		return turn.Outcome{}, err
 	}

@@ -1,6 +1,8 @@
 package community
 
 import (
+	"slices"
+
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
@@ -32,7 +34,9 @@ func (s *State) viewerOf(m rules.Member, now protocol.Instant) viewer {
 	if s.managesAllChannels(m, actions) {
 		managing = managing.Union(channelManagement)
 	}
-	v.everywhere = managing.Without(managing.Without(actions))
+	if !m.IsConfined() {
+		v.everywhere = managing.Without(managing.Without(actions))
+	}
 	return v
 }
 
@@ -63,20 +67,27 @@ func (s *State) viewAsRole(t turn.Turn, req protocol.ViewAsRole) (turn.Outcome, 
 	if !exists {
 		return turn.Outcome{}, errNoRole
 	}
-	return turn.Outcome{Reply: s.communityPermissions(s.viewerOf(s.holderOf(role), t.Now))}, nil
+	reply := s.communityPermissions(s.viewerOf(s.holderOf(role), t.Now))
+	reply.Channels = slices.DeleteFunc(reply.Channels, func(p protocol.ChannelPermissions) bool {
+		_, err := s.channelToManage(t.Caller, p.ChannelID, protocol.ActionReadChannel)
+		return err != nil
+	})
+	return turn.Outcome{Reply: reply}, nil
 }
 
 // holderOf returns a member who has a role besides Member, which everybody gets when they join.
 func (s *State) holderOf(role protocol.Role) rules.Member {
 	member, _ := s.defaultRole(protocol.RoleMember) // without one, the zero role adds nothing
-	return rules.HolderOf(role, member)
+	holder := rules.HolderOf(role, member)
+	holder.FromDiscord = s.fromDiscord
+	return holder
 }
 
 func (s *State) explainPermissions(t turn.Turn, req protocol.ExplainPermissions) (turn.Outcome, error) {
-	c, exists := s.channelByID(req.ID)
+	c, err := s.channelToManage(t.Caller, req.ID, protocol.ActionReadChannel)
 	switch {
-	case !exists:
-		return turn.Outcome{}, errNoChannel
+	case err != nil:
+		return turn.Outcome{}, err
 	case !s.roster.has(req.UserID):
 		return turn.Outcome{}, errNoMembership
 	}

@@ -188,9 +188,13 @@ const maxObservers = 1024
 
 // observerTopics returns the topics of the observers of a channel.
 func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
+	return s.topicsOfPossibleObservers(func(u protocol.UserID) bool { return s.observes(u, c) })
+}
+
+func (s *State) topicsOfPossibleObservers(matches func(protocol.UserID) bool) []protocol.Topic {
 	var topics []protocol.Topic
 	add := func(u protocol.UserID) {
-		if len(topics) < maxObservers && s.observes(u, c) {
+		if len(topics) < maxObservers && matches(u) {
 			topics = append(topics, protocol.UserTopic(u))
 		}
 	}

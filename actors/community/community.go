@@ -40,11 +40,14 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 		founder := persistence.MemberGroup{Roles: []protocol.RoleID{rows.Admin}, Users: []protocol.UserID{rows.Founder}}
 		s.setRows(persistence.CommunityRows{
 			Community: &rows.Community, Channels: rows.Channels, Roles: rows.Roles, Members: []persistence.MemberGroup{founder},
-			Categories: rows.Categories, Protection: rows.Protection, AutoMod: rows.AutoMod,
+			Categories: rows.Categories, Protection: rows.Protection, AutoMod: rows.AutoMod, FromDiscord: rows.FromDiscord,
 			Joining: persistence.JoiningRows{Settings: rows.Joining},
 		})
 		for _, change := range rows.Overrides {
 			s.applyOverrides(change)
+		}
+		for _, c := range s.channelsWhere(func(c protocol.Channel) bool { return c.IsPrivate }) {
+			s.recordPrivateMember(c.ID, rows.Founder)
 		}
 		s.setInstanceOwner(rows.Founder, t.Caller.Owner) // remembers whether the founder is an instance owner
 		return s.joinTopicsThenReply(rows.Founder, new(s.row)), nil
@@ -70,7 +73,9 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 	if protocol.ValueOr(req.Owned, false) && !t.Caller.Bot {
 		rows.Community.OwnerID = &t.Caller.UserID
 	}
-	if template, exists := rules.TemplateNamed(protocol.ValueOr(req.Template, "")); exists {
+	if req.Blueprint != nil {
+		applyBlueprint(&rows, req.Blueprint)
+	} else if template, exists := rules.TemplateNamed(protocol.ValueOr(req.Template, "")); exists {
 		applyTemplate(&rows, template, protocol.ValueOr(req.Language, ""))
 	}
 	return rows, cmp.Or(errAvatar, errBanner)

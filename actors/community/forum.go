@@ -19,7 +19,7 @@ func (s *State) createForum(t turn.Turn, req protocol.CreateForum) (turn.Outcome
 
 // updateForum replies when the channel's actor has the new tags.
 func (s *State) updateForum(t turn.Turn, req protocol.UpdateForum) (turn.Outcome, error) {
-	c, err := s.managedChannel(t.Caller, req.ID)
+	c, err := s.channelToChange(t.Caller, req.ID, protocol.ActionUpdateChannel)
 	if err != nil {
 		return turn.Outcome{}, err
 	}

@@ -86,9 +86,9 @@ func (s *State) placeNewChannel(c protocol.Channel) (placed protocol.Channel, mo
 }
 
 func (s *State) moveChannel(t turn.Turn, req protocol.MoveChannel) (turn.Outcome, error) {
-	c, exists := s.channelByID(req.ID)
-	if !exists {
-		return turn.Outcome{}, errNoChannel
+	c, err := s.channelToManage(t.Caller, req.ID, protocol.ActionUpdateChannel)
+	if err != nil {
+		return turn.Outcome{}, err
 	}
 	if err := s.checkCategory(t.Caller, req.CategoryID); err != nil {
 		return turn.Outcome{}, err
@@ -117,8 +117,8 @@ func (s *State) moveChannelDown(t turn.Turn, req protocol.MoveChannelDown) (turn
 
 // stepChannel exchanges a channel with the previous one (step -1) or the next one (step 1) of the same type.
 func (s *State) stepChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.Outcome, error) {
-	if _, ok := s.channelByID(id); !ok {
-		return turn.Outcome{}, errNoChannel
+	if _, err := s.channelToManage(t.Caller, id, protocol.ActionUpdateChannel); err != nil {
+		return turn.Outcome{}, err
 	}
 	channels, swapped := swapWithNeighbor(s.channels, id, step)
 	if !swapped {

@@ -182,7 +182,12 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	overridesChanged := s.reloadOverridesOfMember(user, rows.Overrides)
 	after := s.member(user)
 	gained := after.RoleActions.Without(before.RoleActions)
-	if mayHaveLost := overridesChanged || !s.actionsAtStake(before, after).Without(gained).IsEmpty(); before.Joined && mayHaveLost {
+	isNewlyTimedOut := rows.TimedOutUntil > max(s.timeouts[user], t.Now) // by claiming a placeholder
+	if isNewlyTimedOut {
+		s.timeouts[user] = rows.TimedOutUntil
+	}
+	mayHaveLost := overridesChanged || isNewlyTimedOut || !s.actionsAtStake(before, after).Without(gained).IsEmpty()
+	if before.Joined && mayHaveLost {
 		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */),
 			s.withMemberUpdate(t.Now, user, renamed...)...)
 		return s.publishSight(out, sightChange()), err

@@ -122,9 +122,10 @@ func (s *State) channelOverrides(c protocol.Channel) protocol.ChannelOverrides {
 	}
 }
 
-func (s *State) listOverrides(turn.Turn, protocol.ListOverrides) (turn.Outcome, error) {
-	list := make([]protocol.ChannelWithOverrides, len(s.channels))
-	for i, c := range s.channels {
+func (s *State) listOverrides(t turn.Turn, _ protocol.ListOverrides) (turn.Outcome, error) {
+	channels := s.channelsWhere(func(c protocol.Channel) bool { return s.confinementAllows(t.Caller, c, protocol.ActionReadChannel) })
+	list := make([]protocol.ChannelWithOverrides, len(channels))
+	for i, c := range channels {
 		list[i] = protocol.ChannelWithOverrides{
 			ChannelOverrides: s.channelOverrides(c), Name: c.Name, Type: c.Type, IsPrivate: c.IsPrivate, Position: c.Position,
 		}
@@ -132,27 +133,27 @@ func (s *State) listOverrides(turn.Turn, protocol.ListOverrides) (turn.Outcome, 
 	return turn.Outcome{Reply: &list}, nil
 }
 
-func (s *State) getOverrides(_ turn.Turn, req protocol.GetOverrides) (turn.Outcome, error) {
-	c, exists := s.channelByID(req.ID)
-	if !exists {
-		return turn.Outcome{}, errNoChannel
+func (s *State) getOverrides(t turn.Turn, req protocol.GetOverrides) (turn.Outcome, error) {
+	c, err := s.channelToManage(t.Caller, req.ID, protocol.ActionReadChannel)
+	if err != nil {
+		return turn.Outcome{}, err
 	}
 	return turn.Outcome{Reply: new(s.channelOverrides(c))}, nil
 }
 
-func (s *State) getCategoryOverrides(_ turn.Turn, req protocol.GetCategoryOverrides) (turn.Outcome, error) {
-	k, exists := s.categoryByID(req.ID)
-	if !exists {
-		return turn.Outcome{}, errNoCategory
+func (s *State) getCategoryOverrides(t turn.Turn, req protocol.GetCategoryOverrides) (turn.Outcome, error) {
+	k, err := s.categoryToManage(t.Caller, req.ID, protocol.ActionReadChannel)
+	if err != nil {
+		return turn.Outcome{}, err
 	}
 	return turn.Outcome{Reply: &protocol.CategoryOverrides{CategoryID: k.ID, Preset: k.Preset, Overrides: s.overridesOfCategory(k.ID).List()}}, nil
 }
 
 // setOverrides replaces the overrides of a channel. It is synced afterwards if they equal those of its category.
 func (s *State) setOverrides(t turn.Turn, req protocol.SetOverrides) (turn.Outcome, error) {
-	c, exists := s.channelByID(req.ID)
-	if !exists {
-		return turn.Outcome{}, errNoChannel
+	c, err := s.channelToManage(t.Caller, req.ID, protocol.ActionManageChannelPermissions)
+	if err != nil {
+		return turn.Outcome{}, err
 	}
 	if t.Caller.UsesFlags && req.Overrides != nil {
 		req.Overrides = new(rules.WithUnknownToSemaphore(*req.Overrides, s.overridesOf(c.ID).List()))
@@ -224,15 +225,18 @@ func (s *State) planSync(
 	if !exists {
 		return persistence.OverrideChange{}, errSyncNeedsCategory
 	}
-	c, _ := s.channelByID(channel)
+	c, err := s.channelToManage(caller, channel, protocol.ActionManageChannelPermissions)
+	if err != nil {
+		return persistence.OverrideChange{}, err
+	}
 	change, err := s.planOverrides(caller, c, s.overridesOf(channel), s.overridesOfCategory(k.ID), keepAccess)
 	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{channel}, k.Preset, true
 	return change, err
 }
 
 func (s *State) setCategoryOverrides(t turn.Turn, req protocol.SetCategoryOverrides) (turn.Outcome, error) {
-	if _, exists := s.categoryByID(req.ID); !exists {
-		return turn.Outcome{}, errNoCategory
+	if _, err := s.categoryToManage(t.Caller, req.ID, protocol.ActionManageChannelPermissions); err != nil {
+		return turn.Outcome{}, err
 	}
 	next, err := s.requestedOverrides(t.Caller, s.overridesOfCategory(req.ID), req.Preset, req.Overrides)
 	if err != nil {
@@ -285,7 +289,7 @@ func (s *State) requestedOverrides(
 	caller protocol.Caller, current *rules.Overrides, preset string, list *[]protocol.Override,
 ) (*rules.Overrides, error) {
 	if list != nil {
-		return rules.NewOverrides(*list), rules.CheckOverrides(*list)
+		return rules.NewOverrides(*list), s.checkOverrides(*list)
 	}
 	exempt := slices.DeleteFunc(slices.Clone(s.roles), func(r protocol.Role) bool {
 		return r.SelfAssignable || s.roster.order.IsAbove(s.callerStanding(caller), r)

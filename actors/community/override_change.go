@@ -11,7 +11,7 @@ var errTooManyOverrides = protocol.Invalid([]protocol.FieldError{
 })
 
 func (s *State) mergeOverrides(t turn.Turn, req protocol.ChangeOverrides) (turn.Outcome, error) {
-	list, preset, err := merged(s.overridesOf(req.ID), req.Overrides)
+	list, preset, err := s.merged(s.overridesOf(req.ID), req.Overrides)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
@@ -19,7 +19,7 @@ func (s *State) mergeOverrides(t turn.Turn, req protocol.ChangeOverrides) (turn.
 }
 
 func (s *State) mergeCategoryOverrides(t turn.Turn, req protocol.ChangeCategoryOverrides) (turn.Outcome, error) {
-	list, preset, err := merged(s.overridesOfCategory(req.ID), req.Overrides)
+	list, preset, err := s.merged(s.overridesOfCategory(req.ID), req.Overrides)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
@@ -27,8 +27,8 @@ func (s *State) mergeCategoryOverrides(t turn.Turn, req protocol.ChangeCategoryO
 }
 
 // merged returns the overrides with some entries replaced, and the preset that describes them.
-func merged(o *rules.Overrides, entries []protocol.Override) (list []protocol.Override, preset string, err error) {
-	if err := rules.CheckOverrides(entries); err != nil {
+func (s *State) merged(o *rules.Overrides, entries []protocol.Override) (list []protocol.Override, preset string, err error) {
+	if err := s.checkOverrides(entries); err != nil {
 		return nil, "", err
 	}
 	list = o.With(entries...).List()

@@ -13,7 +13,7 @@ func (s *State) member(user protocol.UserID) rules.Member {
 	roles := s.roster.roleSetOf(user)
 	return rules.Member{
 		User: user, Joined: roles != noRoles, InstanceOwner: s.instanceOwners[user], Roles: roles.roles, RoleActions: roles.actions,
-		Pending: s.pending[user],
+		Pending: s.pending[user], FromDiscord: s.fromDiscord,
 	}
 }
 
@@ -51,7 +51,7 @@ func (s *State) managesAllChannels(m rules.Member, actions protocol.ActionSet) b
 	isTop := func(id protocol.RoleID) bool {
 		return s.roster.order.IsTop(rules.Standing{Rank: s.roster.rights[id].rank, CommunityOwner: s.isOwner(m.User)})
 	}
-	if !actions.Has(protocol.ActionUpdateChannel) || !slices.ContainsFunc(m.Roles, isTop) {
+	if !actions.Has(protocol.ActionUpdateChannel) || m.IsConfined() || !slices.ContainsFunc(m.Roles, isTop) {
 		return false
 	}
 	_, isBot := s.roleOfBot(m.User)

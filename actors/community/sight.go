@@ -72,6 +72,8 @@ func (s *State) watchSight(channels ...protocol.ChannelID) func() sightChange {
 type sightFacts struct {
 	channels []channelFacts
 	actions  map[*roleSet]protocol.ActionSet // only those in sightActions
+
+	fromDiscord bool
 }
 
 type channelFacts struct {
@@ -80,10 +82,11 @@ type channelFacts struct {
 	overrides       *rules.Overrides // nil unless they are about seeing the channel
 }
 
-var sightActions = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage, protocol.ActionUpdateChannel)
+var sightActions = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage, protocol.ActionUpdateChannel,
+	protocol.ActionCreateMember /* see rules.Member.IsConfined */)
 
 func (s *State) sightFacts(channels []protocol.ChannelID) sightFacts {
-	f := sightFacts{make([]channelFacts, len(channels)), make(map[*roleSet]protocol.ActionSet, len(s.roster.sets))}
+	f := sightFacts{make([]channelFacts, len(channels)), make(map[*roleSet]protocol.ActionSet, len(s.roster.sets)), s.fromDiscord}
 	index := make(map[protocol.ChannelID]int, len(channels))
 	for i, id := range channels {
 		index[id] = i
@@ -104,7 +107,7 @@ func (s *State) sightFacts(channels []protocol.ChannelID) sightFacts {
 
 // sight returns what a member with these roles gets of each channel.
 func (f sightFacts) sight(m rules.Member, set *roleSet) []sight {
-	m.RoleActions = f.actions[set]
+	m.RoleActions, m.FromDiscord = f.actions[set], f.fromDiscord
 	list := make([]sight, len(f.channels))
 	for i, c := range f.channels {
 		switch {

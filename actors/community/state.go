@@ -24,6 +24,7 @@ type State struct {
 	id             protocol.CommunityID
 
 	// These fields mirror what Postgres stores.
+	fromDiscord    bool // see rules.Member.IsConfined
 	notFound       bool // not created yet, or deleted
 	row            protocol.Community
 	channels       []protocol.Channel  // in the order in which clients show them
@@ -100,7 +101,7 @@ func (s *State) assumeAllChannelsCache() {
 
 // setRows replaces the part of the state that comes from Postgres.
 func (s *State) setRows(rows persistence.CommunityRows) {
-	s.notFound = rows.Community == nil
+	s.notFound, s.fromDiscord = rows.Community == nil, rows.FromDiscord
 	s.row = protocol.Community{}
 	if !s.notFound {
 		s.row = *rows.Community

@@ -50,3 +50,25 @@ func addTemplateCategory(rows *persistence.NewCommunity, from rules.TemplateCate
 	}
 	rows.Categories, rows.Overrides = append(rows.Categories, k), append(rows.Overrides, overrides)
 }
+
+// applyBlueprint replaces the roles and channels of a new community by those of a Discord template.
+func applyBlueprint(rows *persistence.NewCommunity, b *protocol.Blueprint) {
+	rows.FromDiscord, rows.Admin, rows.Roles, rows.Channels = true, b.Roles[0].ID, nil, nil
+	for _, r := range b.Roles {
+		r.CreatedAt = rows.Community.CreatedAt
+		rows.Roles = append(rows.Roles, r)
+	}
+	for _, k := range b.Categories {
+		k.CommunityID, k.CreatedAt = rows.Community.ID, rows.Community.CreatedAt
+		overrides := persistence.OverrideChange{Category: &k.ID, Preset: k.Preset, Overrides: b.Overrides[k.ID.String()]}
+		rows.Categories, rows.Overrides = append(rows.Categories, k), append(rows.Overrides, overrides)
+	}
+	for _, c := range b.Channels {
+		c.CommunityID, c.CreatedAt = rows.Community.ID, rows.Community.CreatedAt
+		numberIfTaken(&c, rows.Channels)
+		rows.Channels, rows.Overrides = append(rows.Channels, c), append(rows.Overrides, persistence.OverrideChange{
+			Channels: []protocol.ChannelID{c.ID}, Preset: c.Preset, Overrides: b.Overrides[c.ID.String()], Synced: c.PermissionsSynced,
+		})
+	}
+	rows.Channels = numberChannels(rows.Categories, rows.Channels)
+}

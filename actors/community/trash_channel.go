@@ -15,7 +15,7 @@ import (
 const maxRestoredMembers = 1000
 
 func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Outcome, error) {
-	c, err := s.managedChannel(t.Caller, req.ID)
+	c, err := s.channelToChange(t.Caller, req.ID, protocol.ActionDeleteChannel)
 	if err != nil {
 		return turn.Outcome{}, err
 	}

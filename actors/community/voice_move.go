@@ -22,7 +22,7 @@ func (s *State) moveParticipant(t turn.Turn, req protocol.MoveVoice) (turn.Outco
 		return turn.Outcome{}, err
 	case to.Type != protocol.ChannelVoice:
 		return turn.Outcome{}, protocol.ErrNotVoiceChannel
-	case !s.mayInCall(t.Caller, to, protocol.ActionJoinChannel):
+	case !s.mayInCall(t.Caller, to, protocol.ActionJoinChannel), !s.confinementAllows(t.Caller, to, protocol.ActionMoveParticipant):
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
 	return s.withCallOf(t.Caller, req.UserID, func(from protocol.ChannelID) (turn.Outcome, error) {

@@ -48,7 +48,7 @@
 //     If the rest of a part is damaged, call LeaveOut and return nil.
 //   - Keep nothing in memory that grows with the number of messages. Decode files as streams.
 //
-// A Remote reads a running server instead of files. It also knows permissions, which later imports update: see mirror.go.
+// A Remote reads a running server instead of files. It also knows permissions, which later imports update: see mirror.go and review.go.
 // After its messages come those that were deleted (removal.go), reactions (reaction.go) and failed downloads (download.go).
 //
 // NewJob makes the job for a source. A new source also needs a subcommand in cmd/rookery/import.go and a case in sources.Open.

@@ -15,8 +15,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Permissions must follow the origin: a channel that was hidden there after a trial import would otherwise get its new
-// messages in public. So a value that has changed at the origin replaces ours. While it is unchanged there, edits here last.
+// A value that has changed at the origin replaces ours. While it is unchanged there, edits here last. Permissions also
+// need the owner's consent: see review.go.
+
+// Names of the states that have the digests of permissions.
+const stateRole, stateRoleOrder, stateOverrides = "role", "role order", "overrides"
 
 // update is something that a flush stores after the rows.
 type update interface {
@@ -30,7 +33,14 @@ func (w *recordWriter) queueUpdate(u update) {
 
 // mirror stores value if it differs from the last one with this name and ID. The report counts it as kind.
 func (w *recordWriter) mirror(name string, id protocol.AnyID, kind Kind, value update) {
-	w.queueUpdate(mirrored{w.Store, name, id, kind, value})
+	if !w.review.held[stateKey{name, id}] {
+		w.queueUpdate(mirrored{w.Store, name, id, kind, value})
+	}
+}
+
+func digestOf(value any) string {
+	encoded, _ := json.Marshal(value) // plain data can't fail
+	return fmt.Sprintf("%.16x", sha256.Sum256(encoded))
 }
 
 type mirrored struct {
@@ -42,8 +52,7 @@ type mirrored struct {
 }
 
 func (m mirrored) Store(ctx context.Context, tx pgx.Tx) error {
-	encoded, _ := json.Marshal(m.value) // plain data can't fail
-	digest := fmt.Sprintf("%.16x", sha256.Sum256(encoded))
+	digest := digestOf(m.value)
 	last, isOfThisRun, err := m.store.Import.State(ctx, m.name, m.id)
 	switch {
 	case m.kind == uncounted || isOfThisRun:
@@ -122,35 +131,48 @@ func (w *recordWriter) mirrorMember(m Member) {
 func (w *recordWriter) mirrorCategory(c Category) {
 	id := w.idOf("category", c.Key)
 	w.mirror("position", id, uncounted, importdb.CategoryPosition{ID: id, Position: c.Details.Position})
-	w.mirror("overrides", id, KindChannelPermissions, permissions{importdb.Permissions{ID: id, IsCategory: true, Overrides: c.Details.Overrides}, w})
+	w.mirror(stateOverrides, id, KindChannelPermissions, w.permissionsOfCategory(c))
+}
+
+func (w *recordWriter) permissionsOfCategory(c Category) permissions {
+	return permissions{importdb.Permissions{ID: w.idOf("category", c.Key), IsCategory: true, Overrides: c.Details.Overrides}, w}
+}
+
+func (d *ChannelDetails) validLimits() (slowmodeSeconds, users int) {
+	const maxSlowmode, maxUserLimit = 6 * 60 * 60, 99
+	if d.UserLimit <= maxUserLimit {
+		users = max(d.UserLimit, 0)
+	}
+	return min(max(d.SlowmodeSeconds, 0), maxSlowmode), users
 }
 
 func (w *recordWriter) mirrorChannel(c Channel) {
-	const maxSlowmode, maxUserLimit = 6 * 60 * 60, 99
 	id, category, d := w.idOf("channel", c.Key), w.idOf("category", c.Category), c.Details
-	settings := importdb.ChannelSettings{ID: id, SlowmodeSeconds: min(max(d.SlowmodeSeconds, 0), maxSlowmode), Position: c.Position, Category: category}
-	if d.UserLimit <= maxUserLimit {
-		settings.UserLimit = max(d.UserLimit, 0)
-	}
+	settings := importdb.ChannelSettings{ID: id, Position: c.Position, Category: category}
+	settings.SlowmodeSeconds, settings.UserLimit = d.validLimits()
 	w.mirror("settings", id, uncounted, settings)
 	if d.Forum != nil {
 		w.mirror("forum", id, kindForum, importdb.ForumSettings{ID: id, Forum: *d.Forum})
 	}
-	p := importdb.Permissions{ID: id, IsPrivate: c.Private, Overrides: d.Overrides}
-	if d.IsSynced {
-		p.SyncedWith = protocol.CategoryID(category)
+	w.mirror(stateOverrides, id, KindChannelPermissions, w.permissionsOfChannel(c))
+}
+
+func (w *recordWriter) permissionsOfChannel(c Channel) permissions {
+	p := importdb.Permissions{ID: w.idOf("channel", c.Key), IsPrivate: c.Private, Overrides: c.Details.Overrides}
+	if c.Details.IsSynced {
+		p.SyncedWith = protocol.CategoryID(w.idOf("category", c.Category))
 	}
-	w.mirror("overrides", id, KindChannelPermissions, permissions{p, w})
+	return permissions{p, w}
 }
 
 func (w *recordWriter) mirrorKnownChannels(list KnownChannels) error {
-	if w.IsDryRun() {
+	if w.IsDryRun() || len(w.review.held) > 0 {
 		return nil
 	}
 	private, err := w.Import.PrivateChannels(w.ctx, w.channelIDs(list.Channels))
 	for _, c := range private {
 		p := importdb.Permissions{ID: protocol.AnyID(c.ID), IsPrivate: true, Overrides: list.Overrides}
-		w.mirror("overrides", p.ID, KindChannelPermissions, permissions{p, w})
+		w.mirror(stateOverrides, p.ID, KindChannelPermissions, permissions{p, w})
 	}
 	return err
 }
@@ -162,6 +184,11 @@ type permissions struct {
 }
 
 func (p permissions) Store(ctx context.Context, tx pgx.Tx) error {
+	p.Overrides = p.withAccounts().List()
+	return p.Permissions.Store(ctx, tx)
+}
+
+func (p permissions) withAccounts() *rules.Overrides {
 	list := slices.Clone(p.Overrides)
 	for i := range list {
 		if o := &list[i]; o.UserID != nil {
@@ -171,6 +198,5 @@ func (p permissions) Store(ctx context.Context, tx pgx.Tx) error {
 			o.UserID = new(protocol.UserID(p.w.currentAccount(protocol.AnyID(*o.UserID))))
 		}
 	}
-	p.Overrides = rules.NewOverrides(list).List() // one account may have claimed two of them
-	return p.Permissions.Store(ctx, tx)
+	return rules.NewOverrides(list) // one account may have claimed two of them
 }

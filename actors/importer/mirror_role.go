@@ -26,10 +26,20 @@ func (w *recordWriter) addRoleList(list RoleList) error {
 	order := roleOrder{Community: w.communityOf(list.Community)}
 	for _, r := range list.Roles {
 		order.IDs = append(order.IDs, r.ID)
-		w.mirror("role", protocol.AnyID(r.ID), KindRolePermissions, roleSettings{order.Community, r.ID, r.Actions, r.Hoist, r.Mentionable})
+		w.mirror(stateRole, protocol.AnyID(r.ID), KindRolePermissions, settingsOfRole(order.Community, r))
 	}
-	w.mirror("role order", protocol.AnyID(order.Community), uncounted, order)
+	w.mirror(stateRoleOrder, protocol.AnyID(order.Community), uncounted, order)
 	return nil
+}
+
+type fromDiscord protocol.CommunityID
+
+func (c fromDiscord) Store(ctx context.Context, tx pgx.Tx) error {
+	return persistence.MarkFromDiscord(ctx, tx, protocol.CommunityID(c))
+}
+
+func settingsOfRole(community protocol.CommunityID, r protocol.Role) roleSettings {
+	return roleSettings{community, r.ID, r.Actions, r.Hoist, r.Mentionable}
 }
 
 type roleSettings struct {

@@ -145,6 +145,9 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	if !w.addRow(importdb.Communities, location, KindCommunity, c.Key, id, changes, name, createdAt, description) {
 		return nil
 	}
+	if _, isRemote := w.source.(Remote); isRemote {
+		w.queueUpdate(fromDiscord(id))
+	}
 	for _, role := range rules.DefaultCommunityRoles(0 /* creation time, not used here */) {
 		w.addRowWithoutKey(importdb.Roles, location, KindRole, w.roleOf(c.Key, role.Kind),
 			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(protocol.WithoutSplits(role.Actions), ",")+"}"), createdAt,

@@ -23,6 +23,7 @@ func Preview(ctx context.Context, target Target, job Job, options Options) (prot
 	}
 	preview := protocol.ImportPreview{Reasons: s.report.result().Reasons, Expiring: s.report.expiring(), IsSampled: s.dryRun.isSampled}
 	preview.Misplaced, preview.MisplacedIn = s.dryRun.misplacedSummary()
+	preview.Permissions = job.permissionReview()
 	if damage := job.damage(); damage != nil {
 		preview.Damage = damage.Error()
 	}

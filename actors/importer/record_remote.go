@@ -52,6 +52,14 @@ type ChannelDetails struct {
 	Position                   int  // of a category
 	SlowmodeSeconds, UserLimit int
 	Forum                      *protocol.Forum // valid
+	Chat                       *VoiceChat
+}
+
+// VoiceChat is the text chat of a voice channel at the origin.
+type VoiceChat struct {
+	IsPrivate   bool // some who see the channel may not read it
+	HasMessages bool
+	Overrides   []protocol.Override // for a channel that has these messages
 }
 
 // KnownChannels has the overrides of private channels that only an earlier import may have created.

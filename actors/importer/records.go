@@ -49,6 +49,8 @@ type recordWriter struct {
 	communityClaims map[protocol.AnyID]bool
 	erased          map[protocol.UserID]bool
 	hasRefusedRole  bool
+	review          review      // zero unless w reads the structure of a Remote
+	chats           map[Key]Key // see chatOf
 
 	emojiNames map[protocol.AnyID]string // of the imported emoji that exist here; only while messages leave the spool
 
@@ -76,7 +78,7 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWri
 	now := protocol.InstantOf(time.Now())
 	w = &recordWriter{
 		Store: s, ctx: ctx, source: source, now: now, importStarted: now,
-		rows: map[*importdb.Table][]*Row{}, seen: map[protocol.AnyID]bool{},
+		rows: map[*importdb.Table][]*Row{}, seen: map[protocol.AnyID]bool{}, chats: map[Key]Key{},
 		avatarHasContent: map[protocol.AnyID]bool{}, spooledIDs: map[protocol.MessageID]bool{},
 	}
 	if w.remote, _ = source.(Remote); s.Import == nil {
@@ -147,11 +149,13 @@ func (w *recordWriter) Add(location string, r Record) error {
 	case Community:
 		err = w.addCommunity(location, r)
 	case Role:
-		w.addRole(location, r)
+		err = w.addRole(location, r)
 	case Category:
 		w.addCategory(location, r)
 	case Channel:
-		w.addChannel(location, r)
+		for _, c := range w.review.channelsFor(r) {
+			w.addChannel(location, c)
+		}
 	case Member:
 		w.addMember(location, r)
 	case ChannelMember:
@@ -164,7 +168,9 @@ func (w *recordWriter) Add(location string, r Record) error {
 	case Conversation:
 		w.addConversation(location, r)
 	case Message:
-		err = w.addMessage(location, r)
+		if r.Channel, err = w.chatOf(r.Channel); err == nil {
+			err = w.addMessage(location, r)
+		}
 	case Pin:
 		w.addPin(location, r)
 	default:

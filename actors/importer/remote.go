@@ -22,6 +22,10 @@ type Remote interface {
 	RunName() string
 	// Warnings say what the import would miss, and how to change that.
 	Warnings() []string
+	// Consent returns the owner's answer to the review of an earlier preview.
+	Consent() protocol.ImportConsent
+	// Withhold makes ReadHistory leave some channels and their threads to a later import.
+	Withhold(channels map[Key]bool)
 	HistoryOptions() HistoryOptions
 	// PlanHistory finds out what ReadHistory has to read. cursorOf returns the Page.Cursor at which a place continues, or "".
 	PlanHistory(ctx context.Context, cursorOf func(place Key) (string, error)) (Workload, error)

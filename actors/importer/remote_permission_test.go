@@ -33,13 +33,16 @@ func neededBits(c *fake.Channel) map[string]uint64 {
 	read, send, reply, stage := fake.History, fake.Send, fake.SendInThreads|fake.CreateThreads, uint64(0)
 	switch c.Type {
 	case fake.Stage:
-		read, reply, stage = read|fake.Connect, send, fake.Mute
+		read, reply, stage = fake.View, send, fake.Mute
 	case fake.Voice:
-		read, reply = read|fake.Connect, send
+		read, reply = fake.View, send
 	case fake.Forum:
 		reply = fake.SendInThreads
 	case fake.PrivateThread:
 		send, reply = fake.SendInThreads, fake.SendInThreads
+	}
+	if c.Type == fake.Voice || c.Type == fake.Stage {
+		send, reply = send|fake.Connect, reply|fake.Connect
 	}
 	return expand(map[string]uint64{
 		"READ_CHANNEL READ_MESSAGE": read, "CREATE_MESSAGE": send, "REPLY_IN_THREADS": reply, "EMBED_LINKS": fake.Embed, "ATTACH_FILES": fake.Attach,
@@ -47,7 +50,7 @@ func neededBits(c *fake.Channel) map[string]uint64 {
 		"DELETE_ANY_MESSAGE": fake.ManageMessages, "MANAGE_THREADS": fake.ManageThreads, "JOIN_CHANNEL": fake.Connect, "SPEAK": fake.Speak | stage,
 		"VIDEO SCREEN_SHARE": fake.Stream | stage, "MUTE_PARTICIPANT": fake.Mute | fake.Deafen, "MOVE_PARTICIPANT": fake.Move,
 		"READ_SOUNDBOARD_SOUND": fake.Soundboard | stage, "MANAGE_WEBHOOKS": fake.Webhooks,
-		"UPDATE_CHANNEL DELETE_CHANNEL": fake.ManageChannels | read, "MANAGE_CHANNEL_PERMISSIONS": fake.ManageRoles | read,
+		"UPDATE_CHANNEL DELETE_CHANNEL": fake.ManageChannels, "MANAGE_CHANNEL_PERMISSIONS": fake.ManageRoles,
 	})
 }
 
@@ -70,7 +73,7 @@ func randomGuild(r *rand.Rand, base int, isPlain bool) *fake.Guild {
 			}
 		}
 		if isPlain {
-			return set & (fake.View | fake.React | fake.Pin | fake.ManageMessages)
+			return set & (fake.View | fake.React | fake.Pin | fake.ManageMessages | fake.ManageChannels | fake.ManageRoles)
 		}
 		return set &^ fake.Administrator
 	}
@@ -107,6 +110,9 @@ func randomGuild(r *rand.Rand, base int, isPlain bool) *fake.Guild {
 				c.Overwrites = append(c.Overwrites, fake.Overwrite{ID: m.ID, Type: 1, Allow: bits(2 * density), Deny: bits(density)})
 			}
 		}
+		if channelType == fake.Voice {
+			c.Filler = 1
+		}
 		g.Channels = append(g.Channels, c)
 	}
 	thread := &fake.Channel{ID: fake.IDAt(base + 300), Name: "private", Type: fake.PrivateThread, Parent: g.Channels[1].ID}
@@ -117,17 +123,22 @@ func randomGuild(r *rand.Rand, base int, isPlain bool) *fake.Guild {
 	return g
 }
 
-// TestNobodyGainsPermissions imports a random guild, changes all of its permissions, and imports it again.
+// TestNobodyGainsPermissions imports a random guild, changes all of its permissions, and imports it again: first without
+// accepting the changes, and then with them.
 func TestNobodyGainsPermissions(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	to, base := newTarget(t), 0
+	to, base := newTargetWithOwner(t), 0
 	rapid.Check(t, func(rt *rapid.T) {
 		base += 1000
 		r := rand.New(rand.NewPCG(rapid.Uint64().Draw(rt, "seed"), rapid.Uint64().Draw(rt, "stream")))
-		for _, isPlain := range []bool{r.IntN(3) == 0, false} {
+		for round, isPlain := range []bool{r.IntN(3) == 0, false} {
 			s := fake.Start(randomGuild(r, base, isPlain))
-			run(t, to, openGuild(t, s, withHistory))
+			if round > 0 {
+				checkHeldBack(t, to, s)
+			}
+			runAccepting(t, to, s)
+			checkReaders(t, to, s.Guild, "%")
 			stored, err := to.DB.Community(t.Context(), protocol.CommunityID(persistence.ImportedID("discord", "community", s.ID.String())), 1)
 			if err = errors.Join(err, s.Close()); err != nil {
 				rt.Fatal(err)
@@ -145,10 +156,7 @@ func comparePermissions(t *rapid.T, g *fake.Guild, stored persistence.CommunityR
 		}
 	}
 	for _, m := range g.Members[1:] {
-		user := ids.User(importer.Key(m.ID.String()))
-		group := stored.Members[slices.IndexFunc(stored.Members, func(g persistence.MemberGroup) bool { return slices.Contains(g.Users, user) })]
-		member := rules.HolderOf(slices.DeleteFunc(slices.Clone(stored.Roles), func(r protocol.Role) bool { return !slices.Contains(group.Roles, r.ID) })...)
-		member.User = user
+		member := memberIn(stored, m)
 		inGuild, inChannels := neededBits(nil), neededBits(&fake.Channel{})
 		for _, action := range member.RoleActions.Names() {
 			needed, isKnown := inGuild[action]
@@ -170,7 +178,11 @@ func comparePermissions(t *rapid.T, g *fake.Guild, stored persistence.CommunityR
 			here := actionsIn(stored, ids.Channel(importer.Key(c.ID.String())), member).Names()
 			for action, needed := range neededBits(c) {
 				has, had := slices.Contains(here, action), there&needed == needed
-				if mustKeep := (isPlain || there == fake.All) && c.Type != fake.PrivateThread; has && !had || had && !has && mustKeep {
+				mustKeep := (isPlain || there == fake.All) && c.Type != fake.PrivateThread
+				if needed == fake.ManageChannels || needed == fake.ManageRoles {
+					mustKeep = slices.Contains(here, "READ_CHANNEL") && g.Permissions(m, nil)&needed != 0
+				}
+				if has && !had || had && !has && mustKeep {
 					t.Fatalf("%s is %v here and %v there for %+v\nin %+v\nwith %+v", action, has, had, m, c, g.Roles)
 				}
 			}
@@ -187,6 +199,54 @@ func actionsIn(stored persistence.CommunityRows, id protocol.ChannelID, m rules.
 			c.Overrides = rules.NewOverrides(list.Overrides)
 		}
 	}
+	if m.IsConfined() {
+		return rules.ChannelActions(m, c)
+	}
 	managing := protocol.NewActionSet(protocol.ActionUpdateChannel, protocol.ActionDeleteChannel, protocol.ActionManageChannelPermissions)
 	return rules.ChannelActions(m, c).Union(managing.Without(managing.Without(m.RoleActions)))
+}
+
+func memberIn(stored persistence.CommunityRows, m *fake.Member) rules.Member {
+	user := importer.IDs("discord").User(importer.Key(m.ID.String()))
+	i := slices.IndexFunc(stored.Members, func(g persistence.MemberGroup) bool { return slices.Contains(g.Users, user) })
+	lacks := func(r protocol.Role) bool { return !slices.Contains(stored.Members[i].Roles, r.ID) }
+	member := rules.HolderOf(slices.DeleteFunc(slices.Clone(stored.Roles), lacks)...)
+	member.User, member.FromDiscord = user, stored.FromDiscord
+	return member
+}
+
+// checkHeldBack imports a new channel, and a new message in each, without accepting any permissions.
+func checkHeldBack(t *testing.T, to importer.Target, s *fake.Server) {
+	s.Edit(func() {
+		s.Channels = append(s.Channels, &fake.Channel{ID: s.Channels[6].ID + 1, Name: "new", Overwrites: s.Channels[2].Overwrites})
+		for _, c := range s.Channels {
+			if c.Type != fake.Category && c.Type != fake.Forum {
+				c.Messages = []*fake.Message{{ID: c.ID + fake.IDAt(500) - fake.IDAt(0), Author: s.Owner, Content: "late"}}
+			}
+		}
+	})
+	run(t, to, openGuild(t, s, withHistory))
+	checkReaders(t, to, s.Guild, "late")
+}
+
+// checkReaders demands that only those read the messages that match a pattern who can read them on Discord.
+func checkReaders(t *testing.T, to importer.Target, g *fake.Guild, pattern string) {
+	stored, err := to.DB.Community(t.Context(), protocol.CommunityID(persistence.ImportedID("discord", "community", g.ID.String())), 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	filled := list(t, to.DB, `SELECT DISTINCT channel_id::text FROM message WHERE search_text LIKE '`+pattern+`'`)
+	for _, here := range stored.Channels {
+		there, needed := g.Channel(here.Name), fake.View|fake.History
+		if there.Type == fake.Voice || there.Type == fake.Stage {
+			needed |= fake.Connect
+		}
+		for _, m := range g.Members[1:] {
+			reads := slices.Contains(filled, here.ID.String()) &&
+				actionsIn(stored, here.ID, memberIn(stored, m)).Has(protocol.ActionReadMessage)
+			if reads && g.Permissions(m, there)&needed != needed {
+				t.Fatalf("%+v reads %q in %+v", m, pattern, there)
+			}
+		}
+	}
 }

@@ -76,7 +76,7 @@ func TestGuildOverRoughConnection(t *testing.T) {
 	s.Edit(func() { s.IsRough = true })
 	report := run(t, to, openGuild(t, s, withHistory))
 	t.Log(report)
-	wantLines(t, report, "Read Message History, or Connect in a voice channel: 1 (#drop-box)", "(Harvest party)", "(:badge:)", "word lists: 1 (Spam)",
+	wantLines(t, report, "Read Message History: 1 (#drop-box)", "(Harvest party)", "(:badge:)", "word lists: 1 (Spam)",
 		"s n a i l", "it is a bot", "(pia)", "only its name is imported: 1", "can't be read: left out: 1")
 	for sql, want := range map[string][]string{
 		selectMembers:  {"Leo", "Mia.k Queen Bee Staff", "Olga Community Admin", "Tom Muted"},
@@ -122,7 +122,7 @@ func TestGuildAgain(t *testing.T) {
 			}
 		}
 	})
-	run(t, to, openGuild(t, s, withHistory))
+	runAccepting(t, to, s)
 	wantRows(t, to, selectMembers, "Mia.k Queen Bee", "Olga Community Admin", "Tom Staff")
 	wantRows(t, to, selectBanned, fake.Leo.String())
 	wantRows(t, to, selectChannels+" LIMIT 3", "drop-box 7 hidden", "help Tomatoes", "general hidden")
@@ -214,13 +214,14 @@ func TestGuildReportsLockedOutRoles(t *testing.T) {
 	t.Parallel()
 	s := startDiscord(t)
 	s.Edit(func() {
-		s.Channel("Porch").Overwrites = slices.Concat(s.Channel("staff").Overwrites, []fake.Overwrite{{ID: fake.MutedRole, Deny: fake.Connect}})
+		s.Channel("help").Overwrites = slices.Concat(s.Channel("staff").Overwrites,
+			[]fake.Overwrite{{ID: fake.MutedRole, Deny: fake.History}})
 	})
 	report, err := dryRun(t, importer.Target{}, openGuild(t, s, withHistory))
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, report, "#Porch is hidden from these roles", "does no harm: 1 (@Staff)")
+	wantLines(t, report, "#help is hidden from these roles", "does no harm: 1 (@Staff)")
 }
 
 func TestAbandonedGuild(t *testing.T) {

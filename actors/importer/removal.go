@@ -29,7 +29,11 @@ func (w *recordWriter) findDeleted() error {
 			}
 			continue
 		}
-		channel := protocol.ChannelID(w.idOf("channel", c.Key))
+		key, err := w.chatOf(c.Key)
+		if err != nil {
+			return err
+		}
+		channel := protocol.ChannelID(w.idOf("channel", key))
 		for before := int64(math.MaxInt64); ; {
 			ids, next, err := w.Import.Unlisted(w.ctx, channel, before, batchMessages)
 			if err == nil && removes && len(ids) > 0 {

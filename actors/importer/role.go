@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"context"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,7 +28,21 @@ func AddAdmin(out Output, location string, m Member) error {
 
 var validColor = regexp.MustCompile(`^#[0-9a-f]{6}$`)
 
-func (w *recordWriter) addRole(location string, r Role) {
+// spareNames are the names that default roles get if an imported role needs theirs.
+var spareNames = map[string]string{"Community Admin": "Community Owner", "Moderator": "Default Moderator", "Member": "@everyone"}
+
+// freedName renames the default role whose name an imported role has.
+type freedName struct {
+	community protocol.CommunityID
+	name      string
+	role      protocol.AnyID
+}
+
+func (f freedName) Store(ctx context.Context, tx pgx.Tx) error {
+	return importdb.RenameDefaultRole(ctx, tx, f.community, f.name, spareNames[f.name], f.role)
+}
+
+func (w *recordWriter) addRole(location string, r Role) error {
 	var changes []string
 	name := cleanName(r.Name, importdb.MaxRoleName, "Role", &changes)
 	color := new(strings.ToLower(r.Color))
@@ -37,8 +52,15 @@ func (w *recordWriter) addRole(location string, r Role) {
 			changes = append(changes, "its color is not valid: left empty")
 		}
 	}
+	if id := w.idOf("role", r.Key); spareNames[*name] != "" && !w.seen[id] {
+		w.queueUpdate(freedName{w.communityOf(r.Community), *name, id})
+		if err := w.flush(); err != nil {
+			return err
+		}
+	}
 	w.addRow(importdb.CustomRoles, location, KindRole, r.Key, w.idOf("role", r.Key), changes,
 		name, w.optionalID("community", r.Community), w.timeOrImportStart(time.Time{} /* unknown */), color)
+	return nil
 }
 
 func (w *recordWriter) assignRoles(location string, m Member) {

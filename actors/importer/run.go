@@ -38,7 +38,8 @@ type Job struct {
 	// Damage is optional. It does what Damageable.Damage does.
 	Damage func() error
 
-	isReread bool // see HistoryOptions
+	isReread bool                       // see HistoryOptions
+	review   *protocol.PermissionReview // a step sets it
 }
 
 var errNothingFound = errors.New("there is nothing to import")
@@ -125,7 +126,9 @@ func Copy(ctx context.Context, target Target, job Job, options Options) (protoco
 	if err != nil {
 		return protocol.ImportResult{}, &InterruptedError{err}
 	}
-	return fullReport.result(), run.Finish(ctx)
+	result := fullReport.result()
+	result.Permissions = job.permissionReview()
+	return result, run.Finish(ctx)
 }
 
 // runSteps runs the steps that are not done yet, and those that repeat. It returns the report of all steps.

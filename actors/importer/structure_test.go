@@ -55,7 +55,8 @@ func structure(t *testing.T, to importer.Target) string {
 	return strings.Join(lines, " | ")
 }
 
-const wholeStructure = "Z, Y | a Z First synced, b Y Second archived synced | Moderator 2 21 #1abc9c {}, Crew 22 {} | leo Lion Crew, mia Mimi Moderator 2+Crew"
+const wholeStructure = "Z, Y | a Z First synced, b Y Second archived synced | " +
+	"Moderator 21 #1abc9c {}, Crew 22 {} | leo Lion Crew, mia Mimi Moderator+Crew"
 
 func TestStructure(t *testing.T) {
 	t.Parallel()
@@ -74,7 +75,7 @@ func TestStructure(t *testing.T) {
 	}
 
 	execSQL(t, to, `DELETE FROM category WHERE name = 'Z'; UPDATE channel SET category_id = NULL, topic = NULL, archived_at = NULL;
-		DELETE FROM role WHERE name = 'Moderator 2'; UPDATE role SET color = '#000000', position = 5 WHERE name = 'Crew';
+		DELETE FROM role WHERE name = 'Moderator'; UPDATE role SET color = '#000000', position = 5 WHERE name = 'Crew';
 		DELETE FROM role_assignment; UPDATE membership SET nickname = NULL`)
 	changed := structure(t, to)
 	run(t, to, structuredExport())
@@ -93,7 +94,8 @@ func TestCompleteEarlierImport(t *testing.T) {
 			INSERT INTO message (id, channel_id, seq, sent_at) SELECT gen_random_uuid(), id, 2, now() FROM channel WHERE name = 'b';
 			UPDATE app_user SET placeholder = false WHERE display_name = 'mia';
 			DELETE FROM membership WHERE user_id = (SELECT id FROM app_user WHERE display_name = 'leo')`,
-			"Own, Z, Y | a Own Ours, b Y Second synced | Moderator 2 21 #1abc9c {}, Crew 22 {} | mia Moderator 2+Crew", "its user is not a member"},
+			"Own, Z, Y | a Own Ours, b Y Second synced | Moderator 21 #1abc9c {}, Crew 22 {} | mia Moderator+Crew",
+			"its user is not a member"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -130,7 +132,7 @@ func TestLimitsOfStructure(t *testing.T) {
 // TestRolesAfterClaim: a claim link passes on only roles without permissions, and a later import gives an account no others.
 func TestRolesAfterClaim(t *testing.T) {
 	t.Parallel()
-	const givePermission = `UPDATE role SET actions = '{KICK_USER}' WHERE name = 'Moderator 2';`
+	const givePermission = `UPDATE role SET actions = '{KICK_USER}' WHERE name = 'Moderator';`
 	for name, c := range map[string]struct {
 		changes string
 		merges  bool
@@ -139,8 +141,10 @@ func TestRolesAfterClaim(t *testing.T) {
 		"new account":      {givePermission, false, "Crew"},
 		"existing account": {givePermission, true, "Crew"},
 		"an override allows something": {`INSERT INTO permission_override (id, channel_id, target_id, role_id, allow, deny)
-			SELECT gen_random_uuid(), c.id, r.id, r.id, '{PIN_MESSAGE}', '{}' FROM channel c, role r WHERE r.name = 'Crew'`, false, "Moderator 2"},
-		"a role above the admin who made the link": {`UPDATE app_user SET role = 'USER'; UPDATE role SET position = 1 WHERE name = 'Crew'`, false, "Moderator 2"},
+			SELECT gen_random_uuid(), c.id, r.id, r.id, '{PIN_MESSAGE}', '{}' FROM channel c, role r WHERE r.name = 'Crew'`,
+			false, "Moderator"},
+		"a role above the admin who made the link": {`UPDATE app_user SET role = 'USER';
+			UPDATE role SET position = 1 WHERE name = 'Crew'`, false, "Moderator"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -7,6 +7,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 const storeStep = "messages"
@@ -18,6 +20,7 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		"Users become placeholders: nobody can log in as them until their owners claim them with a link, which you create " +
 			"in their profiles. Nobody is notified.",
 	}}
+	job.review = &protocol.PermissionReview{}
 	if archive, ok := source.(Damageable); ok {
 		job.Damage = archive.Damage
 	}
@@ -41,7 +44,7 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 			return job, fmt.Errorf("%s: %w", Printable(p.Name), err)
 		}
 		meter.completeStep(steps[i])
-		job.Steps = append(job.Steps, readingStep(source, p, tally.records-recordsBefore))
+		job.Steps = append(job.Steps, readingStep(source, p, tally.records-recordsBefore, job.review))
 	}
 	if err := tally.checkUsable(job.damage()); err != nil {
 		return job, err
@@ -74,8 +77,8 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	return job, nil
 }
 
-// readingStep returns the step that reads a part of an export with this number of records.
-func readingStep(source Source, p Part, records int64) Step {
+// readingStep returns the step that reads a part of an export with this number of records. For a Remote, it sets review.
+func readingStep(source Source, p Part, records int64, review *protocol.PermissionReview) Step {
 	return Step{Name: "reading " + p.Name, Size: records, Run: func(ctx context.Context, s *Store) error {
 		w, err := newRecordWriter(ctx, s, source)
 		if err != nil {
@@ -87,6 +90,9 @@ func readingStep(source Source, p Part, records int64) Step {
 			return int64(fractionRead * float64(records))
 		}
 		if w.remote != nil {
+			if *review, err = w.reviewPermissions(w.remote, p); err != nil {
+				return err
+			}
 			return w.lookAhead(func(out *lookahead) error { return p.Read(ctx, out) })
 		}
 		if err := p.Read(ctx, w); err != nil {

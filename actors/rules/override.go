@@ -154,7 +154,8 @@ func (o *Overrides) With(entries ...protocol.Override) *Overrides {
 }
 
 // CheckOverrides returns an error if a list from a client is malformed. It does not check that roles and members exist.
-func CheckOverrides(list []protocol.Override) error {
+// more are the actions that it may name besides the usual ones.
+func CheckOverrides(list []protocol.Override, more ...protocol.Action) error {
 	seen := map[[16]byte]bool{}
 	for _, entry := range list {
 		var target [16]byte // zero: everyone
@@ -175,7 +176,7 @@ func CheckOverrides(list []protocol.Override) error {
 		for _, name := range slices.Concat(entry.Allow, entry.Deny) {
 			a, _ := protocol.ParseAction(name)
 			switch {
-			case !slices.Contains(protocol.OverridableActions, a):
+			case !slices.Contains(protocol.OverridableActions, a) && !slices.Contains(more, a):
 				return invalid("overwrites", "action", "overwrites can only name actions that concern a channel")
 			case named.Has(a):
 				return invalid("overwrites", "arrayUnique", "an overwrite must not name "+name+" twice")

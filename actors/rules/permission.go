@@ -16,6 +16,7 @@ type Member struct {
 	InstanceOwner bool
 	Roles         []protocol.RoleID
 	RoleActions   protocol.ActionSet // of all the user's roles in the community
+	FromDiscord   bool               // the community's roles come from there; see IsConfined
 
 	// These never take away reading.
 	Pending  bool // the member has not accepted the community's rules
@@ -108,6 +109,7 @@ func (d *decision) decide(m Member, c Channel) {
 	}
 	d.removeIf(c.Archived, protocol.RuleArchived, archiveMask)
 	d.removeIf(d.denied.Has(protocol.ActionReadChannel), protocol.RuleHidden, protocol.EveryAction())
+	d.removeIf(m.IsConfined() && !d.actions.Has(protocol.ActionReadChannel), protocol.RuleHidden, managing)
 	d.removeIf(c.Excludes(), protocol.RulePrivate, protocol.EveryAction())
 }
 
@@ -118,6 +120,7 @@ func (d *decision) applyOverrides(m Member, o *Overrides) {
 	d.override(protocol.RuleEveryone, o.everyone)
 	d.override(protocol.RuleRole, o.ofRoles(m.Roles))
 	d.override(protocol.RuleMember, o.members[m.User])
+	d.limitManaging(m)
 	if d.allowed.Has(protocol.ActionReadChannel) {
 		d.actions = d.actions.Union(viewing)
 	}
@@ -208,7 +211,7 @@ func CallerActions(caller protocol.Caller, asMember protocol.ActionSet) protocol
 }
 
 // ListsChannel reports whether a channel is in a member's list of channels. Members who manage channels find all of them
-// there, also private and hidden ones in which they may do nothing.
+// there, also private and hidden ones in which they may do nothing, unless they are confined.
 func ListsChannel(m Member, c Channel) bool {
-	return m.granted().Has(protocol.ActionUpdateChannel) || ChannelActions(m, c).Has(protocol.ActionReadChannel)
+	return m.granted().Has(protocol.ActionUpdateChannel) && !m.IsConfined() || ChannelActions(m, c).Has(protocol.ActionReadChannel)
 }

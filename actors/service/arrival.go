@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/service/sso"
@@ -44,6 +45,30 @@ func (s *Service) arrive(ctx context.Context, account protocol.UserID, r ssoResu
 		return identity, err
 	}
 	return identity, cmp.Or[error](refusal, errNotLinked)
+}
+
+// arriveOrRegister is arrive for a person with an invite, which admits them if the Discord server doesn't.
+func (s *Service) arriveOrRegister(ctx context.Context, r ssoResult) (persistence.Identity, error) {
+	identity, err := s.arrive(ctx, protocol.UserID{}, r)
+	if err == nil { // the invite may be for another community; if it fails, they have still arrived
+		in := protocol.Input{Path: map[string]string{"code": r.ticket.InviteCode}}
+		_, _ = s.dispatcher.Do(ctx, &protocol.InviteAccept.Operation, protocol.Caller{UserID: identity.User}, in)
+	}
+	refusal, isRefused := errors.AsType[*protocol.Error](err)
+	if !isRefused || refusal.Reason != protocol.ErrNotDiscordMember.Reason && refusal.Reason != protocol.ErrDiscordErased.Reason {
+		return identity, err
+	}
+	if err := s.cfg.DB.CheckInvitedDiscordUser(ctx, r.profile.Subject, r.ticket.InviteCode); err != nil {
+		return identity, err
+	}
+	if identity, err = s.registerBySSO(ctx, r); err != nil || refusal.Reason == protocol.ErrDiscordErased.Reason {
+		return identity, err
+	}
+	claim := &protocol.Arrive{Account: identity.User, Profile: r.profile, IsInvited: true}
+	if _, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindInstance), protocol.InstanceKey, claim); err != nil {
+		s.cfg.Log.Warn("an invited user didn't get their messages from Discord; create a claim link", "user", identity.User, "error", err)
+	}
+	return identity, nil
 }
 
 func (s *Service) startImportErasure(c command[protocol.StartImportErasure]) (protocol.SSOAttempt, error) {

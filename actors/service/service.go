@@ -63,6 +63,7 @@ type Service struct {
 	dispatcher    *dispatch.Dispatcher
 	fileDeletions job.FileDeletions
 	sso           *sso.Client
+	templateSlot  chan struct{} // see readDiscordTemplate
 
 	lastMessages *lru.Cache[protocol.Place, protocol.MessageID] // the last delivered message of each place; it may be unstored
 	storeTimeout time.Duration                                  // dispatch.StoreTimeout, except in tests
@@ -72,7 +73,7 @@ type Service struct {
 func New(d *dispatch.Dispatcher, cfg Config) *Service {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	s := &Service{
-		cfg: cfg, dispatcher: d, storeTimeout: dispatch.StoreTimeout, sso: sso.NewClient(),
+		cfg: cfg, dispatcher: d, storeTimeout: dispatch.StoreTimeout, sso: sso.NewClient(), templateSlot: make(chan struct{}, 1),
 		fileDeletions: job.FileDeletions{DB: cfg.DB, Cluster: cfg.Cluster, Log: cfg.Log},
 	}
 	s.sso.Discord = cfg.Discord

@@ -39,6 +39,8 @@ func (s *Service) IdentifyBySSO(ctx context.Context, req protocol.FinishSSO) (lo
 		err = sso.ErrAttemptInvalid
 	case isNew && !r.provider.AllowsRegistration:
 		err = errNotLinked
+	case r.provider.IsDiscord() && isNew && r.ticket.InviteCode != "":
+		r.identity, err = s.arriveOrRegister(ctx, r)
 	case r.provider.IsDiscord():
 		r.identity, err = s.arrive(ctx, r.identity.User, r)
 	case isNew:

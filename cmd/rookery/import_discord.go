@@ -45,6 +45,8 @@ func (c *discordConfig) reader() discordimport.Reader {
 func discordImportCommand() *cli.Command {
 	command := newImport("discord", "import a Discord server with a bot, a template, or DiscordChatExporter JSON exports", openDiscord,
 		&cli.StringFlag{Name: "token-file", Usage: "`file` with the token of your bot, to read the server itself"},
+		&cli.StringFlag{Name: "accept-permissions", Usage: "apply the changes of permissions that an earlier run listed with this `code`"},
+		&cli.StringFlag{Name: "import-withheld", Usage: "import the messages that an earlier run withheld with this `code`"},
 		&cli.StringFlag{Name: "guild", Usage: "`ID` of the server, if the bot is in several"},
 		&cli.BoolFlag{Name: "history", Usage: "with a bot: also import the messages that earlier imports haven't read"},
 		&cli.BoolFlag{Name: "reread", Usage: "like --history, but read all messages again, for their edits and reactions"},
@@ -81,6 +83,9 @@ func openDiscord(ctx context.Context, cfg *config, command *cli.Command) (source
 	resolved, name, err := reader.Resolve(ctx, req)
 	if refusal, ok := errors.AsType[*protocol.Error](err); ok {
 		return source, errors.New(refusal.Message)
+	}
+	resolved.Consent = protocol.ImportConsent{
+		Permissions: command.String("accept-permissions"), Withheld: command.String("import-withheld"),
 	}
 	newJob := func(c importcli.Command) (importer.Job, error) {
 		fmt.Fprintf(c.Out, "Reading %s from Discord.\n\n", name)

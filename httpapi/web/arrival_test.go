@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"path"
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
@@ -63,4 +64,35 @@ func TestMoveFromDiscord(t *testing.T) {
 	bea.Until(`location.pathname.startsWith("/c/")`)
 	bea.Go("/instance/import")
 	bea.See("Arrived: 2 of 4")
+
+	fake.Edit(func() { fake.Channel("general").Overwrites = fake.Channel("staff").Overwrites })
+	bea.Fill("Bot token", discordtest.Token)
+	bea.Click("Connect")
+	bea.Click("Preview import")
+	bea.See("New messages in #general")
+	bea.Click("Apply these changes")
+	bea.Screenshot("move-review")
+	bea.Click("Import")
+	bea.See("Applied permission changes")
+
+	fake.Edit(func() { fake.Member(discordtest.Leo).More = discordtest.Object{"pending": true} })
+	into := map[string]any{"communityIds": []string{path.Base(link)}, "maxUses": 1}
+	leo := server.NewVisitor(t, webtest.Phone)
+	leo.Open("/join/" + webtest.Ask[struct{ Code string }](bea, "POST", "/api/invite", into).Code)
+	leo.Click("Continue with Discord")
+	leo.Click("Authorize as leo")
+	leo.Fill("New password", webtest.Password)
+	leo.Click("Set password")
+	leo.See("Question 3")
+
+	bea.Go("/")
+	bea.Click("Add community")
+	bea.Fill("Community name", "Allotments")
+	bea.Click("Use a Discord template")
+	bea.Fill("Template link", "discord.new/"+discordtest.TemplateCode)
+	bea.Screenshot("move-template")
+	bea.Click("Create community")
+	bea.SeeNot("Template link")
+	bea.See("Allotments")
+	bea.See("drop-box")
 }

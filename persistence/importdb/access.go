@@ -44,3 +44,12 @@ func (i *Import) OpenChannels(ctx context.Context, tx pgx.Tx, ids []protocol.Cha
 	_, err := tx.Exec(ctx, openChannels, ids)
 	return persistence.TranslateError(err, "make channels public")
 }
+
+var selectHasImportedMessages = query(`
+	SELECT EXISTS (SELECT FROM message m WHERE m.channel_id = $1 AND ` + persistence.IsImported("message", "m.id") + `)`)
+
+// HasImportedMessages reports whether an import has stored messages in a channel.
+func (i *Import) HasImportedMessages(ctx context.Context, channel protocol.AnyID) (has bool, err error) {
+	err = i.conn.QueryRow(ctx, selectHasImportedMessages, channel).Scan(&has)
+	return has, persistence.TranslateError(err, "look for imported messages")
+}

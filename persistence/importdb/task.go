@@ -67,6 +67,7 @@ var (
 	startImport = query(`
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
 			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret),
+			discord = CASE WHEN $5::jsonb = '{}' THEN discord ELSE (discord::jsonb || jsonb_build_object('consent', $5::jsonb))::json END,
 			encrypted_token = CASE WHEN discord ->> 'guildId' IS NOT NULL THEN coalesce($4, encrypted_token) END
 		WHERE id = $1 AND state IN ('READY', 'FAILED') AND (source <> 'semaphore' OR coalesce(nullif($2, ''), database_url) IS NOT NULL)
 			AND (discord ->> 'guildId' IS NULL OR coalesce($4, encrypted_token) IS NOT NULL)
@@ -197,7 +198,7 @@ func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport) 
 	if err != nil {
 		return protocol.Import{}, err
 	}
-	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret, token)
+	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret, token, c.Consent())
 	if err != nil {
 		return protocol.Import{}, err
 	}

@@ -60,6 +60,9 @@ func (g *Guild) sortChannels() {
 func (w *structureWriter) addChannels() {
 	categories, converter := map[discord.Snowflake]*importer.ChannelDetails{}, w.newConverter()
 	for i := range w.channels {
+		if w.err != nil {
+			return
+		}
 		c := &w.channels[i]
 		overrides, lost := w.access.Overrides(accessOf(c))
 		details := &importer.ChannelDetails{Overrides: overrides, SlowmodeSeconds: c.RateLimitPerUser}
@@ -86,9 +89,12 @@ func (w *structureWriter) addChannels() {
 		case c.Thread != nil:
 			record.Archived = c.Metadata.Archived || c.Metadata.Locked
 		}
+		if record.Voice {
+			details.Chat = w.chatOf(c)
+		}
 		w.add(locationOf(c), record)
 		w.reportChannel(c, lost)
-		w.reportLockedOut(c, overrides)
+		w.reportLockedOut(c, accessOf(c), overrides)
 		if threads := w.skippedThreads[c.ID]; len(threads) > 0 {
 			inherited, _ := w.access.Overrides(privateThreadIn(c))
 			w.add(locationOf(c), importer.KnownChannels{Channels: threads, Overrides: inherited})
@@ -96,10 +102,23 @@ func (w *structureWriter) addChannels() {
 	}
 }
 
+func (w *structureWriter) chatOf(c *discord.Channel) *importer.VoiceChat {
+	withHistory := accessOf(c)
+	withHistory.HasHistory = true
+	chat := &importer.VoiceChat{IsPrivate: w.access.HasPrivateChat(withHistory), HasMessages: c.LastMessageID != 0}
+	chat.Overrides, _ = w.access.Overrides(withHistory)
+	w.reportIf(chat.IsPrivate, locationOf(c), importer.KindChannelPermissions,
+		"here, all who see a voice channel read its chat, even without Connect: any messages from Discord get a text channel of their own")
+	if chat.IsPrivate && chat.HasMessages {
+		w.reportLockedOut(c, withHistory, chat.Overrides)
+	}
+	return chat
+}
+
 func (w *structureWriter) reportChannel(c *discord.Channel, lost protocol.ActionSet) {
 	location := locationOf(c)
 	w.reportIf(lost.Has(protocol.ActionReadChannel), location, importer.KindChannelPermissions,
-		"to see a channel here is to read its history: it is hidden from those who may lack Read Message History, or Connect in a voice channel")
+		"to see a channel here is to read its history: it is hidden from those who may lack Read Message History")
 	others := lost.Without(protocol.NewActionSet(protocol.ActionReadChannel))
 	w.reportIf(!others.IsEmpty(), location+" ("+strings.ToLower(strings.ReplaceAll(strings.Join(others.Names(), ", "), "_", " "))+")",
 		importer.KindChannelPermissions, "some have no exact equivalent: some members can do less here")
@@ -110,11 +129,15 @@ func (w *structureWriter) reportChannel(c *discord.Channel, lost protocol.Action
 }
 
 // reportLockedOut has the channel in its reason, so that the report lists each one instead of some examples.
-func (w *structureWriter) reportLockedOut(c *discord.Channel, overrides []protocol.Override) {
-	lockedOut := w.access.LockedOut(accessOf(c), overrides)
+func (w *structureWriter) reportLockedOut(c *discord.Channel, there access.Channel, overrides []protocol.Override) {
+	lockedOut := w.access.LockedOut(there, overrides)
+	place := importer.Printable(locationOf(c))
+	if there.HasHistory {
+		place = "the text channel " + place
+	}
 	for _, r := range w.guild.Roles {
 		if slices.Contains(lockedOut, r.ID) && c.Thread == nil {
-			w.out.Repaired("@"+r.Name, importer.KindChannelPermissions, importer.Printable(locationOf(c))+
+			w.out.Repaired("@"+r.Name, importer.KindChannelPermissions, place+
 				" is hidden from these roles, because another role denies Connect or reading there: allow them to view it if that does no harm")
 		}
 	}

@@ -34,7 +34,7 @@ type Guild struct {
 	hasAllMembers  bool
 	skippedThreads map[discord.Snowflake][]importer.Key // private ones by their parent; an earlier import may have them
 	access         *access.Guild
-	unreadable     map[discord.Snowflake]bool // channels whose history the bot can't read
+	unreadable     map[discord.Snowflake]bool // channels whose history the bot can't read, or that is withheld
 	gaps           []gap
 
 	hasAllThreads map[discord.Snowflake]bool // channels whose public threads were all listed
@@ -159,6 +159,21 @@ func (g *Guild) Warnings() (list []string) {
 		}
 	}
 	return list
+}
+
+// Consent implements importer.Remote.
+func (g *Guild) Consent() protocol.ImportConsent { return g.source.Consent }
+
+// Withhold implements importer.Remote.
+func (g *Guild) Withhold(channels map[importer.Key]bool) {
+	for _, list := range [][]discord.Channel{g.channels, g.threads} {
+		for _, c := range list {
+			if g.source.History && (channels[keyOf(c.ID)] || channels[keyOf(c.ParentID)]) {
+				g.unreadable[c.ID] = true
+			}
+		}
+	}
+	g.backlogs = slices.DeleteFunc(g.backlogs, func(b *backlog) bool { return g.unreadable[b.ID] })
 }
 
 // Parts implements importer.Source.

@@ -86,7 +86,7 @@ func (w *structureWriter) addRoles() {
 			ID: w.access.RoleID(r.ID), Actions: actions.Names(), Hoist: r.Hoist || isEveryone, Mentionable: r.Mentionable && !isEveryone,
 		})
 		w.reportIf(isStricter, location, importer.KindRolePermissions,
-			"it manages channels or their permissions, or moves members, only in some channels: here that would apply to all, so it can't")
+			"it manages channels or their permissions, or moves members, only in some channels: here only a role can grant that")
 		w.reportIf(r.Managed, location, importer.KindRole, "boosts or an integration assign it on Discord: here it is an ordinary role")
 		w.reportIf(r.Icon != nil || r.UnicodeEmoji != nil || r.Colors.Secondary != nil, location, importer.KindRole, "roles have no icons or gradients here")
 	}

@@ -56,6 +56,9 @@ func checkAnyJSON(t rapid.TB, content []byte) {
 		if err == nil {
 			_, err = importer.Preview(context.Background(), importer.Target{}, job, importer.Options{})
 		}
+		if err == nil {
+			_, err = Reader{}.Blueprint(context.Background(), string(content))
+		}
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -83,6 +86,7 @@ func TestDamagedTemplates(t *testing.T) {
 func FuzzAPIDocument(f *testing.F) {
 	intact, _ := json.Marshal(discordtest.Sample().Template())
 	f.Add(intact)
+	f.Add([]byte(legacyTemplate))
 	f.Add([]byte(`{"id":"5","flags":32768,"components":[{"type":10}],"message_snapshots":[{"message":{"embeds":[{"image":{"url":"a"}}]}}]}`))
 	f.Add([]byte(`{"components":[{"type":1,"components":[{"url":"data:"},{"url":"https://a.test"}]}],"embeds":[{"video":{"url":"a"}}]}`))
 	f.Fuzz(func(t *testing.T, content []byte) { checkAnyJSON(t, content) })

@@ -88,6 +88,7 @@ func (c Command) preview(ctx context.Context, target importer.Target, job import
 	}
 	writeReasons(c.Out, "Would be skipped:", "Would be repaired:", preview.Reasons)
 	writeExpiring(c.Out, preview.Expiring)
+	writeReview(c.Out, preview.Permissions)
 	if damage := cmp.Or(preview.Damage, truncation(preview.Reasons)); damage != "" {
 		return errors.New("the export is damaged, so an import would be incomplete: " + damage)
 	}

@@ -76,6 +76,7 @@ func writeResult(out io.Writer, result protocol.ImportResult) error {
 	}
 	writeReasons(out, "Skipped:", "Repaired:", result.Reasons)
 	writeExpiring(out, result.Expiring)
+	writeReview(out, result.Permissions)
 	return nil
 }
 

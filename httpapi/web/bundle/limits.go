@@ -31,6 +31,7 @@ var limits = map[string]int64{
 	"maxChannelName":          maximumOf[protocol.CreateChannel]("Name"),
 	"maxClaimLength":          protocol.MaxClaimLength,
 	"maxCommunityDescription": maximumOf[protocol.CreateCommunity]("Description"),
+	"maxDiscordTemplate":      maximumOf[protocol.CreateCommunity]("DiscordTemplate"),
 	"maxCommunityName":        maximumOf[protocol.CreateCommunity]("Name"),
 	"maxCommunityRules":       maximumOf[protocol.UpdateJoining]("Rules"),
 	"maxDisplayName":          maximumOf[protocol.UpdateProfile]("DisplayName"),

@@ -5,8 +5,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
-// reading is what it takes to see a channel here, which always includes its history.
+// reading is what it takes to see a text channel here, which always includes its history.
 const reading = discord.ViewChannel | discord.ReadMessageHistory
+
+// chatting is what the text chat of a voice channel takes on Discord.
+const chatting = reading | discord.Connect
 
 var set = protocol.NewActionSet
 
@@ -37,7 +40,7 @@ var channelBits = map[protocol.Action]discord.Permissions{
 func bitsIn(t discord.ChannelType, a protocol.Action) discord.Permissions {
 	switch {
 	case a == protocol.ActionReadChannel && IsVoice(t):
-		return reading | discord.Connect
+		return discord.ViewChannel // see Guild.HasPrivateChat
 	case a == protocol.ActionReplyInThreads && IsVoice(t):
 		return discord.SendMessages
 	case a == protocol.ActionReplyInThreads && IsForum(t),
@@ -64,12 +67,14 @@ type grant struct {
 	actions protocol.ActionSet
 }
 
-// everywhere has the actions that Discord decides for each channel, but no override can take away here.
-var everywhere = []grant{
-	{discord.ManageChannels | reading, set(protocol.ActionUpdateChannel, protocol.ActionDeleteChannel)},
-	{discord.ManageRoles | reading, set(protocol.ActionManageChannelPermissions)},
+// managing has rules.ManagingActions. Only a role can grant them here, and they hold where its holder sees the channel.
+var managing = []grant{
+	{discord.ManageChannels, set(protocol.ActionUpdateChannel, protocol.ActionDeleteChannel)},
+	{discord.ManageRoles, set(protocol.ActionManageChannelPermissions)},
 	{discord.MoveMembers, set(protocol.ActionMoveParticipant)},
 }
+
+var ofCalls = set(protocol.ActionJoinChannel, protocol.ActionMuteParticipant).WithSplits()
 
 // guildWide are the bits that mean the same here.
 const guildWide = discord.CreateInstantInvite | discord.KickMembers | discord.BanMembers | discord.ManageGuild | discord.ViewAuditLog |

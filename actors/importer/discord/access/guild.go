@@ -13,6 +13,14 @@ import (
 type Channel struct {
 	Type       discord.ChannelType
 	Overwrites []discord.Overwrite
+	HasHistory bool // a voice channel has the messages of its text chat here
+}
+
+func (c Channel) bitsToRead() discord.Permissions {
+	if IsVoice(c.Type) && c.HasHistory {
+		return chatting
+	}
+	return bitsIn(c.Type, protocol.ActionReadChannel)
 }
 
 // Guild translates the permissions of one guild.
@@ -38,7 +46,9 @@ func New(ids importer.IDs, id discord.Snowflake, roles []discord.Role, members m
 	g.mutesLocally = map[discord.Snowflake]bool{}
 	for role := range g.roles {
 		g.mutesLocally[role] = !g.base(role).Has(discord.Administrator) &&
-			slices.ContainsFunc(g.channels, func(c *overwrites) bool { return IsVoice(c.channelType) && !c.letsManage(role, channelBits[mute]) })
+			slices.ContainsFunc(g.channels, func(c *overwrites) bool {
+				return IsVoice(c.channelType) && !c.alwaysGives(role, channelBits[mute])
+			})
 	}
 	g.findHolders()
 	return g
@@ -89,16 +99,12 @@ func (g *Guild) Actions(role discord.Snowflake) (actions protocol.ActionSet, isS
 			actions = actions.Union(part.actions)
 		}
 	}
-	for _, wide := range everywhere {
-		switch isMissingIn := func(c *overwrites) bool { return !c.letsManage(role, wide.bits) }; {
-		case !own.Has(wide.bits &^ reading):
-			isStricter = isStricter || !base.Has(wide.bits&^reading) &&
-				slices.ContainsFunc(g.channels, func(c *overwrites) bool { return c.ofRoles[role].Allow.Has(wide.bits &^ reading) })
-		case !base.Has(reading) || slices.ContainsFunc(g.channels, isMissingIn):
-			isStricter = true
-		default:
-			actions = actions.Union(wide.actions)
+	for _, m := range managing {
+		if own.Has(m.bits) {
+			actions = actions.Union(m.actions)
 		}
+		isStricter = isStricter || !base.Has(m.bits) &&
+			slices.ContainsFunc(g.channels, func(c *overwrites) bool { return c.ofRoles[role].Allow.Has(m.bits) })
 	}
 	return actions, isStricter
 }

@@ -67,10 +67,10 @@ func (t *translation) lostByHolder(h holder, own discord.Overwrite, overrides *r
 	case !here.Has(protocol.ActionReadChannel):
 		return set(protocol.ActionReadChannel)
 	}
-	ofCalls := set(protocol.ActionJoinChannel, protocol.ActionMuteParticipant).WithSplits()
 	ofMessages := set(send).WithSplits().Without(set(send, reply))
 	for a, bits := range channelBits {
 		isUseless := ofCalls.Has(a) && !IsVoice(t.channelType) || ofMessages.Has(a) && !here.Has(send) || a == reply && IsVoice(t.channelType)
+		isUseless = isUseless || IsVoice(t.channelType) && !there.Has(discord.Connect)
 		if !isUseless && !here.Has(a) && there.Has(bits&^(discord.CreatePublicThreads|discord.DeafenMembers)) {
 			lost = lost.Union(set(a))
 		}
@@ -82,7 +82,7 @@ func (t *translation) lostByHolder(h holder, own discord.Overwrite, overrides *r
 func (g *Guild) LockedOut(c Channel, overrides []protocol.Override) (roles []discord.Snowflake) {
 	there, here := g.overwritesOf(c), rules.Channel{Overrides: rules.NewOverrides(overrides)}
 	for _, h := range g.holders[:len(g.roles)] {
-		if there.ofHolder(h.roles, discord.Overwrite{}).Has(bitsIn(c.Type, protocol.ActionReadChannel)) &&
+		if there.ofHolder(h.roles, discord.Overwrite{}).Has(c.bitsToRead()) &&
 			!rules.ChannelActions(h.here, here).Has(protocol.ActionReadChannel) {
 			roles = append(roles, h.roles[0])
 		}

@@ -19,38 +19,52 @@ type translation struct {
 	*overwrites
 	implied  discord.Permissions // what every action needs, because nothing else hides the channel from those who can't read it
 	everyone verdicts
+
+	toRead, toChat discord.Permissions // toChat is what the actions of a text chat need in addition
+	administrators verdicts
 }
 
 // Overrides returns the overrides of a channel. lost is what some member can do there only on Discord.
 func (g *Guild) Overrides(c Channel) (list []protocol.Override, lost protocol.ActionSet) {
-	t := &translation{overwrites: g.overwritesOf(c), everyone: verdicts{}}
+	t := &translation{overwrites: g.overwritesOf(c), everyone: verdicts{}, toRead: c.bitsToRead()}
+	if g.HasPrivateChat(c) && !c.HasHistory {
+		t.toChat = discord.Connect
+	}
 	t.decideEveryone()
-	list = append(list, t.everyone.override(protocol.Override{}))
+	t.administrators = t.ofAdministrator()
+	list = append(list, t.everyone.override(protocol.Override{}, t.ofEveryone))
 	for role := range g.roles {
 		if role != g.id {
-			list = append(list, t.ofRole(role).override(protocol.Override{RoleID: new(g.RoleID(role))}))
+			list = append(list, t.ofRole(role).override(protocol.Override{RoleID: new(g.RoleID(role))}, t.ofRoles[role]))
 		}
 	}
-	for user := range t.ofMembers {
-		list = append(list, t.ofUser(user).override(protocol.Override{UserID: new(g.ids.User(importer.Key(user.String())))}))
+	for user, entry := range t.ofMembers {
+		list = append(list, t.ofUser(user).override(protocol.Override{UserID: new(g.ids.User(importer.Key(user.String())))}, entry))
 	}
 	owner := g.ids.DefaultRole(importer.Key(g.id.String()), protocol.RoleCommunityAdmin)
-	overrides := rules.NewOverrides(append(list, t.ofAdministrator().override(protocol.Override{RoleID: &owner})))
+	overrides := rules.NewOverrides(append(list, t.administrators.override(protocol.Override{RoleID: &owner}, discord.Overwrite{})))
 	return overrides.List(), t.lostBy(overrides)
 }
 
 // IsOpen reports whether every member can read a channel.
 func (g *Guild) IsOpen(c Channel) bool {
-	return c.Type != discord.ChannelPrivateThread && g.overwritesOf(c).letsManage(g.id, reading)
+	return c.Type != discord.ChannelPrivateThread && g.overwritesOf(c).alwaysGives(g.id, c.bitsToRead())
 }
 
 // LetsRead reports whether a known member can read the history of a channel on Discord.
 func (g *Guild) LetsRead(user discord.Snowflake, c Channel) bool {
-	return g.overwritesOf(c).ofMember(user).Has(bitsIn(c.Type, protocol.ActionReadChannel))
+	c.HasHistory = true
+	return g.overwritesOf(c).ofMember(user).Has(c.bitsToRead())
 }
 
 func (t *translation) bits(a protocol.Action) discord.Permissions {
-	return bitsIn(t.channelType, a) | t.implied
+	switch {
+	case a == protocol.ActionReadChannel:
+		return t.toRead
+	case ofCalls.Has(a):
+		return bitsIn(t.channelType, a) | t.implied
+	}
+	return bitsIn(t.channelType, a) | t.implied | t.toChat
 }
 
 // decideEveryone relies on the order of the actions: reading comes first, and sending before replying.
@@ -84,7 +98,7 @@ func (t *translation) inherits(role discord.Snowflake, a protocol.Action) bool {
 
 func (t *translation) ofRole(role discord.Snowflake) verdicts {
 	if t.roles[role].Has(discord.Administrator) {
-		return t.ofAdministrator()
+		return t.administrators
 	}
 	v, entry, certain := verdicts{}, t.ofRoles[role], t.certainFor(role, discord.Overwrite{})
 	for a := range channelBits {
@@ -145,7 +159,15 @@ func (t *translation) mayDenyReplies() bool {
 	return false
 }
 
-func (v verdicts) override(target protocol.Override) protocol.Override {
+// override adds what an overwrite says about managing. Each of those actions has one bit, so it needs no translation.
+func (v verdicts) override(target protocol.Override, entry discord.Overwrite) protocol.Override {
+	for _, m := range managing {
+		if entry.Allow.Has(m.bits) {
+			target.Allow = append(target.Allow, m.actions.Names()...)
+		} else if entry.Deny.Has(m.bits) {
+			target.Deny = append(target.Deny, m.actions.Names()...)
+		}
+	}
 	if maySend, namesSending := v[send]; namesSending && v[reply] == maySend {
 		v = maps.Clone(v)
 		delete(v, reply)

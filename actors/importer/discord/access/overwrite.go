@@ -3,7 +3,6 @@ package access
 import (
 	"slices"
 
-	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -67,14 +66,8 @@ func (o *overwrites) ofHolder(roles []discord.Snowflake, own discord.Overwrite) 
 	return o.apply(o.base(roles...), combined, own)
 }
 
-// letsManage reports whether every holder of a role has the bits of an entry of everywhere.
-func (o *overwrites) letsManage(role discord.Snowflake, bits discord.Permissions) bool {
-	if bits.Has(reading) {
-		bits |= bitsIn(o.channelType, protocol.ActionReadChannel)
-		if o.channelType == discord.ChannelPrivateThread {
-			bits |= discord.ManageThreads
-		}
-	}
+// alwaysGives reports whether every holder of a role has some bits.
+func (o *overwrites) alwaysGives(role discord.Snowflake, bits discord.Permissions) bool {
 	for user, entry := range o.ofMembers {
 		roles, isKnown := o.members[user]
 		if entry.Deny&bits != 0 && (!isKnown || role == o.id || slices.Contains(roles, role)) {

@@ -2,6 +2,7 @@ import { useEffect } from "preact/hooks";
 import { ArrivalCard, visitProvider } from "../login/arrival";
 import { Alternative, Card } from "../login/card";
 import * as css from "../login/card.module.css";
+import { destinationOf } from "../login/destination";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form } from "../parts/form";
@@ -29,7 +30,7 @@ export function Arrival({ communityId }: { communityId: string }) {
   const isLinked = identities.value.some(({ providerId }) => providerId === discord?.id);
   const isMember = communities.value.some(({ id }) => id === communityId);
   if (!communityId || (isLinked && isMember))
-    return <OwnLogin next={communityId ? pathOf.community(communityId) : "/"} />;
+    return <OwnLogin next={communityId ? pathOf.community(communityId) : (destinationOf() ?? "/")} />;
   return (
     <ArrivalCard communityId={communityId}>
       {(providerId) => (

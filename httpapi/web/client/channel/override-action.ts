@@ -1,5 +1,6 @@
 import type { Texts } from "../text";
 import type { Channel } from "../wire/types";
+import type { Override } from "./override-draft";
 
 type Overridable = keyof Texts["override"]["actions"];
 
@@ -33,3 +34,9 @@ export const overridableIn = (type?: Channel["type"]): Overridable[] => [
   ...(type === "VOICE" ? [...inVoice, ...inText.filter((action) => action !== "MANAGE_WEBHOOKS")] : inText),
   ...(type ? [] : inVoice),
 ];
+
+const managing: Overridable[] = ["UPDATE_CHANNEL", "DELETE_CHANNEL", "MANAGE_CHANNEL_PERMISSIONS", "MOVE_PARTICIPANT"];
+
+/** The further permissions that these overrides have brought from Discord. */
+export const managingIn = (overrides: readonly Override[]) =>
+  managing.filter((action) => overrides.some(({ allow, deny }) => allow.includes(action) || deny.includes(action)));

@@ -15,7 +15,7 @@ import { isServerOwner, mayInCommunity } from "../state/permission";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import type { Action, Channel } from "../wire/types";
-import { overridableIn } from "./override-action";
+import { managingIn, overridableIn } from "./override-action";
 import { emptyOverride, everyone, isDenied, type Override, stateOf, targetOf, withState } from "./override-draft";
 import * as css from "./override-editor.module.css";
 
@@ -51,6 +51,7 @@ function deniesUser(overrides: readonly Override[], action: Action, communityId:
 /** The list of those who have an override, and beside it the permissions of the selected one. */
 export function OverrideEditor({ communityId, type, overrides, isPrivate, onChange, onLeave }: Props) {
   const [target, select] = useState(everyone);
+  const [managing] = useState(() => managingIn(overrides));
   const roles = roleSummaries(communityId).value ?? [];
   const selected = overrides.find((override) => targetOf(override) === target) ?? (overrides[0] as Override);
   const targets = new Set(overrides.map(targetOf));
@@ -117,7 +118,7 @@ export function OverrideEditor({ communityId, type, overrides, isPrivate, onChan
       <section class={css.override}>
         <h4>{text.override.overrideFor(titleOf(selected))}</h4>
         <Rows>
-          {overridableIn(type).map((action) => (
+          {[...overridableIn(type), ...managing].map((action) => (
             <Row
               key={action}
               title={text.override.actions[action]}

@@ -8,6 +8,7 @@ import { text } from "../text";
 import { bytes, moment, number } from "../text/format";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
+import { PermissionOutcome } from "./permission-review";
 import { platformNames, titleOf } from "./platform";
 import { Ready, Running, Stopped } from "./progress";
 import { Result } from "./result";
@@ -55,6 +56,7 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
       {!!missing && <p class={css.error}>{text.imports.moving.missing(number(missing))}</p>}
       {!!removable && <p>{text.imports.moving.removable(number(removable))}</p>}
       {!!removed && <p>{text.imports.moving.removed(number(removed))}</p>}
+      {entry.result?.permissions && <PermissionOutcome review={entry.result.permissions} />}
       {state === "DONE" && entry.result && <Result result={entry.result} source={source} isOpen={isNewest} />}
       {deleting && (
         <Confirm

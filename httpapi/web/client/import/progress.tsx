@@ -8,6 +8,7 @@ import type { Import, StartImport } from "../wire/types";
 import * as css from "./entry.module.css";
 import { isContent, kindName } from "./kind";
 import { noServer, OldServerFields } from "./old-server-fields";
+import { type Consent, PermissionQuestion } from "./permission-review";
 import { titleOf } from "./platform";
 import { PredictedReasons, Warnings } from "./preview";
 import { roughly } from "./time";
@@ -37,6 +38,7 @@ export function Running({ entry }: { entry: Import }) {
 
 /** What the export has, and the button that imports it. */
 export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
+  const [consent, setConsent] = useState<Consent>({});
   const present = found.filter(({ count }) => count > 0);
   if (present.length === 0) return <p>{text.imports.empty}</p>;
   return (
@@ -51,7 +53,10 @@ export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
         ))}
       </dl>
       {preview && <PredictedReasons preview={preview} />}
-      <Start id={id} note={text.imports.backUp}>
+      {preview?.permissions && (
+        <PermissionQuestion review={preview.permissions} consent={consent} onChange={setConsent} />
+      )}
+      <Start id={id} request={consent} note={text.imports.backUp}>
         {text.imports.start}
       </Start>
     </>
@@ -69,7 +74,7 @@ export function Stopped({ entry: { id, source, error, discord } }: { entry: Impo
       </p>
       {source === "semaphore" && <OldServerFields value={oldServer} onChange={setOldServer} />}
       {discord?.guildId && <TokenField onInput={(event) => setToken(event.currentTarget.value)} />}
-      <Start id={id} secrets={{ ...oldServer, token }}>
+      <Start id={id} request={{ ...oldServer, token }}>
         {text.common.retry}
       </Start>
     </>
@@ -78,19 +83,19 @@ export function Stopped({ entry: { id, source, error, discord } }: { entry: Impo
 
 interface StartProps {
   id: string;
-  secrets?: Omit<StartImport, "id">;
+  request?: Omit<StartImport, "id">;
   note?: string;
   children: string;
 }
 
-function Start({ id, secrets, note, children }: StartProps) {
+function Start({ id, request, note, children }: StartProps) {
   const [isBusy, setIsBusy] = useState(false);
   const [failure, setFailure] = useState<unknown>();
   const mustWait = imports.value?.some(({ state }) => state === "IMPORTING");
   const start = () => {
     setIsBusy(true);
     setFailure(undefined);
-    startImport(id, secrets)
+    startImport(id, request)
       .catch(setFailure)
       .finally(() => setIsBusy(false));
   };

@@ -93,8 +93,11 @@ async function logIn(request: FinishSSO, { providerId, returnTo }: Attempt) {
     hasJustJoined.value = !!tokens.isNewAccount;
     return tokens;
   });
-  if (instance.value?.ssoProviders?.some(({ id, isDiscord }) => id === providerId && isDiscord))
-    return leave(["home", "login", "claim"].includes(parse(returnTo).at) ? "/discord" : returnTo); // it asks for a password
-  const hasUsedLink = hasJustJoined.value && ["join", "claim"].includes(parse(returnTo).at);
-  leave(hasUsedLink ? (destinationOf(returnTo) ?? "/") : returnTo);
+  const { at } = parse(returnTo);
+  const hasUsedLink = hasJustJoined.value && ["join", "claim"].includes(at);
+  const destination = destinationOf(returnTo);
+  const usedDiscord = instance.value?.ssoProviders?.some(({ id, isDiscord }) => id === providerId && isDiscord);
+  if (usedDiscord && (hasUsedLink || ["home", "login", "claim"].includes(at)))
+    return leave(destination ? `/discord?next=${encodeURIComponent(destination)}` : "/discord"); // it asks for a password
+  leave(hasUsedLink ? (destination ?? "/") : returnTo);
 }

@@ -1,8 +1,8 @@
-import { permissions } from "../role/permissions";
+import { permissionNameOf } from "../role/permissions";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { bytes, moment, number } from "../text/format";
-import type { Action, AuditChange, AuditEntry } from "../wire/types";
+import type { AuditChange, AuditEntry } from "../wire/types";
 import * as css from "./audit.module.css";
 
 /** Returns the name of a user, role, channel, category or community, if it is known. */
@@ -111,9 +111,4 @@ function describeText(field: string, value: string, nameOf: NameOf): string {
   return field === "permissions" ? permissionName(value) : value;
 }
 
-const permissionName = (action: string) =>
-  permissions()
-    .flatMap(({ entries }) => entries)
-    .find(({ actions }) => actions.includes(action as Action))?.name ??
-  labelIn(text.audit.values, action) ??
-  action;
+const permissionName = (action: string) => permissionNameOf(action) ?? labelIn(text.audit.values, action) ?? action;

@@ -114,3 +114,9 @@ export const permissions = (): { name: string; entries: PermissionEntry[] }[] =>
       return { key, name, hint, actions, powerful: powerful.has(key), everyday: everyday.has(key) };
     }),
   }));
+
+/** The name of the permission that includes an action. */
+export const permissionNameOf = (action: string) =>
+  permissions()
+    .flatMap(({ entries }) => entries)
+    .find(({ actions }) => actions.includes(action as Action))?.name;

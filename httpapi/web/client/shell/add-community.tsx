@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { DiscordTemplateField } from "../community/discord-template";
 import type { Template } from "../community/template";
 import { newCommunity, TemplateCards } from "../community/template";
 import { TrashedCommunities } from "../community/trash";
@@ -6,6 +7,8 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
 import { createCommunity } from "../state/community";
 import { inviteIn } from "../state/invite-link";
 import { mayOnServer } from "../state/permission";
@@ -84,8 +87,9 @@ function JoinForm({ open }: FormProps) {
 
 function CreateForm({ open }: FormProps) {
   const [template, setTemplate] = useState<Template>("FRIENDS");
-  const submit = async ({ name = "" }: Values) => {
-    const { id } = await createCommunity(newCommunity(name, template));
+  const [isFromDiscord, setIsFromDiscord] = useState(false);
+  const submit = async ({ name = "", discordTemplate }: Values) => {
+    const { id } = await createCommunity({ ...newCommunity(name, template), discordTemplate });
     open(pathOf.community(id));
   };
   return (
@@ -99,7 +103,14 @@ function CreateForm({ open }: FormProps) {
             required
             maxLength={maxCommunityName}
           />
-          <TemplateCards value={template} onChange={setTemplate} />
+          <Rows>
+            <SwitchRow label={text.community.discordTemplate.use} checked={isFromDiscord} onChange={setIsFromDiscord} />
+          </Rows>
+          {isFromDiscord ? (
+            <DiscordTemplateField error={errors.discordTemplate} />
+          ) : (
+            <TemplateCards value={template} onChange={setTemplate} />
+          )}
           <DialogActions>
             <Button type="submit" disabled={busy}>
               {text.community.found}

@@ -56,9 +56,11 @@ export function rolesOf(communityId: string, userId: string): RoleSummary[] {
 export const hasRole = (communityId: string | undefined, roleId: string | null | undefined) =>
   !!communityId && !!roleId && !!me.value && rolesOf(communityId, me.value.id).some(({ id }) => id === roleId);
 
-/** The name of a role. The default roles, which every community has, are translated. */
+const defaultNames = ["Community Admin", "Moderator", "Member"];
+
+/** The name of a role. Default roles are translated, unless an imported role has taken their name. */
 export const roleName = ({ name, kind }: { name: string; kind?: string }) =>
-  (kind && text.role.defaultRoles[kind as keyof typeof text.role.defaultRoles]) || name;
+  (defaultNames.includes(name) && text.role.defaultRoles[kind as keyof typeof text.role.defaultRoles]) || name;
 
 /**
  * The style of a member's name: the color of their highest role that has one. In a community with such roles the other

@@ -18,6 +18,7 @@ export const maxClaimLength = 500;
 export const maxCommunityDescription = 500;
 export const maxCommunityName = 100;
 export const maxCommunityRules = 4000;
+export const maxDiscordTemplate = 100000;
 export const maxDisplayName = 32;
 export const maxEmoji = 2000;
 export const maxEmojiName = 32;

@@ -23,7 +23,8 @@ export const moving: Texts["imports"]["moving"] = {
   noAdministrator:
     "Der Bot ist kein Administrator, deshalb lässt Discord Kanäle und Verläufe, die er nicht sieht, ohne Hinweis weg. Mach seine Rolle zum Administrator und prüf erneut.",
   importTitle: "2. Importieren",
-  importNote: "Zuerst siehst du eine Vorschau. Importiere am Tag des Umzugs noch einmal, um Neues zu holen.",
+  importNote:
+    "Zuerst siehst du eine Vorschau. Sperr Discord am Tag des Umzugs, und importiere dann noch einmal, um Neues zu holen.",
   guild: "Discord-Server",
   history: "Nachrichtenverlauf importieren",
   historyHint:
@@ -48,6 +49,20 @@ export const moving: Texts["imports"]["moving"] = {
   changeOptions: "Optionen ändern",
   withHistory: "mit Verlauf",
   withoutHistory: "ohne Verlauf",
+  review: {
+    locked:
+      "Die meisten Mitglieder können auf Discord nicht schreiben, und der erste Import übernimmt das. Falls du den Server gesperrt hast, entsperr ihn für einen Import, oder erlaube das Schreiben danach hier.",
+    changed: "Auf Discord geänderte Berechtigungen",
+    applied: "Übernommene Berechtigungen",
+    notApplied: "Nicht übernommene Berechtigungen",
+    accept: "Diese Änderungen übernehmen",
+    acceptHint: "Lass das aus, wenn du Discord gesperrt hast. Sonst wird auch diese Community gesperrt.",
+    importAnyway: "Zurückgehaltene Nachrichten importieren",
+    withheld: (channels) =>
+      `Neue Nachrichten in ${channels} werden zurückgehalten, weil sie hier mehr Mitglieder lesen könnten als auf Discord.`,
+    kinds: { ORDER: "Neue Reihenfolge der Rollen", PRIVATE: "Wird privat", PUBLIC: "Ist nicht mehr privat" },
+    ofRole: { allow: "Erhält", deny: "Verliert" },
+  },
   loginTitle: "3. Anmeldung mit Discord einrichten",
   loginNote: "Füg auf der Seite „OAuth2“ der Anwendung diese Weiterleitung hinzu, und kopier Client-ID und Secret.",
   loginOn: "Mitglieder können sich mit Discord anmelden.",

@@ -19,7 +19,8 @@ export const moving = {
   noAdministrator:
     "The bot isn't an Administrator, so Discord silently leaves out channels and history that it can't see. Give its role Administrator and check again.",
   importTitle: "2. Import",
-  importNote: "You'll see a preview first. Import again on the day you switch to fetch what's new.",
+  importNote:
+    "You'll see a preview first. On the day you switch, lock Discord, and then import again to fetch what's new.",
   guild: "Discord server",
   history: "Import message history",
   historyHint:
@@ -43,6 +44,20 @@ export const moving = {
   changeOptions: "Change options",
   withHistory: "with history",
   withoutHistory: "without history",
+  review: {
+    locked:
+      "Most members can't write on Discord, and a first import copies that. If you've locked the server, unlock it for one import, or allow sending messages here afterwards.",
+    changed: "Permissions that changed on Discord",
+    applied: "Applied permission changes",
+    notApplied: "Permission changes that weren't applied",
+    accept: "Apply these changes",
+    acceptHint: "Leave this off if you've locked Discord, or this community will be locked too.",
+    importAnyway: "Import withheld messages",
+    withheld: (channels: string) =>
+      `New messages in ${channels} are withheld, because more members could read them here than on Discord.`,
+    kinds: { ORDER: "New role order", PRIVATE: "Becomes private", PUBLIC: "Stops being private" },
+    ofRole: { allow: "Gains", deny: "Loses" },
+  },
   loginTitle: "3. Let members log in with Discord",
   loginNote: "On the application's OAuth2 page, add this redirect, and copy the client ID and secret.",
   loginOn: "Members can log in with Discord.",
