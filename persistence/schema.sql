@@ -78,6 +78,7 @@ CREATE TABLE app_user (
     bot boolean NOT NULL DEFAULT false,
     public_as text NOT NULL DEFAULT 'named'::text,
     publishes_imported boolean NOT NULL DEFAULT false,
+    decided_on_imported boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (avatar_file_id) REFERENCES file(id) ON DELETE SET NULL,
     FOREIGN KEY (banned_by) REFERENCES app_user(id) ON DELETE SET NULL,
@@ -314,6 +315,7 @@ CREATE TABLE channel (
     kept_until timestamp(3) with time zone,
     deleter_id uuid,
     former_readers jsonb,
+    reserved_seqs bigint NOT NULL DEFAULT 0,
     PRIMARY KEY (id),
     FOREIGN KEY (category_id) REFERENCES category(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -424,6 +426,7 @@ CREATE TABLE community (
     deleter_id uuid,
     former_invites uuid[],
     removed_by_server boolean NOT NULL DEFAULT false,
+    from_discord boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (avatar_file_id) REFERENCES file(id) ON DELETE SET NULL,
     FOREIGN KEY (banner_file_id) REFERENCES file(id) ON DELETE SET NULL,
@@ -765,6 +768,23 @@ CREATE TABLE gone_user (
     PRIMARY KEY (user_id)
 );
 
+-- 00151_import_pending.sql
+CREATE TABLE import_download (
+    file_id uuid NOT NULL,
+    origin text COLLATE "C" NOT NULL,
+    path text NOT NULL,
+    PRIMARY KEY (file_id),
+    FOREIGN KEY (file_id) REFERENCES file(id) ON DELETE CASCADE
+);
+
+-- 00151_import_pending.sql
+CREATE TABLE import_listing (
+    run_id integer NOT NULL,
+    id uuid NOT NULL,
+    is_thread boolean NOT NULL,
+    PRIMARY KEY (run_id, id, is_thread)
+);
+
 -- 00062_import.sql
 CREATE TABLE import_message (
     id uuid NOT NULL,
@@ -786,6 +806,15 @@ CREATE TABLE import_part (
     report json NOT NULL,
     PRIMARY KEY (run_id, name),
     FOREIGN KEY (run_id) REFERENCES import_run(id) ON DELETE CASCADE
+);
+
+-- 00151_import_pending.sql
+CREATE TABLE import_reaction (
+    message_id uuid NOT NULL,
+    origin text COLLATE "C" NOT NULL,
+    data json NOT NULL,
+    PRIMARY KEY (message_id),
+    FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );
 
 -- 00062_import.sql
@@ -917,6 +946,7 @@ CREATE TABLE instance_settings (
     public_contact text NOT NULL DEFAULT ''::text,
     trash_days integer NOT NULL DEFAULT 14,
     backs_up_to_data_folder boolean NOT NULL DEFAULT true,
+    visitors_per_day integer NOT NULL DEFAULT 20,
     PRIMARY KEY (id),
     UNIQUE (singleton),
     CHECK (default_storage_quota_bytes >= 0),
@@ -962,6 +992,7 @@ CREATE TABLE invite_registration (
     id uuid NOT NULL,
     inviter_id uuid,
     registered_at timestamp(3) with time zone NOT NULL,
+    is_visitor boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (inviter_id) REFERENCES app_user(id) ON DELETE SET NULL
 );
@@ -1300,6 +1331,13 @@ CREATE TABLE notification_review (
     after_id uuid,
     PRIMARY KEY (id),
     CHECK (num_nonnulls(user_id, channel_id, message_id) = 1)
+);
+
+-- 00150_public_forum.sql
+CREATE TABLE orphaned_post (
+    message_id uuid NOT NULL,
+    PRIMARY KEY (message_id),
+    FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );
 
 -- 00105_email.sql
@@ -2618,13 +2656,14 @@ BEGIN
     RETURN NULL;
 END $function$;
 
--- 00079_role_kind.sql
+-- 00152_from_discord.sql
 CREATE FUNCTION role_kind_from_name()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-    NEW.is_default := NEW.is_default OR NEW.community_id IS NOT NULL AND NEW.name = 'Member';
+    NEW.is_default := NEW.is_default OR NEW.community_id IS NOT NULL AND NEW.name = 'Member'
+        AND NOT EXISTS (SELECT FROM community c WHERE c.id = NEW.community_id AND c.from_discord);
     NEW.kind := CASE
         WHEN NOT NEW.is_default THEN NULL
         WHEN NEW.kind IS NOT NULL THEN NEW.kind
