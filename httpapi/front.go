@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/httpapi/help"
 	"github.com/rookery-chat/rookery/httpapi/license"
+	"github.com/rookery-chat/rookery/httpapi/public"
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
 
@@ -119,13 +120,17 @@ func (s *Server) serveWeb(x *exchange) error {
 	case s.cfg.Web.HasFile(path):
 		s.cfg.Web.ServeFile(x.w, x.r)
 		return nil
-	case strings.Contains(x.r.Header.Get("Accept"), "text/html"): // a browser opens a page
+	case s.cfg.Web.IsBuiltIn() && !public.LinkedMessage(x.r.URL).IsZero():
+		return s.serveMessageLink(x)
+	case opensPage(x.r):
 		return s.serveClient(x)
 	case web.IsPage(path): // /index.html, which service workers request without asking for text/html
 		return s.serveClient(x)
 	}
 	return unknownRoute(x.r)
 }
+
+func opensPage(r *http.Request) bool { return strings.Contains(r.Header.Get("Accept"), "text/html") }
 
 func (s *Server) readIcon(ctx context.Context) web.Icon {
 	if s.cfg.DB == nil {

@@ -165,6 +165,9 @@ func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion,
 		if err := checkDeletable(ctx, tx, d); err != nil {
 			return err
 		}
+		if _, err := tx.Exec(ctx, recordOrphanedPosts, d.User); err != nil {
+			return err
+		}
 		if err := execExpectingChange(ctx, tx, errOtherKind, markSQL, d.User, d.At); err != nil {
 			return err
 		}

@@ -51,7 +51,8 @@ var (
 		SELECT name, description, registration_mode AS "registrationMode", member_invites AS "memberInvites",
 			default_storage_quota_bytes AS "defaultQuotaBytes", max_file_size_bytes AS "maxFileSizeBytes",
 			`+auditedRetention+`, `+chosenDays("c", "log")+` AS "logRetentionDays",
-			allows_publishing AS "allowsPublishing", public_contact AS "publicContact", trash_days AS "trashDays"
+			allows_publishing AS "allowsPublishing", public_contact AS "publicContact", trash_days AS "trashDays",
+			visitors_per_day AS "visitorsPerDay"
 		FROM instance_settings c`)
 
 	_ = auditSubject(protocol.AuditUser, `
@@ -98,6 +99,7 @@ var (
 			nullif(c.slowmode_in_threads, false) AS "slowModeInThreads", nullif(c.publication IS NOT NULL, false) AS published,
 			c.publication -> 'language' AS "pageLanguage", c.publication -> 'includesEarlier' AS "publishesEarlier",
 			c.publication -> 'includesBots' AS "publishesBots", c.publication ? 'inviteId' AS "invitesVisitors",
+			c.publication ? 'showsGuidelines' AS "publishesGuidelines",
 			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id")+`
 		FROM channel c WHERE c.id = target.id AND c.deleted_at IS NULL`)
 

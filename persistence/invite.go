@@ -121,7 +121,7 @@ var (
 
 	// selectAllowsRegistration returns whether new users may register with the invite $1, assuming that it is valid.
 	selectAllowsRegistration = query(`
-		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND (s.member_invites OR ` + invitesToInstance + `))
+		SELECT ` + inviteRegisters + ` AND NOT (` + isVisitorInvite + ` AND ` + hasDailyLimit + ` AND ` + reachedDailyLimit("now()") + `)
 		FROM instance_invite i, instance_settings s WHERE i.code = $1`)
 
 	// selectInvitedTo returns what clients show about the communities of an invite. Deleted ones have an empty name.

@@ -10,29 +10,59 @@ import (
 
 // How many accounts may be created in 24 hours only because the setting member_invites allows it. Each new account may be
 // able to invite others, so the limit for each inviter would not be enough.
+// The invites of published channels count separately, with the setting visitors_per_day in place of maxInvitedPerMember.
 const (
-	maxInvitedPerMember = 20
-	maxInvitedByMembers = 200
+	maxInvitedPerMember = "20"
+	allInvitersFactor   = "10" // all members together can invite this many times as many
 )
+
+// SQL conditions on the invite i and the instance_settings s.
+var (
+	inviteRegisters = `(s.registration_mode = 'OPEN' OR s.registration_mode <> 'CLOSED'
+		AND (s.member_invites OR ` + invitesToInstance + `))`
+	hasDailyLimit   = `(s.registration_mode <> 'OPEN' AND NOT ` + invitesToInstance + `)`
+	isVisitorInvite = RowExists(`FROM instance_invite_default_community d JOIN channel c ON c.community_id = d.community_id
+		WHERE d.invite_id = i.id AND c.publication IS NOT NULL AND c.publication ->> 'inviteId' = i.id::text`)
+)
+
+// reachedDailyLimit returns an SQL condition on the invite i and the instance_settings s, at a time.
+func reachedDailyLimit(at string) string {
+	return `(SELECT count(*) FILTER (WHERE inviter_id = i.created_by) >= min(daily_limit)
+			OR count(*) >= ` + allInvitersFactor + ` * min(daily_limit)
+		FROM (
+			SELECT inviter_id, CASE WHEN is_visitor THEN s.visitors_per_day ELSE ` + maxInvitedPerMember + ` END AS daily_limit
+			FROM invite_registration WHERE is_visitor = ` + isVisitorInvite + ` AND ` + isWithinDay(at) + `
+		) AS today) IS TRUE`
+}
+
+func isWithinDay(at string) string {
+	return `registered_at > ` + at + `::timestamptz - interval '24 hours'`
+}
+
+// visitorInvite is a query for the invite of the published channel c, if it works.
+var visitorInvite = `
+	SELECT i.code, i.created_by, CASE WHEN ` + hasDailyLimit + ` THEN s.visitors_per_day END AS daily_limit,
+		` + inviteRegisters + ` AND NOT (SELECT ` + invitesPaused("now()") + ` FROM (SELECT c.community_id AS id) AS c) AS registers,
+		` + hasDailyLimit + ` AND ` + reachedDailyLimit("now()") + ` AS is_full
+	FROM instance_invite i, instance_settings s
+	WHERE i.id = (c.publication ->> 'inviteId')::uuid AND NOT i.disabled AND ` + creatorMayStillInvite
 
 // maxOpenInvites is how many usable invites a member may have to one community, unless the member manages it.
 const maxOpenInvites = 100
 
 var (
-	// countInvitedByMembers deletes the rows that are too old to count at the time $2, which keeps the table small. It
-	// returns the number of the others: of the inviter $1, and of all inviters.
-	countInvitedByMembers = query(`
-		WITH expired AS (DELETE FROM invite_registration WHERE registered_at <= $2::timestamptz - interval '24 hours')
-		SELECT count(*) FILTER (WHERE inviter_id = $1), count(*) FROM invite_registration
-		WHERE registered_at > $2::timestamptz - interval '24 hours'`)
-
-	insertInviteRegistration = query(`INSERT INTO invite_registration (id, inviter_id, registered_at) VALUES (gen_random_uuid(), $1, $2)`)
+	// insertInviteRegistration counts a use of the invite $1 at the time $2, unless that exceeds a limit. It also deletes the
+	// rows that are too old to count, which keeps the table small.
+	insertInviteRegistration = query(`
+		WITH expired AS (DELETE FROM invite_registration WHERE NOT ` + isWithinDay("$2") + `)
+		INSERT INTO invite_registration (id, inviter_id, registered_at, is_visitor)
+		SELECT gen_random_uuid(), i.created_by, $2, ` + isVisitorInvite + ` FROM instance_invite i, instance_settings s
+		WHERE i.id = $1 AND NOT ` + reachedDailyLimit("$2"))
 
 	selectIsPrivateInvite = query(`
 		SELECT EXISTS (SELECT FROM instance_invite i WHERE i.code = $1
 			AND (` + invitesToInstance + ` OR (SELECT registration_mode <> $2 FROM instance_settings))
-			AND NOT EXISTS (SELECT FROM instance_invite_default_community d JOIN channel c ON c.community_id = d.community_id
-				WHERE d.invite_id = i.id AND c.publication ->> 'inviteId' = i.id::text))`)
+			AND NOT ` + isVisitorInvite + `)`)
 
 	selectHasTooManyInvites = query(`
 		SELECT count(*) >= $4 FROM instance_invite i JOIN instance_invite_default_community d ON d.invite_id = i.id
@@ -46,16 +76,8 @@ var (
 )
 
 // countMemberInvite counts a registration with a member's invite, or refuses it. The caller holds lockInstance.
-func countMemberInvite(ctx context.Context, tx pgx.Tx, inviter protocol.UserID, now protocol.Instant) error {
-	var byInviter, byAll int
-	if err := tx.QueryRow(ctx, countInvitedByMembers, inviter, now).Scan(&byInviter, &byAll); err != nil {
-		return err
-	}
-	if byInviter >= maxInvitedPerMember || byAll >= maxInvitedByMembers {
-		return errInviteLimit
-	}
-	_, err := tx.Exec(ctx, insertInviteRegistration, inviter, now)
-	return err
+func countMemberInvite(ctx context.Context, tx pgx.Tx, invite protocol.InviteID, now protocol.Instant) error {
+	return execExpectingChange(ctx, tx, errInviteLimit, insertInviteRegistration, invite, now)
 }
 
 // CheckOpenInvites returns a conflict if the creator of a new invite to a community has maxOpenInvites others.

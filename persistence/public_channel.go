@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"strconv"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -17,8 +18,14 @@ type PublicChannel struct {
 	CommunityID protocol.CommunityID
 	Community   string
 	Contact     string
-	IsRequested bool   // see PublicChannels
-	InviteCode  string // only if IsRequested and the invite works
+	IsRequested bool // see PublicChannels
+
+	// Only if IsRequested.
+	Guidelines     string
+	PinnedIDs      []protocol.MessageID // also of hidden messages
+	InviteCode     string               // if the invite works
+	AdmitsVisitors bool                 // it can create an account now
+	IsFullToday    bool                 // it could, but for the daily limit
 }
 
 // publicChannelsWhere returns a query for up to $2 channels. requested is an SQL expression for the ID of one.
@@ -26,9 +33,12 @@ func publicChannelsWhere(condition, requested string) string {
 	return query(`
 		SELECT c.id, c.name, coalesce(c.topic, ''), c.forum IS NOT NULL, c.forum -> 'tags', c.publication ->> 'language', co.id, co.name,
 			(SELECT public_contact FROM instance_settings), c.id IS NOT DISTINCT FROM ` + requested + `,
-			coalesce((SELECT i.code FROM instance_invite i WHERE c.id = ` + requested + ` AND i.id = (c.publication ->> 'inviteId')::uuid
-				AND NOT i.disabled AND ` + creatorMayStillInvite + `), '')
+			coalesce(CASE WHEN c.id = ` + requested + ` AND c.publication ? 'showsGuidelines' THEN c.forum ->> 'guidelines' END, ''),
+			ARRAY (SELECT id FROM message WHERE c.id = ` + requested + ` AND channel_id = c.id AND pinned AND parent_message_id IS NULL
+				ORDER BY pinned_at DESC LIMIT ` + strconv.Itoa(protocol.MaxPinnedPosts) + `),
+			coalesce(invite.code, ''), (invite.registers AND NOT invite.is_full) IS TRUE, (invite.registers AND invite.is_full) IS TRUE
 		FROM channel c JOIN community co ON co.id = c.community_id
+		LEFT JOIN LATERAL (` + visitorInvite + ` AND c.id = ` + requested + ` OFFSET 0) AS invite ON true
 		WHERE ` + condition + ` AND ` + isPublished + ` ORDER BY co.name, c.position, c.id LIMIT $2`)
 }
 

@@ -19,6 +19,7 @@ const (
 // PublicMessage is a message that visitors can read. Spans and Extra still have parts that they must not see.
 type PublicMessage struct {
 	ID           protocol.MessageID
+	ChannelID    protocol.ChannelID
 	ParentID     protocol.MessageID
 	ReplyToID    protocol.MessageID
 	AuthorID     protocol.UserID
@@ -33,6 +34,13 @@ type PublicMessage struct {
 	Extra        *protocol.MessageExtra
 	Files        []protocol.Attachment
 	Replies      int
+	IsByStaff    bool // only with an Author
+	IsOrphaned   bool // a post whose content went with its author's account
+}
+
+// Thread returns the zero value if the message has no named thread.
+func (m *PublicMessage) Thread() protocol.NamedThread {
+	return protocol.ValueOr(protocol.ValueOr(m.Extra, protocol.MessageExtra{}).Thread, protocol.NamedThread{})
 }
 
 // PublicCursor is the place of a post in a list. The zero value is before the first one.
@@ -43,7 +51,12 @@ type PublicCursor struct {
 
 // isPublicWithPost is isPublic for the message m, which may be a reply.
 var isPublicWithPost = isPublic("m") + `
-	AND (m.parent_message_id IS NULL OR (SELECT ` + isPublic("post") + ` FROM message post WHERE post.id = m.parent_message_id))`
+	AND (m.parent_message_id IS NULL OR (SELECT ` + hasPublicPage("post") + ` FROM message post WHERE post.id = m.parent_message_id))`
+
+// isByStaff is an SQL condition on the message m: its author's roles allow managing the community or moderating messages.
+var isByStaff = RowExists(`FROM (` + permittedCommunities("m.author_id", protocol.ActionUpdateCommunity) + `
+	UNION ALL ` + permittedCommunities("m.author_id", protocol.ActionDeleteAnyMessage) + `) AS staffed
+	WHERE staffed.community_id = published.community_id`)
 
 // publicPosts returns a query that checks up to $4 candidates in their order, and stops after $3 public posts. It also selects
 // the last possible candidate if it gets that far, so that the next page can continue there.
@@ -51,7 +64,9 @@ func publicPosts(candidates string) string {
 	return query(withPublished(`c.id = $1`) + `
 		SELECT page.* FROM published, LATERAL (
 			SELECT * FROM (
-				SELECT position, id, (SELECT m.parent_message_id IS NULL AND ` + isPublic("m") + ` FROM message m WHERE m.id = candidate.id) AS is_public,
+				SELECT position, id,
+					(SELECT m.parent_message_id IS NULL AND ` + hasPublicPage("m") + `
+						FROM message m WHERE m.id = candidate.id) AS is_public,
 					row_number() OVER () = $4 AS is_last
 				FROM (` + candidates + ` LIMIT $4) AS candidate (position, id, at) WHERE at >= lower(published.periods) OFFSET 0
 			) AS checked WHERE is_public OR is_last LIMIT $3
@@ -72,15 +87,15 @@ var (
 		SELECT seq, id, coalesce(position_at, sent_at) FROM message WHERE channel_id = $1 AND seq < $2 ORDER BY seq DESC`)
 
 	selectPublicThread = query(withPublished(`c.id = $1`) + `
-		SELECT thread.id FROM published, message post, LATERAL (
+		SELECT thread.id FROM published, message post, json_extract_path_text(post.extra, 'thread', 'answerId') AS answer_id, LATERAL (
 			SELECT post.id, NULL AS seq UNION ALL
 			SELECT m.id, m.seq FROM (SELECT * FROM message WHERE parent_message_id = post.id ORDER BY seq LIMIT $3) AS m WHERE ` + isPublic("m") + `
 		) AS thread
-		WHERE post.id = (SELECT coalesce(parent_message_id, id) FROM message WHERE id = $2) AND ` + isPublic("post") + `
-		ORDER BY thread.seq NULLS FIRST`)
+		WHERE post.id = (SELECT coalesce(parent_message_id, id) FROM message WHERE id = $2) AND ` + hasPublicPage("post") + `
+		ORDER BY thread.id <> post.id, thread.id::text IS DISTINCT FROM answer_id, thread.seq`)
 
-	selectPublicMessages = query(withPublished(`c.id = $1`) + `
-		SELECT m.id, m.parent_message_id, m.reply_to_id, m.author_id,
+	selectPublicMessages = query(withPublished(`c.id = ANY ($1::uuid[])`) + `
+		SELECT m.id, m.channel_id, m.parent_message_id, m.reply_to_id, m.author_id,
 			coalesce(CASE WHEN m.extra -> 'webhookId' IS NOT NULL THEN m.extra ->> 'name' END, (
 				SELECT coalesce((SELECT nickname FROM membership WHERE user_id = u.id AND community_id = published.community_id),
 					nullif(u.display_name, ''), u.username)
@@ -91,10 +106,13 @@ var (
 			(SELECT json_agg((` + attachmentText + `)::json ORDER BY a.position, a.id)
 				FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND ` + isPublicFile + `),
 			(SELECT count(*) FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq DESC LIMIT $3) AS reply
-				WHERE ` + isPublic("reply") + `)
+				WHERE ` + isPublic("reply") + `),
+			` + isByStaff + `, ` + isOrphaned("m") + `
 		FROM published, message m,
 			LATERAL (SELECT max(ended_at) FROM ended_name WHERE community_id = published.community_id AND user_id = m.author_id) AS ended (at)
-		WHERE m.id = ANY ($2::uuid[]) AND ` + isPublicWithPost + ` ORDER BY array_position($2::uuid[], m.id)`)
+		WHERE m.id = ANY ($2::uuid[])
+			AND CASE WHEN m.parent_message_id IS NULL THEN ` + hasPublicPage("m") + ` ELSE ` + isPublicWithPost + ` END
+		ORDER BY array_position($2::uuid[], m.id)`)
 
 	selectPublicFile = query(withPublished(`c.id = (SELECT channel_id FROM message WHERE id = $1)`) + `
 		SELECT ` + grantColumns + ` FROM published, message m JOIN message_attachment a ON a.message_id = m.id JOIN file f ON f.id = a.file_id
@@ -129,14 +147,30 @@ func (db *DB) PublicPosts(
 	return posts, next, err
 }
 
-// PublicThread lists the post to which a message belongs, followed by its public replies. It is empty unless the post is public.
+// PublicThread lists the post to which a message belongs, followed by its public replies with the accepted answer first.
+// It is empty unless the post is public.
 func (db *DB) PublicThread(ctx context.Context, in protocol.ChannelID, message protocol.MessageID) ([]protocol.MessageID, error) {
 	return listByIndex(ctx, db, "list public replies", pgx.RowTo[protocol.MessageID], selectPublicThread, in, message, maxPublicReplies)
 }
 
 // PublicMessages reads those of the messages that are public, in the order of ids.
-func (db *DB) PublicMessages(ctx context.Context, in protocol.ChannelID, ids []protocol.MessageID) ([]PublicMessage, error) {
-	return listByIndex(ctx, db, "read public messages", scanStruct[PublicMessage], selectPublicMessages, in, ids, MaxCountedReplies)
+func (db *DB) PublicMessages(ctx context.Context, in []protocol.ChannelID, ids []protocol.MessageID) ([]PublicMessage, error) {
+	return listByIndex(ctx, db, "read public messages", scanPublicMessage, selectPublicMessages, in, ids, MaxCountedReplies)
+}
+
+func scanPublicMessage(row pgx.CollectableRow) (PublicMessage, error) {
+	m, err := scanStruct[PublicMessage](row)
+	m.IsByStaff = m.IsByStaff && m.Author != "" && !m.IsBot // the mark would narrow down who an anonymous author is
+	if m.IsOrphaned {
+		thread := m.Thread()
+		m = PublicMessage{
+			ID: m.ID, ChannelID: m.ChannelID, SentAt: m.SentAt, Replies: m.Replies, IsOrphaned: true,
+			Extra: &protocol.MessageExtra{
+				Thread: &protocol.NamedThread{TagIDs: thread.TagIDs, Solved: thread.Solved, AnswerID: thread.AnswerID},
+			},
+		}
+	}
+	return m, err
 }
 
 // PublicFile returns an attachment of a public message, or nil.

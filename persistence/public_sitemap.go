@@ -53,7 +53,7 @@ var (
 			SELECT coalesce(m.parent_message_id, m.id) AS id, max(` + changedAt + `) FROM message m
 			WHERE m.channel_id = $1 AND m.seq >= $2::bigint * $3 AND m.seq < ($2::bigint + 1) * $3 AND ` + isPublic("m") + ` GROUP BY 1 OFFSET 0
 		) AS post
-		WHERE (SELECT ` + isPublic("m") + ` AND NOT ` + hasNewAuthor + ` FROM message m WHERE m.id = post.id) ORDER BY post.id`)
+		WHERE (SELECT ` + hasPublicPage("m") + ` AND NOT ` + hasNewAuthor + ` FROM message m WHERE m.id = post.id) ORDER BY post.id`)
 )
 
 // Sitemaps lists the sitemaps of all published channels.

@@ -21,17 +21,20 @@ var isPublished = `c.publication IS NOT NULL AND c.deleted_at IS NULL AND ` + al
 	AND (SELECT deleted_at IS NULL FROM community WHERE id = c.community_id)`
 
 // withPublished begins a statement with the table "published": the channels c that match a condition and isPublished.
-func withPublished(condition string) string {
+func withPublished(condition string) string { return withPeriods(condition + ` AND ` + isPublished) }
+
+// withPeriods is withPublished also for channels that are offline, with what they will show when they return.
+func withPeriods(condition string) string {
 	return `WITH published AS MATERIALIZED (
-		SELECT c.id, c.community_id, (c.publication -> 'includesBots')::boolean AS includes_bots,
-			c.public_periods + CASE WHEN (c.publication -> 'includesEarlier')::boolean
+		SELECT c.id, c.community_id, (options -> 'includesBots')::boolean AS includes_bots,
+			c.public_periods + CASE WHEN (options -> 'includesEarlier')::boolean
 				THEN multirange(tstzrange('-infinity', coalesce(c.earlier_until, lower(c.public_periods)))) - c.private_periods
 				ELSE '{}' END AS periods
-		FROM channel c WHERE ` + condition + ` AND ` + isPublished + `)`
+		FROM channel c, coalesce(c.publication, c.former_publication) AS options WHERE ` + condition + `)`
 }
 
 // isPublic returns an SQL condition: the message with this alias is in the row "published", and visitors can read it. For a
-// reply, it must also hold for the post.
+// reply, hasPublicPage must also hold for the post.
 //
 // Placeholders and accounts that are being deleted count as banned. The messages of a deleted account are hidden, because
 // its choice is no longer known. A forward has the words of someone who wrote them elsewhere.
@@ -47,6 +50,26 @@ func isPublic(alias string) string {
 			FROM app_user u WHERE u.id = m.author_id
 		), m.extra -> 'webhookId' IS NOT NULL AND NOT `+wasImported+`)) IS TRUE`, "m.", alias+".")
 }
+
+// hasPublicPage returns an SQL condition like isPublic, for the first message of a post. A post that was public when its
+// author deleted the account keeps its page for the replies, but not its content.
+func hasPublicPage(alias string) string {
+	replies := `(SELECT * FROM message WHERE parent_message_id = ` + alias + `.id ORDER BY seq LIMIT 100) AS kept`
+	return `(` + isPublic(alias) + ` OR ` + isOrphaned(alias) + ` AND ` + alias + `.channel_id = published.id
+		AND ` + alias + `.deleted_at IS NULL AND published.periods @> ` + alias + `.sent_at
+		AND ` + RowExists(`FROM `+replies+` WHERE `+isPublic("kept")) + `)`
+}
+
+func isOrphaned(alias string) string {
+	return RowExists(`FROM orphaned_post o WHERE o.message_id = ` + alias + `.id`)
+}
+
+// recordOrphanedPosts must run before the deletion of the account $1 hides its messages. Replies to a hidden post can repeat
+// it, so they stay hidden.
+var recordOrphanedPosts = query(withPeriods(`c.forum IS NOT NULL AND c.public_periods IS NOT NULL`) + `
+	INSERT INTO orphaned_post (message_id)
+	SELECT m.id FROM published JOIN message m ON m.channel_id = published.id
+	WHERE m.author_id = $1 AND m.parent_message_id IS NULL AND ` + isPublic("m") + ` FOR KEY SHARE OF m ON CONFLICT DO NOTHING`)
 
 const namedAt = `(m.extra -> 'thread' ->> 'namedAt')::timestamptz`
 

@@ -49,7 +49,7 @@ func TestMigrationRecoversPublicHistory(t *testing.T) {
 	for _, when := range []string{"after the migration", "after including earlier messages again"} {
 		ids, _, err := db.PublicPosts(t.Context(), &persistence.PublicChannel{ID: channel}, protocol.AnyID{}, persistence.PublicCursor{}, 25)
 		check(err)
-		messages, err := db.PublicMessages(t.Context(), channel, ids)
+		messages, err := db.PublicMessages(t.Context(), []protocol.ChannelID{channel}, ids)
 		check(err)
 		var got []string
 		for _, m := range messages {

@@ -200,7 +200,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 			err = refuseIf(ctx, tx, protocol.ErrInvitesPaused, selectInvitePaused, invite, n.At)
 		}
 		if err == nil && !invitingMember.IsZero() {
-			err = countMemberInvite(ctx, tx, invitingMember, n.At)
+			err = countMemberInvite(ctx, tx, invite, n.At)
 		}
 		if err != nil {
 			return err

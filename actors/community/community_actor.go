@@ -61,6 +61,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ForumCreate, (*State).createForum, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ForumUpdate, (*State).updateForum, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.PublicationSet, (*State).publishChannel, turn.Structural)
+	turn.On(k, protocol.PublicationStatusGet, (*State).grantPublicationStatus)
 	turn.On(k, protocol.PublicationDelete, (*State).unpublishChannel, turn.Structural)
 	turn.On(k, protocol.RetentionPreviewCommunity, grantWithCurrentTime[protocol.PreviewCommunityRetention])
 	turn.On(k, protocol.RetentionPreviewChannel, (*State).grantRetentionPreview)

@@ -36,10 +36,11 @@ func (s *State) publishChannel(t turn.Turn, req protocol.PublishChannel) (turn.O
 		if err != nil {
 			return nil, err
 		}
-		last := cmp.Or(c.Publication, former, &protocol.Publication{Language: "en"})
+		last := cmp.Or(c.Publication, former, &protocol.Publication{Language: "en", ShowsGuidelines: c.Forum != nil})
 		change.New = &protocol.Publication{
 			Language: protocol.ValueOr(req.Language, last.Language), IncludesBots: protocol.ValueOr(req.IncludesBots, last.IncludesBots),
 			IncludesEarlier: protocol.ValueOr(req.IncludesEarlier, last.IncludesEarlier), InviteID: inviteID,
+			ShowsGuidelines: protocol.ValueOr(req.ShowsGuidelines, last.ShowsGuidelines),
 		}
 		return change.New, s.db.ChangePublication(ctx, t.Lease, change)
 	})
@@ -53,6 +54,13 @@ func (s *State) unpublishChannel(t turn.Turn, req protocol.UnpublishChannel) (tu
 	return s.changePublication(c, func(ctx context.Context) (*protocol.Publication, error) {
 		return nil, s.db.ChangePublication(ctx, t.Lease, persistence.PublicationChange{Channel: c.ID, Old: c.Publication})
 	})
+}
+
+func (s *State) grantPublicationStatus(t turn.Turn, req protocol.GetPublicationStatus) (turn.Outcome, error) {
+	if _, err := s.managedChannel(t.Caller, req.ID); err != nil {
+		return turn.Outcome{}, err
+	}
+	return grantWithCurrentTime(s, t, req)
 }
 
 // isForAnnouncements goes by permissions, because any edit or import of overrides changes the preset.

@@ -44,6 +44,7 @@ func (s *State) auditThread(t turn.Turn, first *protocol.Message, req protocol.U
 	t.Audit.Add("threadName", chosenName(before), chosenName(after))
 	t.Audit.Add("locked", before.Locked, after.Locked)
 	t.Audit.Add("solved", before.Solved, after.Solved)
+	t.Audit.Add("acceptedAnswer", before.AnswerID, after.AnswerID)
 	t.Audit.Add("tags", s.tagNames(before), s.tagNames(after))
 }
 

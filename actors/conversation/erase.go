@@ -33,13 +33,14 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		return turn.Outcome{}, nil
 	}
 	var loaded storedMessages
+	needsParents := !req.Expired || s.rules.Forum() != nil // a post can lose its accepted answer
 	return s.loadThenRun(loadJob{
 		reachesTrash: true,
 		// Only requests for the first message wait for this one. Requests for the others need not wait, because a
 		// message that is deleted while they load it counts as not found.
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
-			if loaded, err = s.storage.messages(ctx, req.Messages); err != nil || req.Expired {
+			if loaded, err = s.storage.messages(ctx, req.Messages); err != nil || !needsParents {
 				return err
 			}
 			return s.storage.addParents(ctx, loaded)
@@ -96,7 +97,7 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 	out.Rows = slices.Concat(out.Rows, notices, deletions) // rows of one kind in a row share a statement
 	out.Rows = append(out.Rows, s.keepSeqRow(t))           // if the newest message was deleted, its seq must not be reused
 	s.storage.pageCache.Clear()                            // any cached page may show a reply count that has changed
-	s.removeEmptyThreads(t, &out, loaded, deleted...)
+	s.updateFirstMessages(t, &out, loaded, deleted...)
 	if !intervalWasRunning && s.erasures.published > 0 {
 		out.Timers = []turn.Timer{{After: erasureInterval, Msg: &erasureTimer{}}}
 	}

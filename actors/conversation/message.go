@@ -165,7 +165,7 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 			Events:    s.deletionEvents(t, e.msg),
 			OnRefused: stopActivation,
 		}
-		s.removeEmptyThreads(t, &out, nil /* loaded */, e.msg)
+		s.updateFirstMessages(t, &out, nil /* loaded */, e.msg)
 		return out, nil
 	})
 }

@@ -65,7 +65,7 @@ func (s *State) removeAsModerator(t turn.Turn, e *entry, reason *string) turn.Ou
 	out := s.moderationOutcome(e.msg.ID, messageRemoved, rows, s.deletionEvents(t, e.msg))
 	out.OnStored = s.storage.wakeNotice // wakes package notice, which withdraws the notifications about the message
 	out.OnRefused = stopActivation
-	s.removeEmptyThreads(t, &out, nil /* loaded */, e.msg)
+	s.updateFirstMessages(t, &out, nil /* loaded */, e.msg)
 	return out
 }
 

@@ -62,7 +62,7 @@ func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded st
 	out.Events = append(out.Events, s.messagesDeletedEvents(deleted...)...)
 	out.Rows = append(out.Rows, hidden...) // after all notices, so that each kind of row takes one statement
 	out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))
-	s.removeEmptyThreads(t, &out, loaded, deleted...)
+	s.updateFirstMessages(t, &out, loaded, deleted...)
 	return out, nil
 }
 

@@ -60,9 +60,9 @@ func (s *State) emptyLoaded(t turn.Turn, out *turn.Outcome, e *entry, loaded sto
 	loaded[e.msg.ID] = &persistence.MessageWithReactions{Message: *e.msg}
 }
 
-// removeEmptyThreads removes the emptied messages without a name whose last replies are among deleted. It only hides them,
-// so that Postgres keeps the replies that a moderator has removed.
-func (s *State) removeEmptyThreads(t turn.Turn, out *turn.Outcome, loaded storedMessages, deleted ...*protocol.Message) {
+// updateFirstMessages withdraws deleted answers, and removes the emptied messages without a name that have lost their last
+// replies. It only hides those, so that Postgres keeps the replies that a moderator has removed.
+func (s *State) updateFirstMessages(t turn.Turn, out *turn.Outcome, loaded storedMessages, deleted ...*protocol.Message) {
 	for _, m := range deleted {
 		if m.ParentMessageID == nil {
 			continue
@@ -72,6 +72,8 @@ func (s *State) removeEmptyThreads(t turn.Turn, out *turn.Outcome, loaded stored
 			s.removeLoaded(first, loaded, t.Now)
 			out.Rows = append(out.Rows, &persistence.HideMessageRow{ID: first.msg.ID, At: t.Now})
 			out.Events = append(out.Events, s.deletionEvents(t, first.msg)...)
+		} else if first != nil {
+			s.withdrawAnswer(t, out, first, m.ID)
 		}
 	}
 }

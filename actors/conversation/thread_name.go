@@ -9,7 +9,7 @@ import (
 
 // updateThread names a thread, or changes its name, tags or state.
 func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outcome, error) {
-	return s.withMessage(t, req.ParentMessageID, protocol.ActionReadMessage, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+	return s.withThreadAndAnswer(t, req, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if err := s.rules.CheckOperation(t.Caller, &protocol.ThreadUpdate.Operation); err != nil {
 			return turn.Outcome{}, err
 		}

@@ -7,10 +7,11 @@ import (
 )
 
 var (
-	errThreadLocked = protocol.Forbidden(protocol.ReasonThreadLocked, "This thread is locked")
-	errNotOwnThread = protocol.Forbidden(protocol.ReasonForbidden, "Only its creator and moderators can change this thread")
-	errLocking      = protocol.Forbidden(protocol.ReasonForbidden, "Only moderators can lock and unlock threads")
-	errUnnamed      = invalid("name", "isNotEmpty", "name is required, because the message has no thread yet")
+	errThreadLocked   = protocol.Forbidden(protocol.ReasonThreadLocked, "This thread is locked")
+	errNotOwnThread   = protocol.Forbidden(protocol.ReasonForbidden, "Only its creator and moderators can change this thread")
+	errLocking        = protocol.Forbidden(protocol.ReasonForbidden, "Only moderators can lock and unlock threads")
+	errUnsolvedAnswer = invalid("solved", "equals", "solved must not be false together with answerId")
+	errUnnamed        = invalid("name", "isNotEmpty", "name is required, because the message has no thread yet")
 )
 
 // CheckUnlocked returns an error if a lock keeps a member with these actions from writing in the thread below a message.
@@ -41,6 +42,10 @@ func ChangeThread(
 	switch {
 	case !first.Ref().HasThread && req.Name == nil:
 		return thread, errUnnamed
+	case req.AnswerID != nil && forum == nil:
+		return thread, ErrNotForum
+	case req.AnswerID != nil && !protocol.ValueOr(req.Solved, true):
+		return thread, errUnsolvedAnswer
 	case req.Locked != nil && !moderates:
 		return thread, errLocking
 	case !isFirstName && CheckOwnsThread(first, user, actions) != nil:
@@ -59,6 +64,10 @@ func ChangeThread(
 		thread.Name, thread.Automatic, thread.NamedBy, thread.NamedAt = *req.Name, false, &user, &now
 	}
 	thread.Locked, thread.Solved = protocol.ValueOr(req.Locked, thread.Locked), protocol.ValueOr(req.Solved, thread.Solved)
+	if req.AnswerID != nil || !thread.Solved {
+		thread.AnswerID, thread.Solved = req.AnswerID, req.AnswerID != nil
+	}
+	thread.UntilReply = thread.UntilReply && thread.AnswerID == nil // a thank-you must not undo the answer
 	return thread, err
 }
 
@@ -106,7 +115,7 @@ func WithoutThreadName(first protocol.Message, isPost bool) protocol.Message {
 }
 
 func unnamed(t protocol.NamedThread) protocol.NamedThread {
-	return protocol.NamedThread{TagIDs: t.TagIDs, Locked: t.Locked, Solved: t.Solved, Emptied: t.Emptied}
+	return protocol.NamedThread{TagIDs: t.TagIDs, Locked: t.Locked, Solved: t.Solved, AnswerID: t.AnswerID, Emptied: t.Emptied}
 }
 
 // Emptied returns what stays of a deleted message for the sake of its replies. If it is erased, the author goes too, and

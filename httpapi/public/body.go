@@ -2,6 +2,7 @@ package public
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 
@@ -49,7 +50,7 @@ var (
 	embedTag        = regexp.MustCompile(`<(@[!&]?|#)[0-9a-fA-F-]+>`)
 )
 
-// withoutTags replaces the mentions in the text of an embed.
+// withoutTags replaces the mentions in the text of an embed or of guidelines.
 func (p *page) withoutTags(text string) string {
 	return embedTag.ReplaceAllStringFunc(text, func(tag string) string {
 		switch {
@@ -60,6 +61,30 @@ func (p *page) withoutTags(text string) string {
 		}
 		return p.Words.Member
 	})
+}
+
+// typedMention matches what an import leaves of a mention in guidelines: the name as text.
+var typedMention = regexp.MustCompile(`\B(@|#\d*)[^\s\d.,;:!?)#]([^\s,;:!?)]*[^\s.,;:!?)])?`)
+
+// guidelines returns the forum's guidelines without the names of members and of unpublished channels.
+func (p *page) guidelines() []markdown.Node {
+	if p.Channel.Guidelines == "" {
+		return nil
+	}
+	blocks := markdown.Parse(markdown.Span{Text: p.Channel.Guidelines})
+	shown := slices.AppendSeq(slices.Clone(specialMentions), maps.Values(p.channelNames))
+	for _, n := range nodesOf(markdown.Text, blocks) {
+		n.Text = typedMention.ReplaceAllStringFunc(p.withoutTags(n.Text), func(name string) string {
+			switch {
+			case slices.Contains(shown, name) || name == p.Words.Group:
+				return name
+			case name[0] == '#':
+				return p.Words.Channel
+			}
+			return p.Words.Member
+		})
+	}
+	return blocks
 }
 
 func (p *page) textOf(s *protocol.Span, sentAt protocol.Instant) string {
@@ -80,6 +105,19 @@ func (p *page) textOf(s *protocol.Span, sentAt protocol.Instant) string {
 		return cmp.Or(p.channelNames[id], p.Words.Channel)
 	}
 	return p.Words.Group
+}
+
+// nodesOf returns the nodes of one type, for changing them.
+func nodesOf(kind markdown.Type, trees ...[]markdown.Node) (found []*markdown.Node) {
+	for _, nodes := range trees {
+		for i := range nodes {
+			if nodes[i].Type == kind {
+				found = append(found, &nodes[i])
+			}
+			found = append(found, nodesOf(kind, nodes[i].Children)...)
+		}
+	}
+	return found
 }
 
 func textIn(kind markdown.Type, text string) markdown.Node {

@@ -17,6 +17,7 @@ import (
 const robotsClosed = "User-agent: *\nDisallow: /\n" + robotsForCards
 
 const robotsOpen = `User-agent: *
+Disallow: /public/search/
 Allow: /public
 Allow: /sitemap.xml
 Allow: /icon
@@ -34,7 +35,7 @@ Disallow:
 const maxStructuredText = 5000 // characters of each message
 
 // sitemapPath is directly below /public, because a sitemap may list only addresses in its own directory.
-var sitemapPath = regexp.MustCompile(`^/public/sitemap_([0-9a-f-]{36})_(\d{1,9})\.xml$`)
+var sitemapPath = regexp.MustCompile(`^/public/sitemap_([0-9a-f-]{36})_(\d{1,12})\.xml$`)
 
 func plainText(text string) Response {
 	return Response{Type: "text/plain; charset=utf-8", Body: []byte(text)}
@@ -107,6 +108,15 @@ func (p *page) structuredData(replies int) map[string]any {
 			data["text"] = cmp.Or(m.Title, "…")
 		}
 		return data
+	}
+	if len(p.Messages) > 1 && p.Messages[1].IsAnswer && !p.Post.IsOrphaned {
+		question, others := describe("Question", p.Post), []map[string]any{}
+		for _, m := range p.Messages[2:] {
+			others = append(others, describe("Answer", m))
+		}
+		question["name"], question["answerCount"] = p.Post.Title, replies
+		question["acceptedAnswer"], question["suggestedAnswer"] = describe("Answer", p.Messages[1]), others
+		return map[string]any{"@context": "https://schema.org", "@type": "QAPage", "mainEntity": question}
 	}
 	comments := []map[string]any{}
 	for _, m := range p.Messages[1:] {

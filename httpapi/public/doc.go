@@ -1,4 +1,4 @@
-// Package public renders published channels for visitors without an account: pages, feeds, sitemaps and robots.txt.
+// Package public renders published channels for visitors without an account: pages, search, feeds, sitemaps and robots.txt.
 // persistence/publication.go decides which messages are public. This package decides which of their parts are.
 //
 // A Site sees only the URL of a request, so no answer can depend on cookies or other headers. It reads the primary Postgres

@@ -74,6 +74,8 @@ func elementOf(n *markdown.Node) element {
 	case n.Type == markdown.Link && safeAddress.MatchString(n.Detail):
 		address := escape(n.Detail)
 		return element{`<a href="` + address + `" title="` + address + `" rel="nofollow ugc">`, "</a>"}
+	case n.Type == codeToken && n.Detail != "":
+		return element{`<span class="` + n.Detail + `">`, "</span>"}
 	case n.Type == markdown.Heading:
 		return element{`<h2 class="level-` + strconv.Itoa(len(n.Detail)) + `">`, "</h2>"}
 	case n.Type == markdown.List && len(n.Children) > 0 && numberOf(&n.Children[0]) != "":

@@ -24,20 +24,22 @@ type message struct {
 	stored *persistence.PublicMessage
 	Words  *words
 
-	ID                protocol.MessageID
-	Author            string
-	IsBot, IsByPoster bool
-	SentAt, EditedAt  protocol.Instant
-	Body              []markdown.Node
-	Files             []file
+	ID                  protocol.MessageID
+	Author              string
+	IsBot, IsByPoster   bool
+	IsByStaff, IsAnswer bool
+	SentAt, EditedAt    protocol.Instant
+	Body                []markdown.Node
+	Files               []file
 
 	OriginalPath, OriginalAuthor string // of an inline reply
 
 	// Of a post.
-	Title    string
-	Tags     []tag
-	IsSolved bool
-	Replies  int
+	Title                          string
+	Tags                           []tag
+	IsSolved, IsPinned, IsOrphaned bool
+	Replies                        int
+	Match                          *message // in a search: the reply that was found
 }
 
 type tag struct{ Name, Path string }
@@ -51,7 +53,7 @@ type file struct {
 
 // read fills p.Messages.
 func (p *page) read(ctx context.Context, ids []protocol.MessageID) error {
-	stored, err := p.site.DB.PublicMessages(ctx, p.Channel.ID, ids)
+	stored, err := p.site.DB.PublicMessages(ctx, []protocol.ChannelID{p.Channel.ID}, ids)
 	p.show(stored)
 	return err
 }
@@ -66,6 +68,10 @@ func (p *page) show(stored []persistence.PublicMessage) {
 			p.namedAuthors[m.AuthorID] = m
 		}
 	}
+	p.Messages = p.messagesOf(stored)
+}
+
+func (p *page) messagesOf(stored []persistence.PublicMessage) (messages []*message) {
 	for i, isFormatted := range chooseFormatted(stored) {
 		s, bodyOf := &stored[i], p.plainBodyOf
 		if isFormatted {
@@ -74,28 +80,50 @@ func (p *page) show(stored []persistence.PublicMessage) {
 		m := &message{
 			stored: s, Words: p.Words, ID: s.ID, Author: cmp.Or(s.Author, p.Words.Anonymous), IsBot: s.IsBot,
 			SentAt: s.SentAt, EditedAt: s.EditedAt, Body: bodyOf(s), Files: filesOf(s), Replies: s.Replies,
+			IsByStaff: s.IsByStaff, IsOrphaned: s.IsOrphaned,
 		}
 		if s.ParentID.IsZero() {
 			p.describePost(m)
 		}
-		p.Messages = append(p.Messages, m)
+		messages = append(messages, m)
 	}
+	return messages
+}
+
+// channelOf differs from p.Channel for search results and linked posts.
+func (p *page) channelOf(m *message) *persistence.PublicChannel {
+	for i := range p.Channels {
+		if p.Channels[i].ID == m.stored.ChannelID {
+			return &p.Channels[i]
+		}
+	}
+	return p.Channel
+}
+
+func (p *page) channelIDs() (ids []protocol.ChannelID) {
+	for i := range p.Channels {
+		ids = append(ids, p.Channels[i].ID)
+	}
+	return ids
 }
 
 func (p *page) describePost(m *message) {
 	whole := protocol.Message{AuthorID: &m.stored.AuthorID, Extra: m.stored.Extra}
-	thread := protocol.ValueOr(whole.Thread(), protocol.NamedThread{})
-	if !thread.Automatic && (p.Channel.IsForum || !whole.HasForeignThreadName()) { // anyone can name an announcement's thread
+	thread, channel := m.stored.Thread(), p.channelOf(m)
+	if !thread.Automatic && (channel.IsForum || !whole.HasForeignThreadName()) { // anyone can name an announcement's thread
 		m.Title = thread.Name
+	}
+	if m.IsOrphaned {
+		m.Title = p.Words.Orphaned
 	}
 	m.Title = cmp.Or(m.Title, protocol.Shorten(firstLine(m.Body), protocol.MaxThreadName), p.Words.Untitled)
 	if len(m.Body) > 1 && m.Body[0].Type == markdown.Heading && reflect.DeepEqual(m.Body[0].Children, textIn(markdown.Heading, m.Title).Children) {
 		m.Body = m.Body[1:]
 	}
-	m.IsSolved = thread.Solved && p.Channel.IsForum
-	for _, t := range p.Channel.Tags {
+	m.IsSolved = thread.Solved && channel.IsForum
+	for _, t := range channel.Tags {
 		if slices.Contains(thread.TagIDs, t.ID) {
-			m.Tags = append(m.Tags, tag{t.Name, channelPath(p.Channel.ID) + "/tags/" + t.ID.String()})
+			m.Tags = append(m.Tags, tag{t.Name, channelPath(channel.ID) + "/tags/" + t.ID.String()})
 		}
 	}
 }
@@ -121,6 +149,9 @@ func (m *message) Summary() string { return protocol.Shorten(markdown.Line(m.Bod
 
 // Excerpt is the Summary for a list, which doesn't repeat a title that was taken from the text.
 func (m *message) Excerpt() string {
+	if m.Match != nil {
+		return m.Match.Summary()
+	}
 	if m.Title == firstLine(m.Body) {
 		return strings.TrimPrefix(m.Summary(), m.Title)
 	}

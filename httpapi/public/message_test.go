@@ -124,7 +124,9 @@ func checkStaysText(t *testing.T, text string) {
 			Embeds: []protocol.Embed{{Title: text, URL: text, Description: text, Fields: []protocol.EmbedField{{Name: text, Value: text}}}},
 		},
 	})
-	for _, name := range []string{"post", "list", "index"} {
+	p.Query, p.Channel.Guidelines = text, text
+	p.Guidelines = p.guidelines()
+	for _, name := range []string{"post", "list", "search", "index"} {
 		response, err := render(name, p)
 		scripts := scriptsIn(t, response.Body)
 		var data struct{ Headline string }

@@ -35,6 +35,8 @@ type page struct {
 	NoIndex            bool
 	Structured         map[string]any // JSON-LD
 
+	Query          string
+	Guidelines     []markdown.Node
 	Tag            protocol.AnyID
 	Post           *message
 	Messages       []*message
@@ -84,7 +86,12 @@ func (p *page) list(ctx context.Context, subpath, cursor string) (Response, erro
 	if err != nil {
 		return Response{}, err
 	}
-	if err := p.read(ctx, ids); err != nil {
+	if cursor == "" {
+		err = p.readFirstPage(ctx, ids)
+	} else {
+		err = p.read(ctx, ids)
+	}
+	if err != nil {
 		return Response{}, err
 	}
 	p.Canonical = p.site.Origin + path
@@ -95,6 +102,21 @@ func (p *page) list(ctx context.Context, subpath, cursor string) (Response, erro
 		p.Next = path + "?after=" + cursorKey(p.site.Key).seal(next)
 	}
 	return render("list", p)
+}
+
+// readFirstPage puts the guidelines and the pinned posts above the newest ones.
+func (p *page) readFirstPage(ctx context.Context, newest []protocol.MessageID) error {
+	if err := p.read(ctx, slices.Concat(p.Channel.PinnedIDs, newest)); err != nil {
+		return err
+	}
+	for _, m := range p.Messages {
+		m.IsPinned = slices.Contains(p.Channel.PinnedIDs, m.ID)
+	}
+	if !p.Tag.IsZero() {
+		p.Messages = slices.DeleteFunc(p.Messages, func(m *message) bool { return !slices.Contains(m.stored.Thread().TagIDs, p.Tag) })
+	}
+	p.Guidelines = p.guidelines()
+	return p.linkPosts(ctx, p.Guidelines)
 }
 
 // post shows a page of a post, or redirects to the page that has a reply.
@@ -120,6 +142,9 @@ func (p *page) post(ctx context.Context, id protocol.MessageID, pageNumber strin
 	}
 	p.Post = p.Messages[0]
 	p.linkReplies(thread)
+	if err := p.linkPosts(ctx, p.bodies()...); err != nil {
+		return Response{}, err
+	}
 	p.Title, p.Description, p.NoIndex = p.Post.Title, p.Post.Summary(), p.Post.stored.HasNewAuthor
 	p.Canonical, p.Image, p.Structured = p.site.Origin+pagePath(id, number), p.imageOf(p.Post), p.structuredData(len(thread)-1)
 	if number > 1 {
@@ -129,7 +154,15 @@ func (p *page) post(ctx context.Context, id protocol.MessageID, pageNumber strin
 	if number < pageWith(len(thread)-1) {
 		p.Next = pagePath(id, number+1)
 	}
+	colorCode(p.bodies()...)
 	return render("post", p)
+}
+
+func (p *page) bodies() (bodies [][]markdown.Node) {
+	for _, m := range p.Messages {
+		bodies = append(bodies, m.Body)
+	}
+	return bodies
 }
 
 // linkReplies relates the messages to their post. An inline reply gets a link in place of its quote, if the original is public.
@@ -137,6 +170,7 @@ func (p *page) linkReplies(thread []protocol.MessageID) {
 	authors := map[protocol.MessageID]string{}
 	for _, m := range p.Messages {
 		authors[m.ID] = m.Author
+		m.IsAnswer = m.ID == protocol.ValueOr(p.Post.stored.Thread().AnswerID, protocol.MessageID{})
 		// On a reply with a name, the mark would reveal who wrote an anonymous post.
 		m.IsByPoster = m != p.Post && !m.IsBot && m.stored.AuthorID == p.Post.stored.AuthorID && m.Author == p.Post.Author
 		if i := slices.Index(thread, m.stored.ReplyToID); i >= 0 {
@@ -170,8 +204,10 @@ func (p *page) JoinPath() string {
 		return "/"
 	case !p.site.HasWebClient:
 		return "/#/join/" + code // as in Semaphore Chat
+	case code == "" && p.Post != nil:
+		return target + "&login" // without that, the client would send a visitor back here
 	case code == "":
-		return target
+		return target + "?login"
 	}
 	return "/join/" + code + "?next=" + url.QueryEscape(target)
 }

@@ -31,6 +31,13 @@ func newShare(connections, cores int) *share {
 	}
 }
 
+// newSearchShare returns the part of the visitors' share that searches can take: half of its time, one at a time.
+func newSearchShare(cores int) *share {
+	s := newShare(1, cores)
+	s.microseconds.SetLimit(s.microseconds.Limit() / 2)
+	return s
+}
+
 // run calls answer when it is its turn, or returns errBusy.
 func (s *share) run(ctx context.Context, answer func() (Response, error)) (Response, error) {
 	select {

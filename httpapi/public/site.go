@@ -38,7 +38,7 @@ type Config struct {
 // Site answers visitors.
 type Site struct {
 	Config
-	share *share
+	share, searches *share
 }
 
 // Response is a document, a file or a redirect.
@@ -54,7 +54,7 @@ func New(cfg Config) *Site {
 	if cfg.DB == nil {
 		return &Site{}
 	}
-	return &Site{cfg, newShare(cfg.DB.Connections(), runtime.GOMAXPROCS(0))}
+	return &Site{cfg, newShare(cfg.DB.Connections(), runtime.GOMAXPROCS(0)), newSearchShare(runtime.GOMAXPROCS(0))}
 }
 
 // Has reports whether a path belongs to this package.
@@ -70,11 +70,21 @@ func (s *Site) Get(ctx context.Context, u *url.URL) (Response, error) {
 		}
 		return Response{}, errNotFound
 	}
+	route := func(ctx context.Context) (Response, error) {
+		return s.route(ctx, strings.TrimSuffix(u.Path, "/"), u.Query())
+	}
+	if strings.HasPrefix(u.Path, "/public/search/") {
+		return s.searches.run(ctx, func() (Response, error) { return s.withinShare(ctx, route) })
+	}
+	return s.withinShare(ctx, route)
+}
+
+func (s *Site) withinShare(ctx context.Context, answer func(context.Context) (Response, error)) (Response, error) {
 	return s.share.run(ctx, func() (Response, error) {
 		// Canceling a statement closes its connection, which a visitor could do over and over.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
 		defer cancel()
-		return s.route(ctx, strings.TrimSuffix(u.Path, "/"), u.Query())
+		return answer(ctx)
 	})
 }
 
@@ -102,7 +112,11 @@ func (s *Site) route(ctx context.Context, path string, query url.Values) (Respon
 		return Response{}, err
 	case kind == "posts" && rest == "":
 		return p.post(ctx, protocol.MessageID(id), cmp.Or(query.Get("page"), "1"))
-	case kind != "channels" || p.Channel.ID != protocol.ChannelID(id):
+	case p.Channel.ID != protocol.ChannelID(id):
+		return Response{}, errNotFound
+	case kind == "search" && rest == "":
+		return p.search(ctx, query.Get("q"))
+	case kind != "channels":
 		return Response{}, errNotFound
 	case rest == "feed.xml":
 		return p.feed(ctx)

@@ -16,7 +16,8 @@ import (
 )
 
 // Policy is the Content-Security-Policy of all documents.
-const Policy = "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'"
+const Policy = "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; " +
+	"base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
 
 //go:embed *.html page.css
 var sources embed.FS
@@ -26,6 +27,7 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"postPath":    postPath,
 	"timestamp":   timestamp,
 	"htmlOf":      htmlOf,
+	"maxQuery":    func() int { return maxQuery },
 	"contact":     contact,
 }).ParseFS(sources, "*.html"))
 

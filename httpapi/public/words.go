@@ -14,6 +14,8 @@ type words struct {
 	Solved, Poll, Untitled, Reply, Replies, Edited, ReplyingTo, EarlierReply     string
 	Anonymous, Poster, Member, Group, Channel, MembersOnly                       string
 	Join, JoinToReply, LogIn, LogInToReply, MayLackReplies, Report               string
+	Answer, Staff, Pinned, Guidelines, Orphaned, OrphanedNote, FullToday         string
+	Search, SearchPosts, NoResults                                               string
 }
 
 var languages = map[string]*words{
@@ -26,6 +28,10 @@ var languages = map[string]*words{
 		Anonymous: "Anonymous", Poster: "Original poster", Member: "@member", Group: "@group", Channel: "#channel", MembersOnly: "members only",
 		Join: "Join community", JoinToReply: "Join to reply", LogIn: "Log in", LogInToReply: "Log in to reply",
 		MayLackReplies: "Members may see more replies.", Report: "Report abuse:",
+		Answer: "Accepted answer", Staff: "Staff", Pinned: "Pinned", Guidelines: "Guidelines",
+		Orphaned: "Deleted question", OrphanedNote: "The question was removed with its author's account.",
+		FullToday: "This community has reached its daily limit of new accounts. Try joining tomorrow.",
+		Search:    "Search", SearchPosts: "Search posts", NoResults: "No posts found. Try fewer or different words.",
 	},
 	"de": {
 		Language: "de", DateLayout: "2.1.2006",
@@ -36,6 +42,11 @@ var languages = map[string]*words{
 		Anonymous: "Anonym", Poster: "Verfasser", Member: "@Mitglied", Group: "@Gruppe", Channel: "#Kanal", MembersOnly: "nur für Mitglieder",
 		Join: "Community beitreten", JoinToReply: "Beitreten und antworten", LogIn: "Anmelden", LogInToReply: "Anmelden und antworten",
 		MayLackReplies: "Mitglieder sehen vielleicht weitere Antworten.", Report: "Missbrauch melden:",
+		Answer: "Akzeptierte Antwort", Staff: "Team", Pinned: "Angeheftet", Guidelines: "Richtlinien",
+		Orphaned: "Gelöschte Frage", OrphanedNote: "Die Frage wurde mit dem Konto ihres Verfassers entfernt.",
+		FullToday: "Diese Community hat ihr Tageslimit für neue Konten erreicht. Versuche morgen, beizutreten.",
+		Search:    "Suchen", SearchPosts: "Beiträge durchsuchen",
+		NoResults: "Keine Beiträge gefunden. Versuche weniger oder andere Wörter.",
 	},
 }
 

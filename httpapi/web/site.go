@@ -145,9 +145,9 @@ func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, head, noScript 
 		return
 	}
 	w.Header().Set("Content-Security-Policy", policy(allowedURLs))
-	content = bytes.Replace(content, []byte("<title>"), slices.Concat(head, []byte("<title>")), 1)
 	// The built-in page has an empty <noscript> element. Fill it.
 	content = bytes.Replace(content, []byte("<noscript>"), append([]byte("<noscript>"), noScript...), 1)
+	content = bytes.Replace(content, []byte("<title>"), slices.Concat(head, []byte("<title>")), 1)
 	send(w, r, page, newFile(content)) // not cached like other files, because noScript can change
 }
 

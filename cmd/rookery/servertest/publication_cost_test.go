@@ -100,6 +100,10 @@ func TestPublicPageCost(t *testing.T) {
 	if calls, _ := measure(forums[1], "/public/posts/$friend?page=200"); calls != 3 {
 		t.Errorf("the last page of the longest post takes %v queries", calls)
 	}
+	forums[0].sql(`UPDATE message SET search_text = 'post' WHERE channel_id = '$forum'`)
+	if calls, _ := measure(forums[0], "/public/search/$forum?q=post"); calls > 6 {
+		t.Errorf("a search with 100 matches takes %v queries", calls)
+	}
 	after, err := n.stats()
 	check(err)
 	for _, kind := range []protocol.Kind{protocol.KindChannel, protocol.KindCommunity} {

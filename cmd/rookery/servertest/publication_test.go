@@ -27,8 +27,13 @@ func TestPublication(t *testing.T) {
 		"consent": checkConsent, "headers": checkVisitorHeaders, "fields": checkPublicFields, "invite": checkVisitorInvite,
 		"announcements": checkAnnouncements, "pages of replies": checkReplyPages,
 		"names": checkPublicNames, "periods": checkPublicPeriods, "denial for one member": checkMemberDenial,
+		"answer": checkAcceptedAnswer, "links": checkCopiedLinks, "search": checkPublicSearch, "first page": checkFirstPage,
+		"imported posts": checkConsentQuestion, "visitors per day": checkVisitorLimit, "gap in seqs": checkSitemapGap,
 	} {
 		t.Run(name, func(t *testing.T) { check(newPublicForum(t, stage)) })
+	}
+	for _, op := range []*protocol.Operation{&protocol.UserDelete.Operation, &protocol.UserErase.Operation} {
+		t.Run(op.Name, func(t *testing.T) { checkOrphanedPost(newPublicForum(t, stage), op) })
 	}
 	// Zulip kept serving files after public access had ended (CVE-2026-25742).
 	for _, c := range []struct{ name, user, request string }{
@@ -40,8 +45,6 @@ func TestPublication(t *testing.T) {
 		{"message deleted", "target", `DELETE /api/messages/$question {}`},
 		{"message removed", "me", `DELETE /api/moderation/message/$question {}`},
 		{"author hides", "target", `PUT /api/privacy-settings {"directMessages":"everyone","publicAs":"hidden"}`},
-		{"account deleted", "owner", `DELETE /api/users/admin/$target {}`},
-		{"account erased", "owner", protocol.UserErase.Method + " " + strings.Replace(protocol.UserErase.Path, "{id}", "$target", 1) + " {}"},
 		{"retention", "me", `PATCH /api/channels/$forum {"messageRetentionDays":30}`},
 		{"forbidden on the server", "owner", `PATCH /api/instance/settings {"allowsPublishing":false}`},
 	} {
@@ -51,6 +54,7 @@ func TestPublication(t *testing.T) {
 			f.sql(`UPDATE message SET sent_at = sent_at - interval '31 days' WHERE channel_id = '$forum'`)
 			f.as("me", `PUT /api/channels/$forum/publication {"includesEarlier":true}`)
 			traces := tracesOfPost(f.vars["forum"], "$question", "$photo", "oily larch")
+			traces["/public/search/$forum?q=larch"] = "oily larch"
 			for path, trace := range traces {
 				f.expect(path, trace)
 			}

@@ -53,6 +53,7 @@ var limits = map[string]int64{
 	"maxInstanceDescription":  maximumOf[protocol.UpdateInstanceSettings]("Description"),
 	"maxInstanceName":         maximumOf[protocol.UpdateInstanceSettings]("Name"),
 	"maxPublicContact":        maximumOf[protocol.UpdateInstanceSettings]("PublicContact"),
+	"maxVisitorsPerDay":       maximumOf[protocol.UpdateInstanceSettings]("VisitorsPerDay"),
 	"maxListedPrivateAnswers": protocol.MaxListedPrivateAnswers,
 	"maxMemberNote":           maximumOf[protocol.CreateMemberNote]("Text"),
 	"maxMessageText":          protocol.MaxMessageText,

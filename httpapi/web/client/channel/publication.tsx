@@ -6,13 +6,13 @@ import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
-import { useRead } from "../parts/use-load";
+import { useLoad, useRead } from "../parts/use-load";
 import { isPublished } from "../state/permission";
 import { pathOf } from "../state/route";
 import { language, languages, text } from "../text";
 import { explain } from "../text/failure";
-import { command } from "../wire/connection";
-import type { Channel, PublishChannel } from "../wire/types";
+import { command, read } from "../wire/connection";
+import type { Channel, PublicationStatus, PublishChannel } from "../wire/types";
 
 /** The tab that publishes a channel on the web. A change applies at once. */
 export function PublicationSettings({ channel }: { channel: Channel }) {
@@ -20,6 +20,8 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
   const words = text.publication;
   const server = useRead("settings", "instance.public", {}).value;
   const isOff = server && !server.allowsPublishing;
+  const loaded = useLoad("settings", JSON.stringify([id, publication]), () => read("publication.status", { id }));
+  const status = isPublished(channel) && !isOff ? loaded.value : undefined;
   // Each new object renders the switches again, which resets one whose change was refused or canceled.
   const [{ error }, setOutcome] = useState<{ error?: string }>({});
   const change = (fields: Omit<PublishChannel, "id">) =>
@@ -58,10 +60,11 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
       {publication && (
         <>
           <CopyField label={words.address} value={location.origin + pathOf.publicChannel(id)} />
+          {!!status?.posts && <p class={page.note}>{describePosts(status)}</p>}
           <Rows>
             <SwitchRow
               label={words.invites}
-              hint={words.invitesHint}
+              hint={`${words.invitesHint} ${status && publication.inviteId ? describeJoining(status) : ""}`}
               checked={!!publication.inviteId}
               onChange={(invitesVisitors) => change({ invitesVisitors })}
             />
@@ -77,6 +80,13 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
               checked={publication.includesBots}
               onChange={(includesBots) => (includesBots ? change : exclude)({ includesBots })}
             />
+            {channel.forum && (
+              <SwitchRow
+                label={words.guidelines}
+                checked={!!publication.showsGuidelines}
+                onChange={(showsGuidelines) => change({ showsGuidelines })}
+              />
+            )}
           </Rows>
           <SelectField
             label={words.language}
@@ -89,4 +99,18 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
       <HelpLink to="publishing" />
     </div>
   );
+}
+
+function describePosts(status: PublicationStatus): string {
+  const words = text.publication;
+  const reasons = (["earlierPosts", "awaitingArrival", "awaitingConsent"] as const).filter((key) => status[key] > 0);
+  return [words.publicPosts(status.publicPosts, status.posts), ...reasons.map((key) => words[key](status[key]))].join(
+    " ",
+  );
+}
+
+function describeJoining({ admitsVisitors, visitorsPerDay, visitorsToday }: PublicationStatus): string {
+  const words = text.publication;
+  if (admitsVisitors && !visitorsPerDay) return words.noVisitorLimit;
+  return `${admitsVisitors ? "" : words.admitsNoOne} ${visitorsPerDay ? words.visitorsToday(visitorsToday, visitorsPerDay) : ""}`;
 }

@@ -1,4 +1,6 @@
 import {
+  CircleCheck,
+  CircleDashed,
   Copy,
   Eraser,
   Flag,
@@ -33,7 +35,8 @@ import { addReaction } from "../state/reaction";
 import { setReplyTarget } from "../state/reply";
 import { pathOf } from "../state/route";
 import { listOf, toggleSelected } from "../state/selection";
-import { thread } from "../state/thread";
+import { answerId, thread } from "../state/thread";
+import { changeThread, channelAround, mayChangeThread } from "../state/thread-name";
 import { markUnreadFrom } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
@@ -91,6 +94,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
           panel.value = { show: "thread", parentId: message.id };
         },
       },
+    answerAction(message),
     canForward(message) && {
       icon: ForwardIcon,
       label: text.chat.forward,
@@ -155,6 +159,18 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       },
   ];
   return all.filter((action) => typeof action === "object");
+}
+
+function answerAction({ id, parentMessageId }: Message): MessageAction | undefined {
+  const post = thread.value?.parent;
+  if (post?.id !== parentMessageId || !channelAround(post)?.forum || !mayChangeThread(post)) return undefined;
+  const isAccepted = answerId.value === id;
+  return {
+    icon: isAccepted ? CircleDashed : CircleCheck,
+    label: isAccepted ? text.forum.unacceptAnswer : text.forum.acceptAnswer,
+    inToolbar: true,
+    run: () => changeThread(post, isAccepted ? { solved: false } : { answerId: id }).catch(toastFailure),
+  };
 }
 
 const canForward = ({ extra }: Message) =>

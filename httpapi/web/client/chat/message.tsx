@@ -1,5 +1,5 @@
 import { useComputed } from "@preact/signals";
-import { Pin } from "lucide";
+import { CircleCheck, Pin } from "lucide";
 import { Attachments } from "../attachment/attachments";
 import { CallLine } from "../call/message";
 import { Markdown } from "../markdown/markdown";
@@ -19,6 +19,7 @@ import { nameHere } from "../state/nickname";
 import { showProfile } from "../state/profile";
 import { isReply } from "../state/reply";
 import { listOf, selectingIn } from "../state/selection";
+import { answerId } from "../state/thread";
 import { authorOf, isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
@@ -137,6 +138,12 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
           <div class={css.components} style={{ "--rows": rowsBelow }}>
             <Controls message={message} />
           </div>
+        )}
+        {message.parentMessageId && answerId.value === message.id && (
+          <p class={`${css.flag} ${css.accepted}`}>
+            <Icon of={CircleCheck} />
+            {text.forum.answer}
+          </p>
         )}
         {message.reactions.length > 0 && <Reactions message={message} />}
         {(message.replyCount > 0 || message.extra?.thread) && !open && <ThreadLink message={message} />}

@@ -22,6 +22,7 @@ import { Dock } from "./dock";
 import { leaveEntry } from "./forum-history";
 import { MessageRow } from "./message";
 import { MessageList } from "./message-list";
+import { PostAnswer } from "./post-answer";
 import { PostLabels } from "./tags";
 import * as css from "./thread.module.css";
 import { EditThread } from "./thread-edit";
@@ -108,6 +109,7 @@ export function Thread({ parentId, replyId, communityId }: Props) {
               <>
                 <MessageBoundary id={parentId} resetOn={open.parent}>
                   <MessageRow message={open.parent} open />
+                  {named?.answerId && <PostAnswer id={named.answerId} replies={open.replies} />}
                 </MessageBoundary>
                 <li class={css.count}>{text.chat.replyCount(open.parent.replyCount)}</li>
               </>

@@ -17,7 +17,7 @@ import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { gigabyte, megabyte } from "../text/format";
 import { command } from "../wire/connection";
-import { maxInstanceDescription, maxInstanceName, maxPublicContact } from "../wire/limits";
+import { maxInstanceDescription, maxInstanceName, maxPublicContact, maxVisitorsPerDay } from "../wire/limits";
 import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
 import { ServerIcon } from "./server-icon";
@@ -56,15 +56,17 @@ function SettingsForm({
     description: settings.description ?? "",
     allowsPublishing: !!settings.allowsPublishing,
     publicContact: settings.publicContact ?? "",
+    visitors: String(settings.visitorsPerDay ?? ""),
     quota: String(Math.round(settings.defaultStorageQuotaBytes / gigabyte)),
     largest: String(Math.round(settings.maxFileSizeBytes / megabyte)),
   });
   const mode = draft.values.registrationMode;
   const save = async () => {
     // The fields show rounded sizes. A size that the user does not change keeps its exact value.
-    const { quota, largest, ...changes } = draft.changes;
+    const { quota, largest, visitors, ...changes } = draft.changes;
     const saved = await command("instance.update", {
       ...changes,
+      visitorsPerDay: visitors ? Number(visitors) : undefined,
       defaultStorageQuotaBytes: quota ? Math.round(Number(quota) * gigabyte) : undefined,
       maxFileSizeBytes: largest ? Number(largest) * megabyte : undefined,
     });
@@ -182,6 +184,18 @@ function SettingsForm({
               error={errors.publicContact}
               disabled={isReadOnly}
               maxLength={maxPublicContact}
+            />
+          )}
+          {draft.values.allowsPublishing && mode === "INVITE_ONLY" && (
+            <TextField
+              {...draft.field("visitors")}
+              type="number"
+              label={text.publication.visitorsPerDay}
+              hint={text.publication.visitorsPerDayHint}
+              error={errors.visitors ?? errors.visitorsPerDay}
+              min={1}
+              max={maxVisitorsPerDay}
+              disabled={isReadOnly}
             />
           )}
           <SaveBar {...draft.bar} />

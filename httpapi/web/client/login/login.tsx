@@ -4,6 +4,7 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { instance, loginEnded } from "../state/me";
+import { useLeaveForPublicPage } from "../state/public-page";
 import { text } from "../text";
 import type { Failure } from "../wire/failure";
 import { NewAccount } from "./account";
@@ -19,6 +20,7 @@ export function Login() {
   const [creating, setCreating] = useState(false);
   const [resetting, setResetting] = useState(false);
   const { name = "", registrationMode, ssoRequired } = instance.value ?? {};
+  if (useLeaveForPublicPage(!loginEnded.value)) return null;
   if (resetting) return <ForgotPassword onBack={() => setResetting(false)} />;
   if (creating)
     return (

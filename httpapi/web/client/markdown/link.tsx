@@ -5,7 +5,7 @@ import { communityHere, communityOf } from "../state/community";
 import { groupOf, nameOfGroup } from "../state/group";
 import { resource } from "../state/loader";
 import { isRefusal } from "../state/resource";
-import { parse as parseRoute } from "../state/route";
+import { parse as parseRoute, pathOf } from "../state/route";
 import { text } from "../text";
 import { read } from "../wire/connection";
 import * as css from "./markdown.module.css";
@@ -27,9 +27,13 @@ export function Link({ to, text = "", children }: Props) {
   if (!allowed.has(address.protocol)) return children;
   const path = pathInClient(address);
   if (path) {
+    const [, post, reply] =
+      /^\/public\/posts\/([\w-]{36})(?:#([\w-]{36}))?$/.exec(address.pathname + address.hash) ?? [];
+    if (post && text === to) return <PublicLink to={to} id={reply ?? post} />;
     const id = text === to && conversationIn(address);
     const target = parseRoute(path);
-    if (id && "messageId" in target && target.messageId) return <MessageChip path={path} id={id} />;
+    if (id && "messageId" in target && target.messageId)
+      return <MessageChip path={path} id={id} threadId={channelOf(id)?.forum && target.messageId} />;
     const threadId = address.searchParams.get("thread");
     if (id && threadId) return <MessageChip path={path} id={id} threadId={threadId} />;
     return <a href={path}>{children}</a>;
@@ -56,14 +60,26 @@ export function pathInClient(address: URL): string | undefined {
   return path.replace(/^[/\\]+/, "/"); // two slashes would lead to another server
 }
 
-const threadNames = resource({
+/** Where a message is, and the name of its thread; null if the user can't read it. */
+const linked = resource({
   subject: "thread",
-  load: (id) =>
-    read("message.get", { id }).then(
-      ({ extra }) => extra?.thread?.name ?? "",
-      (failure) => (isRefusal(failure) ? "" : Promise.reject(failure)),
-    ),
+  load: (id) => locate(id).catch((failure) => (isRefusal(failure) ? null : Promise.reject(failure))),
 });
+
+async function locate(id: string) {
+  const message = await read("message.get", { id });
+  const first = message.parentMessageId ? await read("message.get", { id: message.parentMessageId }) : message;
+  return { channelId: message.channelId ?? "", isReply: first !== message, title: first.extra?.thread?.name };
+}
+
+/** A link to a public page keeps members in the client. */
+function PublicLink({ to, id }: { to: string; id: string }) {
+  const found = linked.at(id).value;
+  const channel = found && channelOf(found.channelId);
+  if (!channel) return <a href={to}>{to}</a>;
+  const path = (found.isReply ? pathOf.channel : pathOf.thread)(channel.communityId, channel.id, id);
+  return <MessageChip path={path} id={channel.id} threadId={id} />;
+}
 
 /** A link to a message or thread. It names only what the reader can see. */
 function MessageChip({ path, id, threadId }: { path: string; id: string; threadId?: string }) {
@@ -75,7 +91,7 @@ function MessageChip({ path, id, threadId }: { path: string; id: string; threadI
   return (
     <a class={mention.mention} href={path}>
       {name
-        ? `${name} › ${threadId ? threadNames.at(threadId).value || text.chat.thread : text.chat.message}`
+        ? `${name} › ${threadId ? linked.at(threadId).value?.title || text.chat.thread : text.chat.message}`
         : text.chat.unknownMessage}
     </a>
   );

@@ -3,6 +3,7 @@ import { CallStrip, SelfView, Stage } from "../call/current";
 import { Chat } from "../chat/chat";
 import { ConnectionBar, Starting, Unreachable } from "../chat/trouble";
 import { UnsentBar } from "../chat/unsent";
+import { ConsentBar } from "../community/consent-bar";
 import { CommunityNotice, NewMemberGreeting } from "../community/notice";
 import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
@@ -20,12 +21,14 @@ import { FactorBar } from "../settings/factor-bar";
 import { LinkNewsBar } from "../settings/link-events";
 import { RetentionBar } from "../settings/retention-bar";
 import { call, cameraOn } from "../state/call";
+import { communities, communityOf } from "../state/community";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
 import { me, needsFactor, phase } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
 import { isServerOwner } from "../state/permission";
+import { useLeaveForPublicPage } from "../state/public-page";
 import { isSettings, lastCommunity, route } from "../state/route";
 import { loadAuditTexts, text } from "../text";
 import * as css from "./app.module.css";
@@ -119,6 +122,7 @@ function LoggedIn() {
           <UpdateBar />
           <UnsentBar />
           {currentRoute.at === "community" && <LockdownBar communityId={currentRoute.communityId} />}
+          {currentRoute.at === "community" && <ConsentBar communityId={currentRoute.communityId} />}
           <CommunityNotice />
           <NewMemberGreeting />
         </Boundary>
@@ -168,6 +172,8 @@ const pages = { inbox: Inbox, friends: Friends, clips: Clips, call: Stage };
 /** The main part of the page: the open conversation, or another page. */
 function Main() {
   const currentRoute = route.value;
+  const isOutsider = currentRoute.at === "community" && !communityOf(currentRoute.communityId) && communities.isCurrent;
+  if (useLeaveForPublicPage(isOutsider && !isServerOwner(me.value))) return null;
   if (currentRoute.at === "community" && currentRoute.channelId)
     return (
       <Chat

@@ -1,4 +1,4 @@
-import { batch, signal } from "@preact/signals";
+import { batch, computed, signal } from "@preact/signals";
 import { command, on, onResync, read } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { conversationOf } from "./conversation";
@@ -136,3 +136,6 @@ function refresh() {
 }
 onResync(refresh);
 on("gap", refresh);
+
+/** The accepted reply of the open post. */
+export const answerId = computed(() => thread.value?.parent.extra?.thread?.answerId);

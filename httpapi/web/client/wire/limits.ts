@@ -75,6 +75,7 @@ export const maxThreadName = 100;
 export const maxTopic = 1024;
 export const maxUserLimit = 99;
 export const maxUsername = 32;
+export const maxVisitorsPerDay = 10000;
 export const maxWaveformLevels = 256;
 export const maxWebhookName = 80;
 export const maxWebhookSecret = 256;

@@ -26,6 +26,24 @@ export const publication: Texts["publication"] = {
   earlierButton: "Nachrichten veröffentlichen",
   bots: "Bots und Webhooks einschließen",
   botsHint: "Lass das aus, wenn einer davon Nachrichten aus einem anderen Chat überträgt.",
+  guidelines: "Richtlinien zeigen",
+  publicPosts: (count, all) => `${count} von ${all} ${all === 1 ? "Beitrag" : "Beiträgen"} veröffentlicht.`,
+  earlierPosts: (count) => `${count} ${count === 1 ? "braucht" : "brauchen"} „Frühere Nachrichten einschließen“.`,
+  awaitingArrival: (count) => `${count} ${count === 1 ? "wartet" : "warten"} auf den Umzug des Verfassers.`,
+  awaitingConsent: (count) =>
+    `${count} ${count === 1 ? "wartet" : "warten"} auf Zustimmung. Verfasser werden gefragt, wenn sie diese Community öffnen.`,
+  visitorsPerDay: "Beitritte von Besuchern pro Tag",
+  visitorsPerDayHint:
+    "Neue Konten über die öffentlichen Seiten je Community-Admin, insgesamt zehnmal so viele. Gilt nicht, wenn jemand auf den Server einladen darf.",
+  visitorsToday: (count, limit) =>
+    `Neue Konten in den letzten 24 Stunden: ${count} von ${limit}. Das Limit steht in den Servereinstellungen.`,
+  noVisitorLimit: "Diese Einladung hat kein Tageslimit.",
+  admitsNoOne: "Sie kann gerade keine Konten anlegen. Die Seiten zeigen daher „Anmelden und antworten“.",
+  consentTitle: "Deine importierten Nachrichten veröffentlichen?",
+  consentNote: (channels) =>
+    `Alle im Web können ${channels} lesen. Was du vor dem Umzug geschrieben hast, bleibt ohne deine Zustimmung verborgen. Deine Wahl gilt für alle veröffentlichten Kanäle.`,
+  consentRefuse: "Verborgen lassen",
+  consentSaved: "Gespeichert. Du kannst das unter Einstellungen → Privatsphäre ändern.",
   language: "Sprache der Seiten",
   stopTitle: "Veröffentlichung beenden?",
   stopNote:

@@ -24,6 +24,24 @@ export const publication = {
   earlierButton: "Publish messages",
   bots: "Include bots and webhooks",
   botsHint: "Leave this off if one bridges messages from another chat.",
+  guidelines: "Show guidelines",
+  publicPosts: (count: number, all: number) => `${count} of ${all} ${all === 1 ? "post" : "posts"} published.`,
+  earlierPosts: (count: number) => `${count} ${count === 1 ? "needs" : "need"} “Include earlier messages”.`,
+  awaitingArrival: (count: number) => `${count} ${count === 1 ? "is" : "are"} waiting for the author to move here.`,
+  awaitingConsent: (count: number) =>
+    `${count} ${count === 1 ? "is" : "are"} waiting for the author's consent. Authors are asked when they open this community.`,
+  visitorsPerDay: "Visitors who can join per day",
+  visitorsPerDayHint:
+    "New accounts from the public pages of each community admin, and ten times as many in total. Doesn't apply to those who can invite to the server.",
+  visitorsToday: (count: number, limit: number) =>
+    `New accounts in the last 24 hours: ${count} of ${limit}. The limit is in the server's settings.`,
+  noVisitorLimit: "This invite has no daily limit.",
+  admitsNoOne: "It can't create accounts right now, so pages offer “Log in to reply”.",
+  consentTitle: "Publish your imported messages?",
+  consentNote: (channels: string) =>
+    `Anyone on the web can read ${channels}. What you wrote before the move stays hidden unless you agree. Your choice applies to all published channels.`,
+  consentRefuse: "Keep hidden",
+  consentSaved: "Saved. You can change this in Settings → Privacy.",
   language: "Page language",
   stopTitle: "Unpublish channel?",
   stopNote: "Its pages and invite will stop working. If you publish it again, the same pages will return.",
