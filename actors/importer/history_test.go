@@ -197,6 +197,21 @@ func TestFailedDownloadsAreRetried(t *testing.T) {
 		m.run(withHistory)
 		m.want(emptyFiles, "deleted.txt")
 	})
+	t.Run("from the proxy, after a lost connection", func(t *testing.T) {
+		m := newMove(t)
+		m.intercept(func(_ http.ResponseWriter, url string) bool {
+			if having("/external/")(url) {
+				panic(http.ErrAbortHandler)
+			}
+			return false
+		})
+		if missing := m.run(withHistory).Missing; missing != 1 {
+			t.Errorf("%d missing", missing)
+		}
+		m.Edit(func() { m.Intercept = nil })
+		m.run(withHistory)
+		m.want(emptyFiles, "deleted.txt")
+	})
 	t.Run("in the next import, with new links", func(t *testing.T) {
 		m := newMove(t)
 		m.answer(http.StatusServiceUnavailable, "", func(url string) bool { return !strings.HasPrefix(url, "/api/") })

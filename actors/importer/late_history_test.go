@@ -1,12 +1,14 @@
 package importer_test
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -85,5 +87,30 @@ func TestGuildHistoryAfterOpening(t *testing.T) {
 		run(t, to, openGuild(t, s, withHistory))
 		wantRows(t, to, `SELECT (search_text IS NOT DISTINCT FROM 'here')::text FROM message
 			WHERE channel_id = '`+channel.String()+`' ORDER BY seq DESC LIMIT 1`, wantLast)
+	}
+}
+
+func TestSampleHasTheNewestMessages(t *testing.T) {
+	m := newMove(t)
+	guild, err := readerOf(m.Server).Open(t.Context(), withHistory, fake.Token)
+	if err != nil {
+		t.Fatal(err)
+	}
+	sample, err := guild.Sample(t.Context(), importer.Key(m.Channel("general").ID.String()), "")
+	if !slices.ContainsFunc(sample, func(m importer.Message) bool { return string(m.Key) == fake.IDAt(1008).String() }) {
+		t.Errorf("the newest message isn't among %d: %v", len(sample), err)
+	}
+}
+
+func TestPreviewWarnsOfOrderInVoiceChat(t *testing.T) {
+	m := newMove(t)
+	m.Edit(func() { m.Channel("Porch").Overwrites = []fake.Overwrite{{ID: m.ID, Deny: fake.Connect}} })
+	m.post("Porch", &fake.Message{ID: fake.IDAt(5000), Author: fake.Mia, Content: "on the porch"})
+	m.run(withHistory)
+	m.want(`SELECT c.type FROM channel c JOIN message m ON m.channel_id = c.id WHERE search_text = 'on the porch'`, "TEXT")
+	execute(t, m.to, `UPDATE message SET sent_at = now() WHERE search_text = 'on the porch'`)
+	m.post("Porch", &fake.Message{ID: fake.IDAt(5001), Author: fake.Mia, Content: "older"})
+	if preview, err := dryRun(t, m.to, openGuild(t, m.Server, withHistory)); !strings.Contains(preview, "(in #Porch") {
+		t.Errorf("%v\n%s", err, preview)
 	}
 }

@@ -3,7 +3,6 @@ package importer
 import (
 	"context"
 
-	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -21,25 +20,33 @@ func (s *Store) sampleOrder(ctx context.Context, source Remote) error {
 		return nil
 	}
 	s.dryRun.isSampled = true
+	w, err := newRecordWriter(ctx, s, source)
+	if err != nil {
+		return err
+	}
 	for _, channel := range source.ChannelsWithHistory() {
-		if err := s.sampleChannel(ctx, source, channel); err != nil {
+		if err := w.sampleChannel(channel); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (s *Store) sampleChannel(ctx context.Context, source Remote, key Key) error {
-	id := persistence.ImportedID(source.Origin(), "channel", key)
-	order, err := s.Import.OrderOf(ctx, []protocol.AnyID{id})
-	if err != nil || order[id].Latest == 0 {
-		return err
-	}
-	cursor, _, err := s.Import.State(ctx, "cursor", id)
+func (w *recordWriter) sampleChannel(key Key) error {
+	chat, err := w.chatOf(key)
 	if err != nil {
 		return err
 	}
-	sample, err := source.Sample(ctx, key, cursor)
+	id := w.idOf("channel", chat)
+	order, err := w.Import.OrderOf(w.ctx, []protocol.AnyID{id})
+	if err != nil || order[id].Latest == 0 {
+		return err
+	}
+	cursor, _, err := w.Import.State(w.ctx, "cursor", w.idOf("channel", key))
+	if err != nil {
+		return err
+	}
+	sample, err := w.remote.Sample(w.ctx, key, cursor)
 	if err != nil {
 		return err
 	}
@@ -47,12 +54,12 @@ func (s *Store) sampleChannel(ctx context.Context, source Remote, key Key) error
 	for _, m := range sample {
 		placed := protocol.Message{ChannelID: new(protocol.ChannelID(id)), SentAt: protocol.InstantOf(m.SentAt)}
 		if order.Misplaces(&importdb.Message{Message: placed}, id) {
-			misplaced = append(misplaced, persistence.ImportedID(source.Origin(), "message", m.Key).String())
+			misplaced = append(misplaced, w.idOf("message", m.Key).String())
 		}
 	}
-	known, err := s.lookUp(ctx, "message", misplaced)
+	known, err := w.lookUp(w.ctx, "message", misplaced)
 	if count := len(misplaced) - len(known); count > 0 {
-		s.dryRun.misplaced[id.String()] = int64(count)
+		w.dryRun.misplaced[id.String()] = int64(count)
 	}
 	return err
 }

@@ -145,6 +145,9 @@ func (s *Server) listMessages(r *http.Request, c *Channel) any {
 		return badLimit
 	}
 	first := sort.Search(count, func(i int) bool { return s.messageAt(c, i).ID > idOf(r.FormValue("after")) })
+	if r.FormValue("after") == "" {
+		first = max(count-limit, 0)
+	}
 	for i := min(first+limit, count) - 1; i >= first && s.botHas(History, c); i-- {
 		list = append(list, s.message(c, s.messageAt(c, i), s.IsRough))
 	}

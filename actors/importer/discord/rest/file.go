@@ -99,6 +99,8 @@ func (c *Client) download(ctx context.Context, f File, to *os.File) error {
 		_, isRefused := errors.AsType[*Refusal](err)
 		switch {
 		case err == nil || isRefused || isRateLimit(err) || isAboutDisk(err):
+		case isProxied && status == 0 && !errors.Is(err, context.Canceled): // only silence can be the website's fault
+			return importer.ErrUnavailable
 		case isProxied && status != http.StatusServiceUnavailable && status != http.StatusOK:
 			if failures++; failures > 1 {
 				return &Refusal{Status: status}
