@@ -64,7 +64,11 @@ func moving(ctx context.Context, s *setup) {
 	fake, tokenFile := discordtest.Start(guild), filepath.Join(s.dataDir, "token")
 	fake.Edit(func() { fake.Latency = discordLatency })
 	check(os.WriteFile(tokenFile, []byte(discordtest.Token), 0o600))
-	measureImport(ctx, s, "Discord's API", append(fake.Flags(), "--token-file", tokenFile, "--history")...)
+	args := append(fake.Flags(), "--token-file", tokenFile, "--history")
+	if s.skipsReactions {
+		args = append(args, "--skip-reactions")
+	}
+	measureImport(ctx, s, "Discord's API", args...)
 	check(fake.Close())
 }
 

@@ -49,6 +49,7 @@ type setup struct {
 	searchedPrivate  string   // id of the private channel of the searches; empty until their messages are stored
 	generalMessages  int      // how many messages failover.go has sent to generalChannel; used to number them
 	targetMessages   int      // the flag --messages: the number of messages to import, or to store as history
+	skipsReactions   bool
 	call             callOptions
 	results          *resultTable // of the build that is being measured
 }
@@ -72,7 +73,12 @@ func runMeasurements(ctx context.Context, command string, args []string, measure
 	keep := flags.Bool("keep", false, "leave the data directory behind")
 	flags.StringVar(&s.profileDir, "profiles", "",
 		"directory for CPU profiles of the server, empty for none (they cost a little)")
-	flags.IntVar(&s.targetMessages, "messages", 1_000_000, "number of messages that import and messages store")
+	defaultMessages := 1_000_000
+	if command == "move" {
+		defaultMessages = 2500 // the reactions to a million take over an hour
+		flags.BoolVar(&s.skipsReactions, "skip-reactions", false, "import no reactions")
+	}
+	flags.IntVar(&s.targetMessages, "messages", defaultMessages, "number of messages that import, move and messages store")
 	s.call.define(flags)
 	_ = flags.Parse(args)
 	if s.targetMessages < minMessages || s.targetMessages > maxMessages {
