@@ -77,8 +77,9 @@ var (
 )
 
 func lastPositionQuery(placeColumn string) string {
-	return query(`SELECT m.seq, ` + persistence.PositionTime + ` FROM message m
-		WHERE m.` + placeColumn + ` = $1 AND m.seq < $2 ORDER BY m.seq DESC LIMIT 1`)
+	return query(`SELECT m.seq, ` + persistence.PositionTime + `,
+			CASE WHEN m.deleted_at IS NULL THEN coalesce(m.parent_message_id, $1) END, m.sent_at
+		FROM message m WHERE m.` + placeColumn + ` = $1 AND m.seq < $2 ORDER BY m.seq DESC LIMIT 1`)
 }
 
 // Reservation reserves the lowest seqs of a channel for its history.
@@ -114,9 +115,17 @@ type position struct {
 	at  protocol.Instant // see persistence.PositionTime
 }
 
-func lastPosition(ctx context.Context, tx pgx.Tx, in protocol.Place, before int64) (last position, err error) {
-	if err = tx.QueryRow(ctx, selectLastPosition[in.Kind()], in.ID(), before).Scan(&last.seq, &last.at); errors.Is(err, pgx.ErrNoRows) {
-		err = nil
+// lastPosition also updates the Order with that message, which may have been sent during the import.
+func (o Order) lastPosition(ctx context.Context, tx pgx.Tx, in protocol.Place, before int64) (last position, err error) {
+	var list protocol.AnyID
+	var sentAt protocol.Instant
+	err = tx.QueryRow(ctx, selectLastPosition[in.Kind()], in.ID(), before).Scan(&last.seq, &last.at, &list, &sentAt)
+	if errors.Is(err, pgx.ErrNoRows) {
+		return last, nil
+	}
+	if times, isKnown := o[list]; isKnown {
+		times.Latest = max(times.Latest, sentAt)
+		o[list] = times
 	}
 	return last, err
 }
@@ -133,8 +142,8 @@ func (p *position) append(m *Message, latest protocol.Instant) {
 }
 
 func (o Order) appendTo(ctx context.Context, tx pgx.Tx, in protocol.Place, messages []*Message) error {
-	history, errHistory := lastPosition(ctx, tx, in, ReservedSeqs)
-	end, err := lastPosition(ctx, tx, in, math.MaxInt64)
+	history, errHistory := o.lastPosition(ctx, tx, in, ReservedSeqs)
+	end, err := o.lastPosition(ctx, tx, in, math.MaxInt64)
 	if err := errors.Join(errHistory, err); err != nil {
 		return err
 	}

@@ -171,6 +171,7 @@ func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 	if r == thirdRelease {
 		dropNewerActions(now)
 	}
+	dropOverwriteEntries(now)
 	lost := lostValues(before, now, was.Path)
 	if is.Sum != was.Sum {
 		lost = append(lost, was.Path+" has another content")
@@ -221,6 +222,16 @@ func dropNewerActions(value any) any {
 	return value
 }
 
+// dropOverwriteEntries removes the entries from a bot's audit log that no release had.
+func dropOverwriteEntries(answer any) {
+	log, _ := answer.(map[string]any)
+	if entries, isLog := log["audit_log_entries"].([]any); isLog {
+		log["audit_log_entries"] = slices.DeleteFunc(entries, func(entry any) bool {
+			return slices.Contains([]string{"13", "14", "15"}, fmt.Sprint(entry.(map[string]any)["action_type"]))
+		})
+	}
+}
+
 func sortByConversation(list any) {
 	id := func(count any) string {
 		return fmt.Sprint(count.(map[string]any)["channelId"], count.(map[string]any)["directMessageGroupId"])
@@ -257,6 +268,9 @@ var correctedValues = map[release][]string{
 		// The top role can manage a private channel without being its member.
 		`^/api/channel-membership/channel/\S+ has the status 200, was 403`,
 		`/permissions/me\S*actions is another list: .*, was \["MANAGE_CHANNEL_PERMISSIONS"\]$`,
+	},
+	previousRelease: {
+		fmt.Sprintf(`\.permissions is "%d"`, discord.AllPermissions), // a bot with every permission is an administrator
 	},
 }
 
