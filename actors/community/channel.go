@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -216,7 +217,8 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays}
 	newRetention := []*int{updated.MessageRetentionDays, updated.FileRetentionDays}
 	// A short retention period deletes nearly all messages, so changing it requires the right to delete the channel.
-	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteChannel) {
+	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteChannel) ||
+		!reflect.DeepEqual(oldRetention, newRetention) && !s.confinementAllows(t.Caller, old, protocol.ActionDeleteChannel) {
 		return turn.Outcome{}, errChannelRetention
 	}
 	if err := s.checkChannelName(old, updated.Name); err != nil {

@@ -125,7 +125,7 @@ func withBits(stored []protocol.Override, target protocol.Override, w discord.Ov
 	}
 	apply := func(names []string, bits discord.Permissions) protocol.ActionSet {
 		before := protocol.ParseActionSet(names)
-		return (discord.PermissionsOf(before)&^changed | bits&changed).Apply(before).Without(notOverridable)
+		return (discord.PermissionsOf(before)&^changed | bits&changed).Apply(before).Without(notOverridable.Without(before))
 	}
 	allow, deny := apply(target.Allow, w.Allow), apply(target.Deny, w.Deny)
 	if deny.Without(protocol.ParseActionSet(target.Deny)).Has(protocol.ActionCreateMessage) { // a bot's lock covers threads
