@@ -2,6 +2,7 @@ package importer
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
@@ -48,6 +49,10 @@ type comparison struct {
 	there  *outline
 	result protocol.PermissionReview
 	err    error // the first one
+
+	// The halves of result.Code. The first leaves out places that aren't here, because tickets and temporary calls come and
+	// go at the origin. The second has them all, so it still matches after an import has added them.
+	codeOfKnown, codeOfAll string
 
 	// What is here.
 	roles     []protocol.Role
@@ -113,11 +118,19 @@ func (c *comparison) roleHere(id protocol.RoleID) (r protocol.Role, exists bool)
 	return r, false
 }
 
+func extendedCode(code, digest string) string {
+	const length = 10
+	return digestOf(code + digest)[:length]
+}
+
+func (c *comparison) matches(code string) bool {
+	return strings.HasPrefix(code, c.codeOfKnown) || strings.HasSuffix(code, c.codeOfAll)
+}
+
 // hold holds back a value that has changed at the origin, if storing it would make these changes.
 func (c *comparison) hold(key stateKey, value update, changes ...protocol.PermissionChange) {
-	const codeLength = 16
 	digest := digestOf(value)
-	c.result.Code = digestOf(c.result.Code + digest)[:codeLength]
+	c.codeOfKnown, c.codeOfAll = extendedCode(c.codeOfKnown, digest), extendedCode(c.codeOfAll, digest)
 	if len(changes) == 0 || c.lastDigest(key) == digest {
 		return
 	}
@@ -128,7 +141,8 @@ func (c *comparison) hold(key stateKey, value update, changes ...protocol.Permis
 
 func (c *comparison) decide(consent protocol.ImportConsent) {
 	review := c.w.review
-	if c.result.IsAccepted = consent.Permissions == c.result.Code; c.result.IsAccepted || len(review.held) == 0 {
+	c.result.Code = c.codeOfKnown + c.codeOfAll
+	if c.result.IsAccepted = c.matches(consent.Permissions); c.result.IsAccepted || len(review.held) == 0 {
 		clear(review.held)
 		return
 	}
@@ -143,7 +157,7 @@ func (c *comparison) decide(consent protocol.ImportConsent) {
 		for i := range list { // the last one gets the messages
 			isExposed = c.protect(&list[i], here, there)
 		}
-		if isExposed && consent.Withheld != c.result.Code {
+		if isExposed && !c.matches(consent.Withheld) {
 			review.withheld[origin.Key], c.result.Withheld = true, append(c.result.Withheld, "#"+Printable(origin.Name))
 		}
 	}

@@ -65,6 +65,7 @@ func (c *comparison) comparePlaces() {
 func (c *comparison) comparePlace(name string, wanted permissions) {
 	stored, exists := c.overrides[wanted.ID]
 	if !exists {
+		c.codeOfAll = extendedCode(c.codeOfAll, digestOf(wanted))
 		return
 	}
 	changes := c.overrideChanges(name, stored, wanted.withAccounts())

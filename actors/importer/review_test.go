@@ -39,6 +39,8 @@ func say(c *fake.Channel, at int) {
 const selectFresh = `SELECT c.name || ' ' || c.type FROM message m JOIN channel c ON c.id = m.channel_id
 	WHERE search_text = 'fresh' ORDER BY c.name COLLATE "C"`
 
+var removingDeleted = protocol.DiscordSource{History: true, Reread: true, RemoveDeleted: true}
+
 func TestLockStaysOnDiscord(t *testing.T) {
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
@@ -85,10 +87,12 @@ func TestHiddenChannelGetsNoMessages(t *testing.T) {
 			say(s.Channel(name), 5000+i)
 		}
 	})
-	wantLines(t, runWith(t, to, s, protocol.ImportConsent{}), "no new messages for #help, #general")
+	code := reviewOf(t, to, s).Code
+	wantLines(t, runWith(t, to, s, protocol.ImportConsent{}), "no new messages for #help, #general", "--import-withheld "+code)
 	wantRows(t, to, selectFresh, "new TEXT", "staff TEXT")
 	wantRows(t, to, `SELECT is_private::text FROM channel WHERE name = 'new'`, "true")
-	runWith(t, to, s, protocol.ImportConsent{Withheld: reviewOf(t, to, s).Code})
+	runWith(t, to, s, protocol.ImportConsent{Withheld: code})
+	run(t, to, openGuild(t, s, removingDeleted)) // it withholds them again, and must not take their messages for deleted
 	wantRows(t, to, selectFresh, "general TEXT", "general TEXT", "help TEXT", "new TEXT", "staff TEXT")
 }
 
@@ -109,4 +113,10 @@ func TestUsualRoles(t *testing.T) {
 		wantRows(t, to, `SELECT c.type FROM app_user u, readable_channels(u.id) r JOIN channel c USING (id)
 			WHERE u.display_name = 'Mia.k' AND c.name = 'Porch'`, "VOICE")
 	}
+	s.Edit(func() {
+		s.Channel("Porch").Messages = nil
+		say(s.Channel("Porch"), 5001)
+	})
+	run(t, to, openGuild(t, s, removingDeleted))
+	wantRows(t, to, selectFresh, "Porch TEXT")
 }
