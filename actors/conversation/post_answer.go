@@ -14,7 +14,8 @@ func (s *State) withThreadAndAnswer(t turn.Turn, req protocol.UpdateThread, run 
 		return s.withMessage(t, req.ParentMessageID, protocol.ActionReadMessage, run)
 	}
 	return s.withMessageAndParent(t, *req.AnswerID, protocol.ActionReadMessage, func(t turn.Turn, answer *entry) (turn.Outcome, error) {
-		if answer == nil || answer.msg.ParentMessageID == nil || *answer.msg.ParentMessageID != req.ParentMessageID {
+		if answer == nil || isAnnouncement(answer.msg) ||
+			answer.msg.ParentMessageID == nil || *answer.msg.ParentMessageID != req.ParentMessageID {
 			return turn.Outcome{}, errNoAnswer
 		}
 		return run(t, s.byID[req.ParentMessageID])

@@ -115,7 +115,9 @@ func WithoutThreadName(first protocol.Message, isPost bool) protocol.Message {
 }
 
 func unnamed(t protocol.NamedThread) protocol.NamedThread {
-	return protocol.NamedThread{TagIDs: t.TagIDs, Locked: t.Locked, Solved: t.Solved, AnswerID: t.AnswerID, Emptied: t.Emptied}
+	return protocol.NamedThread{
+		TagIDs: t.TagIDs, Locked: t.Locked, Solved: t.Solved, UntilReply: t.UntilReply, AnswerID: t.AnswerID, Emptied: t.Emptied,
+	}
 }
 
 // Emptied returns what stays of a deleted message for the sake of its replies. If it is erased, the author goes too, and

@@ -138,7 +138,14 @@ func (r *request) editThread(c translate.Conversation, body *channelRequest) (an
 	}
 	fields := translate.Fields{}
 	if body.Archived != nil && *body.Archived != old.Metadata.Archived {
-		fields["solved"], fields["untilReply"] = *body.Archived, true
+		first, err := translate.Do[protocol.Message](r.View, protocol.MessageGet, translate.Fields{"id": c.Parent})
+		if err != nil {
+			return nil, err
+		}
+		// Bots unarchive a thread just to change its tags or to keep it listed, which must not withdraw an accepted answer.
+		if thread := first.Thread(); thread == nil || thread.AnswerID == nil {
+			fields["solved"], fields["untilReply"] = *body.Archived, true
+		}
 	}
 	if body.Locked != nil && *body.Locked != old.Metadata.Locked {
 		fields["locked"] = *body.Locked

@@ -35,7 +35,7 @@ Disallow:
 const maxStructuredText = 5000 // characters of each message
 
 // sitemapPath is directly below /public, because a sitemap may list only addresses in its own directory.
-var sitemapPath = regexp.MustCompile(`^/public/sitemap_([0-9a-f-]{36})_(\d{1,12})\.xml$`)
+var sitemapPath = regexp.MustCompile(`^/public/sitemap_([0-9a-f-]{36})_(\d{1,9})\.xml$`)
 
 func plainText(text string) Response {
 	return Response{Type: "text/plain; charset=utf-8", Body: []byte(text)}

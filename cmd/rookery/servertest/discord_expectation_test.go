@@ -49,6 +49,25 @@ func TestDiscordReplyReopensThread(t *testing.T) {
 	}...)
 }
 
+func TestDiscordKeepsAcceptedAnswer(t *testing.T) {
+	newManagedGuild(t).run([]manageStep{
+		{"plain", "POST /channels/$forum/threads", `{"name":"Crash","message":{"content":"It fell"}}`, "201; @post=id"},
+		{"founder", "GET /api/messages/channel/$our_forum", "", "200; @our_post=messages.0.id"},
+		{"manager", "PATCH /channels/$post", `{"archived":true}`, "200"},
+		{"founder", "DELETE /api/threads/$our_post/name", "", "200"},
+		{"plain", "POST /channels/$post/messages", `{"content":"Glue it"}`, "200; @answer=id"},
+		{"plain", "GET /channels/$post", "", "200; thread_metadata.archived=false"},
+		{"manager", "PUT /channels/$post/pins/$answer", "", "204"},
+		{"manager", "PATCH /channels/$post", `{"archived":true}`, "200"},
+		{"founder", "GET /api/threads/$our_post/replies", "", "200; @our_answer=replies.0.id; @our_notice=replies.1.id"},
+		{"founder", "PATCH /api/threads/$our_post", `{"answerId":"$our_notice"}`, "404"},
+		{"founder", "PATCH /api/threads/$our_post", `{"answerId":"$our_answer"}`, "200"},
+		{"plain", "POST /channels/$post/messages", `{"content":"Thanks"}`, "200"},
+		{"manager", "PATCH /channels/$post", `{"archived":false,"name":"Fixed"}`, "200; name=Fixed; thread_metadata.archived=true"},
+		{"founder", "GET /api/messages/$our_post", "", "200; extra.thread.answerId=$our_answer"},
+	}...)
+}
+
 func TestDiscordLogsOverwrites(t *testing.T) {
 	const log = "GET /guilds/$guild/audit-logs?action_type="
 	g := newManagedGuild(t)

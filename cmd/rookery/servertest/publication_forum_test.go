@@ -180,8 +180,8 @@ func checkVisitorLimit(f publicForum) {
 }
 
 func checkSitemapGap(f publicForum) {
-	f.sql(`UPDATE message SET seq = 2e13 WHERE id = '$question'`)
-	sitemap := "/public/sitemap_" + f.vars["forum"] + "_10000000000.xml"
+	f.sql(`UPDATE message SET seq = 4000001 WHERE id = '$question'`)
+	sitemap := "/public/sitemap_" + f.vars["forum"] + "_2000.xml"
 	f.expect("/sitemap.xml", sitemap)
 	f.expect(sitemap, "$question")
 }

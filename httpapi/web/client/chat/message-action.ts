@@ -94,7 +94,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
           panel.value = { show: "thread", parentId: message.id };
         },
       },
-    answerAction(message),
+    !message.extra?.announces && answerAction(message),
     canForward(message) && {
       icon: ForwardIcon,
       label: text.chat.forward,

@@ -6,6 +6,7 @@ import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { isFolded } from "../state/block";
 import { ownAttachments } from "../state/extra";
 import { nameHere } from "../state/nickname";
 import { authorOf } from "../state/user";
@@ -20,7 +21,7 @@ export function PostAnswer({ id, replies }: { id: string; replies: MessageWindow
   useEffect(() => on("updateThreadReply", ({ reply }) => reply.id === id && loaded.set(reply)), [id]);
   const rows = replies.rows.value;
   const answer = rows.find((reply) => reply.id === id) ?? loaded.value;
-  if (answer?.id !== id || answer === rows[0]) return null;
+  if (answer?.id !== id || answer === rows[0] || isFolded(answer)) return null;
   return (
     <li class={css.answer}>
       <header>
