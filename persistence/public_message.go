@@ -34,8 +34,9 @@ type PublicMessage struct {
 	Extra        *protocol.MessageExtra
 	Files        []protocol.Attachment
 	Replies      int
-	IsByStaff    bool // only with an Author
-	IsOrphaned   bool // a post whose content went with its author's account
+	IsByStaff    bool   // only with an Author
+	IsOrphaned   bool   // a post whose content went with its author's account
+	NewTitle     string // that a moderator has given an orphaned post
 }
 
 // Thread returns the zero value if the message has no named thread.
@@ -107,7 +108,9 @@ var (
 				FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND ` + isPublicFile + `),
 			(SELECT count(*) FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq DESC LIMIT $3) AS reply
 				WHERE ` + isPublic("reply") + `),
-			` + isByStaff + `, ` + isOrphaned("m") + `
+			` + isByStaff + `, ` + isOrphaned("m") + `,
+			coalesce((SELECT m.extra -> 'thread' ->> 'name' FROM orphaned_post o
+				WHERE o.message_id = m.id AND ` + namedAt + ` > o.orphaned_at AND published.periods @> ` + namedAt + `), '')
 		FROM published, message m,
 			LATERAL (SELECT max(ended_at) FROM ended_name WHERE community_id = published.community_id AND user_id = m.author_id) AS ended (at)
 		WHERE m.id = ANY ($2::uuid[])
@@ -164,7 +167,7 @@ func scanPublicMessage(row pgx.CollectableRow) (PublicMessage, error) {
 	if m.IsOrphaned {
 		thread := m.Thread()
 		m = PublicMessage{
-			ID: m.ID, ChannelID: m.ChannelID, SentAt: m.SentAt, Replies: m.Replies, IsOrphaned: true,
+			ID: m.ID, ChannelID: m.ChannelID, SentAt: m.SentAt, Replies: m.Replies, IsOrphaned: true, NewTitle: m.NewTitle,
 			Extra: &protocol.MessageExtra{
 				Thread: &protocol.NamedThread{TagIDs: thread.TagIDs, Solved: thread.Solved, AnswerID: thread.AnswerID},
 			},

@@ -1336,6 +1336,7 @@ CREATE TABLE notification_review (
 -- 00150_public_forum.sql
 CREATE TABLE orphaned_post (
     message_id uuid NOT NULL,
+    orphaned_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     PRIMARY KEY (message_id),
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );

@@ -258,6 +258,8 @@ func TestRemoveDeleted(t *testing.T) {
 	m := newMove(t)
 	m.stopAt("/reactions/", withHistory)
 	execute(t, m.to, `UPDATE message SET edited_at = now() + interval '1 second' WHERE search_text = 'frost tonight';
+		UPDATE message p SET extra = jsonb_set(p.extra::jsonb, '{thread,answerId}', to_jsonb(r.id))::json
+			FROM message r WHERE r.parent_message_id = p.id AND p.extra #>> '{thread,name}' IN ('Question 0', 'Question 1');
 		INSERT INTO message (id, channel_id, seq, parent_message_id, search_text)
 		SELECT gen_random_uuid(), channel_id, seq + 1000, id, 'written here' FROM message WHERE extra #>> '{thread,name}' = 'Question 1'`)
 	m.Edit(func() {
@@ -276,6 +278,7 @@ func TestRemoveDeleted(t *testing.T) {
 	}
 	m.want(`SELECT search_text FROM message WHERE search_text ~ 'frost|written|mondays|waters|not me' ORDER BY 1`,
 		"frost tonight", "on mondays", "written here")
+	m.want(`SELECT extra #>> '{thread,name}' FROM message WHERE extra #> '{thread,answerId}' IS NOT NULL`, "Question 0")
 	m.want(`SELECT concat_ws(' ', extra #>> '{thread,name}', extra #>> '{thread,emptied}') FROM message
 		WHERE extra -> 'thread' IS NOT NULL ORDER BY 1`, "Question 0", "Question 1 true", "Question 3", "Question 4 true", "Watering true")
 	m.want(`SELECT filename FROM file WHERE resource_type = 'MESSAGE_ATTACHMENT' AND deleted_at IS NULL

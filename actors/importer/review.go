@@ -154,6 +154,9 @@ func (c *comparison) decide(consent protocol.ImportConsent) {
 	}
 	for _, origin := range c.there.channels {
 		isExposed, list := false, review.channels[origin.Key]
+		if len(list) > 1 && c.isChatOpenHere(origin.Key, here) { // a channel of its own would copy the lock
+			isExposed, review.channels[origin.Key], list = true, list[:1], nil
+		}
 		for i := range list { // the last one gets the messages
 			isExposed = c.protect(&list[i], here, there)
 		}

@@ -96,6 +96,19 @@ func TestHiddenChannelGetsNoMessages(t *testing.T) {
 	wantRows(t, to, selectFresh, "general TEXT", "general TEXT", "help TEXT", "new TEXT", "staff TEXT")
 }
 
+func TestLockKeepsVoiceChatTogether(t *testing.T) {
+	t.Parallel()
+	to, s := newTarget(t), startDiscord(t)
+	runAccepting(t, to, s)
+	s.Edit(func() {
+		s.Roles[0].Permissions &^= fake.Send | fake.Connect
+		say(s.Channel("Porch"), 5000)
+	})
+	wantLines(t, runWith(t, to, s, protocol.ImportConsent{}), "no new messages for #Porch")
+	runWith(t, to, s, protocol.ImportConsent{Withheld: reviewOf(t, to, s).Code})
+	wantRows(t, to, selectFresh, "Porch VOICE")
+}
+
 func TestUsualRoles(t *testing.T) {
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)

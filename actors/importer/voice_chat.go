@@ -1,6 +1,10 @@
 package importer
 
-import "github.com/rookery-chat/rookery/protocol"
+import (
+	"slices"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 // On Discord, the chat of a voice channel needs Connect. Here, everyone who sees the channel reads it. Where that makes a
 // difference, the imported messages get a text channel with the stricter permissions, and stay with it in later imports.
@@ -47,4 +51,13 @@ func (w *recordWriter) withChat(c Channel) ([]Channel, error) {
 	text := c
 	text.Key, text.Voice, text.Details = chatKey(c.Key), false, &ChannelDetails{Overrides: chat.Overrides}
 	return []Channel{c, text}, err
+}
+
+// isChatOpenHere reports whether all who see a voice channel can join it, and its chat has no text channel yet.
+func (c *comparison) isChatOpenHere(voice Key, here audience) bool {
+	overrides, exists := c.overrides[c.w.idOf("channel", voice)]
+	_, hasTextChannel := c.overrides[c.w.idOf("channel", chatKey(voice))]
+	deniesJoining := func(o protocol.Override) bool { return protocol.ParseActionSet(o.Deny).Has(protocol.ActionJoinChannel) }
+	return exists && !hasTextChannel && here.actions[here.everyone].Has(protocol.ActionJoinChannel) &&
+		!slices.ContainsFunc(overrides.List(), deniesJoining)
 }

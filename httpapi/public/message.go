@@ -114,7 +114,7 @@ func (p *page) describePost(m *message) {
 		m.Title = thread.Name
 	}
 	if m.IsOrphaned {
-		m.Title = p.Words.Orphaned
+		m.Title = cmp.Or(m.stored.NewTitle, p.Words.Orphaned)
 	}
 	m.Title = cmp.Or(m.Title, protocol.Shorten(firstLine(m.Body), protocol.MaxThreadName), p.Words.Untitled)
 	if len(m.Body) > 1 && m.Body[0].Type == markdown.Heading && reflect.DeepEqual(m.Body[0].Children, textIn(markdown.Heading, m.Title).Children) {

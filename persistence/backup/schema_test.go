@@ -36,7 +36,7 @@ func TestEverythingIsBackedUp(t *testing.T) {
 	}
 	paths := from.texts(`SELECT table_name || '.' || column_name FROM information_schema.columns
 		WHERE table_schema = 'public' AND column_name LIKE '%path' AND table_name NOT IN ('` + strings.Join(omitted, "', '") + `') ORDER BY 1`)
-	if !slices.Equal(paths, []string{"file.storage_path", "file.thumbnail_path"}) {
+	if !slices.Equal(paths, []string{"file.storage_path", "file.thumbnail_path", "import_download.path" /* at the origin */}) {
 		t.Errorf("the columns with paths are %v: if a new one names stored files, add it to selectFiles", paths)
 	}
 }

@@ -41,6 +41,11 @@ var (
 		SELECT m.id, m.author_id, m.extra, ` + hasThread + ` FROM message m
 		WHERE m.id = ANY ($2) AND (m.parent_message_id IS NOT NULL) = $3 AND ` + isUnlisted)
 
+	// withdrawAnswers makes the posts unsolved whose accepted answers are among the messages $2, and are about to be removed.
+	withdrawAnswers = query(`
+		UPDATE message post SET extra = (post.extra::jsonb #- '{thread,answerId}' #- '{thread,solved}')::json FROM message m
+		WHERE m.id = ANY ($2) AND post.id = m.parent_message_id AND post.extra #>> '{thread,answerId}' = m.id::text AND ` + isUnlisted)
+
 	// finishStoredRun finishes the run $1 if it has completed its step $2, has nothing in the spool, and is no reread.
 	finishStoredRun = query(`
 		UPDATE import_run SET finished_at = now() WHERE id = $1
@@ -104,6 +109,9 @@ func (i *Import) RemoveMessages(ctx context.Context, tx pgx.Tx, channel protocol
 	}, selectEnds, channel, []int64{ReservedSeqs, math.MaxInt64})
 	if err != nil {
 		return 0, persistence.TranslateError(err, "read the end of a channel")
+	}
+	if _, err := tx.Exec(ctx, withdrawAnswers, i.run, ids); err != nil {
+		return 0, persistence.TranslateError(err, "withdraw deleted answers")
 	}
 	type row struct {
 		ID        protocol.MessageID

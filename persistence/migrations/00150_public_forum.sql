@@ -5,7 +5,8 @@ SET LOCAL lock_timeout = '500ms';
 
 -- Posts that were public when the deletion of their author's account began. Their replies stay on the web.
 CREATE TABLE orphaned_post (
-    message_id uuid PRIMARY KEY REFERENCES message ON DELETE CASCADE
+    message_id  uuid           PRIMARY KEY REFERENCES message ON DELETE CASCADE,
+    orphaned_at timestamptz(3) NOT NULL DEFAULT now()
 );
 
 ALTER TABLE app_user ADD COLUMN decided_on_imported boolean NOT NULL DEFAULT false; -- has set publishes_imported, even to false

@@ -44,6 +44,9 @@ func modernize(value any, isLegacy *bool) any {
 			v[field] = modernize(v[field], isLegacy)
 		}
 		for _, field := range []string{"permissions", "allow", "deny"} {
+			if _, isNumber := v[field].(json.Number); isNumber {
+				*isLegacy = true
+			}
 			if all := v[field+"_new"]; all != nil {
 				v[field], *isLegacy = all, true
 			}

@@ -35,3 +35,12 @@ func TestLegacyTemplate(t *testing.T) {
 		}
 	}
 }
+
+func TestTemplateWithOnlyNumbers(t *testing.T) {
+	t.Parallel()
+	b, err := Reader{}.Blueprint(t.Context(), `{"serialized_source_guild": {"name": "Old",
+		"roles": [{"id": 0, "name": "@everyone", "permissions": 104140353}], "channels": [{"id": 1, "type": 0, "name": "general"}]}}`)
+	if err != nil || !slices.Contains(b.Roles[len(b.Roles)-1].Actions, "REPLY_IN_THREADS") {
+		t.Errorf("%+v, %v", b, err)
+	}
+}

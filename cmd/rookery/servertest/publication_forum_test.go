@@ -89,6 +89,8 @@ func checkOrphanedPost(f publicForum, deletion *protocol.Operation) {
 		return isGone
 	})
 	check()
+	f.change("me", `PATCH /api/threads/$question {"name":"Bonding planks"}`)
+	f.expect(forumPage, "Bonding planks")
 	f.change("me", `DELETE /api/threads/$question {}`)
 	f.expect(questionPage, "Page not found")
 }

@@ -33,13 +33,15 @@ export function DeleteMessage() {
     close();
     command("message.delete", { id: message.id, keepReplies: true }).catch(toastFailure);
   };
-  const isPost = message.extra?.thread && channelOf(message.channelId ?? "")?.forum;
+  const channel = channelOf(message.channelId ?? "");
+  const isPost = message.extra?.thread && channel?.forum;
   return (
     <Dialog title={isPost ? text.chat.deletePostTitle : text.chat.deleteTitle} onClose={close}>
       <div class={css.quote}>
         <Markdown spans={message.spans} />
       </div>
       <p>{consequenceOf(message)}</p>
+      {channel?.publication && message.replyCount > 0 && <p>{text.chat.deleteUnpublishes}</p>}
       <DialogActions>
         <Button onClick={close}>{text.common.cancel}</Button>
         <Button kind="danger" onClick={remove}>

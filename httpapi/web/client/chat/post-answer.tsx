@@ -26,7 +26,7 @@ export function PostAnswer({ id, replies }: { id: string; replies: MessageWindow
     <li class={css.answer}>
       <header>
         <Icon of={CircleCheck} />
-        <h3>{text.forum.answerBy(answer.extra?.name || nameHere(authorOf(answer)) || text.chat.deletedUser)}</h3>
+        <h3>{text.forum.answerBy(answer.extra?.name || nameHere(authorOf(answer)))}</h3>
         <Button size="small" kind="quiet" onClick={() => replies.goTo(id, { highlight: true }).catch(toastFailure)}>
           {text.chat.jump}
         </Button>

@@ -33,6 +33,7 @@ export const chat: Texts["chat"] = {
   threads: "Threads",
   firstMessageDeleted: "Die erste Nachricht wurde gelöscht.",
   deleteKeepsReplies: "Sie verschwindet für alle und endgültig. Die Antworten bleiben.",
+  deleteUnpublishes: "Besucher im Web sehen die Antworten dann nicht mehr.",
   deleteKeepsThread: "Der Titel und die Antworten bleiben.",
   mentionedInThread: "Du wurdest in einem Thread erwähnt.",
   openThread: "Thread öffnen",

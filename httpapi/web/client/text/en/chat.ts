@@ -31,6 +31,7 @@ export const chat = {
   threads: "Threads",
   firstMessageDeleted: "The first message was deleted.",
   deleteKeepsReplies: "It will be deleted for everyone, but the replies stay. This can't be undone.",
+  deleteUnpublishes: "Visitors on the web will no longer see the replies.",
   deleteKeepsThread: "The title and the replies stay.",
   mentionedInThread: "You were mentioned in a thread.",
   openThread: "Open thread",
