@@ -70,7 +70,8 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 			(` + history + ` AND m.seq > (SELECT seq FROM anchor) ORDER BY m.seq LIMIT $3 + 1)`),
 
 		// See KeepSeqRow, and importdb.ReservedSeqs.
-		lastSeq: query(`SELECT greatest(max(seq), (SELECT reserved_seqs FROM channel WHERE id = $1), 0) FROM message WHERE ` + column + ` = $1`),
+		lastSeq: query(`SELECT greatest(max(seq), (SELECT reserved_seqs FROM channel WHERE id = $1), 0)
+			FROM message WHERE ` + column + ` = $1`),
 
 		recentSends: query(`
 			SELECT id, author_id, coalesce(nonce, ''), sent_at FROM (

@@ -28,7 +28,7 @@ var (
 	// selectConsentChannels also finds messages that are still being moved from a placeholder that the user $1 has claimed.
 	selectConsentChannels = query(withPublished(`c.community_id IN (SELECT community_id FROM membership WHERE user_id = $1)`) + `
 		SELECT id FROM published WHERE (SELECT ` + isUndecided + ` FROM app_user u WHERE u.id = $1)
-			AND ` + RowExists(`FROM import_row WHERE kind = 'message'`) + ` AND ` + RowExists(`FROM (
+			AND ` + RowExists(`FROM import_row r WHERE r.kind = 'channel' AND r.id = published.id`) + ` AND ` + RowExists(`FROM (
 				SELECT id FROM message WHERE channel_id = published.id
 					AND author_id = ANY (ARRAY (SELECT id FROM app_user WHERE merging_into = $1) || $1::uuid) OFFSET 0
 			) AS m WHERE `+wasImported) + ` ORDER BY id LIMIT $2`)

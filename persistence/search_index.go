@@ -56,7 +56,8 @@ var (
 	rewindSearch    = query(`
 		WITH segments AS (DELETE FROM search_segment WHERE context_id = $1 AND last_seq >= $2 RETURNING first_seq),
 			shards AS (DELETE FROM search_shard WHERE context_id = $1 AND first_seq >= (SELECT min(first_seq) FROM segments))
-		UPDATE search_state SET indexed_seq = least($2, (SELECT min(first_seq) FROM segments)) - 1 WHERE context_id = $1 AND indexed_seq >= $2`)
+		UPDATE search_state SET indexed_seq = least($2, (SELECT min(first_seq) FROM segments)) - 1
+		WHERE context_id = $1 AND indexed_seq >= $2`)
 
 	// selectLastSegments returns the first seq of each of the newest 32 segments. mergeStart rarely merges that many.
 	selectLastSegments = query(`SELECT first_seq FROM search_segment WHERE context_id = $1 ORDER BY first_seq DESC LIMIT 32`)

@@ -365,7 +365,7 @@ func (s *State) hasOverride(user protocol.UserID, likely *rules.Overrides) bool 
 func (s *State) overrideEditor(caller protocol.Caller, c protocol.Channel) rules.OverrideEditor {
 	order, standing := s.roster.order, s.callerStanding(caller)
 	editor := rules.OverrideEditor{
-		Actions: s.callerActions(caller),
+		Actions: s.callerActions(caller), FromDiscord: s.fromDiscord,
 		Peer: func(user protocol.UserID) (rules.Member, bool) {
 			return s.member(user), s.roster.has(user) && !order.MayChangeRolesOf(standing, s.standing(user))
 		},

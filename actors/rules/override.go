@@ -189,9 +189,10 @@ func CheckOverrides(list []protocol.Override, more ...protocol.Action) error {
 
 // OverrideEditor is a member who changes overrides.
 type OverrideEditor struct {
-	Actions    protocol.ActionSet // in the community
-	RolesAbove []protocol.Role
-	PeerRoles  []protocol.Role // the other roles that the editor may not manage
+	FromDiscord bool               // see Member
+	Actions     protocol.ActionSet // in the community
+	RolesAbove  []protocol.Role
+	PeerRoles   []protocol.Role // the other roles that the editor may not manage
 	// Peer returns a member whom the editor may not manage. ok is false for all others.
 	Peer func(protocol.UserID) (m Member, ok bool)
 }
@@ -209,11 +210,16 @@ func HolderOf(roles ...protocol.Role) Member {
 // count. The editor needs every action that they name, and can only add to the roles and members that they may not manage.
 func (e OverrideEditor) CheckChange(before, after *Overrides) error {
 	old, next := before.orEmpty(), after.orEmpty()
+	protected := protocol.OverridableActions
+	if e.FromDiscord {
+		protected = slices.Concat(protected, ManagingActions)
+	}
 	loses := func(m Member) bool {
+		m.FromDiscord = e.FromDiscord
 		had := ChannelActions(m, Channel{Overrides: before})
 		has := ChannelActions(m, Channel{Overrides: after})
 		return had.Has(protocol.ActionReadChannel) &&
-			slices.ContainsFunc(protocol.OverridableActions, func(a protocol.Action) bool { return had.Has(a) && !has.Has(a) })
+			slices.ContainsFunc(protected, func(a protocol.Action) bool { return had.Has(a) && !has.Has(a) })
 	}
 	restricts := func(old, next effect, m Member) bool {
 		return old != next && (!old.deny.Union(next.deny).IsEmpty() || loses(m))

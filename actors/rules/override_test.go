@@ -183,3 +183,14 @@ func TestRefusalsSayWhy(t *testing.T) {
 		}
 	}
 }
+
+func TestHigherRoleKeepsManagement(t *testing.T) {
+	t.Parallel()
+	actions := []string{"READ_CHANNEL", "READ_MESSAGE", "UPDATE_CHANNEL"}
+	editor := rules.OverrideEditor{
+		FromDiscord: true, Actions: protocol.ParseActionSet(actions), RolesAbove: []protocol.Role{{ID: roleA, Actions: actions}},
+	}
+	if editor.CheckChange(nil, overrides(override(nil, "-UPDATE_CHANNEL"))) == nil {
+		t.Error("a denial for everyone has restricted a higher role")
+	}
+}

@@ -34,7 +34,8 @@ func TestHelpForum(t *testing.T) {
 	} {
 		answer = ask("POST", "/api/threads/"+post+"/replies", object{"parentMessageId": post, "spans": spans(text)})
 	}
-	server.ExecSQL(t, `INSERT INTO import_row (kind, id, run_id) VALUES ('message', $1, 0)`, post)
+	server.ExecSQL(t, `INSERT INTO import_row (kind, id, run_id)
+		VALUES ('message', $1, 0), ('channel', (SELECT channel_id FROM message WHERE id = $1), 0)`, post)
 
 	channel := "/c/" + community + "/" + forum
 	bea.Open(channel)

@@ -34,12 +34,14 @@ var (
 	}
 
 	reserveSeqs = query(`
-		UPDATE channel SET reserved_seqs = $2 WHERE id = $1 AND reserved_seqs = 0 AND NOT EXISTS (SELECT FROM message WHERE channel_id = $1)`)
+		UPDATE channel SET reserved_seqs = $2
+		WHERE id = $1 AND reserved_seqs = 0 AND NOT EXISTS (SELECT FROM message WHERE channel_id = $1)`)
 
 	// selectListTimes returns a listTimes for each of the channels, groups and threads $1. $2 is ReservedSeqs.
 	selectListTimes = query(`
 		SELECT l.id, latest.*, c.id IS NOT NULL, (
-			SELECT coalesce(min(m.sent_at) FILTER (WHERE ` + persistence.RowExists(`FROM import_row r WHERE r.kind = 'message' AND r.id = m.id`) + `),
+			SELECT coalesce(min(m.sent_at) FILTER (WHERE ` + persistence.RowExists(`
+					FROM import_row r WHERE r.kind = 'message' AND r.id = m.id`) + `),
 				max(m.sent_at) FILTER (WHERE m.deleted_at IS NULL))
 			FROM message m WHERE m.channel_id = c.id AND m.seq >= $2)
 		FROM unnest($1::uuid[]) AS l (id) LEFT JOIN channel c ON c.id = l.id AND c.reserved_seqs = $2, LATERAL (
@@ -54,7 +56,8 @@ var (
 	// time $3 goes before them.
 	markBackdated = query(`
 		UPDATE message m SET position_at = $3 WHERE m.channel_id = $1 AND m.seq >= $2 AND ` + persistence.PositionTime + ` < $3
-			AND (SELECT ` + persistence.PositionTime + ` FROM message m WHERE m.channel_id = $1 AND m.seq >= $2 ORDER BY m.seq LIMIT 1) < $3`)
+			AND (SELECT ` + persistence.PositionTime + ` FROM message m
+				WHERE m.channel_id = $1 AND m.seq >= $2 ORDER BY m.seq LIMIT 1) < $3`)
 
 	// restoreTimes gives the imported messages $1 their original times $2, if they have later ones. It returns the
 	// messages that it has changed, and marks them as changed for the search index.

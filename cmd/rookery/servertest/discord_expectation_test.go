@@ -11,7 +11,8 @@ func TestDiscordAdministratorHasEveryBit(t *testing.T) {
 	all := fmt.Sprint(discord.AllPermissions)
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "GET /users/@me/guilds", "", "200; 0.permissions=" + all},
-		{"manager", "GET /guilds/$guild/roles", "", `200; #(tags.bot_id=="$plain").permissions=0; #(id=="$managerRole").permissions=` + all},
+		{"manager", "GET /guilds/$guild/roles", "",
+			`200; #(tags.bot_id=="$plain").permissions=0; #(id=="$managerRole").permissions=` + all},
 	}...)
 }
 

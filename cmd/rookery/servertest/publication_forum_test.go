@@ -144,7 +144,8 @@ func checkFirstPage(f publicForum) {
 func checkConsentQuestion(f publicForum) {
 	const question, status = `GET /api/privacy-settings/question {}`, `GET /api/channels/$forum/publication {}`
 	f.expectReply("target", question, "[]")
-	f.sql(`INSERT INTO import_row (kind, id, run_id) VALUES ('message', '$question', 0), ('message', '$post', 0)`)
+	f.sql(`INSERT INTO import_row (kind, id, run_id)
+		VALUES ('channel', '$forum', 0), ('message', '$question', 0), ('message', '$post', 0)`)
 	f.sql(`UPDATE message SET author_id = '$placeholder' WHERE id = '$post'`)
 	f.expectReply("me", status, `"posts":3,"publicPosts":0,"earlierPosts":2,"awaitingArrival":1,"awaitingConsent":1`)
 	f.as("target", choosePrivacy+`"publicAs":"anonymous"}`)
