@@ -132,7 +132,16 @@ func riverConfig(cfg Config) *river.Config {
 }
 
 // Stop returns the jobs of this node to the queue, so that other nodes continue them. It waits for them until ctx ends.
-func (r *Runner) Stop(ctx context.Context) error { return r.client.StopAndCancel(ctx) }
+func (r *Runner) Stop(ctx context.Context) error {
+	if err := r.client.StopAndCancel(ctx); err != nil {
+		return err
+	}
+	// River doesn't resign if the stop cancels its election during the commit, and HasLeader would refuse the next command.
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	_, _ = r.db.Pool().Exec(ctx, `DELETE FROM `+schema+`.river_leader WHERE leader_id = $1`, r.client.ID()) // or else it expires
+	return nil
+}
 
 // taskJob is the stored form of one run of a task.
 type taskJob struct {
