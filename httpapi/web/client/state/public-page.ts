@@ -20,7 +20,9 @@ export function useLeaveForPublicPage(isOutsider: boolean): boolean {
   const [missing, setMissing] = useState<string>();
   useEffect(() => {
     if (!path) return;
-    fetch(path, { method: "HEAD", signal: AbortSignal.timeout(longestWait) }).then(
+    const request = new AbortController();
+    setTimeout(() => request.abort(), longestWait);
+    fetch(path, { method: "HEAD", signal: request.signal }).then(
       ({ ok }) => (ok && path === publicPath() ? location.replace(path) : setMissing(path)),
       () => setMissing(path),
     );
