@@ -104,7 +104,8 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 // A node takes every job of its queues, and fails those whose task it does not know. So a release that adds tasks needs
 // a new taskQueue, and works on the earlier ones too, which may still have jobs.
 const (
-	taskQueue           = "task2"
+	taskQueue           = "task3"
+	taskQueueOfd4d70ccd = "task2"
 	taskQueueOf1ae122e4 = "task"
 	taskQueueOf1fa4d355 = "chore"
 	taskQueueOf2671042  = river.QueueDefault
@@ -121,6 +122,7 @@ func riverConfig(cfg Config) *river.Config {
 		MaxAttempts:                 taskAttempts,
 		Queues: map[string]river.QueueConfig{
 			taskQueue:           {MaxWorkers: taskWorkers},
+			taskQueueOfd4d70ccd: {MaxWorkers: taskWorkers},
 			taskQueueOf1ae122e4: {MaxWorkers: taskWorkers},
 			taskQueueOf1fa4d355: {MaxWorkers: taskWorkers},
 			taskQueueOf2671042:  {MaxWorkers: taskWorkers},

@@ -99,7 +99,7 @@ func TestQueuesOfEarlierReleases(t *testing.T) {
 		},
 	}}})
 	receive(t, "the due task runs", done)
-	for _, queue := range []string{"task", "chore", "default"} {
+	for _, queue := range []string{"task2", "task", "chore", "default"} {
 		found, err := r.client.JobList(t.Context(), river.NewJobListParams().Queues(queue))
 		if err != nil || len(found.Jobs) > 0 {
 			t.Fatalf("jobs in the queue %s: %+v, %v", queue, found, err)
