@@ -15,7 +15,7 @@ import (
 )
 
 // How long a request is repeated.
-const shortPatience, longPatience = 3 * time.Second, time.Hour
+const shortRetryWindow, longRetryWindow = 3 * time.Second, time.Hour
 
 // Bits of an application's flags. Each intent has one for small applications, and one for approved ones.
 const membersIntent, contentIntent = 1<<14 | 1<<15, 1<<18 | 1<<19
@@ -29,24 +29,24 @@ type Reader struct {
 	OnWait     func(until time.Time)
 }
 
-func (r Reader) retry(patience time.Duration) rest.Retry {
-	return rest.Retry{Patience: patience, FirstPause: r.FirstPause, OnWait: r.OnWait}
+func (r Reader) retry(window time.Duration) rest.Retry {
+	return rest.Retry{Window: window, FirstPause: r.FirstPause, OnWait: r.OnWait}
 }
 
 var botToken = regexp.MustCompile(`^(?i:Bot )?([\w-]+\.[\w-]+\.[\w-]+)$`)
 
 // client always presents the token as a bot's, so Discord refuses that of a user.
-func (r Reader) client(token string, patience time.Duration) (*rest.Client, error) {
+func (r Reader) client(token string, window time.Duration) (*rest.Client, error) {
 	found := botToken.FindStringSubmatch(strings.Trim(token, " \t\r\n\"'\ufeff"))
 	if found == nil {
 		return nil, protocol.ErrDiscordToken
 	}
-	return rest.NewClient(r.Site, found[1], r.retry(patience)), nil
+	return rest.NewClient(r.Site, found[1], r.retry(window)), nil
 }
 
 // Bot describes the bot of a token.
 func (r Reader) Bot(ctx context.Context, token string) (protocol.DiscordBot, error) {
-	client, err := r.client(token, shortPatience)
+	client, err := r.client(token, shortRetryWindow)
 	if err != nil {
 		return protocol.DiscordBot{}, err
 	}
@@ -75,7 +75,7 @@ func (r Reader) describeBot(ctx context.Context, client *rest.Client) (bot proto
 func (r Reader) Resolve(ctx context.Context, req protocol.CreateDiscordImport) (source protocol.DiscordSource, name string, err error) {
 	if req.Template != "" {
 		source.Template = TemplateCode(req.Template)
-		template, err := r.fetchTemplate(ctx, source.Template, shortPatience)
+		template, err := r.fetchTemplate(ctx, source.Template, shortRetryWindow)
 		if err != nil {
 			return source, "", err
 		}

@@ -62,9 +62,9 @@ func (g *Guild) leaveOut(location string, kind importer.Kind, reason string) {
 // Open reads what Resolve has returned.
 func (r Reader) Open(ctx context.Context, source protocol.DiscordSource, token string) (*Guild, error) {
 	if source.Template != "" {
-		return r.fetchTemplate(ctx, source.Template, longPatience)
+		return r.fetchTemplate(ctx, source.Template, longRetryWindow)
 	}
-	client, err := r.client(token, longPatience)
+	client, err := r.client(token, longRetryWindow)
 	if err != nil {
 		return nil, err
 	}

@@ -43,12 +43,12 @@ type template struct {
 	hasDerivedBits bool // see deriveBits
 }
 
-func (r Reader) fetchTemplate(ctx context.Context, code string, patience time.Duration) (*Guild, error) {
+func (r Reader) fetchTemplate(ctx context.Context, code string, window time.Duration) (*Guild, error) {
 	if code == "" {
 		return nil, protocol.ErrDiscordTemplate
 	}
 	var t template
-	err := rest.NewClient(r.Site, "" /* token */, r.retry(patience)).Get(ctx, "/guilds/templates/"+code, &t)
+	err := rest.NewClient(r.Site, "" /* token */, r.retry(window)).Get(ctx, "/guilds/templates/"+code, &t)
 	if rest.IsInaccessible(err) {
 		err = protocol.ErrDiscordTemplate
 	}
@@ -98,7 +98,7 @@ func unusableTemplate(why string) error {
 func (r Reader) Blueprint(ctx context.Context, linkOrJSON string) (*protocol.Blueprint, error) {
 	g, isJSON, err := parseTemplate([]byte(linkOrJSON))
 	if !isJSON {
-		g, err = r.fetchTemplate(ctx, TemplateCode(linkOrJSON), shortPatience)
+		g, err = r.fetchTemplate(ctx, TemplateCode(linkOrJSON), shortRetryWindow)
 	}
 	if err != nil {
 		return nil, err

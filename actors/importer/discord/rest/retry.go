@@ -26,10 +26,10 @@ const (
 
 // Retry says how a Client repeats requests.
 type Retry struct {
-	Patience   time.Duration // how long a request may keep failing
+	Window     time.Duration // how long a request may keep failing
 	FirstPause time.Duration // all other pauses are multiples of it; optional
 	// OnWait announces a long wait, on any goroutine. Without it, no one would know why nothing happens, so rate limits
-	// count against Patience.
+	// count against Window.
 	OnWait func(until time.Time)
 }
 
@@ -48,7 +48,7 @@ type host struct {
 // importer.ErrUnavailable for a failure that the import can go on with.
 func (h *host) retry(ctx context.Context, attempt func() error) error {
 	began, failures := time.Now(), 0
-	deadline := began.Add(h.Patience)
+	deadline := began.Add(h.Window)
 	for pause := h.FirstPause; ; pause = min(2*pause, longestPause) {
 		err := attempt()
 		_, isRefused := errors.AsType[*Refusal](err)
@@ -67,7 +67,7 @@ func (h *host) retry(ctx context.Context, attempt func() error) error {
 			}
 			wait = min(wait, h.longWait())
 		case isLimited && h.OnWait != nil && wait < maxRateLimit-time.Since(began):
-			deadline = time.Now().Add(wait + h.Patience)
+			deadline = time.Now().Add(wait + h.Window)
 		case time.Until(deadline) < wait: // as text, because callers would take a network error for one of Postgres
 			return cmp.Or(ctx.Err(), fmt.Errorf("%w (%s)", importer.ErrUnreachable, err.Error()))
 		}
