@@ -39,10 +39,10 @@ func TestTabRenewsItsToken(t *testing.T) {
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := proxy.Front.Join(t, webtest.Desktop, "oskar", bea.Invite())
-	bea.Say("Before the nap")
 	oskar.RunOnLoad(expiringTokens)
 	oskar.StartOpening("/")
 	oskar.Until(`globalThis.answers?.length === 0`)
+	bea.Say("Before the nap") // only now: the page shows stored messages before it has a token
 	oskar.See("Before the nap")
 
 	oskar.Until(`expired.push(token), answers.push(new Response("", { status: 429, headers: { "Retry-After": 1 } }))`)
