@@ -35,6 +35,7 @@ func TestOutageTolerance(t *testing.T) {
 // outage of the media server or after its replacement, except when a user says that they leave.
 func TestReconnectAfterOutage(t *testing.T) {
 	t.Parallel()
+	const tracksChanged = "voiceTracksChanged" // once, for inherited users
 	reconcileAndWait := func(w *world) {
 		w.t.Helper()
 		for len(w.listed) > 0 { // an earlier one would end the outage before the actor has seen it
@@ -50,8 +51,7 @@ func TestReconnectAfterOutage(t *testing.T) {
 		}
 		w.setParticipants(w.earlyParticipant(alice, "PA_1", 1), w.earlyParticipant(bob, "PA_2", 2))
 		w.users()
-		w.awaitReconciliation() // upon the start of the actor
-		reconcileAndWait(w)
+		w.wantEvent(tracksChanged) // or the track check, which also lists participants, could pass for a reconciliation
 	}
 	for name, failMediaServer := range map[string]func(*world){
 		"its node leaves the cluster": func(w *world) {
@@ -96,7 +96,9 @@ func TestReconnectAfterOutage(t *testing.T) {
 			reconcileAndWait(w)
 			w.wantEvent("voiceChannelUserJoined")
 			w.wantUsers(alice, bob)
-			w.wantNoEvents()
+			for len(w.events) > 0 {
+				w.wantEvent(tracksChanged)
+			}
 		})
 	}
 }
