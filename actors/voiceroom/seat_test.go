@@ -81,6 +81,7 @@ func TestHandOutlastsReconnect(t *testing.T) {
 		}
 	}
 	w.prepareToken(lounge, alice)
+	w.wantEvent("voiceTracksChanged") // once, for inherited users
 	wantHand("after the start", 7)
 	w.showParticipants(nil, "Left")
 	w.showParticipants(connection("PA_2"), "Joined")
