@@ -94,6 +94,8 @@ type StartCall struct {
 	ChannelID            *ChannelID  `json:"channelId"`
 	DirectMessageGroupID *GroupID    `json:"directMessageGroupId"`
 	Users                []VoiceUser `json:"users"` // in the order in which they joined
+	// RingingSince is set while the first of Users calls this user, who has neither answered nor declined.
+	RingingSince *Instant `json:"ringingSince,omitempty"`
 }
 
 // StartGet returns everything that a client would otherwise request one by one when it starts.

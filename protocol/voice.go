@@ -1,8 +1,13 @@
 package protocol
 
+import "time"
+
 // KindVoiceRoom is the kind of actor that knows who is in a call. Its id is that of the channel or
 // direct message group. The media server (LiveKit) uses this id as the name of the room.
 const KindVoiceRoom Kind = "voiceroom"
+
+// RingTime is how long the call of a direct message group rings.
+const RingTime = 30 * time.Second
 
 // Lifetimes of the tokens that clients show to the media server, in seconds.
 const (

@@ -66,7 +66,13 @@ type (
 	// VoiceView answers AskVoice.
 	VoiceView struct {
 		Users             []VoiceUser `json:"u"`
-		MediaServerSilent bool        `json:"s"` // the media server does not answer, so Users may be out of date
+		MediaServerSilent bool        `json:"s"`           // the media server does not answer, so Users may be out of date
+		Ring              *VoiceRing  `json:"r,omitempty"` // nil: the call doesn't ring
+	}
+	// VoiceRing describes the call of a group while it rings.
+	VoiceRing struct {
+		Since     Instant  `json:"s"`
+		Responded []UserID `json:"r"` // who have joined or declined, the caller first
 	}
 	// VoiceHint notifies the actor that a user may have joined or left. The actor then asks the media server who is
 	// in the room. The answer to VoiceHint is *Done.
@@ -76,6 +82,8 @@ type (
 		HasLeft   bool   `json:"l"` // the user's client says that it leaves
 		AskAtOnce bool   `json:"o"` // ask the media server without delay, because permissions have changed
 		Await     bool   `json:"w"` // with AskAtOnce or HasLeft: answer only when the media server enforces the permissions
+
+		HasDeclined bool `json:"d,omitempty"` // the user declines the call of a group
 	}
 	// VoiceReport is an event that the media server has sent. The actor then asks the media server who is in the room. If
 	// the media server does not answer, the actor relies on the reports. The answer to VoiceReport is *Done.
