@@ -34,6 +34,8 @@ type Peer struct {
 	Origin  string // scheme and host that the client has connected to; empty for requests over a socket
 	// ProxyWarning is set only for DoctorRun.
 	ProxyWarning *ProxyWarning
+	// UsesCDN is set only for VoiceCheckAddress.
+	UsesCDN bool
 	// CountSocket adds one to the number of open sockets of the client's address, which the edge limits. A handler calls
 	// it when it opens a websocket, and calls release when that websocket closes.
 	CountSocket func() (release func())

@@ -93,6 +93,8 @@ type (
 		RoomID    AnyID   `json:"roomId"`        // id of the channel or group
 		URL       string  `json:"url,omitempty"` // of the media server; absent: see VoiceInfo
 		ExpiresAt Instant `json:"expiresAt"`
+		// MaxVideoBitrate is what the client should send at most for a camera or a screen, in bit/s; absent: no limit.
+		MaxVideoBitrate int `json:"maxVideoBitrate,omitempty"`
 	}
 	// VoiceInfo contains the address of the media server.
 	VoiceInfo struct {

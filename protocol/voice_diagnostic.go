@@ -24,3 +24,24 @@ var VoiceTest = Define[StartConnectionTest, ConnectionTest](Operation{
 	Name: "voice.test", Method: "POST", Path: "/api/voice/diagnostics/connection-test",
 	Home: KindEdge, Rate: RateConnectionTest, PeopleOnly: true,
 })
+
+// The values of MediaAddressCheck.Warning.
+const (
+	MediaAddressUnresolved = "UNRESOLVED" // DNS has no address for the name
+	MediaAddressPrivate    = "PRIVATE"    // users on the internet can't reach the address
+	MediaAddressMismatch   = "MISMATCH"   // the public URL leads to another address
+)
+
+// MediaAddressCheck compares the media address of the node that answers with the public URL. It is empty without a built-in
+// media server.
+type MediaAddressCheck struct {
+	Warning    string `json:"warning,omitempty" enum:"UNRESOLVED,PRIVATE,MISMATCH"`
+	Host       string `json:"host"`       // the name or IP address in --media-address
+	Address    string `json:"address"`    // the last known IP address of Host; may be empty
+	URLAddress string `json:"urlAddress"` // a public IP address of the public URL; may be empty
+}
+
+// VoiceCheckAddress lets a client tell a wrong media address from a firewall. Only over HTTP does it recognize a CDN.
+var VoiceCheckAddress = Define[None, MediaAddressCheck](Operation{
+	Name: "voice.checkAddress", Method: "GET", Path: "/api/voice/diagnostics/media-address", Home: KindEdge, PeopleOnly: true,
+})
