@@ -50,9 +50,10 @@ const (
 	EventPollVoteAdd         = "MESSAGE_POLL_VOTE_ADD"
 	EventPollVoteRemove      = "MESSAGE_POLL_VOTE_REMOVE"
 
-	EventTypingStart      = "TYPING_START"
-	EventPresenceUpdate   = "PRESENCE_UPDATE"
-	EventVoiceStateUpdate = "VOICE_STATE_UPDATE"
+	EventTypingStart       = "TYPING_START"
+	EventPresenceUpdate    = "PRESENCE_UPDATE"
+	EventVoiceStateUpdate  = "VOICE_STATE_UPDATE"
+	EventVoiceServerUpdate = "VOICE_SERVER_UPDATE"
 )
 
 // EventIntents are the intents that a bot needs for an event in a guild, and for the same event in a DM. 0 means none.
@@ -69,7 +70,7 @@ var (
 
 // eventIntents has every event that the gateway sends.
 var eventIntents = map[string]EventIntents{
-	EventReady: {}, EventResumed: {}, EventInteractionCreate: {}, EventUserUpdate: {}, EventMembersChunk: {},
+	EventReady: {}, EventResumed: {}, EventInteractionCreate: {}, EventUserUpdate: {}, EventMembersChunk: {}, EventVoiceServerUpdate: {},
 
 	EventGuildCreate: guildIntents, EventGuildUpdate: guildIntents, EventGuildDelete: guildIntents,
 	EventRoleCreate: guildIntents, EventRoleUpdate: guildIntents, EventRoleDelete: guildIntents,

@@ -71,6 +71,13 @@ type Dispatch struct {
 	Data json.RawMessage // sessions may share it, so it is never changed
 }
 
+// ErrorDispatch says why a message of the bot had no effect. Discord has no such event. Closing the connection instead
+// would also stop the bot's other features.
+func ErrorDispatch(op Opcode, message string) Dispatch {
+	data, _ := json.Marshal(map[string]any{"op": op, "message": message}) // has no value that can fail
+	return Dispatch{Name: "ROOKERY_ERROR", Data: data}
+}
+
 // MemberRequest asks for members of one guild: those in Users, or else those whose name begins with Query.
 type MemberRequest struct {
 	Guild     Snowflake
