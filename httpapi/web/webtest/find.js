@@ -44,7 +44,9 @@
       const e = find(kind, name);
       e?.scrollIntoView({ block: "nearest" });
       const box = e?.getClientRects()[0]; // the first line of a link that has several
-      return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+      const center = box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+      const toast = center && document.elementFromPoint(center.x, center.y)?.closest("[popover=manual]:has(+ [role=status])");
+      return toast && !toast.contains(e) ? undefined : center; // a toast would take the click, and leaves by itself
     };
     const before = isSettled() && measure();
     const now = before && (await settled()) && measure();
