@@ -17,11 +17,17 @@ const fakeMicrophone = `(() => {
 		const context = new AudioContext(), tone = new OscillatorNode(context), output = context.createMediaStreamDestination();
 		tone.connect(output);
 		tone.start();
+		globalThis.microphoneTone = tone;
 		microphones.push(...output.stream.getTracks());
 		return output.stream;
 	};
 	return true;
 })()`
+
+// startSyllables interrupts the tone of fakeMicrophone in the rhythm of speech. An oscillator is silent at its highest frequency.
+const startSyllables = `globalThis.syllables = setInterval(({ frequency }) => {
+	frequency.value = frequency.value === 440 ? frequency.maxValue : 440;
+}, 250, microphoneTone)`
 
 // lockVolume makes a page report, as on iOS, that media elements ignore their volume. The page keeps the element that
 // plays a voice in `voice`, and the newest gain of an audio context in `gain`.
@@ -88,6 +94,9 @@ func TestCall(t *testing.T) {
 	// Another tab mutes and unmutes.
 	oskar.Until(`localStorage.muted = "yes", dispatchEvent(new StorageEvent("storage", { key: "muted" }))`)
 	bea.SeeNot("oskar is speaking")
+	oskar.Until(startSyllables)
+	oskar.See("You're muted. Unmute to be heard.")
+	oskar.Until(`clearInterval(syllables), microphoneTone.frequency.value = 440`)
 	oskar.Until(`localStorage.muted = "no", dispatchEvent(new StorageEvent("storage", { key: "muted" }))`)
 	bea.See("oskar is speaking")
 

@@ -70,3 +70,46 @@ func TestNoiseSuppression(t *testing.T) {
 		}
 	}
 }
+
+// gateFigures holds the shares of the speech and of a pause that the gate transmits, and whether it finds muted speech.
+type gateFigures struct {
+	Speech  float64 `json:"speech"`
+	Noise   float64 `json:"noise"`
+	Reminds bool    `json:"reminds"`
+}
+
+// TestVoiceGate runs the gate with automatic sensitivity, and then muted.
+func TestVoiceGate(t *testing.T) {
+	t.Parallel()
+	worklets, _ := filepath.Glob("dist/assets/gate.worklet-*.js.br") // the pattern is valid
+	if len(worklets) != 1 {
+		t.Fatalf("want one worklet of the gate, got %v", worklets)
+	}
+	url := "/assets/" + strings.TrimSuffix(filepath.Base(worklets[0]), ".br")
+	p := webtest.Start(t).NewVisitor(t, webtest.Phone)
+	p.RunOnLoad(noiseLab)
+	p.Open("/")
+	webtest.Eval[bool](p, fmt.Sprintf(`globalThis.lab = noiseLab(48000), globalThis.speech = %q, true`, generateSpeech(t)))
+	for _, c := range []struct {
+		name, noise       string
+		speechDB, noiseDB int
+		minSpeech         float64
+		closes, reminds   bool
+	}{
+		{"a quiet room", "fan", -26, -65, 0.99, true, true},
+		{"a loud fan", "fan", -26, -42, 0.97, true, true},
+		{"a faint voice", "fan", -46, -70, 0.97, true, false},
+		{"only a fan", "fan", -90, -42, 0, true, false},
+		{"only typing", "keyboard", -90, -30, 0, false, false},
+	} {
+		webtest.Eval[float64](p, fmt.Sprintf(`lab.mix(speech, %q, %d, %d)`, c.noise, c.speechDB, c.noiseDB))
+		got := webtest.Eval[gateFigures](p, fmt.Sprintf(`lab.gate(%q, 0)`, url))
+		t.Logf("%s: transmits %.1f%% of the speech and %.0f%% of a pause", c.name, 100*got.Speech, 100*got.Noise)
+		if got.Speech < c.minSpeech || (c.closes && got.Noise > 0) || got.Reminds {
+			t.Errorf("%s: got %+v, want at least %v of the speech, closed in a pause: %v", c.name, got, c.minSpeech, c.closes)
+		}
+		if got := webtest.Eval[gateFigures](p, fmt.Sprintf(`lab.gate(%q, 1)`, url)); got != (gateFigures{Reminds: c.reminds}) {
+			t.Errorf("%s, muted: got %+v, want silence and reminder: %v", c.name, got, c.reminds)
+		}
+	}
+}

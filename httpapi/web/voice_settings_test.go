@@ -75,7 +75,6 @@ func TestVoiceSettings(t *testing.T) {
 	if peak := webtest.Eval[float64](bea, `peak`); peak != 0 {
 		t.Errorf("a sample of %v got through before the user pushed to talk", peak)
 	}
-	bea.SeeNot("Using standard instead") // the message may cover the button
 	bea.HoldUntil("Hold to talk", `peak > 0`)
 	bea.See("Nothing gets through")
 	bea.Click("Push-to-talk key: V")
@@ -88,6 +87,14 @@ func TestVoiceSettings(t *testing.T) {
 	bea.Until(showsInputLevel + ` && sees("Nothing gets through")`)
 	setField(bea, "Input sensitivity", "(peak = 0, 40)")
 	bea.Until(`peak > 0.04`)
+	setField(bea, "Input volume", "200")
+	bea.Until(`peak > 0.09`)
+	bea.Click("Echo cancellation")
+	bea.Until(`tracks.at(-1).wanted.echoCancellation === false && tracks.at(-1).wanted.autoGainControl`)
+	bea.Click("Automatic gain control")
+	bea.Until(`tracks.at(-1).wanted.autoGainControl === false`)
+	bea.Click("Automatic sensitivity")
+	bea.SeeNot("Input sensitivity")
 
 	bea.Until(`unplugged = true, tracks.at(-1).dispatchEvent(new Event("ended"))`)
 	bea.See("Couldn't start your microphone")

@@ -59,12 +59,12 @@ globalThis.noiseLab = (rate) => {
     };
   }
 
-  /** Mixes speech (a WAV file in base64) at -26 dBFS with a noise at -36 dBFS. Returns the length in seconds. */
-  async function mix(wav, noiseName) {
+  /** Mixes speech (a WAV file in base64) with a noise, at levels in dBFS. Returns the length in seconds. */
+  async function mix(wav, noiseName, speechLevel = -26, noiseLevel = -36) {
     const file = Uint8Array.from(atob(wav), (character) => character.charCodeAt(0));
     const recording = (await new OfflineAudioContext(1, 1, rate).decodeAudioData(file.buffer)).getChannelData(0);
-    speech = times(recording, gainFor(sections(recording).spoken(recording), -26));
-    const noise = noises[noiseName](speech.length), gain = gainFor(noise, -36);
+    speech = times(recording, gainFor(sections(recording).spoken(recording), speechLevel));
+    const noise = noises[noiseName](speech.length), gain = gainFor(noise, noiseLevel);
     input = speech.map((sample, i) => sample + gain * noise[i]);
     return input.length / rate;
   }
@@ -116,5 +116,27 @@ globalThis.noiseLab = (rate) => {
     };
   }
 
-  return { mix, suppress, compare };
+  /** Sends the mix to an input of the client's gate, twice, so that it knows the room. Returns gateFigures of the second time. */
+  async function gate(workletUrl, inputIndex) {
+    const context = new OfflineAudioContext(1, 2 * input.length, rate);
+    await context.audioWorklet.addModule(workletUrl);
+    const node = new AudioWorkletNode(context, "gate", { numberOfInputs: 2, outputChannelCount: [1], parameterData: { enabled: 1, threshold: -1 } });
+    const reports = [], expected = Math.floor(context.length / rate / 0.055);
+    const reported = new Promise((resolve) => (node.port.onmessage = ({ data }) => reports.push(data) === expected && resolve()));
+    const buffer = context.createBuffer(1, input.length, rate);
+    buffer.copyToChannel(input, 0);
+    const source = new AudioBufferSourceNode(context, { buffer, loop: true });
+    source.connect(node, 0, inputIndex).connect(context.destination);
+    source.start();
+    const output = (await context.startRendering()).getChannelData(0).subarray(input.length);
+    await reported;
+    const share = (samples) => samples.filter(Boolean).length / samples.length;
+    return {
+      speech: share(sections(speech).spoken(output)),
+      noise: share(output.subarray(0, rate)), // the recording starts with a pause
+      reminds: reports.some(({ speaksMuted }) => speaksMuted),
+    };
+  }
+
+  return { mix, suppress, compare, gate };
 };

@@ -3,6 +3,7 @@ import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { call } from "../state/call";
@@ -28,6 +29,7 @@ export function InputSettings() {
       <Rows>
         <MicrophoneTest />
         <Level />
+        <InputVolume />
         <Row title={text.device.mode}>
           <Choice
             label={text.device.mode}
@@ -41,6 +43,9 @@ export function InputSettings() {
         </Row>
         {mode === "key" ? <PushToTalk /> : <Sensitivity />}
         <Suppression />
+        <InputSwitch of="echoCancellation" />
+        <InputSwitch of="autoGainControl" />
+        <InputSwitch of="muteReminder" />
       </Rows>
     </>
   );
@@ -85,8 +90,9 @@ function hearYourself(onFailure: () => void) {
 }
 
 function Level() {
-  const { mode, threshold } = preference.value;
+  const { mode, automaticThreshold } = preference.value;
   const { level, isOpen } = reading.value;
+  const { threshold } = automaticThreshold ? reading.value : preference.value;
   const state = isOpen ? text.device.gateOpen : text.device.gateClosed;
   return (
     <Row title={text.device.level} hint={isCapturing.value ? state : text.device.levelOff}>
@@ -105,7 +111,36 @@ function Level() {
   );
 }
 
-function Sensitivity() {
+const InputSwitch = ({ of: name }: { of: keyof typeof text.device.switches }) => (
+  <SwitchRow
+    {...text.device.switches[name]}
+    checked={preference.value[name]}
+    onChange={(isOn) => changePreference({ [name]: isOn })}
+  />
+);
+
+const InputVolume = () => (
+  <Row title={text.device.inputVolume} hint={text.device.inputVolumeHint}>
+    <Range
+      label={text.device.inputVolume}
+      min={10}
+      max={200}
+      step={5}
+      value={Math.round(preference.value.inputVolume * 100)}
+      format={(percent) => `${percent}%`}
+      onInput={(percent) => changePreference({ inputVolume: percent / 100 })}
+    />
+  </Row>
+);
+
+const Sensitivity = () => (
+  <>
+    <InputSwitch of="automaticThreshold" />
+    {!preference.value.automaticThreshold && <Threshold />}
+  </>
+);
+
+function Threshold() {
   const { threshold } = preference.value;
   return (
     <Row title={text.device.threshold} hint={threshold ? text.device.thresholdHint : text.device.noThresholdHint}>

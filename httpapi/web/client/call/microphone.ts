@@ -5,6 +5,7 @@ import { muted, silenced } from "../state/call";
 import { explainDevice, recordings } from "../state/capture";
 import { text } from "../text";
 import { type Input, isTesting, openInput } from "./input";
+import { remindWhenMuted } from "./mute-reminder";
 
 const isOn = computed(() => !muted.value && !silenced.value && !isTesting.value && recordings.value === 0);
 
@@ -32,8 +33,10 @@ export function publishMicrophone(room: Room): () => void {
   const turnOff = () => Promise.all([track?.mute(), input?.setRunning(false)]);
 
   const unsubscribe = isOn.subscribe((on) => void (on ? turnOn() : turnOff()).catch(fail));
+  const stopReminding = remindWhenMuted();
   return () => {
     hasEnded = true;
+    stopReminding();
     unsubscribe();
     track?.stop();
     input?.close();

@@ -5,7 +5,7 @@ import { capture } from "../state/capture";
 import { text } from "../text";
 import { pendingWork } from "../wire/pending-work";
 import { mediaDevices } from "../wire/secure";
-import { createGate, mono } from "./gate";
+import { createGate, mono, mutedInput } from "./gate";
 
 /** Whether a microphone feeds the pipeline. */
 export const isCapturing = signal(false);
@@ -17,7 +17,10 @@ const suppressorTimeoutMs = 15_000;
 const resumeTimeoutMs = 5000;
 
 /** The preferences that require opening the device again when they change. */
-const setup = computed(() => `${suppression.value} ${preference.value.audioinput}`);
+const setup = computed(() => {
+  const { audioinput, echoCancellation, autoGainControl } = preference.value;
+  return [suppression.value, audioinput, echoCancellation, autoGainControl].join();
+});
 
 /**
  * The path of the user's voice: device, noise suppressor, gate, output. Only the gate leads to the output, so nothing
@@ -81,26 +84,27 @@ export class Pipeline {
   async #apply() {
     if (this.#device?.setup !== setup.value) this.#closeDevice();
     if (this.#isRunning && !this.#device) await this.#openDevice();
-    if (!this.#device) return;
+    if (!this.#device || !this.#gate) return;
     const { source, next } = this.#device;
+    source.disconnect();
     if (this.#isRunning) source.connect(next);
-    else source.disconnect();
+    else source.connect(this.#gate, 0, mutedInput);
     isCapturing.value = this.#isRunning;
     this.#resume(); // browsers allow this without a click once the page has a microphone
   }
 
   async #openDevice() {
     const { signal } = this.#closed;
-    const wanted = { setup: setup.value, suppression: suppression.value, id: preference.value.audioinput };
+    const wanted = { ...preference.value, setup: setup.value, suppression: suppression.value };
     this.#gate ??= await createGate(this.#context, signal);
     this.#gate.connect(this.#output);
     const suppressor = wanted.suppression === "enhanced" ? await this.#loadSuppressor() : undefined;
     signal.throwIfAborted();
     suppressor?.connect(this.#gate);
-    const { track, isFallback } = await capture("audio", wanted.id, {
+    const { track, isFallback } = await capture("audio", wanted.audioinput, {
       noiseSuppression: wanted.suppression !== "off" && !suppressor, // two in a row damage the voice
-      echoCancellation: true,
-      autoGainControl: true,
+      echoCancellation: wanted.echoCancellation,
+      autoGainControl: wanted.autoGainControl,
     });
     if (signal.aborted) return track.stop();
     if (isFallback) toast(text.device.usingDefault);

@@ -14,6 +14,14 @@ export interface Preference {
   releaseDelayMs: number;
   /** How loud the microphone must be in the mode "voice", from 0 (it is always on) to 100. */
   threshold: number;
+  /** Whether the threshold follows the room's noise instead. */
+  automaticThreshold: boolean;
+  /** From 0 to 2. */
+  inputVolume: number;
+  echoCancellation: boolean;
+  autoGainControl: boolean;
+  /** Whether speaking while muted shows a reminder. */
+  muteReminder: boolean;
   /** Whether our noise suppressor replaces the browser's. */
   enhancedSuppression: boolean;
   noiseSuppression: boolean;
@@ -28,11 +36,18 @@ export interface Preference {
 }
 
 const storageKey = "call";
+const stored: Partial<Preference> = JSON.parse(localStorage.getItem(storageKey) ?? "{}");
 const defaults: Preference = {
   mode: "voice",
   key: "F8",
   releaseDelayMs: 200,
   threshold: 0,
+  // Earlier releases lack this choice. A user who has set a threshold there, or plays music, keeps what they had.
+  automaticThreshold: !stored.threshold && stored.noiseSuppression !== false,
+  inputVolume: 1,
+  echoCancellation: true,
+  autoGainControl: true,
+  muteReminder: true,
   enhancedSuppression: false,
   noiseSuppression: true,
   cues: true,
@@ -41,7 +56,7 @@ const defaults: Preference = {
   soundboardVolume: 1,
 };
 
-export const preference = signal<Preference>({ ...defaults, ...JSON.parse(localStorage.getItem(storageKey) ?? "{}") });
+export const preference = signal<Preference>({ ...defaults, ...stored });
 
 export function changePreference(change: Partial<Preference>) {
   preference.value = { ...preference.value, ...change };

@@ -44,6 +44,21 @@ export const device: Texts["device"] = {
   threshold: "Empfindlichkeit",
   thresholdHint: "Was unter der Marke im Eingangspegel bleibt, wird nicht gesendet.",
   noThresholdHint: "Alles wird gesendet.",
+  inputVolume: "Eingabelautstärke",
+  inputVolumeHint: "So laut hören dich die anderen.",
+  switches: {
+    automaticThreshold: {
+      label: "Automatische Empfindlichkeit",
+      hint: "Sendet nur, was lauter ist als deine Umgebung.",
+    },
+    echoCancellation: { label: "Echounterdrückung", hint: "Schalte sie nur aus, wenn du Kopfhörer nutzt." },
+    autoGainControl: { label: "Automatische Verstärkung", hint: "Hält deine Stimme gleichmäßig laut." },
+    muteReminder: {
+      label: "Hinweis bei Stummschaltung",
+      hint: "Erscheint, wenn du stummgeschaltet sprichst. Kein Ton verlässt dein Gerät.",
+    },
+  },
+  speakingMuted: "Dein Mikrofon ist aus. Schalte es ein, damit man dich hört.",
   suppression: "Geräuschunterdrückung",
   suppressions: { off: "Aus", standard: "Standard", enhanced: "Erweitert" },
   suppressionHints: {

@@ -43,6 +43,18 @@ export const device = {
   threshold: "Input sensitivity",
   thresholdHint: "Sounds below the mark on the input level aren't transmitted.",
   noThresholdHint: "All sound is transmitted.",
+  inputVolume: "Input volume",
+  inputVolumeHint: "How loud others hear you.",
+  switches: {
+    automaticThreshold: { label: "Automatic sensitivity", hint: "Transmits only sound that is louder than your room." },
+    echoCancellation: { label: "Echo cancellation", hint: "Turn it off only if you use headphones." },
+    autoGainControl: { label: "Automatic gain control", hint: "Keeps your voice at an even volume." },
+    muteReminder: {
+      label: "Mute reminder",
+      hint: "Tells you when you speak while muted. No audio leaves your device.",
+    },
+  },
+  speakingMuted: "You're muted. Unmute to be heard.",
   suppression: "Noise suppression",
   suppressions: { off: "Off", standard: "Standard", enhanced: "Enhanced" },
   suppressionHints: {
