@@ -19,6 +19,7 @@ func TestStream(t *testing.T) {
 	const (
 		isSmooth       = `sentQuality() === "motion maintain-framerate 720p60 5000000"`
 		isSharp        = `sentQuality() === "detail maintain-resolution 1440p15 4000000"`
+		hasViewer      = `!!find("control", "1 viewer")`
 		voice          = "audio"
 		voiceAndStream = "audio audio video"
 	)
@@ -73,10 +74,18 @@ func TestStream(t *testing.T) {
 	oskarReceives(voiceAndStream)
 	oskar.Until(`document.querySelector("video")?.getVideoPlaybackQuality().totalVideoFrames > 0`)
 	oskar.Screenshot("stream-watched")
+	bea.Click("1 viewer")
+	bea.Until(`document.querySelector("[role=menuitem]")?.innerText.trim() === "oskar"`)
+	bea.Press("Escape")
+	checkVolumes(oskar)
 
 	webtest.Ask[any](bea, "POST", deafening, struct{}{})
 	oskarReceives("")
+	bea.Until("!" + hasViewer)
+	oskar.Go(oskar.PathOf("general"))
 	webtest.Ask[any](bea, "DELETE", deafening, nil)
+	oskarReceives("audio audio") // the video returns without a tile
+	oskar.Go("/call")
 	oskarReceives(voiceAndStream)
 
 	server.Kill()
@@ -84,9 +93,27 @@ func TestStream(t *testing.T) {
 	server.Launch(t)
 	oskarReceives(voiceAndStream)
 	bea.Until(isSmooth)
+	bea.Until(hasViewer)
 
 	oskar.Click("Stop watching")
 	oskarReceives(voice)
+	bea.Until("!" + hasViewer)
+}
+
+// checkVolumes has a viewer set the volumes of bea's voice, her stream, and the whole call.
+func checkVolumes(viewer *webtest.Person) {
+	viewer.Click("Options for bea")
+	setField(viewer, "bea's volume", "80")
+	viewer.Until(`volumes() === "0.8 1"`)
+	setField(viewer, "Stream volume", "40")
+	viewer.Until(`volumes() === "0.4 0.8"`)
+	viewer.Screenshot("stream-volume")
+	viewer.Press("Escape")
+	viewer.Click("Devices")
+	setField(viewer, "Output volume", "50")
+	viewer.Until(`volumes() === "0.2 0.4"`)
+	viewer.Screenshot("output-volume")
+	viewer.Press("Escape")
 }
 
 // checkClip waits for a few seconds of replay, and checks that their clip has video and audio.

@@ -18,12 +18,30 @@
   /** The kinds of the tracks of which a byte has ever arrived: "audio video". */
   globalThis.everReceived = async () => kindsOf((await inbound()).filter(({ bytesReceived }) => bytesReceived > 0));
 
-  /** The kinds of the tracks of which a byte arrives in the next second. */
-  globalThis.receiving = async () => {
+  /** The statistics of the tracks of which a byte arrives in the next second. */
+  async function arriving() {
     const before = new Map((await inbound()).map(({ id, bytesReceived }) => [id, bytesReceived]));
     await new Promise((resolve) => setTimeout(resolve, 1000));
-    return kindsOf((await inbound()).filter(({ id, bytesReceived }) => bytesReceived > (before.get(id) ?? 0)));
+    return (await inbound()).filter(({ id, bytesReceived }) => bytesReceived > (before.get(id) ?? 0));
+  }
+  globalThis.receiving = async () => kindsOf(await arriving());
+
+  /** Whether exactly the visible videos arrive and play, and there are this many. */
+  globalThis.receivesVisible = async (count) => {
+    const received = (await arriving()).filter(({ kind }) => kind === "video").map(({ trackIdentifier }) => trackIdentifier);
+    const visible = [...document.querySelectorAll("video")].filter((video) => video.checkVisibility());
+    const plays = (video) => video.videoWidth > 0 && received.includes(video.srcObject?.getVideoTracks()[0]?.id);
+    return received.length === count && visible.length === count && visible.every(plays);
   };
+
+  const players = new Set();
+  const { play } = HTMLAudioElement.prototype;
+  HTMLAudioElement.prototype.play = function () {
+    players.add(this);
+    return play.call(this);
+  };
+  /** The volumes of the audio that plays, lowest first: "0.5 1". */
+  globalThis.volumes = () => [...players].filter(({ srcObject }) => srcObject?.active).map(({ volume }) => volume).sort().join(" ");
 
   const screenSender = () => open().flatMap((connection) => connection.getSenders()).find(({ track }) => track?.kind === "video");
 

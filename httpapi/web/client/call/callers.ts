@@ -1,6 +1,7 @@
 import { type Participant, type Room, Track } from "livekit-client";
 import { type Caller, callers, muted, silenced, type VideoTrack } from "../state/call";
 import { recordings } from "../state/capture";
+import { parseWatching } from "./metadata";
 
 const { Camera, ScreenShare } = Track.Source;
 
@@ -17,6 +18,8 @@ const callerOf = (participant: Participant): Caller => ({
   id: participant.identity,
   // The user's own microphone takes a moment to start, so his choice counts instead of its state.
   muted: participant.isLocal ? muted.value || silenced.value || recordings.value > 0 : !participant.isMicrophoneEnabled,
+  hasCamera: participant.isCameraEnabled,
+  watching: parseWatching(participant.metadata),
   camera: participant.isCameraEnabled ? videoOf(participant, Camera) : undefined,
   sharing: !!participant.getTrackPublication(ScreenShare),
   screen: videoOf(participant, ScreenShare),

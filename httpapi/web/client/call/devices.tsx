@@ -14,6 +14,7 @@ import { isCapturing } from "./pipeline";
 import { canChooseSpeaker } from "./speaker";
 import { playTestSound } from "./tone";
 import { LiveVideo } from "./video";
+import { VolumeSlider } from "./volume-slider";
 
 /** The choice of microphone, speaker and camera, with a test of the speaker and a preview of the camera. */
 export function Devices() {
@@ -30,6 +31,14 @@ export function Devices() {
       <Row title={text.device.speaker} hint={!canChooseSpeaker && text.device.speakerHint}>
         <Button onClick={testSpeaker}>{text.device.testSpeaker}</Button>
         {canChooseSpeaker && <Device kind="audiooutput" label={text.device.speaker} devices={devices} />}
+      </Row>
+      <Row title={text.device.outputVolume} hint={text.device.outputVolumeHint}>
+        <VolumeSlider
+          label={text.device.outputVolume}
+          max={1}
+          value={preference.value.outputVolume}
+          onInput={(outputVolume) => changePreference({ outputVolume })}
+        />
       </Row>
       <Row title={text.device.camera} hint={accessHint("videoinput")}>
         <Button disabled={!mediaDevices} onClick={() => setPreviewing(!isPreviewing)}>

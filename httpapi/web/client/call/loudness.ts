@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { type RemoteAudioTrack, type RemoteParticipant, Track } from "livekit-client";
-import { preference } from "../state/call-preference";
+import { deafened } from "../state/call";
+import { preference, streamVolumeOf, volumeOf } from "../state/call-preference";
 
 const { ScreenShareAudio, Unknown: Soundboard } = Track.Source;
 
@@ -23,17 +24,16 @@ function startAmplifier() {
   setAmplifierOutput(preference.peek().audiooutput);
 }
 
-/**
- * Sets the volume of a person: 1 is normal, 2 is twice as loud. Call it in an effect, which runs again when the
- * amplifier starts.
- */
-export function setVolumeOf(participant: RemoteParticipant, volume: number) {
+/** Plays a person at the volumes that the user has set. Call it in an effect, which also runs when the amplifier starts. */
+export function applyVolumes({ identity, audioTrackPublications }: RemoteParticipant) {
+  const output = deafened.value ? 0 : preference.value.outputVolume;
+  const voice = volumeOf(identity);
   const bySource: Partial<Record<Track.Source, number>> = {
-    [ScreenShareAudio]: Math.min(1, volume),
-    [Soundboard]: volume * preference.value.soundboardVolume,
+    [ScreenShareAudio]: streamVolumeOf(identity),
+    [Soundboard]: voice * preference.value.soundboardVolume,
   };
-  for (const { source, audioTrack } of participant.audioTrackPublications.values())
-    setVolume(audioTrack as RemoteAudioTrack | undefined, bySource[source] ?? volume);
+  for (const { source, audioTrack } of audioTrackPublications.values())
+    setVolume(audioTrack as RemoteAudioTrack | undefined, output * (bySource[source] ?? voice));
 }
 
 function setVolume(sound: RemoteAudioTrack | undefined, volume: number) {

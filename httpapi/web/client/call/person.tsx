@@ -1,11 +1,9 @@
-import { ArrowRightLeft, Hand, HeadphoneOff, Mic, MicOff, PhoneOff, UserRound, Users, Volume2 } from "lucide";
+import { ArrowRightLeft, EyeOff, Hand, HeadphoneOff, Mic, MicOff, PhoneOff, UserRound, Users, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
-import { Icon } from "../parts/icon";
 import { Menu, MenuItem } from "../parts/menu";
-import { Range } from "../parts/range";
 import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
-import { setVolume, volumeOf } from "../state/call-preference";
+import { setStreamVolume, setVolume, streamVolumeOf, volumeOf } from "../state/call-preference";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { me } from "../state/me";
@@ -20,6 +18,8 @@ import { text } from "../text";
 import { command } from "../wire/connection";
 import { channelOfCall } from "./moderated";
 import * as css from "./person.module.css";
+import { VolumeSlider } from "./volume-slider";
+import { isSharing, stopWatching, watched } from "./watching";
 
 interface Props {
   user: User;
@@ -56,19 +56,17 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
     );
   return (
     <Menu anchor={anchor} label={name} titled onClose={onClose}>
-      {isHeard && (
-        <div class={css.volume}>
-          <Icon of={Volume2} />
-          <Range
-            label={text.call.volumeOf(name)}
-            min={0}
-            max={200}
-            step={5}
-            value={Math.round(volumeOf(user.id) * 100)}
-            format={(percent) => `${percent}%`}
-            onInput={(percent) => setVolume(user.id, percent / 100)}
-          />
-        </div>
+      {isHeard && <Volumes userId={user.id} name={name} />}
+      {watched.value.includes(user.id) && isSharing(user.id) && (
+        <MenuItem
+          icon={EyeOff}
+          onClick={() => {
+            onClose();
+            stopWatching(user.id);
+          }}
+        >
+          {text.call.stopWatching}
+        </MenuItem>
       )}
       <MenuItem
         icon={UserRound}
@@ -86,6 +84,29 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
     </Menu>
   );
 }
+
+const Volumes = ({ userId, name }: { userId: string; name: string }) => (
+  <div class={css.volumes}>
+    <small aria-hidden="true">{text.call.userVolume}</small>
+    <VolumeSlider
+      label={text.call.volumeOf(name)}
+      max={2}
+      value={volumeOf(userId)}
+      onInput={(volume) => setVolume(userId, volume)}
+    />
+    {isSharing(userId) && (
+      <>
+        <small aria-hidden="true">{text.call.streamVolume}</small>
+        <VolumeSlider
+          label={text.call.streamVolume}
+          max={2}
+          value={streamVolumeOf(userId)}
+          onInput={(volume) => setStreamVolume(userId, volume)}
+        />
+      </>
+    )}
+  </div>
+);
 
 const destinationsFrom = ({ id, communityId }: ChannelRef) =>
   (channelsIn(communityId).value ?? []).filter(

@@ -1,11 +1,10 @@
 import { effect } from "@preact/signals";
-import { DisconnectReason, type LocalParticipant, type Participant, Room, RoomEvent, Track } from "livekit-client";
+import { DisconnectReason, type LocalParticipant, Room, RoomEvent, Track } from "livekit-client";
 import { toast } from "../parts/toast";
 import {
   call,
   callers,
   cameraOn,
-  deafened,
   joinFailure,
   lacksInCall,
   muted,
@@ -18,13 +17,14 @@ import { text } from "../text";
 import { notify, on, read } from "../wire/connection";
 import { Failure } from "../wire/failure";
 import "./answer";
-import { changePreference, preference, volumeOf } from "../state/call-preference";
+import { changePreference, preference } from "../state/call-preference";
 import { explainDevice } from "../state/capture";
 import { updateCallers } from "./callers";
 import { connectRoom, isConnecting } from "./connect";
 import { watchCues } from "./cue";
 import { hintChanges } from "./hint";
-import { setAmplifierOutput, setVolumeOf } from "./loudness";
+import { applyVolumes, setAmplifierOutput } from "./loudness";
+import { ownMetadata } from "./metadata";
 import { publishMicrophone } from "./microphone";
 import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
 import { watchSoundPlayers } from "./soundboard-activity";
@@ -134,12 +134,11 @@ function applyChoices(room: Room, where: Conversation) {
     followStreamQuality(me),
     effect(() => {
       callers.value; // runs the effect again when somebody joins
-      for (const participant of room.remoteParticipants.values()) setVolumeOf(participant, volumeFor(participant));
+      for (const participant of room.remoteParticipants.values()) applyVolumes(participant);
     }),
     effect(() => {
       if (call.value?.state !== "connected") return; // a broken connection would lose the change
-      const isDeafened = deafened.value;
-      me.setMetadata(JSON.stringify({ isDeafened })).catch(() => undefined); // only for display
+      me.setMetadata(ownMetadata()).catch(() => undefined); // only for display
     }),
     hintChanges(me, where),
   ];
@@ -151,8 +150,6 @@ function applyChoices(room: Room, where: Conversation) {
 
 const toastDeviceError = (reason: Error, message: string) => toast(explainDevice(reason, message), "error");
 
-const volumeFor = ({ identity }: Participant) => (deafened.value ? 0 : volumeOf(identity));
-
 /** Updates the state of the call when the media server reports a change. */
 function watchRoom(room: Room, where: Conversation) {
   const update = () => currentRoom === room && updateCallers(room);
@@ -161,6 +158,7 @@ function watchRoom(room: Room, where: Conversation) {
     RoomEvent.Reconnected,
     RoomEvent.ParticipantConnected,
     RoomEvent.ParticipantDisconnected,
+    RoomEvent.ParticipantMetadataChanged,
     RoomEvent.TrackMuted,
     RoomEvent.TrackUnmuted,
     RoomEvent.TrackPublished,
@@ -170,7 +168,7 @@ function watchRoom(room: Room, where: Conversation) {
   ] as const)
     room.on(event, update);
   room.on(RoomEvent.TrackSubscribed, (track, _, participant) => {
-    setVolumeOf(participant, volumeFor(participant)); // before the sound starts
+    applyVolumes(participant); // before the sound starts
     if (track.kind === Track.Kind.Audio) track.attach();
     update();
   });

@@ -75,8 +75,8 @@ function monitor(sound: AudioNode, context: AudioContext, stop: AbortSignal) {
   const volume = new GainNode(context);
   const destination = new MediaStreamAudioDestinationNode(context);
   sound.connect(volume).connect(destination);
-  const stopFollowing = preference.subscribe(({ soundboardVolume }) => {
-    volume.gain.value = soundboardVolume;
+  const stopFollowing = preference.subscribe(({ soundboardVolume, outputVolume }) => {
+    volume.gain.value = soundboardVolume * outputVolume;
   });
   const element = new Audio();
   element.srcObject = destination.stream;

@@ -1,30 +1,27 @@
 import { Clapperboard, History, Phone, Volume2 } from "lucide";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { useKeptFocus } from "../parts/kept-focus";
 import { onDemand } from "../parts/on-demand";
-import { type Call, type Caller, call, callers, joinFailure, soundBlocked } from "../state/call";
+import { type Call, call, callers, joinFailure, soundBlocked } from "../state/call";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { callees } from "./answer";
 import { CallState } from "./bar";
-import { CalleeTile } from "./callee";
 import { HideChat, ShowChat } from "./chat-switch";
 import { Controls } from "./controls";
+import { Gallery } from "./gallery";
 import { Hands } from "./hands";
 import { allowSound } from "./join";
 import { raisedHands } from "./moderated";
 import { placeName } from "./place";
 import { cutting, replay } from "./replay";
 import * as css from "./stage.module.css";
-import { CallTile } from "./tile";
-import { watched } from "./watching";
 
 const Cut = onDemand(async () => (await import("./cut")).Cut); // it needs hls.js
 
@@ -88,7 +85,7 @@ const Tools = ({ children }: { children: ComponentChildren }) => (
 function CallView({ of: current }: { of: Call }) {
   return (
     <div class={css.call} {...useKeptFocus<HTMLDivElement>()}>
-      <Tiles />
+      <Gallery />
       {callers.value.length < 2 && (
         <p class={css.alone}>
           <CallState of={current} />
@@ -134,64 +131,4 @@ function Topic({ of }: { of: Call }) {
   const presenter = callers.value.find(({ id, sharing }) => sharing && id !== me.value?.id);
   if (!presenter || of.state !== "connected") return <CallState of={of} />;
   return <span>{text.call.shares(nameIn(of.community, userOf(presenter.id)))}</span>;
-}
-
-/** A tile on the page: a person, or the screen that the person shares. */
-interface Tile {
-  key: string;
-  caller: Caller;
-  screen: boolean;
-}
-
-/** All tiles: in a grid, or one large tile with the others below it. */
-function Tiles() {
-  /** The key of the tile that the user has enlarged; "nobody": he wants a grid, undefined: he has not chosen. */
-  const [chosen, setChosen] = useState<string>();
-  const all = callers.value;
-  const people = all.map((caller): Tile => ({ key: caller.id, caller, screen: false }));
-  const screens = all
-    .filter(({ sharing }) => sharing)
-    .map((caller): Tile => ({ key: `screen:${caller.id}`, caller, screen: true }));
-  const tiles = [...screens, ...people];
-  const mainScreen = screens.find(({ caller }) => watched.value.includes(caller.id)) ?? screens[0];
-  const large = chosen === "nobody" ? undefined : (tiles.find(({ key }) => key === chosen) ?? mainScreen);
-  const rest = tiles.filter((tile) => tile !== large);
-  const renderTile = (tile: Tile) => (
-    <CallTile
-      key={tile.key}
-      caller={tile.caller}
-      screen={tile.screen}
-      large={tile === large}
-      onChoose={() => setChosen(tile === large ? "nobody" : tile.key)}
-    />
-  );
-  const called = callees.value.map((callee) => <CalleeTile key={callee.id} {...callee} />);
-  if (!large)
-    return (
-      <div class={css.grid} style={gridSizes(tiles.length + called.length)}>
-        <div>
-          {called}
-          {tiles.map(renderTile)}
-        </div>
-      </div>
-    );
-  return (
-    <div class={css.stage} data-stage>
-      <div class={css.main}>{renderTile(large)}</div>
-      <div class={css.rest}>
-        {rest.map(renderTile)}
-        {called}
-      </div>
-    </div>
-  );
-}
-
-/** The number of rows and columns, so that the tiles are as large as possible. Phones have fewer columns. */
-function gridSizes(tiles: number) {
-  const columns = Math.min(6, Math.ceil(Math.sqrt(tiles)));
-  return {
-    "--columns": columns,
-    "--rows": Math.ceil(tiles / columns),
-    "--phone-columns": tiles > 2 ? 2 : 1,
-  };
 }

@@ -1,5 +1,5 @@
 import { Ellipsis, HeadphoneOff, Maximize, MicOff, PictureInPicture2 } from "lucide";
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { Bird, hueOf } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
@@ -13,11 +13,14 @@ import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import { canShowFullScreen, toggleFullScreen } from "./full-screen";
 import { PersonMenu } from "./person";
+import { markShown } from "./shown-people";
 import * as css from "./tile.module.css";
 import { LiveVideo } from "./video";
+import { Viewers } from "./viewers";
 import { stopWatching, watch, watched } from "./watching";
 
 interface Props {
+  id: string;
   caller: Caller;
   /** Whether the tile shows the person's shared screen instead of the person. */
   screen?: boolean;
@@ -28,9 +31,10 @@ interface Props {
 }
 
 /** A tile with a person's camera or picture, or with the screen that the person shares. */
-export function CallTile({ caller, screen, large, onChoose }: Props) {
+export function CallTile({ id, caller, screen, large, onChoose }: Props) {
   const frame = useRef<HTMLElement>(null);
   const [menu, setMenu] = useState<Element>();
+  useEffect(() => (screen ? undefined : markShown(caller.id)), [screen, caller.id]);
   const user = userOf(caller.id) ?? { id: caller.id, avatarUrl: null, username: "", displayName: null };
   const isOwn = me.value?.id === caller.id;
   const isWatched = isOwn || watched.value.includes(caller.id);
@@ -59,6 +63,7 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
       class={[css.tile, large && css.large, !screen && speaking.value.has(caller.id) && css.speaks]
         .filter(Boolean)
         .join(" ")}
+      data-tile={id}
       data-hue={hueOf(caller.id)}
       onContextMenu={openMenu}
     >
@@ -91,6 +96,7 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
         {mutedText && <span class="hidden">{mutedText}</span>}
         {deafenedText && <span class="hidden">{deafenedText}</span>}
       </figcaption>
+      {screen && <Viewers streamerId={caller.id} />}
       <div class={css.tools}>
         {video && <PictureInPictureButton frame={frame} />}
         {video && large && canShowFullScreen && (
@@ -118,6 +124,7 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
 const PictureInPictureButton = ({ frame }: { frame: { current: HTMLElement | null } }) =>
   document.pictureInPictureEnabled ? (
     <IconButton
+      class={css.popOut}
       icon={PictureInPicture2}
       label={text.call.ownWindow}
       onClick={() => frame.current?.querySelector("video")?.requestPictureInPicture().catch(toastFailure)}

@@ -39,7 +39,9 @@ async function playNotes(notes: number[], beat: number) {
     player.srcObject = destination.stream;
     await playOnSpeaker(player);
   }
-  for (const [i, note] of notes.entries()) playNote(output, note, i * beat);
+  const volume = new GainNode(context, { gain: preference.peek().outputVolume });
+  volume.connect(output);
+  for (const [i, note] of notes.entries()) playNote(volume, note, i * beat);
 }
 
 /** Browsers play no sound before the user has clicked or typed on the page, and log a warning. */

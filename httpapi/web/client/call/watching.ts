@@ -12,13 +12,14 @@ export function stopWatching(userId: string) {
   watched.value = watched.value.filter((id) => id !== userId);
 }
 
+export const isSharing = (userId: string) => callers.value.some(({ id, sharing }) => id === userId && sharing);
+
 /** A stream that returns within this time is still watched: its sender has reconnected, or picked another window. */
 const longestGapMs = 30_000;
 const expiries = new Map<string, ReturnType<typeof setTimeout>>();
 
 effect(() => {
-  const hasEnded = (userId: string) => !callers.value.some(({ id, sharing }) => id === userId && sharing);
-  const ended = call.value?.state === "connected" ? watched.value.filter(hasEnded) : [];
+  const ended = call.value?.state === "connected" ? watched.value.filter((id) => !isSharing(id)) : [];
   for (const id of ended) if (!expiries.has(id)) expiries.set(id, setTimeout(stopWatching, longestGapMs, id));
   for (const [id, timer] of expiries) {
     if (ended.includes(id)) continue;

@@ -31,6 +31,10 @@ export interface Preference {
   streamQuality: "smooth" | "sharp";
   /** The volumes of single people by their ids, from 0 to 2. Without an entry it is 1. */
   volumes: Record<string, number>;
+  /** The same for the audio of their streams. */
+  streamVolumes: Record<string, number>;
+  /** Multiplies all other volumes. At most 1, because only Chrome plays amplified sound on the chosen speaker. */
+  outputVolume: number;
   /** From 0 to 1. The volume of the person who plays a sound multiplies it. */
   soundboardVolume: number;
 }
@@ -53,6 +57,8 @@ const defaults: Preference = {
   cues: true,
   streamQuality: "smooth",
   volumes: {},
+  streamVolumes: {},
+  outputVolume: 1,
   soundboardVolume: 1,
 };
 
@@ -78,3 +84,8 @@ export const volumeOf = (userId: string) => preference.value.volumes[userId] ?? 
 
 export const setVolume = (userId: string, volume: number) =>
   changePreference({ volumes: { ...preference.value.volumes, [userId]: volume } });
+
+export const streamVolumeOf = (userId: string) => preference.value.streamVolumes[userId] ?? 1;
+
+export const setStreamVolume = (userId: string, volume: number) =>
+  changePreference({ streamVolumes: { ...preference.value.streamVolumes, [userId]: volume } });

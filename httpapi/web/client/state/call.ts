@@ -23,7 +23,10 @@ export interface Caller {
   muted: boolean;
   /** Whether the person shares a screen. */
   sharing: boolean;
-  /** The videos, while they are on. The screen of someone else arrives only while the user watches it. */
+  hasCamera: boolean;
+  /** The IDs of the users whose streams the person watches. */
+  watching: readonly string[];
+  /** The videos, while they are on. Someone else's camera arrives once its tile shows, their screen while the user watches it. */
   camera?: VideoTrack;
   screen?: VideoTrack;
   /** The codec of the shared screen: "video/H264". */

@@ -7,7 +7,7 @@ import { type Call, call, callers } from "../state/call";
 /** Lets seconds pass in a state of the call, and returns whether the user still watches. */
 function watchesAfter(seconds: number, state: Call["state"], sharing: boolean, id = "workshop") {
   call.value = { where: { kind: "channel", id }, since: 0, state };
-  callers.value = [{ id: "bea", muted: false, sharing }];
+  callers.value = [{ id: "bea", muted: false, hasCamera: false, watching: [], sharing }];
   mock.timers.tick(1000 * seconds);
   return watched.value.includes("bea");
 }

@@ -467,6 +467,7 @@ export interface Operations {
   "user.register": { in: RegisterUser; out: PublicUser };
   "user.role": { in: SetUserRole; out: AdminUser };
   "user.search": { in: SearchUsers; out: PublicUser[] };
+  "voice.checkAddress": { in: Record<string, never>; out: MediaAddressCheck };
   "voice.deafen": { in: DeafenVoice; out: VoiceNoted };
   "voice.deafenGroup": { in: DeafenGroupVoice; out: GroupVoiceNoted };
   "voice.declineGroup": { in: DeclineGroupCall; out: unknown };
@@ -3535,6 +3536,13 @@ export interface MarkUnread {
   directMessageGroupId?: string | null;
 }
 
+export interface MediaAddressCheck {
+  warning?: "UNRESOLVED" | "PRIVATE" | "MISMATCH";
+  host: string;
+  address: string;
+  urlAddress: string;
+}
+
 export interface MemberAdded {
   communityId: string;
   userId: string;
@@ -5519,6 +5527,7 @@ export interface StartCall {
   channelId: string | null;
   directMessageGroupId: string | null;
   users: VoiceUser[];
+  ringingSince?: string;
 }
 
 export interface StartChannel {
@@ -6281,6 +6290,7 @@ export interface VoiceToken {
   roomId: string;
   url?: string;
   expiresAt: string;
+  maxVideoBitrate?: number;
 }
 
 export interface VoiceTracks {

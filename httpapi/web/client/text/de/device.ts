@@ -10,6 +10,8 @@ export const device: Texts["device"] = {
   lastUsed: "Zuletzt genutztes Gerät",
   unnamedHint: "Starte einen Test oder die Vorschau, um den Zugriff zu erlauben und deine Geräte zu sehen.",
   speakerHint: "Dieser Browser nutzt den Lautsprecher deines Systems.",
+  outputVolume: "Ausgabelautstärke",
+  outputVolumeHint: "Gilt für alles, was du in einem Anruf hörst.",
   testSpeaker: "Lautsprecher testen",
   noSpeaker: "Der Ton ließ sich nicht abspielen. Prüf deinen Lautsprecher.",
   preview: "Kameravorschau",

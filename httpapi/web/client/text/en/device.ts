@@ -9,6 +9,8 @@ export const device = {
   lastUsed: "Last used device",
   unnamedHint: "Start a test or preview to allow access and list your devices.",
   speakerHint: "This browser uses your system's speaker.",
+  outputVolume: "Output volume",
+  outputVolumeHint: "Applies to everything you hear in a call.",
   testSpeaker: "Test speaker",
   noSpeaker: "Couldn't play the sound. Check your speaker.",
   preview: "Camera preview",

@@ -1,0 +1,21 @@
+import { Range } from "../parts/range";
+
+interface Props {
+  label: string;
+  max: number;
+  value: number;
+  onInput: (volume: number) => void;
+}
+
+/** A slider for a volume, which shows 1 as 100%. */
+export const VolumeSlider = ({ label, max, value, onInput }: Props) => (
+  <Range
+    label={label}
+    min={0}
+    max={max * 100}
+    step={5}
+    value={Math.round(value * 100)}
+    format={(percent) => `${percent}%`}
+    onInput={(percent) => onInput(percent / 100)}
+  />
+);
