@@ -1,7 +1,6 @@
 package relay
 
 import (
-	"time"
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
@@ -159,11 +158,9 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSocketSessi
 	return taken
 }
 
-// ringTime is how long the event about a new call is useful. After a late reconnect, a client must not ring for an old call.
-const ringTime = 30 * time.Second
-
+// isOutdated keeps a client from ringing for an old call after a late reconnect.
 func (d *delivery) isOutdated(now int64) bool {
-	return d.name == protocol.EventDMVoiceCallStarted.Name && now-d.at > int64(ringTime)
+	return d.name == protocol.EventDMVoiceCallStarted.Name && now-d.at > int64(protocol.RingTime)
 }
 
 // missedAfterOffset returns what a Socket.IO client has missed after the event with an offset. An empty offset means

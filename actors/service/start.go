@@ -29,6 +29,9 @@ func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
 			answer, _ := s.cfg.Cluster.Ask(c, string(protocol.KindVoiceRoom), place.ID().String(), &protocol.AskVoice{})
 			if view, ok := answer.(*protocol.VoiceView); ok { // otherwise the call is omitted below
 				call.Users = view.Users
+				if view.Ring != nil && !slices.Contains(view.Ring.Responded, c.By().UserID) {
+					call.RingingSince = &view.Ring.Since
+				}
 			}
 		})
 	}

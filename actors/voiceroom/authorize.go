@@ -109,7 +109,7 @@ func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Out
 		for i := range users {
 			users[i].IsServerMuted = s.isMuted(users[i].ID, t.Now)
 		}
-		out := s.publish(users)
+		out := s.publish(t, users)
 		out.Timers = []turn.Timer{{Msg: &protocol.VoiceHint{AskAtOnce: true}}} // a hint to this actor: reconcile now
 		out.Reply = &protocol.VoiceMuted{Success: true}
 		return out, nil

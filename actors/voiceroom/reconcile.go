@@ -340,7 +340,7 @@ func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) tur
 		s.updateSeats(users, t.Now)
 	}
 	s.admitted.record(completed, users)
-	out := s.publish(users)
+	out := s.publish(t, users)
 	for _, other := range completed.otherCalls {
 		leave := &protocol.RemoveFromCall{User: other.User}
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: other.Room.String(), Msg: leave})

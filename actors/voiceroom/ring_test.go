@@ -1,6 +1,7 @@
 package voiceroom_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -8,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// TestCallRingsOnce checks that only the first user in the call of a group triggers push notifications.
+// TestCallRingsOnce checks that only the first user in the call of a group triggers push notifications, and for whom it rings.
 func TestCallRingsOnce(t *testing.T) {
 	t.Parallel()
 	calls := make(chan protocol.CallStarted, 10)
@@ -37,5 +38,19 @@ func TestCallRingsOnce(t *testing.T) {
 	}
 	if call := <-calls; call.GroupID != group || call.StartedBy != alice {
 		t.Errorf("call = %+v, want that of alice", call)
+	}
+
+	ring := func() *protocol.VoiceRing { return w.askIn(room, &protocol.AskVoice{}).(*protocol.VoiceView).Ring }
+	decliner := protocol.UserID{99}
+	for range 2 {
+		w.askIn(room, &protocol.VoiceHint{User: decliner, HasDeclined: true})
+	}
+	if got := ring(); got == nil || !slices.Equal(got.Responded, []protocol.UserID{alice, bob, decliner}) {
+		t.Errorf("ring = %+v, want one response from each user", got)
+	}
+	w.askIn(room, &protocol.VoiceHint{User: alice, HasLeft: true})
+	w.wantEvent("dmVoiceUserLeft")
+	if got := ring(); got != nil {
+		t.Errorf("after the caller has left, ring = %+v", got)
 	}
 }

@@ -17,9 +17,9 @@ const (
 )
 
 // listUsers replies with the users in the call, as last published.
-func (s *State) listUsers(turn.Turn, *protocol.AskVoice) (turn.Outcome, error) {
+func (s *State) listUsers(t turn.Turn, _ *protocol.AskVoice) (turn.Outcome, error) {
 	inOutage := s.outageSince != 0
-	return turn.Outcome{Reply: &protocol.VoiceView{Users: slices.Clone(s.users), MediaServerSilent: inOutage}}, nil
+	return turn.Outcome{Reply: &protocol.VoiceView{Users: slices.Clone(s.users), MediaServerSilent: inOutage, Ring: s.currentRing(t.Now)}}, nil
 }
 
 // deafening says whether a user has turned off the sound of the call.
@@ -43,7 +43,7 @@ func (s *State) setDeafened(t turn.Turn, m *protocol.SetDeafened) (turn.Outcome,
 	if i := indexOf(users, m.User); i >= 0 {
 		users[i].IsDeafened = m.Deafened
 	}
-	return s.publish(users), nil
+	return s.publish(t, users), nil
 }
 
 // parseDeafened reads whether a participant is deafened from the metadata that its client sets.
@@ -98,7 +98,7 @@ func (s *State) isLeaving(user protocol.UserID) bool {
 }
 
 // publish replaces the users of the call and returns events: first about who left, then about who joined or changed.
-func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
+func (s *State) publish(t turn.Turn, users []protocol.VoiceUser) turn.Outcome {
 	before := s.users
 	s.users = users
 	s.cfg.Calls.countChange(len(before), len(users))
@@ -126,7 +126,9 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 				call := s.callStartedBy(u)
 				add(protocol.EventDMVoiceCallStarted.With(call))
 				s.cfg.OnCallStarted(call)
+				s.ring = &protocol.VoiceRing{Since: t.Now, Responded: []protocol.UserID{u.ID}}
 			} else {
+				s.noteResponse(u.ID)
 				add(s.joinedEvent(u))
 			}
 		} else if isChannel && withoutProfile(before[old]) != withoutProfile(u) {

@@ -91,6 +91,10 @@ func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, e
 // handleHint reacts to a hint with a reconciliation. It starts one at once if the user has left, or if permissions have
 // changed (AskAtOnce). Otherwise it schedules one, unless clients already see the user in the call: then it checks the tracks.
 func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome, error) {
+	if hint.HasDeclined {
+		s.noteResponse(hint.User)
+		return turn.Outcome{}, nil
+	}
 	sid, connected := s.connections[hint.User] // sid is "" if the user has no connection
 	if hint.HasLeft {
 		delete(s.seats, hint.User)

@@ -94,6 +94,7 @@ type State struct {
 	admitted    admissions
 	tracks      trackCheck
 	callMessage persistence.CallMessage
+	ring        *protocol.VoiceRing // of the last call that this activation saw start
 
 	checks         int // reconciliations started so far
 	finishedChecks int

@@ -14,9 +14,8 @@ import (
 )
 
 const (
-	ringTime        = 30 * time.Second // how long clients ring; a later push would be of no use
-	maxRingingCalls = 64               // calls whose pushes a node sends at the same time
-	maxSendsPerCall = 8                // at the same time
+	maxRingingCalls = 64 // calls whose pushes a node sends at the same time
+	maxSendsPerCall = 8  // at the same time
 )
 
 // Ring notifies the members of a direct message group that a call has started. It returns immediately and sends in the
@@ -24,7 +23,7 @@ const (
 func (s *Sender) Ring(call protocol.CallStarted) {
 	started := s.ringing.TryGo(func() error {
 		defer panics.Log(s.cfg.Log, "find the recipients of a call")
-		ctx, cancel := context.WithTimeout(context.Background(), ringTime)
+		ctx, cancel := context.WithTimeout(context.Background(), protocol.RingTime)
 		defer cancel()
 		if err := s.ring(ctx, call); err != nil {
 			s.cfg.Log.Info("some users did not get a push notification about a call", "error", err)
@@ -67,6 +66,6 @@ func callPayload(call protocol.CallStarted) payload {
 		// Browsers replace a notification that has the same tag without a sound, so each call has its own.
 		Tag:     "call-" + call.GroupID.String() + "-" + strconv.FormatInt(time.Now().UnixMilli(), 10),
 		Data:    map[string]string{"type": "CALL", "directMessageGroupId": call.GroupID.String()},
-		urgency: webpush.UrgencyHigh, ttl: ringTime,
+		urgency: webpush.UrgencyHigh, ttl: protocol.RingTime,
 	}
 }

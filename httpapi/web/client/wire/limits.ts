@@ -80,3 +80,4 @@ export const maxWaveformLevels = 256;
 export const maxWebhookName = 80;
 export const maxWebhookSecret = 256;
 export const minPartSize = 32768;
+export const ringTimeMs = 30000;
