@@ -37,7 +37,6 @@ func TestCallModeration(t *testing.T) {
 	bea := server.NewVisitor(t, window)
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := server.Join(t, window, "oskar", bea.Invite())
-	webtest.Eval[bool](oskar, recordPlayback)
 	bea.Click("Heron & Hull: menu")
 	bea.Click("Create channel")
 	bea.See("Channel name")
@@ -54,6 +53,12 @@ func TestCallModeration(t *testing.T) {
 		oskar.See("You're in the audience.")
 	}
 	oskar.Click("Raise hand")
+	bea.See("Raised hands")
+	oskar.See("Your hand is raised")
+	oskar.Leave() // a slow reload
+	bea.SeeNot("Raised hands")
+	oskar.RunOnLoad(alertProbes + recordPlayback + ";" + fakeMicrophone)
+	oskar.Open("/call")
 	bea.See("Raised hands")
 	bea.SeeNot("oskar raised their hand") // toasts are outside the landmarks
 	checkAccessibility(t, bea, screen{name: "raised hands"})
@@ -74,7 +79,9 @@ func TestCallModeration(t *testing.T) {
 		}
 	}
 	oskar.Until(hearsSomeone)
+	oskar.Until(`hasPlayed("allowed")`)
 	choose("Deafen member")
+	oskar.Until(`hasPlayed("restricted")`)
 	oskar.See("A moderator deafened you")
 	oskar.Until("!" + hearsSomeone)
 	bea.Until(`[...document.querySelectorAll("figcaption")].some((name) => name.textContent.includes("Deafened by a moderator"))`)
@@ -82,6 +89,7 @@ func TestCallModeration(t *testing.T) {
 	bea.Until(`document.activeElement.matches("[role=menuitem]") && document.activeElement.textContent === "voice-chat"`)
 	bea.Press("Enter")
 	oskar.See("A moderator moved you to voice-chat")
+	oskar.Until(`hasPlayed("moved")`)
 	bea.See("No one else is here yet")
 	oskar.Until(`document.querySelector("[aria-label='In voice-chat']")`)
 	oskar.Click("town-hall")
@@ -91,10 +99,17 @@ func TestCallModeration(t *testing.T) {
 	bea.Until(hearsTone)
 	bea.Go(path.Dir(bea.PathOf("general")) + "/settings/bans")
 	bea.Click("Undeafen member")
+	oskar.See("You can hear and see the others again")
+	oskar.Until(`hasPlayed("allowed")`)
 	oskar.Until(hearsSomeone)
 
 	bea.Go("/call")
+	oskar.Go(oskar.PathOf("general"))
+	choose("Mute for everyone")
+	oskar.See("A moderator muted you")
+	oskar.Until(`hasPlayed("restricted")`)
 	choose("Disconnect")
+	oskar.Until(`hasPlayed("end")`)
 	oskar.See("A moderator disconnected you")
 	bea.See("No one else is here yet")
 }

@@ -8,6 +8,7 @@ import { listenForNotifications } from "./notice/listen";
 import { restoreWhenOffline } from "./offline/restore";
 import { keepOfflineCopy } from "./offline/save";
 import { App } from "./shell/app";
+import { preloadForCalls } from "./shell/call-code";
 import { makeRoomForKeyboard } from "./shell/keyboard";
 import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
@@ -21,6 +22,7 @@ watchIdleness();
 keepAccessTokenFresh();
 listenForNotifications();
 void start().then(() => serviceWorker?.register("/worker.js").catch(() => undefined)); // the worker is optional
+preloadForCalls();
 keepOfflineCopy();
 restoreWhenOffline();
 onReconnect(reloadFailedImages);

@@ -96,17 +96,19 @@ async function receiveShare(request: Request): Promise<Response> {
   }
 }
 
+const icons = { icon: "/icon-192.png", badge: "/badge-96.png" };
 let lastPush: Promise<unknown> = Promise.resolve();
 
 worker.addEventListener("push", (event) => {
   if (!event.data) return;
   const push = event.data.json() as Push;
+  const show = push.data.type === "CALL" ? showCall : showMessage;
   lastPush = lastPush.catch(() => undefined).then(() => show(push)); // in turn, because each counts those before it
   event.waitUntil(Promise.all([lastPush, worker.navigator.setAppBadge?.().catch(() => undefined)]));
 });
 
 /** Shows one notification for each conversation. It replaces that of an open page (notice/alert.ts). */
-async function show({ title, body, tag: id, data }: Push) {
+async function showMessage({ title, body, tag: id, data }: Push) {
   const conversation = data.messageId && (data.channelId ?? data.directMessageGroupId);
   const tag = conversation || id;
   const earlier = await worker.registration.getNotifications({ tag });
@@ -115,10 +117,27 @@ async function show({ title, body, tag: id, data }: Push) {
   await worker.registration.showNotification(ids.length > 1 ? `${title} (${ids.length})` : title, {
     body,
     tag,
-    icon: "/icon-192.png",
-    badge: "/badge-96.png",
+    ...icons,
     data: { path: pathOf(data), ids, conversation },
   });
+}
+
+/**
+ * Shows an incoming call. Browsers demand a notification for every push, so if a page already shows this call
+ * (notice/call.ts), a silent copy replaces that. Only a page learns when the ring ends, and closes it.
+ */
+async function showCall(push: Push) {
+  const callIn = push.data.directMessageGroupId;
+  const tag = `call-${callIn}`;
+  const earlier = await worker.registration.getNotifications({ tag });
+  const ofPage = earlier.find(({ data }) => data?.ringsUntil > Date.now());
+  for (const one of earlier) if (one !== ofPage) one.close(); // or a new call would replace an old one silently
+  const { title, body } = ofPage ?? push;
+  const data = { path: pathOf(push.data), callIn };
+  const options = { body, tag, ...icons, data, silent: !!ofPage, requireInteraction: !!ofPage };
+  await worker.registration.showNotification(title, options);
+  const shown = await worker.registration.getNotifications({ tag });
+  if (shown.length > 1) ofPage?.close(); // Safari doesn't replace by tag
 }
 
 worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe(event.oldSubscription)));

@@ -3,9 +3,10 @@ import { Choice } from "../parts/choice";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
-import { toastFailure } from "../parts/toast";
+import { toast, toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
+import { isInCall } from "../state/call";
 import { languageKey, languages, text } from "../text";
 import { recall, remember } from "../wire/memory";
 import * as css from "./appearance.module.css";
@@ -15,7 +16,8 @@ const change = (next: Look) => void changeLook(next).catch(toastFailure);
 /** The page loads again, because modules read their texts only once. */
 function changeLanguage(name: string) {
   remember(languageKey, name || undefined);
-  location.reload();
+  if (isInCall.value) toast(text.call.languageLater);
+  else location.reload();
 }
 
 /** The font size of messages if the user has not chosen one. It depends on the device and the density. */

@@ -5,7 +5,7 @@ import { nameOf, userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import { on } from "../wire/connection";
-import { ringsForMs } from "./tone";
+import { ringTimeMs } from "../wire/limits";
 
 /** A member of a DM who hasn't joined its call. */
 export interface Callee {
@@ -35,7 +35,7 @@ function setAnswer(groupId: string, userId: string, answer: Answer) {
 
 on("dmVoiceCallStarted", ({ dmGroupId, startedBy }) => {
   clearTimeout(ringings.value[dmGroupId]?.timer);
-  const timer = setTimeout(change, ringsForMs, dmGroupId, { timer: undefined });
+  const timer = setTimeout(change, ringTimeMs, dmGroupId, { timer: undefined });
   change(dmGroupId, { timer, answers: { [startedBy]: "joined" } });
 });
 on("dmVoiceUserJoined", ({ dmGroupId, user }) => setAnswer(dmGroupId, user.id, "joined"));

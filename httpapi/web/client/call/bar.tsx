@@ -27,6 +27,7 @@ import { allowSound, leave, toggleScreen } from "./join";
 import { hasSoundboard, openSoundboard } from "./soundboard";
 import "./moderated"; // follows moves during each call
 import { MuteButton } from "./keys";
+import { Ping } from "./ping";
 import { placeName } from "./place";
 import { isRecordable, replay, startOrShowReplay } from "./replay";
 import { TalkButton } from "./talk-button";
@@ -48,7 +49,10 @@ export function CallBar() {
             <CallState of={current} />
           </small>
         </span>
-        <Clock since={current.since} />
+        <span class={css.figures}>
+          <Clock since={current.since} />
+          <Ping />
+        </span>
       </a>
       {soundBlocked.value && (
         <Button kind="primary" size="small" wide onClick={allowSound}>
@@ -136,6 +140,7 @@ export function CallStrip() {
         <Icon of={AudioLines} />
         <b>{placeName(current)}</b>
         {current.state === "connected" ? <Clock since={current.since} /> : <CallState of={current} />}
+        <Ping />
         <span class={css.faces}>
           {callers.value.slice(0, 3).map(({ id }) => (
             <Avatar key={id} user={userOf(id) ?? { id, avatarUrl: null }} size="tiny" />

@@ -8,6 +8,7 @@ const load = () => import("./in-call");
 
 export const CallBar = onDemand(async () => (await load()).CallBar);
 export const CallStrip = onDemand(async () => (await load()).CallStrip);
+export const InterruptedShareBar = onDemand(async () => (await load()).InterruptedShareBar);
 export const SelfView = onDemand(async () => (await load()).SelfView);
 export const Stage = onDemand(async () => (await load()).Stage);
 export const StageBesideChat = onDemand(async () => (await load()).StageBesideChat);

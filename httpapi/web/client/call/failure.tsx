@@ -1,4 +1,4 @@
-import { computed } from "@preact/signals";
+import { batch, computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -48,8 +48,11 @@ function reportToOperator({ where, since }: Call, { problem, message }: ConnectF
 }
 
 function retry({ where, community }: Call) {
-  call.value = undefined;
-  join(where, { communityId: community, camera: cameraOn.value }).catch(toastFailure);
+  // In a batch, the call never appears to have ended, which would reset the user's choices.
+  batch(() => {
+    call.value = undefined;
+    join(where, { communityId: community, camera: cameraOn.value }).catch(toastFailure);
+  });
 }
 
 function JoinFailure({ failed, reason, onClose }: { failed: Call; reason: unknown; onClose: () => void }) {

@@ -10,6 +10,7 @@ import { callees } from "./answer";
 import { CalleeTile } from "./callee";
 import * as css from "./gallery.module.css";
 import { gridOf, pageSizeOf, type Size, tileGap } from "./grid";
+import { callSignal } from "./resume";
 import { CallTile } from "./tile";
 import { countSilence, keepOrder, type Orderable, reorder } from "./tile-order";
 import { watched } from "./watching";
@@ -19,12 +20,14 @@ interface Tile extends Orderable {
   caller: Caller;
 }
 
+/** The key of the tile that the user has enlarged; "nobody": they want only the grid, undefined: they haven't chosen. */
+const enlarged = callSignal<string | undefined>("enlarged", undefined);
+
 const selectorOf = (key: string) => `[data-tile="${CSS.escape(key)}"]`;
 
 /** The tiles of the call in a grid, a page at a time. One of them can be large, above the grid. */
 export function Gallery() {
-  /** The key of the tile that the user has enlarged; "nobody": they want only the grid, undefined: they haven't chosen. */
-  const [chosen, setChosen] = useState<string>();
+  const chosen = enlarged.value;
   const [grid, area] = useSize();
   const tiles = useTiles(grid.current);
   const streams = tiles.filter(({ video }) => video === "stream");
@@ -42,7 +45,7 @@ export function Gallery() {
   order.current = isFrozen ? keepOrder(small, order.current) : reorder(small, order.current, pageSize);
 
   const toggleLarge = (tile: Tile) => {
-    setChosen(tile === large ? "nobody" : tile.key);
+    enlarged.value = tile === large ? "nobody" : tile.key;
     refocus(`${selectorOf(tile.key)} button`);
     refocus("[data-tile] button"); // if the tile is on another page now
   };

@@ -7,3 +7,4 @@ export { Stage, StageBesideChat } from "./stage";
 import "./awake";
 
 export { SelfView } from "./self-view";
+export { InterruptedShareBar } from "./share-recovery";

@@ -1,10 +1,13 @@
 import { loadCode } from "../parts/code";
-import { toastFailure } from "../parts/toast";
-import { type Call, call, cameraOn, joinFailure } from "../state/call";
+import { toastFailure, toastUntilSeen } from "../parts/toast";
+import { type Call, call, cameraOn, deafened, joinFailure, muted, mutedBeforeDeafening } from "../state/call";
 import type { Conversation } from "../state/conversation";
-import { isLoggingOut, loginEnded } from "../state/me";
+import { onInitialData } from "../state/initial-data";
+import { isLoggingOut, loginEnded, phase } from "../state/me";
 import { go } from "../state/route";
-import { notify, onResync } from "../wire/connection";
+import { text } from "../text";
+import { notify } from "../wire/connection";
+import { type InterruptedCall, takeInterruptedCall } from "./resume";
 
 // Loaded only for calls, because the library for them is larger than the rest of the client.
 export const importRoom = () => loadCode(() => import("./room"));
@@ -59,21 +62,25 @@ export async function leave() {
 for (const ending of [isLoggingOut, loginEnded])
   ending.subscribe((is) => is && call.value && leave().catch(toastFailure));
 
-// After a reload the client joins its call again. It does not if the page was closed and the browser restores it later.
-const storageKey = "call";
+// No one expects a microphone or camera to start when the browser restores a closed page, or after a long outage.
 const longestReloadMs = 20_000;
-// `left` is when the page was left, in ms since 1970.
-const interrupted = JSON.parse(sessionStorage.getItem(storageKey) ?? "null") as (Call & { left: number }) | null;
-sessionStorage.removeItem(storageKey);
-addEventListener("pagehide", () => {
-  if (call.value) sessionStorage.setItem(storageKey, JSON.stringify({ ...call.value, left: Date.now() }));
+const longestOutageMs = 120_000;
+
+/** Joins the call again after a reload. */
+function resume(interrupted: InterruptedCall) {
+  const { where, community, since, left, camera } = interrupted;
+  if (performance.timeOrigin - left > longestReloadMs || Date.now() - left > longestOutageMs)
+    return void toastUntilSeen(text.call.removed);
+  deafened.value = !!interrupted.deafened && muted.value; // another tab may have unmuted
+  mutedBeforeDeafening.value = !!interrupted.mutedBeforeDeafening;
+  join(where, { communityId: community, since, camera }).catch(toastFailure);
+}
+
+onInitialData(({ user }) => {
+  const interrupted = takeInterruptedCall();
+  if (interrupted && !call.peek() && (interrupted.userId ?? user.id) === user.id) resume(interrupted);
 });
-if (interrupted && Date.now() - interrupted.left < longestReloadMs)
-  onResync(() => {
-    const { where, community, since, left } = interrupted;
-    interrupted.left = 0;
-    if (left && !call.value) join(where, { communityId: community, since }).catch(() => undefined); // the page shows it
-  });
+phase.subscribe((current) => current === "out" && takeInterruptedCall());
 
 /** Starts or stops sharing the screen. The browser lets the user choose which screen or window. */
 export const toggleScreen = async () => (await importRoom()).toggleScreen();

@@ -1,5 +1,5 @@
 import { computed, effect, untracked } from "@preact/signals";
-import { toast, toastFailure } from "../parts/toast";
+import { toast, toastFailure, toastUntilSeen } from "../parts/toast";
 import { call, muted, silenced } from "../state/call";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
@@ -9,8 +9,11 @@ import { go, pathOf, route } from "../state/route";
 import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import { on } from "../wire/connection";
+import { command, on } from "../wire/connection";
+import type { VoiceUser } from "../wire/types";
 import { join, leave } from "./join";
+import { callSignal } from "./resume";
+import { playCue } from "./tone";
 
 /** The voice channel of the user's call. */
 export function channelOfCall() {
@@ -30,19 +33,44 @@ export const raisedHands = () =>
 on("voiceMoved", ({ communityId, channelId, toChannelId }) => {
   if (call.value?.where.id !== channelId) return; // the call is in another tab
   if (!toChannelId) {
-    toast(text.call.disconnected);
+    toastUntilSeen(text.call.disconnected);
     return void leave();
   }
   if (silenced.value) muted.value = true; // the other channel may allow speaking
-  toast(text.call.moved(channelOf(toChannelId)?.name ?? text.call.anotherChannel));
+  playCue("moved");
+  toastUntilSeen(text.call.moved(channelOf(toChannelId)?.name ?? text.call.anotherChannel));
   join({ kind: "channel", id: toChannelId }, { communityId }).catch(toastFailure);
   if (route.value.at === "community" && route.value.channelId === channelId)
     go(pathOf.channel(communityId, toChannelId));
 });
 
-// These two reach a user who is on another page.
-const isDeafened = computed(() => !!ownStanding()?.isServerDeafened);
-isDeafened.subscribe((is) => is && toast(text.call.youAreDeafened));
+/** It outlasts the time in which the server doesn't list a user who reconnects. */
+const lastStanding = callSignal<VoiceUser | undefined>("standing", undefined);
+computed(ownStanding).subscribe((standing) => {
+  if (!standing) return;
+  const before = lastStanding.value;
+  lastStanding.value = standing;
+  announceStanding(standing, before);
+  if (before?.handRaisedAt && before.joinedAt !== standing.joinedAt) raiseHandAgain(standing);
+});
+
+const isListener = ({ isAudience, isInvitedToSpeak }: VoiceUser) => isAudience && !isInvitedToSpeak;
+
+/** The tones for losing and regaining the microphone follow the media server instead (cue.ts). */
+function announceStanding(now: VoiceUser, before?: VoiceUser) {
+  if (now.isServerMuted && !before?.isServerMuted) toastUntilSeen(text.call.youAreMuted);
+  if (before && isListener(now) && !isListener(before)) toastUntilSeen(text.call.inAudience);
+  if (!now.isServerDeafened === !before?.isServerDeafened) return;
+  playCue(now.isServerDeafened ? "restricted" : "allowed");
+  toastUntilSeen(now.isServerDeafened ? text.call.youAreDeafened : text.call.youAreUndeafened);
+}
+
+/** The server lowers the hand of a user who is gone for more than a moment. */
+function raiseHandAgain(standing: VoiceUser) {
+  const channelId = channelOfCall()?.id;
+  if (channelId && isListener(standing) && !standing.handRaisedAt)
+    command("voice.raiseHand", { channelId, raised: true }).catch(() => toastUntilSeen(text.call.handLowered));
+}
 
 let hadHands = false;
 effect(() => {

@@ -1,6 +1,6 @@
 import { effect } from "@preact/signals";
 import { DisconnectReason, type LocalParticipant, Room, RoomEvent, Track } from "livekit-client";
-import { toast } from "../parts/toast";
+import { toast, toastUntilSeen } from "../parts/toast";
 import {
   call,
   callers,
@@ -14,14 +14,16 @@ import {
 } from "../state/call";
 import type { Conversation } from "../state/conversation";
 import { text } from "../text";
-import { notify, on, read } from "../wire/connection";
+import { notify, read } from "../wire/connection";
 import { Failure } from "../wire/failure";
 import "./answer";
 import { changePreference, preference } from "../state/call-preference";
 import { explainDevice } from "../state/capture";
+import { announce } from "./announce";
 import { updateCallers } from "./callers";
 import { connectRoom, isConnecting } from "./connect";
 import { watchCues } from "./cue";
+import { measureHealth } from "./health";
 import { hintChanges } from "./hint";
 import { applyVolumes, setAmplifierOutput } from "./loudness";
 import { ownMetadata } from "./metadata";
@@ -30,9 +32,8 @@ import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
 import { watchSoundPlayers } from "./soundboard-activity";
 import { connectSoundboard } from "./soundboard-player";
 import { keepSubscribed } from "./subscription";
-import { playCue } from "./tone";
 
-watchCues(playCue);
+watchCues(announce);
 
 /** The connection to the media server. It exists until the user leaves the call, also while it is broken. */
 let currentRoom: Room | undefined;
@@ -45,6 +46,7 @@ export async function joinRoom(where: Conversation) {
   const newRoom = new Room({
     adaptiveStream: true, // pauses videos that are not in view
     dynacast: true, // does not send videos that nobody watches
+    disconnectOnPageLeave: false, // it would also disconnect for a download, or a reload that the user cancels
     videoCaptureDefaults: { deviceId: videoinput },
     audioOutput: { deviceId: audiooutput },
     // The client reconnects until the user leaves, because a server that restarts restores its calls.
@@ -141,6 +143,7 @@ function applyChoices(room: Room, where: Conversation) {
       me.setMetadata(ownMetadata()).catch(() => undefined); // only for display
     }),
     hintChanges(me, where),
+    measureHealth(room),
   ];
   return () => {
     clearInterval(refreshTimer);
@@ -216,7 +219,7 @@ function checkPermission(me: LocalParticipant) {
     me.permissions?.canPublish === false || (allowedSources.length > 0 && !allowedSources.includes(microphoneSource));
   if (silenced.value && !isSilenced) {
     muted.value = true; // the others must not hear the user before he knows it
-    toast(text.call.mayspeak);
+    toastUntilSeen(text.call.mayspeak);
   }
   silenced.value = isSilenced;
 }
@@ -240,7 +243,7 @@ async function rejoin(room: Room, where: Conversation, reason: DisconnectReason 
     if (currentRoom !== room) return;
     call.value = undefined;
     await leaveRoom();
-    return toast(explanation());
+    return void toastUntilSeen(explanation());
   }
   if (isConnecting(room)) return; // the caller of `connect` handles the failure
   setState(room, "lost");
@@ -260,7 +263,7 @@ async function rejoin(room: Room, where: Conversation, reason: DisconnectReason 
   }
 }
 
-on("replayBufferFailed", () => toast(text.call.replayFailed, "error"));
+addEventListener("pagehide", () => void currentRoom?.disconnect());
 
 export const toggleScreen = async () => currentRoom && toggleScreenOf(currentRoom.localParticipant);
 

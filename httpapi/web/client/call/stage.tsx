@@ -19,6 +19,7 @@ import { Gallery } from "./gallery";
 import { Hands } from "./hands";
 import { allowSound } from "./join";
 import { raisedHands } from "./moderated";
+import { Ping } from "./ping";
 import { placeName } from "./place";
 import { cutting, replay } from "./replay";
 import * as css from "./stage.module.css";
@@ -71,6 +72,7 @@ export const StageBesideChat = ({ of }: { of: Call }) => (
 
 const Tools = ({ children }: { children: ComponentChildren }) => (
   <div class={css.tools}>
+    <Ping />
     {replay.value !== "off" && (
       <span class={css.replay} title={text.call.replayOn}>
         <Icon of={History} />

@@ -1,4 +1,5 @@
 import { preference } from "../state/call-preference";
+import { locks } from "../wire/secure";
 import type { Cue } from "./cue";
 import { playOnSpeaker } from "./speaker";
 
@@ -10,6 +11,12 @@ const melodies: Record<Cue, number[]> = {
   unmute: [440, 587],
   deafen: [392, 262],
   undeafen: [262, 392],
+  lost: [466, 330, 466, 330],
+  restored: [330, 494, 659, 988],
+  restricted: [698, 494, 349],
+  allowed: [349, 523, 698],
+  moved: [587, 880, 587],
+  end: [523, 392, 330, 262],
 };
 
 const noteSeconds = 0.7;
@@ -23,7 +30,6 @@ export const playTestSound = () => playNotes([523, 659, 784, 1047], 0.25);
 
 /** Plays notes on the chosen speaker, one every `beat` seconds. */
 async function playNotes(notes: number[], beat: number) {
-  if (!mayPlay()) return;
   const context = new AudioContext();
   const player = new Audio();
   const close = () => {
@@ -44,23 +50,27 @@ async function playNotes(notes: number[], beat: number) {
   for (const [i, note] of notes.entries()) playNote(volume, note, i * beat);
 }
 
-/** Browsers play no sound before the user has clicked or typed on the page, and log a warning. */
-const mayPlay = () => navigator.userActivation?.hasBeenActive;
-
-/** Plays two soft notes every two seconds until the returned function is called. */
-export function playRing(): () => void {
-  if (!mayPlay()) return () => undefined;
+/** Plays two soft notes every two seconds. Of the tabs that may play sound, only one does. */
+export async function playRing(ended: AbortSignal) {
   const context = new AudioContext();
+  const end = new Promise((resolve) => ended.addEventListener("abort", resolve));
   const play = () => {
     playNote(context.destination, 659, 0);
     playNote(context.destination, 880, 0.22);
   };
-  play();
-  const timer = setInterval(play, 2000);
-  return () => {
+  const repeat = async () => {
+    if (ended.aborted) return;
+    play();
+    const timer = setInterval(play, 2000);
+    await end;
     clearInterval(timer);
-    void context.close();
   };
+  // On a page that has just opened, a browser may hold the sound back until the user clicks or types.
+  const resume = () => context.resume().catch(() => undefined);
+  for (const input of ["click", "keydown"]) addEventListener(input, resume, { signal: ended });
+  await Promise.race([resume(), end]);
+  await (locks?.request("ringtone", repeat) ?? repeat());
+  await context.close();
 }
 
 /** Plays a note that starts after a delay in seconds and fades out. */
@@ -76,6 +86,3 @@ function playNote(output: AudioNode, frequency: number, delay: number) {
   oscillator.start(start);
   oscillator.stop(start + noteSeconds);
 }
-
-/** How long a call rings, in ms. */
-export const ringsForMs = 30_000;

@@ -1,8 +1,9 @@
-import { effect, signal } from "@preact/signals";
+import { effect } from "@preact/signals";
 import { call, callers } from "../state/call";
+import { callSignal } from "./resume";
 
 /** The IDs of the users whose shared screens the user watches. The client receives no others. */
-export const watched = signal<readonly string[]>([]);
+export const watched = callSignal<readonly string[]>("watched", []);
 
 export function watch(userId: string) {
   if (!watched.value.includes(userId)) watched.value = [...watched.value, userId];
@@ -26,10 +27,4 @@ effect(() => {
     clearTimeout(timer);
     expiries.delete(id);
   }
-});
-
-let lastCallId = call.peek()?.where.id;
-call.subscribe((current) => {
-  if (current?.where.id !== lastCallId) watched.value = [];
-  lastCallId = current?.where.id;
 });

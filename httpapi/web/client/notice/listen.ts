@@ -4,6 +4,7 @@ import { go } from "../state/route";
 import { on, onResync } from "../wire/connection";
 import { desktopNotifications, serviceWorker } from "../wire/secure";
 import { alertUser, closeRead } from "./alert";
+import { listenForCalls } from "./call";
 import { renewPush, unregister } from "./device";
 import { alertReviewer } from "./report";
 
@@ -13,6 +14,7 @@ export function listenForNotifications() {
     if (!notice.read && !isBeingRead(notice)) void alertUser(notice);
   });
   unreadItems.follow(() => void closeRead());
+  listenForCalls();
   on("reportsChanged", (change) => void alertReviewer(change));
   onResync(() => {
     // If this fails, the settings show whether push notifications are still on, and the next connection tries again.

@@ -1,3 +1,4 @@
+import { isInCall } from "../state/call";
 import { Failure, offline } from "../wire/failure";
 import { pendingWork } from "../wire/pending-work";
 
@@ -6,7 +7,7 @@ const newPageMs = 10_000;
 
 /**
  * Loads code on demand. After an upgrade the server has a newer version without this code. Then the page reloads,
- * which drafts and calls survive. Without a connection, loadCode fails.
+ * which drafts survive. In a call or without a connection, loadCode fails.
  */
 export const loadCode = <T>(load: () => Promise<T>) => pendingWork.track(loadOrReload(load));
 
@@ -20,7 +21,7 @@ async function loadOrReload<T>(load: () => Promise<T>): Promise<T> {
   try {
     return await load(); // the server may have come back just now
   } catch {
-    if (performance.now() < newPageMs)
+    if (performance.now() < newPageMs || isInCall.peek())
       throw new Failure("new_version", 0, "The server has a newer version of the client.");
     location.reload();
     return new Promise(() => undefined);

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { isInCall } from "../state/call";
 import { text } from "../text";
 import type { Failure } from "../wire/failure";
 import { Boundary } from "./boundary";
@@ -38,19 +39,24 @@ export function onDemand<P extends object>(load: () => Promise<ComponentType<P>>
   };
 }
 
+export const newVersionNote = () => (isInCall.value ? text.trouble.newVersionInCall : text.trouble.newVersion);
+
+const GoBack = () => history.length > 1 && <Button onClick={() => history.back()}>{text.trouble.goBack}</Button>;
+
 function Unavailable({ failure }: { failure: Failure }) {
   if (failure.code !== "offline")
     return (
       <Centered>
-        <p>{text.trouble.newVersion}</p>
+        <p>{newVersionNote()}</p>
         <Button onClick={() => location.reload()}>{text.trouble.reload}</Button>
+        <GoBack />
       </Centered>
     );
   return (
     <Centered>
       <h1>{navigator.onLine ? text.trouble.noAnswer : text.trouble.offline}</h1>
       <p role="status">{text.trouble.unreachable}</p>
-      {history.length > 1 && <Button onClick={() => history.back()}>{text.trouble.goBack}</Button>}
+      <GoBack />
     </Centered>
   );
 }

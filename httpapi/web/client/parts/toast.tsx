@@ -21,11 +21,24 @@ const close = (id: number) => {
   toasts.value = toasts.value.filter((toast) => toast.id !== id);
 };
 
+function open(message: string, isError: boolean) {
+  toasts.value = [...toasts.value, { id: ++lastId, message, isError }];
+  return lastId;
+}
+
 /** Shows a short message for a few seconds. */
 export function toast(message: string, kind: "info" | "error" = "info") {
-  const id = ++lastId;
-  toasts.value = [...toasts.value, { id, message, isError: kind === "error" }];
-  setTimeout(close, durationMs, id);
+  setTimeout(close, durationMs, open(message, kind === "error"));
+}
+
+/** Like `toast`, but it waits for a user who is in another app. Returns a function that closes it. */
+export function toastUntilSeen(message: string) {
+  toasts.value = toasts.value.filter((earlier) => earlier.message !== message);
+  const id = open(message, false);
+  const closeSoon = () => setTimeout(close, durationMs, id);
+  if (document.hasFocus()) closeSoon();
+  else addEventListener("focus", closeSoon, { once: true });
+  return () => close(id);
 }
 
 /** Shows why something did not work. Use it as `.catch(toastFailure)`. */

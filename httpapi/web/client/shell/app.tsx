@@ -1,5 +1,5 @@
 import { Menu } from "lucide";
-import { CallStrip, SelfView, Stage } from "../call/current";
+import { CallStrip, InterruptedShareBar, SelfView, Stage } from "../call/current";
 import { Chat } from "../chat/chat";
 import { ConnectionBar, Starting, Unreachable } from "../chat/trouble";
 import { UnsentBar } from "../chat/unsent";
@@ -118,6 +118,7 @@ function LoggedIn() {
           <RetentionBar />
           {currentOffer.value && <OfferBar />}
           {call.value && <CallStrip />}
+          {call.value && <InterruptedShareBar />}
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}
           <UpdateBar />
           <UnsentBar />

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { cacheClient, markCacheOutdated } from "../offline/client-cache";
 import { Button } from "../parts/button";
+import { newVersionNote } from "../parts/on-demand";
 import * as css from "../settings/bar.module.css";
 import { call } from "../state/call";
 import { recordings } from "../state/capture";
@@ -59,7 +60,7 @@ onInitialData(({ version }) => {
 export const UpdateBar = () =>
   isOutdated.value && (
     <div class={`${css.bar} ${css.permanent}`}>
-      <p role="status">{text.trouble.newVersion}</p>
+      <p role="status">{newVersionNote()}</p>
       <Button size="small" onClick={() => location.reload()}>
         {text.trouble.reload}
       </Button>

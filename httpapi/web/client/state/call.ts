@@ -1,4 +1,4 @@
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import type { LocalVideoTrack, RemoteVideoTrack } from "livekit-client";
 import { mediaDevices } from "../wire/secure";
 import type { Action } from "../wire/types";
@@ -64,13 +64,13 @@ addEventListener("storage", ({ key }) => {
   if (key === "muted" && localStorage.getItem(key) === (muted.value ? "no" : "yes")) toggleMuted();
 });
 
-let mutedBeforeDeafening = false;
+export const mutedBeforeDeafening = signal(false);
 
 /** Starts or ends deafening: the user hears nobody, and nobody hears him. */
 export function toggleDeafened() {
-  if (!deafened.value) mutedBeforeDeafening = muted.value;
+  if (!deafened.value) mutedBeforeDeafening.value = muted.value;
   deafened.value = !deafened.value;
-  muted.value = deafened.value || mutedBeforeDeafening;
+  muted.value = deafened.value || mutedBeforeDeafening.value;
 }
 
 /** Whether the user lacks a permission in the voice channel of their call. In direct messages everything is allowed. */
@@ -84,3 +84,6 @@ export const canShareScreen = !!mediaDevices && "getDisplayMedia" in mediaDevice
 
 /** The user's own entry in `callers`, while he is in a call. */
 export const ownCaller = () => callers.value.at(-1);
+
+/** Whether a reload would interrupt a call. One that is still connecting loses nothing, and may need the newer code. */
+export const isInCall = computed(() => !!call.value && call.value.state !== "connecting");

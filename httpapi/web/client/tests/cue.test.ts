@@ -2,10 +2,13 @@ import "./browser";
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import { type Cue, watchCues } from "../call/cue";
-import { type Call, type Caller, call, callers, toggleDeafened, toggleMuted } from "../state/call";
+import { type Call, type Caller, call, callers, silenced, toggleDeafened, toggleMuted } from "../state/call";
 
 const become = (state?: Call["state"]) => () => {
   call.value = state && { where: { kind: "channel", id: "c" }, since: 0, state };
+};
+const silence = (is: boolean) => () => {
+  silenced.value = is;
 };
 /** Each letter is a caller. */
 const present = (ids: string) => () => {
@@ -27,11 +30,14 @@ test("a call makes one sound for each change", async () => {
     ["deafening", [toggleDeafened], ["deafen"]],
     ["one leaves unheard", [present("abcd")], []],
     ["undeafening", [toggleDeafened], ["undeafen"]],
-    ["the server restarts", [present("a"), become("lost")], []],
-    ["reconnecting", [become("connected"), present("ab")], []],
+    ["a moderator mutes", [silence(true)], ["restricted"]],
+    ["a moderator unmutes", [toggleMuted, silence(false)], ["allowed"]],
+    ["a short drop", [become("lost"), become("connected")], []],
+    ["the server restarts", [present("a"), become("lost")], ["lost"]],
+    ["reconnecting", [become("connected"), present("ab")], ["restored"]],
     ["the others return", [present("abcd")], []],
     ["one joins later", [() => mock.timers.tick(10_000), present("abcde")], ["join"]],
-    ["leaving", [become(), present("")], ["leave"]],
+    ["leaving", [become(), present("")], ["end"]],
   ];
   for (const [name, steps, want] of story) {
     for (const step of steps) step();

@@ -7,6 +7,7 @@ import { disablePush, enablePush, renewPush } from "../notice/device";
 import { renewAccessToken, setAccessToken } from "../wire/access";
 import { connect, disconnect } from "../wire/connection";
 import { forgetRetryKey } from "../wire/retry-key";
+import { serviceWorker } from "../wire/secure";
 
 /** The server's key, and the endpoints that it sends to. */
 const server = { publicKey: "-_8A", endpoints: new Set<string>() };
@@ -105,6 +106,24 @@ test("the worker shows one notification for each conversation", async () => {
     [...showing].map(({ title }) => title),
     ["b", "a (2)"],
   );
+});
+
+test("a push for a call alerts unless a page has shown that call", async () => {
+  const data = { json: () => ({ title: "push", tag: "call-g-1", data: { type: "CALL", directMessageGroupId: "g" } }) };
+  const registration = await serviceWorker?.ready;
+  for (const [ringsUntil, want] of [
+    [Date.now() + 60_000, ["page", true]],
+    [Date.now() - 1, ["push", false]],
+    [undefined, ["push", false]],
+  ]) {
+    showing.clear();
+    await registration?.showNotification("page", { tag: "call-g", data: { ringsUntil } });
+    await new Promise((waitUntil) => workerHandlers.get("push")?.({ data, waitUntil }));
+    assert.deepEqual(
+      [...showing].flatMap(({ title, silent }) => [title, silent]),
+      want,
+    );
+  }
 });
 
 test("a click on a notification goes to a tab with the chat, or else to a new one", async () => {

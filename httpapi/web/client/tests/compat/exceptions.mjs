@@ -41,6 +41,7 @@ export const exceptions = [
       "api.CanvasRenderingContext2D.imageSmoothingQuality",
       "api.HTMLElement.focus.options_preventScroll_parameter",
       "api.ServiceWorkerRegistration.showNotification.options_badge_parameter",
+      "api.ServiceWorkerRegistration.showNotification.options_requireInteraction_parameter",
       "api.Window.devicePixelRatio",
     ],
   },

@@ -49,5 +49,6 @@ export const trouble: Texts["trouble"] = {
   tooManyFor: (minutes) => `Zu viele Versuche. Warte ${minutes === 1 ? "eine Minute" : `${minutes} Minuten`}.`,
   unknown: "Das hat nicht geklappt.",
   newVersion: "Diese Seite ist von einer älteren Version.",
+  newVersionInCall: "Diese Seite ist von einer älteren Version. Neuladen unterbricht deinen Anruf kurz.",
   reload: "Neu laden",
 };

@@ -47,5 +47,6 @@ export const trouble = {
     `Too many attempts. Try again in ${minutes === 1 ? "a minute" : `${minutes} minutes`}.`,
   unknown: "Something went wrong.",
   newVersion: "A new version is available.",
+  newVersionInCall: "A new version is available. Reloading will briefly interrupt your call.",
   reload: "Reload",
 };
