@@ -21,6 +21,7 @@ services:
     environment:
       ROOKERY_PUBLIC_URL: ${PUBLIC_URL:-}
       ROOKERY_MEDIA_ADDRESS: ${MEDIA_ADDRESS:-}
+      ROOKERY_MEDIA_LAN_ADDRESS: ${MEDIA_LAN_ADDRESS:-}
       ROOKERY_MEDIA_UDP_PORT: 7882
       ROOKERY_MEDIA_TCP_PORT: ${MEDIA_TCP_PORT:-7881}
       TRUST_PROXY: uniquelocal # private addresses, where Docker and Podman put the proxy

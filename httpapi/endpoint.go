@@ -117,6 +117,8 @@ func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 		// These replies contain the URL for voice and video, a webhook or a redirect. The operation may derive it from Origin, which is this
 		// server's address as the client sees it.
 		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.Caller.Address, Agent: x.Caller.Agent, Origin: s.origin(x.r)})
+	case &protocol.VoiceCheckAddress.Operation:
+		ctx = protocol.WithPeer(ctx, protocol.Peer{UsesCDN: usesCDN(x.r.Header)})
 	case &protocol.DoctorRun.Operation:
 		ctx = protocol.WithPeer(ctx, protocol.Peer{ProxyWarning: proxyWarning(x.r.Header, x.address, s.origin(x.r))})
 	}

@@ -18,8 +18,7 @@ func proxyWarning(h http.Header, client netip.Addr, origin string) *protocol.Pro
 		forwarded = append(forwarded, parseForwarded(item))
 	}
 	// The outermost proxy knows best: a CDN, then whichever has begun X-Forwarded-For.
-	byCDN := cmp.Or(h.Get("Cf-Connecting-Ip"), h.Get("True-Client-Ip"), h.Get("Fastly-Client-Ip"))
-	reported := cmp.Or(parseForwarded(byCDN), cmp.Or(forwarded...), parseForwarded(h.Get("X-Real-Ip")))
+	reported := cmp.Or(parseForwarded(addressFromCDN(h)), cmp.Or(forwarded...), parseForwarded(h.Get("X-Real-Ip")))
 	_, host, _ := strings.Cut(origin, "://")
 	hasProxy := cmp.Or(h.Get("Forwarded"), h.Get("Via"), h.Get("X-Forwarded-Proto"), h.Get("X-Forwarded-Host")) != "" ||
 		client.IsLoopback() && reachOfHost(host) != reachLoopback
@@ -32,4 +31,13 @@ func proxyWarning(h http.Header, client netip.Addr, origin string) *protocol.Pro
 		return &protocol.ProxyWarning{Cause: protocol.ProxyUntrusted, ReportedAddress: reported.String()}
 	}
 	return &protocol.ProxyWarning{Cause: protocol.ProxyNotForwarding, ReportedAddress: reported.String()}
+}
+
+func addressFromCDN(h http.Header) string {
+	return cmp.Or(h.Get("Cf-Connecting-Ip"), h.Get("True-Client-Ip"), h.Get("Fastly-Client-Ip"))
+}
+
+// usesCDN reports whether a request says that it has passed through a CDN. CDN-Loop is from RFC 8586.
+func usesCDN(h http.Header) bool {
+	return cmp.Or(addressFromCDN(h), h.Get("Cdn-Loop"), h.Get("X-Amz-Cf-Id")) != ""
 }

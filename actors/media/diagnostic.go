@@ -102,3 +102,8 @@ func (s *Servers) endTest(node, room string, user protocol.UserID) {
 		s.cfg.Log.Debug("could not end a connection test", "room", room, "error", err)
 	}
 }
+
+// CheckAddress compares this node's media address with the public URL. Call it only after Start.
+func (s *Servers) CheckAddress(ctx context.Context, usesCDN bool) protocol.MediaAddressCheck {
+	return s.OwnServer().CheckAddress(ctx, usesCDN)
+}

@@ -24,6 +24,8 @@ type Config struct {
 	Passwords Hasher
 	Log       *slog.Logger // nil: no logs
 
+	MaxVideoBitrate int // in bit/s; 0: no limit
+
 	Machine    func() protocol.Machine                // returns the load and the disks of this node
 	Files      protocol.FileSigner                    // signs links to files
 	Voice      Voice                                  // issues tokens for calls

@@ -33,6 +33,10 @@ func (voiceStub) StartConnectionTest(context.Context, protocol.UserID, int) (pro
 	return protocol.ConnectionTest{}, nil
 }
 
+func (voiceStub) CheckAddress(context.Context, bool) protocol.MediaAddressCheck {
+	return protocol.MediaAddressCheck{}
+}
+
 // newService returns a Service and the stub that receives its messages to actors. The database has only a community
 // and its channel, both with the id someUUID.
 func newService(t *testing.T) (*Service, *dispatchtest.Cluster) {

@@ -26,6 +26,7 @@ type Voice interface {
 	Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error)
 	// StartConnectionTest lets a user connect to the media server of a node. Nodes are numbered from 1.
 	StartConnectionTest(ctx context.Context, user protocol.UserID, node int) (protocol.ConnectionTest, error)
+	CheckAddress(ctx context.Context, usesCDN bool) protocol.MediaAddressCheck
 }
 
 func (s *Service) voiceInfo(c command[protocol.None]) (protocol.VoiceInfo, error) {
@@ -57,6 +58,7 @@ func (s *Service) voiceToken(
 	token, err := s.cfg.Voice.Token(room.String(), user.String(), name, grant, expires)
 	return protocol.VoiceToken{
 		Token: token, Identity: user, RoomID: room, URL: s.voiceURL(ctx), ExpiresAt: protocol.InstantOf(expires),
+		MaxVideoBitrate: s.cfg.MaxVideoBitrate,
 	}, err
 }
 

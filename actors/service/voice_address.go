@@ -4,6 +4,6 @@ import "github.com/rookery-chat/rookery/protocol"
 
 func init() { atEdge(protocol.VoiceCheckAddress, (*Service).checkMediaAddress) }
 
-func (s *Service) checkMediaAddress(command[protocol.None]) (protocol.MediaAddressCheck, error) {
-	return protocol.MediaAddressCheck{}, nil
+func (s *Service) checkMediaAddress(c command[protocol.None]) (protocol.MediaAddressCheck, error) {
+	return s.cfg.Voice.CheckAddress(c, protocol.PeerOf(c).UsesCDN), nil
 }

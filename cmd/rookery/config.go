@@ -69,6 +69,8 @@ type config struct {
 	livekitKey         string
 	livekitSecret      string
 	mediaAddress       string
+	mediaLANAddress    string
+	maxVideoKbps       int
 	mediaUDP           int           // port
 	mediaTCP           int           // port
 	mediaTURN          string        // on or off

@@ -81,7 +81,7 @@ func (s *server) greet(ctx context.Context, out io.Writer, addr net.Addr) {
 	if s.instanceInfo(ctx).NeedsSetup {
 		fmt.Fprintf(out, "  Create the first owner: open %s\n", s.setupLink(addr))
 	}
-	if paths := s.media.OwnServer().Paths(); paths.Address != nil && !paths.Address.IsLoopback() {
+	if paths := s.media.OwnServer().Paths(); paths.Host != "" && !net.ParseIP(paths.Host).IsLoopback() {
 		fmt.Fprintf(out, "  Calls use %s\n", paths)
 	}
 	fmt.Fprintf(out, "  Stop it with Ctrl-C\n\n")

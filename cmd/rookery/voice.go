@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/url"
 	"os"
+	"regexp"
 	"strconv"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/media/sfu"
 	"github.com/rookery-chat/rookery/actors/voiceroom"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
+	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 const (
@@ -23,7 +25,12 @@ const (
 	mediaKeyName = "rookery"
 	// mediaReportPath is where media servers report participants who join or leave.
 	mediaReportPath = "/api/livekit/webhook"
+	// The range of --max-video-bitrate. Clients also send small versions of each video, which take up to the lowest cap.
+	lowestVideoCap, highestVideoCap = 500, 100_000
 )
+
+// dnsNamePattern requires a letter at the start of the last label, so that a mistyped IP address is no name.
+var dnsNamePattern = regexp.MustCompile(`^([\w-]{1,63}\.)*[a-zA-Z][\w-]{0,62}\.?$`)
 
 // defineVoice defines the settings for calls. Each has a flag, an environment variable, a default (unless it is a secret)
 // and a help text. The help shows the words in backquotes as the flag's argument, as in "--livekit-url URL".
@@ -38,8 +45,10 @@ func (c *config) defineVoice(s *settings.Set) {
 		"LiveKit API `key` (default: generated for the built-in media server)")
 	s.Secret(&c.livekitSecret, "livekit-api-secret", "LIVEKIT_API_SECRET", "LiveKit API `secret`")
 	s.Text(&c.mediaAddress, "media-address", "ROOKERY_MEDIA_ADDRESS", "",
-		"`IP address` at which browsers reach this machine for voice "+
+		"`name or IP address` at which browsers reach this machine for voice "+
 			"(default: the --listen address, or this machine's first address)")
+	s.Text(&c.mediaLANAddress, "media-lan-address", "ROOKERY_MEDIA_LAN_ADDRESS", "",
+		"`IP address` of a container's host in the local network, for calls from that network")
 	s.Int(&c.mediaUDP, "media-udp-port", "ROOKERY_MEDIA_UDP_PORT", 0,
 		fmt.Sprintf("UDP `port` for voice; open it in your firewall; 0 uses %d, or a free port if that is taken",
 			sfu.DefaultUDPPort))
@@ -48,6 +57,8 @@ func (c *config) defineVoice(s *settings.Set) {
 			"-1 uses %d, or a free port if that is taken", sfu.DefaultTCPPort))
 	s.OnOff(&c.mediaTURN, "media-turn", "ROOKERY_MEDIA_TURN", "on",
 		"`on or off`: relay calls through the built-in HTTPS port (TURN) for clients that can reach no other port")
+	s.Int(&c.maxVideoKbps, "max-video-bitrate", "ROOKERY_MAX_VIDEO_BITRATE", 0,
+		"`kbit/s` to which the web client limits each camera and screen share; 0 means no limit")
 	s.Duration(&c.voiceReconcile, "voice-reconcile-interval", "ROOKERY_VOICE_RECONCILE_INTERVAL",
 		voiceroom.DefaultReconcileInterval,
 		"`time` between checks of a call's participants against the media server, in case a webhook was lost",
@@ -55,8 +66,14 @@ func (c *config) defineVoice(s *settings.Set) {
 }
 
 func (c *config) checkVoice() error {
-	if c.mediaAddress != "" && net.ParseIP(c.mediaAddress) == nil {
-		return fmt.Errorf("--media-address %q is not an IP address", c.mediaAddress)
+	if name := c.mediaName(); name != "" && !dnsNamePattern.MatchString(name) {
+		return fmt.Errorf("--media-address %q is not an IP address or a DNS name", c.mediaAddress)
+	}
+	if c.mediaLANAddress != "" && !net.ParseIP(c.mediaLANAddress).IsGlobalUnicast() {
+		return fmt.Errorf("--media-lan-address %q is not an IP address that other machines can reach", c.mediaLANAddress)
+	}
+	if c.maxVideoKbps != 0 && (c.maxVideoKbps < lowestVideoCap || c.maxVideoKbps > highestVideoCap) {
+		return fmt.Errorf("--max-video-bitrate must be 0, or from %d to %d kbit/s", lowestVideoCap, highestVideoCap)
 	}
 	if c.mediaUDP < 0 || c.mediaUDP > 65535 {
 		return fmt.Errorf("--media-udp-port %d is not a port", c.mediaUDP)
@@ -124,18 +141,35 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 func (c *config) applyMediaPaths(media *sfu.Config) {
 	media.MediaAddress, media.UDPPort, media.TCPPort = c.mediaIP(), c.mediaUDP, c.mediaTCP
 	media.DisableTURN = c.mediaTURN != "on"
+	media.MediaName, media.LANAddress = c.mediaName(), net.ParseIP(c.mediaLANAddress)
+	public, err := url.Parse(c.publicURL)
+	if err != nil {
+		return
+	}
+	media.PublicHost = public.Hostname()
 	// The public port differs from that of --https-listen if a router or a container forwards it.
-	if public, err := url.Parse(c.publicURL); err == nil && c.https.enabled() {
+	if c.https.enabled() {
 		media.HTTPSHost = public.Hostname()
 		media.HTTPSPort, _ = strconv.Atoi(cmp.Or(public.Port(), "443")) // Parse accepts only digits
 	}
 }
 
+// mediaName returns --media-address if it needs a DNS lookup.
+func (c *config) mediaName() string {
+	if c.mediaAddress == "localhost" || net.ParseIP(c.mediaAddress) != nil {
+		return ""
+	}
+	return names.ASCIIHost(c.mediaAddress)
+}
+
 // mediaIP returns the IP address to which browsers send voice and video. It prefers --media-address, then the address at
-// which the server listens for clients, then the first IPv4 address of this machine.
+// which the server listens for clients, then the first IPv4 address of this machine. It is nil for a name.
 func (c *config) mediaIP() net.IP {
-	if ip := net.ParseIP(c.mediaAddress); ip != nil {
-		return ip
+	if c.mediaAddress == "localhost" {
+		return net.IPv4(127, 0, 0, 1)
+	}
+	if c.mediaAddress != "" {
+		return net.ParseIP(c.mediaAddress)
 	}
 	address := c.listen
 	if c.https.enabled() {

@@ -108,9 +108,13 @@ func (s *Server) runChild(ctx context.Context) error {
 	go s.sendLeases(stdin)
 	bypassProxy(url) // LiveKit's client library must not use an HTTP proxy for this URL
 	err = awaitReachable(running, url)
+	paths := s.Paths()
+	if err == nil && paths.isBehindNAT {
+		url, err = s.startNATProxy(running, url)
+	}
 	if err == nil {
-		paths := s.Paths()
-		s.log.Info("LiveKit is running", "signalling", url, "udp", paths.UDPPort, "tcp", paths.TCPPort, "turn", paths.TURNPort, "media", paths.Address)
+		s.log.Info("LiveKit is running", "signalling", url, "udp", paths.UDPPort, "tcp", paths.TCPPort, "turn", paths.TURNPort,
+			"media", paths.Host)
 		s.setAPIURL(url)
 		<-running.Done()
 	}

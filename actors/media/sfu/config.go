@@ -29,8 +29,11 @@ type Config struct {
 	Command []string
 	// MediaAddress is the address to which browsers send media; nil: loopback, for browsers on this machine.
 	MediaAddress net.IP
-	UDPPort      int // receives media; 0: DefaultUDPPort, or any free port if that is in use
-	TCPPort      int // receives media from browsers that can't use UDP; 0: off; see also AutomaticPort
+	MediaName    string // a DNS name that replaces MediaAddress
+	LANAddress   net.IP // a second address for browsers, such as that of a container's host; may be nil
+	PublicHost   string // of the public URL; may be empty
+	UDPPort      int    // receives media; 0: DefaultUDPPort, or any free port if that is in use
+	TCPPort      int    // receives media from browsers that can't use UDP; 0: off; see also AutomaticPort
 	// HTTPSHost and HTTPSPort are where browsers reach the built-in HTTPS, which also serves TURN; 0: there is none.
 	HTTPSHost   string
 	HTTPSPort   int
@@ -89,7 +92,7 @@ const (
 // childConfig returns the configuration of a child as one line of JSON. LiveKit expects YAML, of which JSON is a subset.
 func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, error) {
 	type object map[string]any
-	// node_ip is the address that LiveKit announces to browsers. With use_external_ip, it would look one up instead.
+	// node_ip is the local address that TURN relays to. With use_external_ip, LiveKit would ask third parties for one.
 	rtc := object{"udp_port": paths.UDPPort, "tcp_port": paths.TCPPort, "node_ip": c.MediaAddress.String(), "use_external_ip": false}
 	onlyMedia, otherFamily := c.MediaAddress.String()+"/32", "::/0"
 	if c.MediaAddress.To4() == nil {
@@ -99,8 +102,13 @@ func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, err
 	case c.MediaAddress.IsLoopback(): // by default, LiveKit does not offer loopback addresses to browsers
 		rtc["enable_loopback_candidate"] = true
 		rtc["ips"] = object{"includes": []string{onlyMedia}}
-	case slices.ContainsFunc(localMediaIPs(c.MediaAddress), c.MediaAddress.Equal):
-		// Of several addresses, LiveKit answers on a random one, such as that of a container bridge.
+	case paths.isBehindNAT:
+		local := append(localMediaIPs(net.IPv4zero), localMediaIPs(net.IPv6zero)...)
+		if len(local) == 0 {
+			return nil, errors.New("this machine has no network address")
+		}
+		rtc["node_ip"], rtc["stun_servers"] = local[0].String(), []string{c.mediaHost()} // the child adds the port
+	default: // browsers need no other address, such as that of a container bridge
 		rtc["ips"] = object{"includes": []string{onlyMedia, otherFamily}}
 	}
 	conf := object{

@@ -19,6 +19,12 @@
 // Browsers try UDP, TCP and TURN at once, and use the best that works. The child also runs the TURN server, see package
 // turnrelay.
 //
+// # Behind NAT
+//
+// LiveKit can't change the address that it announces, and restarting it would interrupt every call. So it announces only the
+// machine's own addresses, which serve the LAN and TURN. A proxy in the parent (nat.go) adds the current public address to each
+// offer. It runs on the call's node, so the nodes that forward signaling needn't know that address.
+//
 // # Codecs
 //
 // Clients publish H.264, because it plays everywhere and can be recorded and cut without re-encoding. Some clients, such as

@@ -30,17 +30,19 @@ const (
 
 // Paths lists the ways in which browsers can exchange media with a child. The port of a path that is off is 0.
 type Paths struct {
-	Address          net.IP
+	Host             string // a DNS name or an IP address
 	UDPPort, TCPPort int
 	TURNHost         string
 	TURNPort         int
 
 	TCPOff, TURNOff OffReason
+
+	isBehindNAT bool
 }
 
 // String lists the ports for the operator.
 func (p Paths) String() string {
-	text := fmt.Sprintf("%s, UDP port %d", p.Address, p.UDPPort)
+	text := fmt.Sprintf("%s, UDP port %d", p.Host, p.UDPPort)
 	if p.TCPPort != 0 {
 		text += fmt.Sprintf(", TCP port %d", p.TCPPort)
 	}
@@ -70,7 +72,7 @@ func (s *Server) TURNAddress() string {
 
 // freePaths chooses the ports of the next child. It fails if a port that the operator has chosen is in use.
 func (c *Config) freePaths() (p Paths, err error) {
-	p.Address = c.MediaAddress
+	p.Host, p.isBehindNAT = c.mediaHost(), c.isBehindNAT()
 	switch {
 	case c.HTTPSPort == 0:
 		p.TURNOff = OffWithoutHTTPS
@@ -117,7 +119,7 @@ func localMediaIPs(media net.IP) (ips []net.IP) {
 			case !ok:
 			case n.IP.Equal(media):
 				return []net.IP{media}
-			case (n.IP.To4() == nil) == (media.To4() == nil) && (n.IP.To4() != nil || n.IP.IsGlobalUnicast()):
+			case isSameFamily(n.IP, media) && (n.IP.To4() != nil || n.IP.IsGlobalUnicast()):
 				ips = append(ips, n.IP)
 			}
 		}

@@ -4,6 +4,7 @@ package sfu
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"net"
@@ -60,7 +61,8 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	if err := conf.ValidateKeys(); err != nil { // LiveKit's API keys
 		return nil, fmt.Errorf("read the keys: %w", err)
 	}
-	stunSocket, stunAddress, err := openSTUN(conf.RTC.NodeIP.PrimaryIP())
+	localIP, natHost := conf.RTC.NodeIP.PrimaryIP(), cmp.Or(conf.RTC.STUNServers...) // see childConfig
+	stunSocket, stunAddress, err := openSTUN(cmp.Or(natHost, localIP))
 	if err != nil {
 		return nil, err
 	}
@@ -78,11 +80,15 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	if err := prometheus.Init(string(node.NodeID()), node.NodeType()); err != nil {
 		return nil, fmt.Errorf("start the metrics: %w", err)
 	}
+	if natHost != "" {
+		// LiveKit would announce node_ip in place of every address. A rule "external/local" leaves the others alone.
+		conf.RTC.NodeIP.V4, conf.RTC.NodeIP.V6 = localIP+"/"+localIP, ""
+	}
 	server, err := service.InitializeServer(conf, node)
 	if err != nil {
 		return nil, fmt.Errorf("make the server: %w", err)
 	}
-	return server, startTURN(conf, server.RoomManager())
+	return server, startTURN(conf, net.ParseIP(localIP), server.RoomManager())
 }
 
 // restrictVP8 forbids VP8 to all clients that may publish H.264, see the package comment. It changes a global variable
@@ -121,17 +127,17 @@ func (m mayPublishH264) Match(client *livekit.ClientInfo) (bool, error) {
 	return true, nil
 }
 
-// openSTUN opens a UDP socket. Browsers that reach this machine at mediaIP reach the socket at the returned address.
-func openSTUN(mediaIP string) (socket net.PacketConn, address string, err error) {
-	bind := &net.UDPAddr{} // any free port, on all interfaces unless mediaIP is a loopback address
-	if ip := net.ParseIP(mediaIP); ip != nil && ip.IsLoopback() {
+// openSTUN opens a UDP socket. Browsers that reach this machine at host reach the socket at the returned address.
+func openSTUN(host string) (socket net.PacketConn, address string, err error) {
+	bind := &net.UDPAddr{} // any free port, on all interfaces unless host is a loopback address
+	if ip := net.ParseIP(host); ip != nil && ip.IsLoopback() {
 		bind.IP = ip
 	}
 	if socket, err = net.ListenUDP("udp", bind); err != nil {
 		return nil, "", fmt.Errorf("open a port for STUN: %w", err)
 	}
 	_, port, err := net.SplitHostPort(socket.LocalAddr().String())
-	return socket, net.JoinHostPort(mediaIP, port), err
+	return socket, net.JoinHostPort(host, port), err
 }
 
 // serveSTUN reports to browsers from which public address their packets arrive (RFC 8489), until the socket fails.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"net/http"
 	"sync"
 	"time"
@@ -15,6 +16,8 @@ import (
 type Server struct {
 	cfg Config
 	log *slog.Logger
+
+	mediaHost, publicHost *dnsName
 
 	needed     chan struct{}      // closed when somebody first needs the server; then the child starts
 	markNeeded func()             // closes needed
@@ -35,13 +38,23 @@ func Start(cfg Config) (*Server, error) {
 		return nil, err
 	}
 	cfg.SignalAddress, cfg.MediaAddress = orLoopback(cfg.SignalAddress), orLoopback(cfg.MediaAddress)
+	if cfg.MediaName != "" {
+		cfg.MediaAddress = net.IPv4zero // packets can arrive at any of the machine's addresses
+	}
 	s := &Server{
 		cfg: cfg, log: cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)),
+		mediaHost: newDNSName(cfg.mediaHost()), publicHost: newDNSName(cfg.PublicHost),
 		needed: make(chan struct{}), stopped: make(chan struct{}), childChanged: make(chan struct{}),
 	}
 	s.markNeeded = sync.OnceFunc(func() { close(s.needed) })
 	ctx, cancel := context.WithCancel(context.Background())
 	s.cancel = cancel
+	if cfg.PublicHost == cfg.MediaName { // two lookups could disagree
+		s.publicHost = s.mediaHost
+	}
+	if cfg.MediaName != "" {
+		go s.followMediaName(ctx)
+	}
 	if cfg.URL != "" || len(cfg.Command) == 0 { // an external server, or no server at all
 		s.markNeeded() // there is no child to start later, so IsIdle must return false
 		s.api = withHTTPScheme(cmp.Or(cfg.InternalURL, cfg.URL))

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"net/netip"
 	"strconv"
 
 	"github.com/livekit/livekit-server/pkg/config"
@@ -19,7 +18,7 @@ import (
 )
 
 // startTURN starts the TURN server that the configuration announces, if any. It runs until the process exits.
-func startTURN(conf *config.Config, rooms *service.RoomManager) error {
+func startTURN(conf *config.Config, localIP net.IP, rooms *service.RoomManager) error {
 	if len(conf.RTC.TURNServers) == 0 {
 		return nil
 	}
@@ -32,14 +31,9 @@ func startTURN(conf *config.Config, rooms *service.RoomManager) error {
 	for key, secret := range conf.Keys { // there is one
 		calls.api = lksdk.NewRoomServiceClient("http://"+withPort(int(conf.Port)), key, secret)
 	}
-	withMediaPort := func(ip net.IP) netip.AddrPort {
-		address, _ := netip.AddrFromSlice(ip)
-		return netip.AddrPortFrom(address.Unmap(), uint16(conf.RTC.UDPPort.Start))
-	}
-	media := net.ParseIP(conf.RTC.NodeIP.PrimaryIP())
-	server := &turnrelay.Server{Secret: turnrelay.Secret(conf.RTC.TURNServers[0].Secret), Public: withMediaPort(media), Watch: calls.watch}
-	for _, ip := range localMediaIPs(media) {
-		server.Local = append(server.Local, withMediaPort(ip))
+	server := &turnrelay.Server{
+		Secret: turnrelay.Secret(conf.RTC.TURNServers[0].Secret), Watch: calls.watch,
+		Media: &net.UDPAddr{IP: localIP, Port: conf.RTC.UDPPort.Start},
 	}
 	go server.Serve(listener)
 	return nil

@@ -9,8 +9,8 @@
 // # Why not LiveKit's turn.enabled
 //
 // That setting runs the same library, pion/turn, but doesn't let us supply the relay's socket. LiveKit's socket sends to
-// every port of an allowed address, outlives the call, and can't reach the media server behind a NAT without
-// hairpinning. A filter in front could be bypassed, because LiveKit listens on the address from which it relays.
+// every port of an allowed address, and outlives the call. A filter in front could be bypassed, because LiveKit listens on
+// the address from which it relays.
 //
 // # Concurrency
 //

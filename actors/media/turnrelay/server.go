@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"net"
-	"net/netip"
 	"sync"
 	"time"
 
@@ -23,18 +22,15 @@ const (
 )
 
 var (
-	errOnlyUDP   = errors.New("only UDP is relayed")
-	errTooMany   = errors.New("too many allocations")
-	errNoAddress = errors.New("the media server listens on no address")
+	errOnlyUDP = errors.New("only UDP is relayed")
+	errTooMany = errors.New("too many allocations")
 )
 
 // Server is a TURN server whose only peer is one media server. All exported fields are required.
 type Server struct {
 	Secret Secret
-	// Public is the address that the media server announces to browsers.
-	Public netip.AddrPort
-	// Local lists the sockets of the media server that Public may stand for.
-	Local []netip.AddrPort
+	// Media is a local socket of the media server, which announces it to browsers. So relayed packets never leave the machine.
+	Media *net.UDPAddr
 	// Watch returns a channel that is closed when a participant leaves, or an error if they are in no call.
 	Watch func(ctx context.Context, participant string) (left <-chan struct{}, err error)
 
@@ -61,8 +57,7 @@ func (s *Server) Serve(l net.Listener) {
 // That server ends when a read fails.
 func (s *Server) startSession(conn net.Conn) error {
 	_ = conn.SetDeadline(time.Now().Add(allocateTimeout))
-	public := net.UDPAddrFromAddrPort(s.Public)
-	c := &session{Conn: conn, server: s, reader: bufio.NewReader(conn), public: public}
+	c := &session{Conn: conn, server: s, reader: bufio.NewReader(conn)}
 	_, err := turn.NewServer(turn.ServerConfig{
 		Realm: realm, InboundMTU: maxFrame, LoggerFactory: &logging.DefaultLoggerFactory{Writer: io.Discard},
 		AuthHandler: func(r *turn.RequestAttributes) (string, []byte, bool) {
@@ -70,7 +65,7 @@ func (s *Server) startSession(conn net.Conn) error {
 		},
 		PacketConnConfigs: []turn.PacketConnConfig{{
 			PacketConn: c, RelayAddressGenerator: c,
-			PermissionHandler: func(_ net.Addr, peer net.IP) bool { return peer.Equal(public.IP) }, // mediaSocket checks the port
+			PermissionHandler: func(_ net.Addr, peer net.IP) bool { return peer.Equal(s.Media.IP) }, // mediaSocket checks the port
 		}},
 	})
 	return err
@@ -103,21 +98,20 @@ type session struct {
 	net.Conn
 	server   *Server
 	reader   *bufio.Reader
-	public   *net.UDPAddr
 	hasAsked bool // for an allocation; a connection gets one attempt
 }
 
 // LocalAddr determines the address family of the allocation.
-func (c *session) LocalAddr() net.Addr { return c.public }
+func (c *session) LocalAddr() net.Addr { return c.server.Media }
 
-// ReadFrom reports the public address as the sender, which the client gets back as its mapped address. The real
+// ReadFrom reports the media server as the sender, which the client gets back as its mapped address. The real
 // sender is a node, often at a loopback address, which clients may reject.
 func (c *session) ReadFrom(buf []byte) (int, net.Addr, error) {
 	n, err := readFrame(c.reader, buf)
 	if err != nil {
 		_ = c.Close()
 	}
-	return n, c.public, err
+	return n, c.server.Media, err
 }
 
 func (c *session) WriteTo(frame []byte, _ net.Addr) (int, error) { return c.Write(frame) }
@@ -134,7 +128,7 @@ func (c *session) AllocatePacketConn(request turn.AllocateListenerConfig) (net.P
 	if err != nil {
 		return nil, nil, err
 	}
-	socket, err := openMediaSocket(c.public, c.server.Local)
+	socket, err := openMediaSocket(c.server.Media)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -60,11 +60,11 @@ func (p peer) expect(t *testing.T, want string) (sender netip.AddrPort) {
 	return sender
 }
 
-// scene is a Server behind a NAT, with a call that only ada is in. The media server answers on the second of its sockets.
+// scene is a Server with a call that only ada is in.
 type scene struct {
-	address               string
-	public, silent, media peer
-	leave                 func()
+	address string
+	media   peer
+	leave   func()
 }
 
 func newScene(t *testing.T) *scene {
@@ -73,9 +73,9 @@ func newScene(t *testing.T) *scene {
 	must(t, err)
 	t.Cleanup(func() { _ = l.Close() })
 	call, leave := context.WithCancel(t.Context())
-	s := &scene{l.Addr().String(), newPeer(t, "127.0.0.1"), newPeer(t, "127.0.0.1"), newPeer(t, "127.0.0.1"), leave}
+	s := &scene{l.Addr().String(), newPeer(t, "127.0.0.1"), leave}
 	server := &Server{
-		Secret: testSecret, Public: s.public.address(), Local: []netip.AddrPort{s.silent.address(), s.media.address()},
+		Secret: testSecret, Media: net.UDPAddrFromAddrPort(s.media.address()),
 		Watch: func(_ context.Context, participant string) (<-chan struct{}, error) {
 			if participant != "ada" {
 				return nil, errors.New("in no call")
@@ -132,7 +132,7 @@ func (c *client) send(text string, to peer) {
 func TestRelaysOnlyToMediaServer(t *testing.T) {
 	s := newScene(t)
 	c, otherPort, otherHost := s.connect(t), newPeer(t, "127.0.0.1"), newPeer(t, "127.0.0.2")
-	if !c.ask(stun.MethodAllocate, overUDP) || !c.ask(stun.MethodCreatePermission, s.public) {
+	if !c.ask(stun.MethodAllocate, overUDP) || !c.ask(stun.MethodCreatePermission, s.media) {
 		t.Fatal("a participant was refused")
 	}
 	if c.ask(stun.MethodCreatePermission, otherHost) {
@@ -143,8 +143,7 @@ func TestRelaysOnlyToMediaServer(t *testing.T) {
 	c.ask(stun.MethodChannelBind, otherPort, stun.RawAttribute{Type: stun.AttrChannelNumber, Value: []byte{0x40, 0, 0, 0}})
 	_, err := io.WriteString(c, "\x40\x00\x00\x04leak")
 	must(t, err)
-	c.send("ping", s.public)
-	s.silent.expect(t, "ping")
+	c.send("ping", s.media)
 	relay := s.media.expect(t, "ping")
 
 	otherPort.send(t, "noise", relay)
@@ -153,13 +152,13 @@ func TestRelaysOnlyToMediaServer(t *testing.T) {
 	must(t, err)
 	var sender stun.XORMappedAddress
 	must(t, sender.GetFromAs(answer, stun.AttrXORPeerAddress))
-	if data, _ := answer.Get(stun.AttrData); string(data) != "pong" || sender.String() != s.public.address().String() {
+	if data, _ := answer.Get(stun.AttrData); string(data) != "pong" || sender.String() != s.media.address().String() {
 		t.Errorf("received %q from %s", data, sender)
 	}
 
-	c.send("media", s.public)
+	c.send("media", s.media)
 	s.media.expect(t, "media")
-	for _, p := range []peer{otherPort, otherHost, s.public, s.silent} {
+	for _, p := range []peer{otherPort, otherHost} {
 		s.media.send(t, "nothing before this", p.address())
 		p.expect(t, "nothing before this")
 	}

@@ -3,10 +3,7 @@ package turnrelay
 import (
 	"errors"
 	"net"
-	"net/netip"
-	"slices"
 	"sync"
-	"sync/atomic"
 )
 
 // socketBuffer holds the burst of a key frame while the client's connection is busy. The system may grant less.
@@ -14,54 +11,40 @@ const socketBuffer = 1 << 20 // bytes
 
 var errPeer = errors.New("the peer is not the media server")
 
-// mediaSocket is the UDP socket of an allocation. It exchanges packets only with the media server, and translates
-// between that server's public and local address, so that packets never leave the machine.
+// mediaSocket is the UDP socket of an allocation. It exchanges packets only with the media server.
 type mediaSocket struct {
 	*net.UDPConn
-	public *net.UDPAddr
-	// On a machine with several addresses, LiveKit answers on only one of them, and doesn't say which. So packets go
-	// to all of them until one has answered.
-	local atomic.Pointer[[]netip.AddrPort]
+	media *net.UDPAddr
 
 	closed    chan struct{}
 	closeOnce sync.Once
 }
 
-func openMediaSocket(public *net.UDPAddr, local []netip.AddrPort) (*mediaSocket, error) {
-	if len(local) == 0 {
-		return nil, errNoAddress
-	}
-	conn, err := net.ListenUDP("udp", &net.UDPAddr{IP: local[0].Addr().AsSlice()})
+func openMediaSocket(media *net.UDPAddr) (*mediaSocket, error) {
+	conn, err := net.ListenUDP("udp", &net.UDPAddr{IP: media.IP})
 	if err != nil {
 		return nil, err
 	}
 	_ = conn.SetReadBuffer(socketBuffer)
-	s := &mediaSocket{UDPConn: conn, public: public, closed: make(chan struct{})}
-	s.local.Store(&local)
-	return s, nil
+	return &mediaSocket{UDPConn: conn, media: media, closed: make(chan struct{})}, nil
 }
 
-func (s *mediaSocket) WriteTo(packet []byte, peer net.Addr) (n int, err error) {
-	if to, ok := peer.(*net.UDPAddr); !ok || to.Port != s.public.Port || !to.IP.Equal(s.public.IP) {
+func (s *mediaSocket) isMediaServer(peer net.Addr) bool {
+	address, ok := peer.(*net.UDPAddr)
+	return ok && address.Port == s.media.Port && address.IP.Equal(s.media.IP)
+}
+
+func (s *mediaSocket) WriteTo(packet []byte, peer net.Addr) (int, error) {
+	if !s.isMediaServer(peer) {
 		return 0, errPeer
 	}
-	for _, address := range *s.local.Load() {
-		n, err = s.WriteToUDPAddrPort(packet, address)
-	}
-	return n, err
+	return s.UDPConn.WriteTo(packet, peer)
 }
 
 func (s *mediaSocket) ReadFrom(buf []byte) (int, net.Addr, error) {
 	for {
-		n, sender, err := s.ReadFromUDPAddrPort(buf)
-		if err != nil {
-			return 0, nil, err
-		}
-		if local := *s.local.Load(); slices.Contains(local, sender) {
-			if len(local) > 1 {
-				s.local.Store(&[]netip.AddrPort{sender})
-			}
-			return n, s.public, nil
+		if n, sender, err := s.UDPConn.ReadFrom(buf); err != nil || s.isMediaServer(sender) {
+			return n, sender, err
 		}
 	}
 }

@@ -117,5 +117,22 @@ func (e *examination) checkVoice(ctx context.Context) {
 			return
 		}
 		e.ok(subject, "the media server runs; check its ports from outside with the connection test in the web client")
+		e.checkMediaAddress(ctx)
+	}
+}
+
+// checkMediaAddress only notes a private or different address, because a VPN or a CDN can make it right.
+func (e *examination) checkMediaAddress(ctx context.Context) {
+	const subject = "voice"
+	check, _ := call(ctx, e.server, protocol.VoiceCheckAddress, protocol.None{}) // an older server has no such check
+	switch check.Warning {
+	case protocol.MediaAddressUnresolved:
+		e.problem(subject, "check the name and this machine's DNS server", "--media-address %s can't be resolved", check.Host)
+	case protocol.MediaAddressPrivate:
+		e.note(subject, "for calls from the internet, set --media-address to a name that this machine resolves to its public address",
+			"calls use the private address %s", check.Address)
+	case protocol.MediaAddressMismatch:
+		e.note(subject, "nothing, if the URL leads to a CDN or proxy; otherwise set --media-address to a name that follows your address",
+			"calls use %s, but the public URL leads to %s", check.Address, check.URLAddress)
 	}
 }

@@ -46,14 +46,20 @@ func StartBehindFirewall(t testing.TB, args ...string) (*Server, *Firewall) {
 		"--domain", insecureHost, "--tls-cert", certificate, "--tls-key", certificate,
 		"--voice", "on", "--media-address", PublicAddress,
 	}, args...))
-	s.URL, s.binary = "https://"+insecureHost, inside.Wrap(t, s.binary)
-	s.Launch(t)
-
-	browser := startBrowser(outside.Wrap(t, testenv.Chromium(t)), chromedp.Flag("ignore-certificate-errors", true),
-		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+" "+PublicAddress))
-	t.Cleanup(func() { _ = chromedp.Cancel(browser) })
-	s.browser = func(testing.TB) context.Context { return browser }
+	s.URL, s.browser = "https://"+insecureHost, browserIn(t, outside, PublicAddress)
+	var names DNS
+	names.Answer(PublicAddress)
+	names.launch(t, s, inside)
 	return s, firewall
+}
+
+// browserIn starts a browser in a namespace, from which it reaches the server at this address.
+func browserIn(t testing.TB, n netns.Namespace, serverAddress string) func(testing.TB) context.Context {
+	t.Helper()
+	browser := startBrowser(n.Wrap(t, testenv.Chromium(t)), chromedp.Flag("ignore-certificate-errors", true),
+		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+"* "+serverAddress)) // WebRTC looks names up with a final dot
+	t.Cleanup(func() { _ = chromedp.Cancel(browser) })
+	return func(testing.TB) context.Context { return browser }
 }
 
 // Allow opens these ports of the server, such as "udp 7882". The firewall silently drops all other packets, in both

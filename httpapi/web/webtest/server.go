@@ -82,9 +82,9 @@ func StartInsecure(t testing.TB, args ...string) *Server {
 }
 
 // StartWithCalls starts a server with a media server. Each Person of this server can send sound and video.
-func StartWithCalls(t testing.TB) *Server {
+func StartWithCalls(t testing.TB, args ...string) *Server {
 	t.Helper()
-	s := Start(t, "--voice", "on", "--media-address", "127.0.0.1")
+	s := Start(t, append([]string{"--voice", "on", "--media-address", "127.0.0.1"}, args...)...)
 	s.browser = fullBrowser // calls need the full Chromium; the default is its lighter variant, the headless shell
 	return s
 }

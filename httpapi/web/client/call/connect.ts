@@ -1,4 +1,6 @@
 import { isBrowserSupported, type Room, type RoomConnectOptions, RoomEvent, setLogLevel } from "livekit-client";
+import { checkMediaAddress } from "../state/media-address";
+import type { MediaAddressCheck } from "../wire/types";
 import { ConnectFailure, diagnoseMedia, diagnoseSignaling, type Endpoint, endpointOfCandidate } from "./diagnosis";
 
 setLogLevel("silent"); // the client shows errors itself, and the library would log URLs that contain tokens
@@ -41,12 +43,20 @@ export async function connectRoom(
   try {
     await room.connect(url, access.token, options);
   } catch {
-    throw hasSignaling ? diagnoseMedia(endpoints, new URL(url).hostname) : await diagnoseSignaling(url, access.token);
+    if (!hasSignaling) throw await diagnoseSignaling(url, access.token);
+    throw diagnoseMedia(endpoints, new URL(url).hostname, await addressCheckIfAvailable());
   } finally {
     connecting.delete(room);
     room.off(RoomEvent.SignalConnected, watchCandidates);
   }
 }
+
+/** The network may be down, and the failure must not wait for it. */
+const addressCheckIfAvailable = () =>
+  new Promise<MediaAddressCheck | undefined>((resolve) => {
+    setTimeout(resolve, 5000);
+    checkMediaAddress().then(resolve, () => resolve(undefined));
+  });
 
 /** Some extensions that turn WebRTC off leave its class in place, and make the constructor fail. */
 function hasWebRTC() {

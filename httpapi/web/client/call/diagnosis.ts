@@ -1,9 +1,10 @@
 import { isLocalLink } from "../parts/local-link";
+import type { MediaAddressCheck } from "../wire/types";
 
 /** Why signaling, the WebSocket over which a call is set up, doesn't connect. */
 export type SignalingProblem = "mediaServerDown" | "webSocketBlocked" | "refused" | "unreachable";
 /** Why no audio gets through although signaling works. */
-export type MediaProblem = "loopbackAddress" | "privateAddress" | "mediaBlocked";
+export type MediaProblem = "loopbackAddress" | "privateAddress" | "wrongAddress" | "mediaBlocked";
 export type Problem = "noWebRTC" | SignalingProblem | MediaProblem;
 
 /** An address at which the media server says that it can be reached. */
@@ -51,8 +52,13 @@ const isPrivate = (address: string) =>
   /^(f[cd]..|fe80):/i.test(address);
 
 /** Explains why a browser reaches none of the endpoints, although signaling with `signalingHost` works. */
-export function diagnoseMedia(endpoints: Endpoint[], signalingHost: string): ConnectFailure {
+export function diagnoseMedia(endpoints: Endpoint[], signalingHost: string, check?: MediaAddressCheck): ConnectFailure {
   const hosts = endpoints.map(({ host }) => host);
+  // In a cluster, the check may be about another node than the call's.
+  if (check?.warning && (!check.address || hosts.includes(check.address))) {
+    if (check.warning !== "PRIVATE") return new ConnectFailure("wrongAddress", check.host);
+    if (bracketed(check.address) !== signalingHost) return new ConnectFailure("privateAddress", check.address);
+  }
   const routable = hosts.find((host) =>
     isLoopback(host) ? isLoopback(signalingHost) : !isPrivate(host) || bracketed(host) === signalingHost,
   );

@@ -28,7 +28,8 @@ import { hintChanges } from "./hint";
 import { applyVolumes, setAmplifierOutput } from "./loudness";
 import { ownMetadata } from "./metadata";
 import { publishMicrophone } from "./microphone";
-import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
+import { isSilent, reconnectPolicy, reconnectWhenSilent } from "./reconnect";
+import { capVideo, followStreamQuality, screenOf, toggleScreenOf } from "./screen";
 import { watchSoundPlayers } from "./soundboard-activity";
 import { connectSoundboard } from "./soundboard-player";
 import { keepSubscribed } from "./subscription";
@@ -49,8 +50,7 @@ export async function joinRoom(where: Conversation) {
     disconnectOnPageLeave: false, // it would also disconnect for a download, or a reload that the user cancels
     videoCaptureDefaults: { deviceId: videoinput },
     audioOutput: { deviceId: audiooutput },
-    // The client reconnects until the user leaves, because a server that restarts restores its calls.
-    reconnectPolicy: { nextRetryDelayInMs: ({ retryCount }) => Math.min(5000, 250 * 2 ** retryCount) },
+    reconnectPolicy,
   });
   currentRoom = newRoom;
   watchRoom(newRoom, where);
@@ -85,10 +85,11 @@ const closePictureInPicture = () => document.exitPictureInPicture().catch(() => 
 /** Gets a token from the server, connects to the media server and applies the user's choices. */
 async function connect(room: Room, where: Conversation) {
   const payload = { roomId: where.id, identity: "me" }; // the server replaces the identity
-  const { token, url } = await (where.kind === "channel"
+  const { token, url, maxVideoBitrate } = await (where.kind === "channel"
     ? read("voice.token", payload)
     : read("voice.tokenGroup", payload));
   if (currentRoom !== room) return;
+  capVideo(room, maxVideoBitrate);
   await connectRoom(room, { url, token }, { autoSubscribe: false }).catch(async (failure) => {
     // The media server gives no reason. Asking again does, for example if someone else has just filled the channel.
     if (failure.problem === "refused" && where.kind === "channel") await read("voice.token", payload);
@@ -134,6 +135,7 @@ function applyChoices(room: Room, where: Conversation) {
     keepSubscribed(room),
     connectSoundboard(room),
     followStreamQuality(me),
+    reconnectWhenSilent(room, (state) => setState(room, state)),
     effect(() => {
       callers.value; // runs the effect again when somebody joins
       for (const participant of room.remoteParticipants.values()) applyVolumes(participant);
@@ -206,7 +208,7 @@ function watchRoom(room: Room, where: Conversation) {
   room.on(RoomEvent.SignalReconnecting, () => setState(room, "lost"));
   room.on(RoomEvent.Reconnecting, () => setState(room, "lost"));
   room.on(RoomEvent.Reconnected, () => {
-    setState(room, "connected");
+    if (!isSilent(room)) setState(room, "connected");
     refreshMembers(where);
   });
   room.on(RoomEvent.Disconnected, (reason) => currentRoom === room && void rejoin(room, where, reason));

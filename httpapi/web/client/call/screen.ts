@@ -2,27 +2,32 @@ import { computed } from "@preact/signals";
 import {
   AudioPresets,
   type LocalParticipant,
+  type Room,
   type ScreenShareCaptureOptions,
   Track,
   type TrackPublishOptions,
   VideoPreset,
+  VideoPresets,
 } from "livekit-client";
 import { toast } from "../parts/toast";
 import { silenced } from "../state/call";
 import { preference } from "../state/call-preference";
 import { text } from "../text";
+import { capped, maxVideoBitrate } from "./bitrate";
 
 const { ScreenShare, ScreenShareAudio } = Track.Source;
 
 /** `degradation` says what the browser keeps when it lacks bandwidth or CPU. */
 const qualities = {
   smooth: { preset: new VideoPreset(1280, 720, 5_000_000, 60), hint: "motion", degradation: "maintain-framerate" },
+  fullHd30: { preset: new VideoPreset(1920, 1080, 5_000_000, 30), hint: "motion", degradation: "balanced" },
+  fullHd60: { preset: new VideoPreset(1920, 1080, 8_000_000, 60), hint: "motion", degradation: "maintain-framerate" },
   sharp: { preset: new VideoPreset(2560, 1440, 4_000_000, 15), hint: "detail", degradation: "maintain-resolution" },
 } as const;
 const quality = computed(() => qualities[preference.value.streamQuality]);
 
 /**
- * The second version of a stream, for small tiles and slow connections. It's the same for both qualities, because the
+ * The second version of a stream, for small tiles and slow connections. It's the same for all qualities, because the
  * media server picks a version by the size that it had at the start.
  */
 const smallLayer = new VideoPreset(640, 360, 500_000, 15);
@@ -43,17 +48,26 @@ const captureOptions = (): ScreenShareCaptureOptions => ({
 });
 
 const publishOptions = (): TrackPublishOptions => ({
-  screenShareEncoding: quality.value.preset.encoding,
+  screenShareEncoding: capped(quality.value.preset.encoding),
   screenShareSimulcastLayers: [smallLayer],
   degradationPreference: quality.value.degradation,
   audioPreset: AudioPresets.musicHighQualityStereo,
   dtx: false,
 });
 
+/** Applies the operator's limit to the camera and the screen. Call it before either is published. */
+export function capVideo({ options }: Room, bitrate: number | undefined) {
+  maxVideoBitrate.value = bitrate;
+  const videoEncoding = bitrate ? capped(VideoPresets.h720.encoding) : undefined; // the library captures 720p
+  options.publishDefaults = { ...options.publishDefaults, videoEncoding };
+}
+
 /** Starts or stops sharing the screen. */
 export async function toggleScreenOf(me: LocalParticipant) {
   try {
+    const initialQuality = quality.value;
     await me.setScreenShareEnabled(!me.isScreenShareEnabled, captureOptions(), publishOptions());
+    if (quality.value !== initialQuality) await applyQuality(me); // chosen while the stream was starting
   } catch (reason) {
     if ((reason as Error).name !== "NotAllowedError") throw reason; // the user has cancelled the browser's dialog
   }
@@ -87,7 +101,8 @@ async function applyQuality(me: LocalParticipant) {
   const { width = preset.width, height = preset.height } = capture.getSettings();
   const parameters = sender.getParameters();
   const [full, small] = [...parameters.encodings].reverse();
-  if (full) Object.assign(full, { maxBitrate: preset.encoding.maxBitrate, maxFramerate: preset.encoding.maxFramerate });
+  if (full)
+    Object.assign(full, { maxBitrate: capped(preset.encoding).maxBitrate, maxFramerate: preset.encoding.maxFramerate });
   if (small) small.scaleResolutionDownBy = Math.max(1, Math.min(width, height) / smallLayer.height);
   await sender.setParameters(parameters);
 }

@@ -82,7 +82,7 @@ function pathFinding({ path, endpoints, hasSignaling, failure }: Probe, result: 
   if (path === "turn") remedies.push(text.connectionTest.remedies.turn(first.host));
   else if (!isAddressReachable) {
     const check =
-      failure.problem === "mediaBlocked"
+      failure.problem === "mediaBlocked" || failure.problem === "wrongAddress"
         ? text.connectionTest.remedies.checkAddress
         : text.connectionTest.remedies.localAddress;
     remedies.push(check(failure.host, settingsOf(result).address));

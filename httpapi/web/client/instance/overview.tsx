@@ -14,6 +14,7 @@ import { text } from "../text";
 import { bytes, number, percent } from "../text/format";
 import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";
+import { AddressWarning } from "./address-warning";
 import { Doctor } from "./doctor";
 import * as css from "./overview.module.css";
 import { Shares } from "./shares";
@@ -35,6 +36,7 @@ export function Overview() {
         )}
       </PageHead>
       {isServerOwner(me.value) && <StorageWarnings />}
+      {isServerOwner(me.value) && <AddressWarning />}
       <LoadError of={figures} />
       {stats && storage && (
         <div class={css.cards}>

@@ -8,6 +8,7 @@ import * as css from "../settings/bar.module.css";
 import { go } from "../state/route";
 import { text } from "../text";
 import type { LowDisk, StorageHealth } from "../wire/types";
+import { useAddressCheck } from "./address-check";
 
 const checkInterval = 60_000;
 
@@ -46,9 +47,10 @@ export function StorageBar() {
   useEffect(() => {
     backupHealth.value = health?.backups;
   }, [health]);
+  const ofCalls = useAddressCheck()?.warning && text.connectionTest.addressWarning;
   const ofBackups = health?.ownership === "COPY" ? text.backup.copy : backupWarning(backupHealth.value);
   const warning =
-    health && [...warningsOf(health), ofBackups].find((found) => found && !dismissed.value.includes(found));
+    health && [...warningsOf(health), ofCalls, ofBackups].find((found) => found && !dismissed.value.includes(found));
   if (!warning) return null;
   const dismiss = () => {
     dismissed.value = [...dismissed.value, warning];

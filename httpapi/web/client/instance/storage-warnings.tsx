@@ -36,10 +36,18 @@ export function StorageWarnings() {
   );
 }
 
-export const Warning = ({ title, help, children }: { title: string; help: string; children: ComponentChildren }) => (
+interface WarningProps {
+  title: string;
+  help: string;
+  action?: ComponentChildren;
+  children: ComponentChildren;
+}
+
+export const Warning = ({ title, help, action, children }: WarningProps) => (
   <section class={css.warning}>
     <h2>{title}</h2>
     <p>{children}</p>
     <HelpLink to={help} />
+    {action}
   </section>
 );

@@ -28,7 +28,7 @@ export interface Preference {
   /** Whether joining, leaving, muting and deafening make a sound. */
   cues: boolean;
   /** What a shared screen favors: its frame rate or its resolution. */
-  streamQuality: "smooth" | "sharp";
+  streamQuality: "smooth" | "fullHd30" | "fullHd60" | "sharp";
   /** The volumes of single people by their ids, from 0 to 2. Without an entry it is 1. */
   volumes: Record<string, number>;
   /** The same for the audio of their streams. */

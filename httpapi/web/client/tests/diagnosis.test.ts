@@ -45,6 +45,20 @@ test("a media address is blamed only if the browser may be unable to route to it
   }
 });
 
+test("no firewall is blamed if the server doubts the address that the browser has tried", () => {
+  const endpoints = ["203.0.113.5", "10.0.0.2"].map((host) => ({ protocol: "udp", host, port: 7882 }));
+  for (const [warning, address, want] of [
+    [undefined, "203.0.113.5", "mediaBlocked"],
+    ["MISMATCH", "203.0.113.5", "wrongAddress"],
+    ["MISMATCH", "203.0.113.9", "mediaBlocked"],
+    ["UNRESOLVED", "", "wrongAddress"],
+    ["PRIVATE", "10.0.0.2", "privateAddress"],
+  ] as const) {
+    const check = { warning, address, host: "home.example", urlAddress: "" };
+    assert.equal(diagnoseMedia(endpoints, "chat.example", check).problem, want, `${warning} ${address}`);
+  }
+});
+
 test("the answer over HTTP explains a failed WebSocket", async () => {
   const timeout = new DOMException("", "TimeoutError");
   const cases: [number | Error, string, Problem][] = [

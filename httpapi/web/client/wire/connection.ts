@@ -22,7 +22,7 @@ const socket = new Socket({
 });
 
 export const { on, onResync } = handlers;
-export const { read, command, notify, focus, repeatUnread, connect, disconnect, retryNow, retryAt } = socket;
+export const { read, command, notify, focus, repeatUnread, connect, disconnect, ping, retryNow, retryAt } = socket;
 export const { state: connectionState, isReplaying } = socket;
 export const connectedUserId = socket.userId;
 

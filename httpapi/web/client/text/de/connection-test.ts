@@ -19,11 +19,23 @@ export const connectionTest: Texts["connectionTest"] = {
       `Der Medienserver unter ${host} ist nicht erreichbar. Prüfe deine Internetverbindung oder sag einem Server-Admin Bescheid.`,
     mediaBlocked: () =>
       "Ton und Bild kommen nicht durch, vermutlich wegen einer Firewall oder eines VPNs. Probiere ein anderes Netzwerk oder schick das Ergebnis des Verbindungstests an einen Server-Admin.",
+    wrongAddress: (host) =>
+      `Die Adresse dieses Servers für Anrufe, ${host}, scheint falsch oder veraltet zu sein. Versuch es in ein paar Minuten noch einmal und sag sonst einem Server-Admin Bescheid.`,
     loopbackAddress: (host) =>
       `Die Adresse dieses Servers für Anrufe, ${host}, funktioniert nur auf seinem eigenen Rechner. Schick das Ergebnis des Verbindungstests an einen Server-Admin.`,
     privateAddress: (host) =>
       `Ton und Bild erreichen ${host} nicht. Diese Adresse funktioniert nur im lokalen Netzwerk des Servers. Tritt von dort bei oder schick das Ergebnis des Verbindungstests an einen Server-Admin.`,
   },
+  addressWarning: "Anrufe aus dem Internet kommen vielleicht nicht zustande",
+  addressHints: {
+    UNRESOLVED: (host) =>
+      `Der Server kann ${host} nicht auflösen. Prüfe --media-address und die DNS-Einstellungen des Servers.`,
+    PRIVATE: (address) =>
+      `Anrufe verwenden die private Adresse ${address}. Setze --media-address auf einen Namen, den der Server zu seiner öffentlichen Adresse auflöst. Wenn alle aus deinem lokalen Netzwerk oder VPN beitreten, ignoriere diese Warnung.`,
+    MISMATCH: (address, urlAddress) =>
+      `Anrufe verwenden ${address}, aber die öffentliche URL des Servers führt zu ${urlAddress}. Wenn sich deine Adresse ändert, setze --media-address auf einen DynDNS-Namen. Wenn die URL zu einem CDN oder Proxy führt, ignoriere diese Warnung.`,
+  },
+  ignoreWarning: "Warnung ignorieren",
   stalled: "Dein Anruf hat Verbindungsprobleme",
   stalledMedia: "Der Medienserver ist nicht erreichbar. Sobald er wieder da ist, wirst du automatisch verbunden.",
   stalledOffline:

@@ -16,11 +16,23 @@ export const connectionTest = {
       `Can't reach the media server at ${host}. Check your internet connection, or tell a server admin.`,
     mediaBlocked: (): string =>
       "Audio and video can't get through, probably because of a firewall or VPN. Try another network, or send your connection test result to a server admin.",
+    wrongAddress: (host: string) =>
+      `This server's address for calls, ${host}, seems to be wrong or out of date. Try again in a few minutes, then tell a server admin.`,
     loopbackAddress: (host: string) =>
       `This server's address for calls, ${host}, only works on the server's own machine. Send your connection test result to a server admin.`,
     privateAddress: (host: string) =>
       `Audio and video can't get through to ${host}, an address that only works in the server's local network. Join from that network, or send your connection test result to a server admin.`,
   },
+  addressWarning: "Calls from the internet may not connect",
+  addressHints: {
+    UNRESOLVED: (host: string) =>
+      `The server can't resolve ${host}. Check --media-address and the server's DNS settings.`,
+    PRIVATE: (address: string) =>
+      `Calls use the private address ${address}. Set --media-address to a name that the server resolves to its public address. If everyone joins from your local network or VPN, ignore this.`,
+    MISMATCH: (address: string, urlAddress: string) =>
+      `Calls use ${address}, but the server's public URL leads to ${urlAddress}. If your address changes, set --media-address to a dynamic DNS name. If the URL leads to a CDN or proxy, ignore this.`,
+  },
+  ignoreWarning: "Ignore warning",
   stalled: "Your call has connection problems",
   stalledMedia: "Can't reach the media server. You'll reconnect automatically if it comes back.",
   stalledOffline: "Can't reach the server. Check your internet connection. You'll reconnect automatically.",
