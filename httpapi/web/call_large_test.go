@@ -68,7 +68,7 @@ func TestLargeCall(t *testing.T) {
 	bea.Press("Escape")
 	crowd[1].Disconnect()
 	bea.Until(`!!find("control", "1 viewer")`)
-	checkPages(t, bea, "laptop-stream", size+2, hasVideo)
+	checkPages(t, bea, "laptop-stream", size+1, hasVideo)
 	checkAccessibility(t, bea, screen{name: "large call", part: "[data-stage]"})
 	bea.Click("Full screen")
 	bea.Until(`receivesVisible(1)`)
@@ -79,11 +79,11 @@ func TestLargeCall(t *testing.T) {
 	bea.Resize(webtest.Phone)
 	bea.Go("/call")
 	if pgtest.IsSoak() {
-		checkPages(t, bea, "phone-stream", size+2, hasVideo)
+		checkPages(t, bea, "phone-stream", size+1, hasVideo)
 	}
 	bea.Click("Enlarge member1's screen")
 	bea.Until(`document.activeElement.ariaLabel === "Enlarge member1's screen" && document.activeElement.ariaPressed === "false"`)
-	checkPages(t, bea, "phone", size+2, hasVideo)
+	checkPages(t, bea, "phone", size+1, hasVideo)
 }
 
 // checkPages turns all pages by keyboard. Together they must show every tile, and each must receive only its own videos.

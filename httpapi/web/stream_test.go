@@ -98,6 +98,11 @@ func TestStream(t *testing.T) {
 	oskar.Click("Stop watching")
 	oskarReceives(voice)
 	bea.Until("!" + hasViewer)
+
+	oskar.Click("Watch stream")
+	bea.Until(hasViewer)
+	oskar.Leave()
+	bea.Until("!" + hasViewer)
 }
 
 // checkVolumes has a viewer set the volumes of bea's voice, her stream, and the whole call.

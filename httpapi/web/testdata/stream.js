@@ -30,7 +30,8 @@
   globalThis.receivesVisible = async (count) => {
     const received = (await arriving()).filter(({ kind }) => kind === "video").map(({ trackIdentifier }) => trackIdentifier);
     const visible = [...document.querySelectorAll("video")].filter((video) => video.checkVisibility());
-    const plays = (video) => video.videoWidth > 0 && received.includes(video.srcObject?.getVideoTracks()[0]?.id);
+    // The media server fills gaps with tiny black frames.
+    const plays = (video) => !video.paused && video.videoWidth > 16 && received.includes(video.srcObject?.getVideoTracks()[0]?.id);
     return received.length === count && visible.length === count && visible.every(plays);
   };
 

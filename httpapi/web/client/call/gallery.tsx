@@ -113,7 +113,10 @@ function useTiles(grid: Element | null): Tile[] {
 
 /** For how many seconds each recent speaker has been silent. */
 function useSilence() {
-  const [{ seconds }, setState] = useState({ seconds: new Map<string, number>(), speakers: speaking.peek() });
+  const [{ seconds }, setState] = useState(() => {
+    const speakers = speaking.peek();
+    return { seconds: countSilence(new Map(), speakers, speakers), speakers };
+  });
   useEffect(() => {
     const timer = setInterval(() => {
       const speakers = speaking.peek();
