@@ -19,7 +19,8 @@ const (
 // listUsers replies with the users in the call, as last published.
 func (s *State) listUsers(t turn.Turn, _ *protocol.AskVoice) (turn.Outcome, error) {
 	inOutage := s.outageSince != 0
-	return turn.Outcome{Reply: &protocol.VoiceView{Users: slices.Clone(s.users), MediaServerSilent: inOutage, Ring: s.currentRing(t.Now)}}, nil
+	view := &protocol.VoiceView{Users: slices.Clone(s.users), MediaServerSilent: inOutage, Ring: s.currentRing(t.Now)}
+	return turn.Outcome{Reply: view}, nil
 }
 
 // deafening says whether a user has turned off the sound of the call.
