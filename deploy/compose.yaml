@@ -25,6 +25,7 @@ services:
       ROOKERY_MEDIA_UDP_PORT: 7882
       ROOKERY_MEDIA_TCP_PORT: ${MEDIA_TCP_PORT:-7881}
       TRUST_PROXY: uniquelocal # private addresses, where Docker and Podman put the proxy
+    # For music bots on other machines, add "7883:7883/udp".
     ports: ["127.0.0.1:3000:3000", "7882:7882/udp", "${MEDIA_TCP_PORT:-7881}:${MEDIA_TCP_PORT:-7881}"]
     volumes: ["data:/data"]
 

@@ -32,6 +32,8 @@ type Config struct {
 	NativeWS func(w http.ResponseWriter, r *http.Request)
 	// Gateway is like them, for the websocket of Discord's API.
 	Gateway func(w http.ResponseWriter, r *http.Request, address discord.Address)
+	// BotVoice is for the websocket of its voice gateway.
+	BotVoice http.HandlerFunc
 	// Signal serves /rtc, where clients set up voice calls. It also gets requests for /socket.io/voice/rtc, with the
 	// path shortened to /rtc. The context of the request has a protocol.Peer. If Signal is nil, neither path is served.
 	Signal http.HandlerFunc

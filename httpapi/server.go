@@ -231,6 +231,8 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveNativeWS(x)
 	case s.cfg.Gateway != nil && strings.TrimSuffix(r.URL.Path, "/") == discord.GatewayPath:
 		s.serveGateway(x)
+	case s.cfg.BotVoice != nil && strings.TrimSuffix(r.URL.Path, "/") == discord.VoicePath:
+		s.upgrade(x, s.cfg.BotVoice)
 	case s.cfg.Signal != nil && isSignal(r.URL.Path): // voice signaling, with which clients set up calls
 		s.upgrade(x, s.cfg.Signal)
 	case s.isForVisitors(r):

@@ -150,13 +150,16 @@ func (db *DB) SetBotIsPublic(ctx context.Context, bot protocol.UserID, isPublic 
 // SetBotToken replaces a bot's token. It lists the old one among the ended logins, see SessionsEndedSince.
 func (db *DB) SetBotToken(ctx context.Context, bot protocol.UserID, hash protocol.BotTokenHash, now protocol.Instant) error {
 	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, lockAccount, bot); err != nil {
+			return err
+		}
 		var old []byte
 		if err := tx.QueryRow(ctx, lockBotToken, bot).Scan(&old); err != nil {
 			return replaceNoRows(err, protocol.ErrBotNotFound)
 		}
 		b := &pgx.Batch{}
 		if old != nil && protocol.BotTokenHash(old) != hash { // equal: the request is a retry
-			queueRevocation(b, bot, []protocol.AnyID{protocol.AnyID(protocol.BotTokenHash(old).Session())}, now)
+			queueSessionEnd(b, bot, []protocol.SessionID{protocol.BotTokenHash(old).Session()}, now)
 		}
 		b.Queue(updateBotToken, bot, hash[:])
 		return tx.SendBatch(ctx, b).Close()

@@ -28,13 +28,14 @@ var (
 	// selectVoiceUsers reads a VoiceProfile for each of the users $2 whose ticket in $3 is valid for the call $1.
 	// If $3 is null, it checks no tickets.
 	selectVoiceUsers = query(`
-		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER',
+		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER', u.bot,
 			CASE WHEN u.role <> 'OWNER' THEN (SELECT greatest(
 				(SELECT o.expires_at FROM community_timeout o WHERE o.community_id = c.community_id AND o.user_id = u.id),
 				(SELECT now() + interval '1 day' FROM community_voice_mute v WHERE v.community_id = c.community_id AND v.user_id = u.id))
 				FROM channel c WHERE c.id = $1) END, ` + voiceStandingColumns + `
 		FROM unnest($2::uuid[], $3::uuid[]) AS p (user_id, ticket_id)
-		JOIN app_user u ON u.id = p.user_id AND NOT u.banned AND u.leaving_at IS NULL` + joinVoiceHand + `
+		JOIN app_user u ON u.id = p.user_id AND NOT u.banned AND u.leaving_at IS NULL
+			AND NOT EXISTS (SELECT FROM bot b JOIN app_user o ON o.id = b.owner_id WHERE b.user_id = u.id AND o.banned)` + joinVoiceHand + `
 		WHERE $3 IS NULL OR EXISTS (
 			SELECT FROM voice_ticket t WHERE t.id = p.ticket_id AND t.user_id = p.user_id AND t.room_id = $1 AND t.ended_at IS NULL)`)
 
@@ -55,8 +56,12 @@ var (
 		JOIN app_user u ON u.id = m.user_id
 		ON CONFLICT (user_id, room_id) DO NOTHING`)
 
-	selectOtherCalls = query(`SELECT user_id, room_id FROM voice_member WHERE user_id = ANY ($1) AND room_id <> $2`)
-	selectCallsOf    = query(`SELECT room_id FROM voice_member WHERE user_id = $1`)
+	selectOtherCalls = query(`
+		SELECT m.user_id, m.room_id FROM voice_member m JOIN app_user u ON u.id = m.user_id
+		WHERE m.user_id = ANY ($1) AND m.room_id <> $2 AND (NOT u.bot
+			OR (SELECT community_id FROM channel WHERE id = m.room_id) = (SELECT community_id FROM channel WHERE id = $2))`)
+
+	selectCallsOf = query(`SELECT room_id FROM voice_member WHERE user_id = $1`)
 
 	selectVoiceChannelsOf = query(`
 		SELECT c.id FROM voice_member m JOIN channel c ON c.id = m.room_id
@@ -96,6 +101,7 @@ func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, er
 type VoiceProfile struct {
 	User            protocol.VoiceUser
 	IsInstanceOwner bool // if so, SilencedUntil is always 0
+	IsBot           bool
 	// The end of a timeout, which can be in the past; 0: none. During a voice mute it is always at least a day ahead.
 	SilencedUntil protocol.Instant
 }
@@ -104,8 +110,8 @@ type VoiceProfile struct {
 // is invalid because their login session has ended. tickets[i] belongs to users[i]; nil: tickets are not checked.
 func (db *DB) VoiceUsers(ctx context.Context, room protocol.AnyID, users []protocol.UserID, tickets []protocol.AnyID) ([]VoiceProfile, error) {
 	return listRows(ctx, db, "read users of a call", func(row pgx.CollectableRow) (p VoiceProfile, err error) {
-		err = row.Scan(fieldPointers(&p.User.ID, &p.User.Username, &p.User.DisplayName, &p.User.AvatarID, &p.IsInstanceOwner, &p.SilencedUntil,
-			&p.User.VoiceStanding)...)
+		err = row.Scan(fieldPointers(&p.User.ID, &p.User.Username, &p.User.DisplayName, &p.User.AvatarID, &p.IsInstanceOwner, &p.IsBot,
+			&p.SilencedUntil, &p.User.VoiceStanding)...)
 		return p, err
 	}, selectVoiceUsers, room, users, tickets)
 }
@@ -151,8 +157,8 @@ type OtherCall struct {
 }
 
 // StoreVoiceMembers stores who is in a call. added lists those members who have just joined. The result lists the other calls
-// that they are still in. The caller must remove them from those calls, because a user can be in only one.
-// Only members and reconnecting users keep a raised hand or an invitation to speak.
+// that they are still in. The caller must remove them from those calls, because a user can be in only one, and a bot
+// in one per community. Only members and reconnecting users keep a raised hand or an invitation to speak.
 func (db *DB) StoreVoiceMembers(
 	ctx context.Context, id protocol.AnyID, members []protocol.VoiceUser, added []protocol.UserID, reconnecting ...protocol.UserID,
 ) ([]OtherCall, error) {

@@ -93,9 +93,11 @@ func (c *client) OnFrame(data []byte) {
 		for i := range m {
 			c.enqueue(task{Members: &m[i]})
 		}
-	case voiceRequest:
-		c.enqueue(task{Dispatch: voiceError(m.op)})
-	case leaveVoice: // the bot is in no call
+	case discord.VoiceRequest:
+		c.enqueue(task{Voice: &m})
+	case soundRequest:
+		refusal := discord.ErrorDispatch(discord.OpRequestSoundboardSounds, "Rookery does not support the soundboard for bots.")
+		c.enqueue(task{Dispatch: &refusal})
 	}
 }
 
@@ -113,13 +115,6 @@ func (c *client) checkOrder(message any) *connection.Refusal {
 		}
 	}
 	return nil
-}
-
-// voiceError is an event that Discord does not have. Closing instead would also stop the bot's other features.
-func voiceError(op discord.Opcode) *discord.Dispatch {
-	return &discord.Dispatch{
-		Name: "ROOKERY_ERROR", Data: fmt.Appendf(nil, `{"op":%d,"message":"Rookery does not support voice for bots."}`, op),
-	}
 }
 
 // onHeartbeat confirms the number of the heartbeat before, for bots that resume from a stored number that lags a little.

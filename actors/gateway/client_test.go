@@ -101,13 +101,13 @@ func TestMemberRequests(t *testing.T) {
 	env.expect(bot, "1152921504606846977/n/0", "1152921504606846977/n/1", "7//0", "8//0")
 }
 
-func TestVoiceIsRefused(t *testing.T) {
+func TestSoundsAreRefused(t *testing.T) {
 	t.Parallel()
 	env := newEnvironment(t, settings{})
 	bot := env.connect()
-	bot.Send(discord.OpVoiceStateUpdate, map[string]any{"guild_id": "1", "channel_id": nil})
-	bot.Send(discord.OpVoiceStateUpdate, map[string]any{"guild_id": "1", "channel_id": "2"})
-	if m := bot.Next(); m.Name != "ROOKERY_ERROR" || !strings.Contains(string(m.Data), "voice") {
+	bot.Send(discord.OpVoiceStateUpdate, map[string]any{"guild_id": "1", "channel_id": true})
+	bot.Send(discord.OpRequestSoundboardSounds, map[string]any{"guild_ids": []string{"1"}})
+	if m := bot.Next(); m.Name != "ROOKERY_ERROR" || !strings.Contains(string(m.Data), "soundboard") {
 		t.Errorf("got %s %s", m.Name, m.Data)
 	}
 	env.publish("still connected")

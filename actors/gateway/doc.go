@@ -12,7 +12,7 @@
 // # Terms
 //
 //   - A dispatch is an event in Discord's form. The Feed of a session translates one of our events into none or several.
-//   - The inbox has the tasks that wait for the Feed: events, and requests for members.
+//   - The inbox has the tasks that wait for the Feed: events, and requests for members and calls.
 //   - The outbox numbers the dispatches, and keeps them until the bot's heartbeats have confirmed them.
 //
 // # Concurrency

@@ -186,6 +186,10 @@ func (f *fakeFeed) Members(ctx context.Context, r discord.MemberRequest, emit fu
 	return nil
 }
 
+func (*fakeFeed) Voice(context.Context, discord.VoiceRequest) ([]discord.Dispatch, error) {
+	return nil, nil
+}
+
 func (f *fakeFeed) Save() []byte { return []byte(strconv.Itoa(f.translated)) }
 
 func (env *environment) tellRelay(msg any) { env.node.SendToNode(env.node.ID(), relay.Name, msg) }

@@ -38,7 +38,7 @@ func parseURLOptions(query url.Values) (urlOptions, *connection.Refusal) {
 	return o, nil
 }
 
-// The messages that a bot sends, besides presence and []discord.MemberRequest.
+// The messages that a bot sends, besides presence, discord.VoiceRequest and []discord.MemberRequest.
 type (
 	heartbeat struct{ lastEvent int64 }
 	identify  struct {
@@ -51,9 +51,7 @@ type (
 		SessionID string `json:"session_id"`
 		LastEvent int64  `json:"seq"`
 	}
-	// voiceRequest is a message that needs Discord's voice gateway.
-	voiceRequest struct{ op discord.Opcode }
-	leaveVoice   struct{}
+	soundRequest struct{}
 )
 
 // decodeFrame returns a message of a bot, or the reason to close its connection.
@@ -87,15 +85,13 @@ func decodeFrame(data []byte) (any, *connection.Refusal) {
 		}
 		return requests, nil
 	case discord.OpVoiceStateUpdate:
-		var m struct {
-			Channel any `json:"channel_id"`
+		var m discord.VoiceRequest
+		if discord.Unmarshal(frame.Data, &m) != nil {
+			return discord.VoiceRequest{}, nil // names no guild, so the Feed refuses it
 		}
-		if discord.Unmarshal(frame.Data, &m) == nil && m.Channel == nil {
-			return leaveVoice{}, nil
-		}
-		return voiceRequest{*frame.Op}, nil
+		return m, nil
 	case discord.OpRequestSoundboardSounds:
-		return voiceRequest{*frame.Op}, nil
+		return soundRequest{}, nil
 	default:
 		return nil, refuse(discord.CloseUnknownOpcode, "Unknown opcode.")
 	}

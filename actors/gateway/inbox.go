@@ -13,6 +13,7 @@ import (
 type task struct {
 	Event    protocol.Event         `cbor:"e"`
 	Members  *discord.MemberRequest `cbor:"m,omitempty"`
+	Voice    *discord.VoiceRequest  `cbor:"v,omitempty"`
 	Dispatch *discord.Dispatch      `cbor:"d,omitempty"`
 
 	position uint64 // of Event on this node

@@ -22,6 +22,8 @@ type Feed interface {
 	Translate(ctx context.Context, e protocol.Event, position uint64, queuedAt time.Time) ([]discord.Dispatch, error)
 	// Members passes the chunks that answer a request to emit, and stops at its first error.
 	Members(ctx context.Context, r discord.MemberRequest, emit func(discord.Dispatch) error) error
+	// Voice answers a request to join or leave a call.
+	Voice(ctx context.Context, r discord.VoiceRequest) ([]discord.Dispatch, error)
 	// Save returns the state for Config.NewFeed.
 	Save() []byte
 }

@@ -134,6 +134,10 @@ func (s *session) perform(ctx context.Context, t *task) error {
 	case t.Dispatch != nil:
 		s.outbox.add(*t.Dispatch)
 		return nil
+	case t.Voice != nil:
+		dispatches, err := s.feed.Voice(ctx, *t.Voice)
+		s.outbox.add(dispatches...)
+		return err
 	case t.Members != nil:
 		chunks := 0
 		return s.feed.Members(ctx, *t.Members, func(chunk discord.Dispatch) error {

@@ -10,6 +10,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// BlockedForBots is what no permission lets a bot do in a call. It can only speak.
+var BlockedForBots = protocol.NewActionSet(
+	protocol.Listening, protocol.ActionVideo, protocol.ActionScreenShare, protocol.ActionReadSoundboardSound)
+
 // allowedUser is a user who may be in the call.
 type allowedUser struct {
 	persistence.VoiceProfile
@@ -22,6 +26,9 @@ func newAllowedUser(p persistence.VoiceProfile, answer *protocol.VoiceAllowed, i
 	u := allowedUser{VoiceProfile: p}
 	if i < len(answer.Blocked) {
 		u.blocked = answer.Blocked[i]
+	}
+	if p.IsBot {
+		u.blocked, u.User.IsDeafened = u.blocked.Union(BlockedForBots), true
 	}
 	if !slices.Contains(answer.Movers, p.User.ID) {
 		u.limit = answer.UserLimit

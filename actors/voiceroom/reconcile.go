@@ -272,7 +272,7 @@ func (r *reconciliation) addUsers(users []protocol.UserID) (joined []protocol.Us
 			continue
 		}
 		participant := r.listed[id]
-		r.connections[id], r.deafened[id] = participant.SID, parseDeafened(participant.Metadata)
+		r.connections[id], r.deafened[id] = participant.SID, u.IsDeafened || parseDeafened(participant.Metadata)
 		hiddenUntil, saidLeft := r.room.leaving[participant.SID] // the client has said that the user left this connection
 		if saidLeft && hiddenUntil > r.startedAt {
 			continue

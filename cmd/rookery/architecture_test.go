@@ -50,6 +50,7 @@ var layers = []struct {
 	{"actors/channel", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/dm", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/media", []string{"actors/media/sfu", "actors/media/turnrelay", "actors/voiceroom", "cluster", "persistence", "protocol"}},
+	{"actors/media/botvoice", []string{"protocol"}},
 	{"actors/media/replay", []string{"actors/media/replay", "persistence/disk", "protocol/panics"}},
 	{"actors/media/sfu", []string{"actors/media/turnrelay", "protocol"}},
 	{"actors/media/turnrelay", nil},

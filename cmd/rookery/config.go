@@ -73,6 +73,7 @@ type config struct {
 	maxVideoKbps       int
 	mediaUDP           int           // port
 	mediaTCP           int           // port
+	botVoicePort       int           // UDP
 	mediaTURN          string        // on or off
 	voiceReconcile     time.Duration // how often the participants of a call are compared with the media server's list
 

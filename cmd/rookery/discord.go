@@ -21,7 +21,7 @@ func (s *server) newTranslator(linkKey protocol.FileSigner) *translate.Translato
 		}
 		return s.dispatcher.Do(ctx, op, caller, in)
 	}
-	return translate.New(translate.Config{Do: do, Store: s.db, Files: linkKey})
+	return translate.New(translate.Config{Do: do, Store: s.db, Files: linkKey, JoinCall: s.botVoice.Admit, LeaveCall: s.media.RemoveBot})
 }
 
 func (s *server) newDiscordAPI() *discordapi.API {

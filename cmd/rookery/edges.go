@@ -63,6 +63,9 @@ func (s *server) openEdges(keys *secrets) error {
 	})
 	s.gate = overload.New(overload.Config{AwaitRelay: s.relay.AwaitQueued, AwaitPostgres: s.db.AwaitConnection, Log: s.log})
 	s.operations = s.newOperationService()
+	if s.botVoice, err = s.newBotVoice(keys); err != nil {
+		return err
+	}
 	s.translator = s.newTranslator(linkKey)
 	s.sockets = s.newSocketServer()
 	s.gateway = s.newGateway()
@@ -149,7 +152,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner, gifRo
 		SetupAccess:       httpapi.SetupAccess(s.cfg.setupAccess), SetupLinkToken: keys.setupLinkToken(),
 		SecureCookies: s.cfg.secureCookies, CookieSuffix: cookieSuffix,
 		Recorders: s.recorder, Log: s.log, Discord: s.newDiscordAPI(), Gateway: s.gateway.Serve, WriteBackup: s.backups.Download,
-		Health: s.healthParts(), Ready: s.checkReady, Instance: s.instanceInfo, Version: version,
+		BotVoice: s.botVoice.Serve, Health: s.healthParts(), Ready: s.checkReady, Instance: s.instanceInfo, Version: version,
 		APIDocs: s.cfg.apiDocs == "on", AccessLog: httpapi.AccessLog(s.cfg.monitoring.accessLog),
 		HideAddresses: s.cfg.monitoring.logAddresses == "off", Web: client,
 		WebConnects: s.cfg.externalMediaOrigins(), // other servers to which the web client may connect

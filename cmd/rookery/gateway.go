@@ -2,6 +2,7 @@ package main
 
 import (
 	"github.com/rookery-chat/rookery/actors/gateway"
+	"github.com/rookery-chat/rookery/actors/media/botvoice"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -16,4 +17,15 @@ func (s *server) newGateway() *gateway.Server {
 			return s.translator.NewFeed(bot, intents, saved)
 		},
 	})
+}
+
+// newBotVoice makes the voice gateway, through which these bots play in calls.
+func (s *server) newBotVoice(keys *secrets) (*botvoice.Server, error) {
+	key, err := keys.botVoiceKey()
+	if err != nil {
+		return nil, err
+	}
+	return botvoice.New(botvoice.Config{
+		Calls: s.media, Key: key, Address: s.media.OwnServer().MediaAddress, Port: s.cfg.botVoicePort, Log: s.log,
+	}), nil
 }

@@ -125,6 +125,15 @@ func (s *secrets) webhookKey() ([]byte, error) {
 	return key, nil
 }
 
+// botVoiceKey returns the key that signs the tokens of the voice gateway.
+func (s *secrets) botVoiceKey() ([]byte, error) {
+	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil /* salt */, "rookery bot voice tokens", 32 /* bytes */)
+	if err != nil {
+		return nil, fmt.Errorf("derive key for the voice gateway: %w", err)
+	}
+	return key, nil
+}
+
 // linkKey returns the key that signs links to files. Unless the operator has set one, it is derived
 // from the secret of access tokens, so that all nodes have the same key.
 func (s *secrets) linkKey() ([]byte, error) {

@@ -18,6 +18,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/gateway"
 	"github.com/rookery-chat/rookery/actors/importer/worker"
 	"github.com/rookery-chat/rookery/actors/media"
+	"github.com/rookery-chat/rookery/actors/media/botvoice"
 	"github.com/rookery-chat/rookery/actors/media/recorder"
 	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/actors/relay"
@@ -78,6 +79,7 @@ type server struct {
 	operations    *operation.Service     // logins and rate limits
 	translator    *translate.Translator  // for the API of Discord
 	gateway       *gateway.Server        // serves the websockets of bots
+	botVoice      *botvoice.Server       // publishes their audio in calls
 	sockets       *connection.Server     // Socket.IO and the native protocol
 	http          *httpapi.Server        // REST, files and the web client
 	profileServer *http.Server           // Go profiles; nil: --profile-listen is not set

@@ -14,6 +14,7 @@ import (
 
 	"github.com/urfave/cli/v3"
 
+	"github.com/rookery-chat/rookery/actors/media/botvoice"
 	"github.com/rookery-chat/rookery/actors/media/sfu"
 	"github.com/rookery-chat/rookery/actors/voiceroom"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
@@ -59,6 +60,8 @@ func (c *config) defineVoice(s *settings.Set) {
 		"`on or off`: relay calls through the built-in HTTPS port (TURN) for clients that can reach no other port")
 	s.Int(&c.maxVideoKbps, "max-video-bitrate", "ROOKERY_MAX_VIDEO_BITRATE", 0,
 		"`kbit/s` to which the web client limits each camera and screen share; 0 means no limit")
+	s.Int(&c.botVoicePort, "bot-voice-port", "ROOKERY_BOT_VOICE_PORT", 0,
+		fmt.Sprintf("UDP `port` for the audio of music bots; 0 uses %d, or a free port if that is taken", botvoice.DefaultPort))
 	s.Duration(&c.voiceReconcile, "voice-reconcile-interval", "ROOKERY_VOICE_RECONCILE_INTERVAL",
 		voiceroom.DefaultReconcileInterval,
 		"`time` between checks of a call's participants against the media server, in case a webhook was lost",
@@ -81,6 +84,9 @@ func (c *config) checkVoice() error {
 	if c.mediaTCP < sfu.AutomaticPort || c.mediaTCP > 65535 {
 		return fmt.Errorf("--media-tcp-port %d is not a port", c.mediaTCP)
 	}
+	if c.botVoicePort < 0 || c.botVoicePort > 65535 {
+		return fmt.Errorf("--bot-voice-port %d is not a port", c.botVoicePort)
+	}
 	if c.voiceReconcile < time.Second || c.voiceReconcile > time.Hour {
 		return errors.New("--voice-reconcile-interval must be from 1s to 1h")
 	}
@@ -100,6 +106,8 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	ownURL := clientURL(addr) // how programs on this machine reach this server
 	media.Log = s.log
 	media.Webhook = ownURL + mediaReportPath
+	s.cfg.applyMediaPaths(&media) // bots need the address with any media server
+
 	if media.URL != "" { // an external media server
 		return media, nil
 	}
@@ -107,7 +115,6 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	if s.node.IsClustered() {
 		media.Lease = s.node.LeaseLeft
 	}
-	s.cfg.applyMediaPaths(&media)
 	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil { // a single server has no gossip address
 		media.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address
 	}

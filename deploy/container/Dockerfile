@@ -26,7 +26,7 @@ COPY --from=build /src/httpapi/license/notices.txt /usr/share/doc/rookery/
 USER 10001
 ENV ROOKERY_DATA=/data ROOKERY_LISTEN=0.0.0.0:3000
 VOLUME /data
-EXPOSE 3000/tcp 7881/tcp 7882/udp
+EXPOSE 3000/tcp 7881/tcp 7882/udp 7883/udp
 # The first start creates the database, and migrations after an upgrade can take minutes.
 HEALTHCHECK --start-period=10m CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/3000 && printf 'GET /readyz HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q '^HTTP/1.[01] 200' <&3"]
 ENTRYPOINT ["rookery"]

@@ -32,6 +32,8 @@ filesClaim: ""
 voicePort: 7882
 # TCP host port for users who can't use UDP. Set it to 0 to disable the fallback.
 voiceTCPPort: 7881
+# UDP host port for the audio of music bots, such as 7883. With 0, they can't reach the server.
+botVoicePort: 0
 
 resources:
   requests: {cpu: 250m, memory: 512Mi}

@@ -72,3 +72,39 @@ func forward(ctx context.Context, listener net.Listener, dial func(context.Conte
 		go pipe(client, server)
 	}
 }
+
+// ServeUDP makes a UDP address on the machine's loopback interface available at the same address of the namespace.
+func (n Namespace) ServeUDP(t testing.TB, address string) {
+	t.Helper()
+	socket, err := inside(n, func() (net.PacketConn, error) { return new(net.ListenConfig).ListenPacket(t.Context(), "udp", address) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = socket.Close() })
+	go func() {
+		servers := map[string]net.Conn{} // by client
+		for packet := make([]byte, 1<<16); ; {
+			size, client, err := socket.ReadFrom(packet)
+			if err != nil {
+				return
+			}
+			server := servers[client.String()]
+			if server == nil {
+				if server, err = new(net.Dialer).DialContext(t.Context(), "udp", address); err != nil {
+					return
+				}
+				servers[client.String()] = server
+				context.AfterFunc(t.Context(), func() { _ = server.Close() })
+				go func() { _, _ = io.Copy(packetWriter{socket, client}, server) }()
+			}
+			_, _ = server.Write(packet[:size])
+		}
+	}()
+}
+
+type packetWriter struct {
+	socket net.PacketConn
+	to     net.Addr
+}
+
+func (w packetWriter) Write(packet []byte) (int, error) { return w.socket.WriteTo(packet, w.to) }

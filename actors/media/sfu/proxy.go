@@ -33,6 +33,13 @@ func proxyFor(r *http.Request) (*url.URL, error) {
 	return http.ProxyFromEnvironment(r)
 }
 
+// ConnectDirectly makes LiveKit's client skip the HTTP proxy for the media server of a node.
+func (s *Server) ConnectDirectly(serverURL string) {
+	if isInCluster := s.ExternalURL() == ""; isInCluster {
+		bypassProxy(serverURL)
+	}
+}
+
 // bypassProxy adds the host of a URL to internalHosts.
 func bypassProxy(serverURL string) {
 	if u, err := url.Parse(serverURL); err == nil && u.Hostname() != "" {

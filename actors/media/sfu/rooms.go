@@ -15,9 +15,7 @@ import (
 
 // roomService returns a client of a LiveKit server, which may run on another node. All servers share key and secret.
 func (s *Server) roomService(serverURL string) *lksdk.RoomServiceClient {
-	if isInCluster := s.ExternalURL() == ""; isInCluster {
-		bypassProxy(serverURL) // from now on, requests to this host skip the HTTP proxy
-	}
+	s.ConnectDirectly(serverURL)
 	return lksdk.NewRoomServiceClient(serverURL, s.cfg.Key, s.cfg.Secret)
 }
 

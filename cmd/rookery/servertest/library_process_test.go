@@ -32,6 +32,8 @@ type libraryBot struct {
 	input io.Writer
 	lines chan string // of its output; closed when it has ended
 	err   error       // with which it has ended
+
+	namespace netns.Namespace
 }
 
 // addLibraryBot creates a bot, adds it to the owner's community, and returns its token.
@@ -106,7 +108,7 @@ func startLibraryBot(t *testing.T, server, token, setup string, command ...strin
 	cmd.SysProcAttr = endWithTests(syscall.SIGKILL)
 	var diagnostics bytes.Buffer
 	cmd.Stderr = &diagnostics
-	bot := &libraryBot{t: t, lines: make(chan string, 1000)}
+	bot := &libraryBot{t: t, namespace: namespace, lines: make(chan string, 1000)}
 	var err error
 	if bot.input, err = cmd.StdinPipe(); err != nil {
 		t.Fatal(err)

@@ -11,6 +11,10 @@ the chart would set.
 {{- $_ = set $variables "ROOKERY_JOIN" (dict "value" (printf "%s-nodes:7946" .Release.Name)) }}
 {{- end }}
 
+{{- if .Values.botVoicePort }}
+{{- $_ := set $variables "ROOKERY_BOT_VOICE_PORT" (dict "value" (toString (int .Values.botVoicePort))) }}
+{{- end }}
+
 {{- if .Values.voicePort }}
 {{- $_ := set $variables "ROOKERY_MEDIA_ADDRESS" (dict "valueFrom" (dict "fieldRef" (dict "fieldPath" "status.hostIP"))) }}
 {{- $_ = set $variables "ROOKERY_MEDIA_UDP_PORT" (dict "value" (toString (int .Values.voicePort))) }}

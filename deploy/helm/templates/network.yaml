@@ -32,6 +32,9 @@ spec:
   ingress:
     - ports:
         - {port: http}
+        {{- if .Values.botVoicePort }}
+        - {port: bot-voice, protocol: UDP}
+        {{- end }}
         {{- if .Values.voicePort }}
         - {port: voice, protocol: UDP}
         {{- if .Values.voiceTCPPort }}

@@ -52,6 +52,9 @@ spec:
             {{- include "rookery.variables" . | trim | nindent 12 }}
           ports:
             - {name: http, containerPort: 3000}
+            {{- with .Values.botVoicePort }}
+            - {name: bot-voice, containerPort: {{ . }}, hostPort: {{ . }}, protocol: UDP}
+            {{- end }}
             {{- if .Values.voicePort }}
             - {name: voice, containerPort: {{ .Values.voicePort }}, hostPort: {{ .Values.voicePort }}, protocol: UDP}
             {{- if .Values.voiceTCPPort }}

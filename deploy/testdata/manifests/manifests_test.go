@@ -37,7 +37,7 @@ var (
 	sharedFiles = values{
 		"image": "registry.example.com/rookery:1", "replicas": 2, "filesClaim": "uploads", "voicePort": 0,
 		"secret": values{"name": "rookery", "keys": []any{"DATABASE_URL"}}, "storage": values{"class": "fast"},
-		"serviceAccount": "bucket",
+		"serviceAccount": "bucket", "botVoicePort": 7883,
 	}
 )
 

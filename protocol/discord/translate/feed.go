@@ -29,13 +29,15 @@ type feedState struct {
 	Guilds  map[protocol.CommunityID]*knownGuild   `json:"guilds"`
 	Threads map[protocol.MessageID]knownThread     `json:"threads"`
 	Calls   map[protocol.UserID]protocol.ChannelID `json:"calls"` // the call that each user has joined last
+
+	OwnCalls map[protocol.CommunityID]ownCall `json:"ownCalls"`
 }
 
 // NewFeed returns the Feed of a session. saved is nil for a new session, and otherwise the result of Save.
 func (t *Translator) NewFeed(bot protocol.Caller, intents discord.Intents, saved []byte) (*Feed, error) {
 	f := &Feed{translator: t, bot: bot, intents: intents, communityOf: map[protocol.AnyID]protocol.CommunityID{}, state: feedState{
 		Guilds: map[protocol.CommunityID]*knownGuild{}, Threads: map[protocol.MessageID]knownThread{},
-		Calls: map[protocol.UserID]protocol.ChannelID{},
+		Calls: map[protocol.UserID]protocol.ChannelID{}, OwnCalls: map[protocol.CommunityID]ownCall{},
 	}}
 	if saved == nil {
 		return f, nil

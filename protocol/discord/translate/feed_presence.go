@@ -121,7 +121,10 @@ func (s *step) voiceChanged(e protocol.VoiceJoined) error {
 		put(s, s.feed.state.Calls, user, protocol.ChannelID{})
 	}
 	if hasLeft {
-		at.ChannelID = 0
+		at.ChannelID, e.ChannelID = 0, protocol.ChannelID{}
+	}
+	if user == s.Caller.UserID {
+		return s.ownVoiceChanged(c.Community, e.ChannelID, e.User)
 	}
 	return s.sendShared(discord.EventVoiceStateUpdate, user, func() (any, error) {
 		id, err := s.ID(discord.KindUser, user)

@@ -104,13 +104,13 @@ var eventRules = map[string]eventRule{
 	protocol.EventVoiceChannelUserUpdated.Name: voiceRule,
 	protocol.EventVoiceTracksChanged.Name:      becomes((*step).tracksChanged, discord.EventVoiceStateUpdate),
 	protocol.EventVoiceChannelUserLeft.Name:    voiceRule,
+	protocol.EventVoiceMoved.Name:              becomes((*step).voiceMoved, discord.EventVoiceStateUpdate, discord.EventVoiceServerUpdate),
 	protocol.EventWebhookCreated.Name:          webhookRule,
 	protocol.EventWebhookUpdated.Name:          webhookRule,
 	protocol.EventWebhookDeleted.Name:          webhookRule,
 
 	protocol.EventChannelPermissionsUpdated.Name: {whyNot: "channelUpdated comes with it"},
 	protocol.EventGap.Name:                       {whyNot: "Discord has no event for deletions that it doesn't list"},
-	protocol.EventVoiceMoved.Name:                {whyNot: "bots are in no calls"},
 
 	protocol.EventUpdateMessage.Name:      hasEventForBots,
 	protocol.EventUpdateThreadReply.Name:  hasEventForBots,

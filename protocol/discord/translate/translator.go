@@ -18,6 +18,10 @@ type Config struct {
 	Do    func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error)
 	Store Store
 	Files protocol.FileSigner // makes the links to files unguessable
+
+	// JoinCall returns a token for the voice gateway, if the bot may join. LeaveCall revokes it, and disconnects the bot.
+	JoinCall  func(ctx context.Context, bot protocol.Caller, channel protocol.ChannelID) (token string, err error)
+	LeaveCall func(ctx context.Context, bot protocol.UserID, channel protocol.ChannelID) error
 }
 
 // Store is the part of *persistence.DB that a Translator needs, which documents the methods.

@@ -1,0 +1,33 @@
+package translate
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
+)
+
+func TestMovedBotGetsNoEventOfItsOldCall(t *testing.T) {
+	server, translator := newCountingServer()
+	server.addChannel()
+	translator.cfg.JoinCall = func(context.Context, protocol.Caller, protocol.ChannelID) (string, error) { return "token", nil }
+	feed := startFeed(t, translator)
+	from, to := server.outline.Channels[0].ID, server.outline.Channels[1].ID
+	moved := protocol.EventVoiceMoved.With(protocol.VoiceMoved{CommunityID: server.outline.Community.ID, ChannelID: from, ToChannelID: &to})
+	left := func(channel protocol.ChannelID, joinedAt time.Time) protocol.Event {
+		bot := protocol.VoiceUser{ID: feed.bot.UserID, JoinedAt: protocol.InstantOf(joinedAt)}
+		return protocol.EventVoiceChannelUserLeft.With(protocol.VoiceChanged{ChannelID: channel, User: bot})
+	}
+	expectDispatches(t, feed, moved, 1, "ROOKERY_ERROR") // plain HTTP without the launcher
+
+	feed.state.Origin, feed.intents = "https://localhost", discord.IntentGuildVoiceStates
+	expectDispatches(t, feed, moved, 2, discord.EventVoiceStateUpdate, discord.EventVoiceServerUpdate)
+	resumed, err := translator.NewFeed(feed.bot, feed.intents, feed.Save())
+	if err != nil {
+		t.Fatal(err)
+	}
+	expectDispatches(t, resumed, left(from, time.Now().Add(-time.Hour)), 3)
+	expectDispatches(t, resumed, left(to, time.Now().Add(time.Second)), 4, discord.EventVoiceStateUpdate)
+}
