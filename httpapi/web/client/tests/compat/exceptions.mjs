@@ -32,7 +32,6 @@ export const exceptions = [
       "css.properties.accent-color",
       "css.properties.align-content.safe",
       "css.properties.content-visibility",
-      "css.properties.justify-content.safe",
       "css.properties.overscroll-behavior",
       "css.properties.scrollbar-color",
       "css.properties.scrollbar-width",
@@ -160,7 +159,7 @@ export const exceptions = [
   {
     reason: "The style only matters where a tile can fill the screen.",
     features: ["css.selectors.fullscreen"],
-    onlyIn: ["call/tile.module.css"],
+    onlyIn: ["call/gallery.module.css", "call/tile.module.css"],
   },
   {
     reason: "The code checks document.fullscreenEnabled first.",
