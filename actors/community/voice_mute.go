@@ -51,7 +51,8 @@ func (s *State) setMemberMuted(t turn.Turn, m *protocol.SetMemberMuted) (turn.Ou
 // changeVoiceSanction stores a change. Voice rooms read sanctions from Postgres, which they do at once when their
 // channel's permissions change. A repeated request succeeds without a second entry in the log.
 func (s *State) changeVoiceSanction(t turn.Turn, change voiceSanction) (turn.Outcome, error) {
-	if !s.outranks(t.Caller, change.user) {
+	botDeafensItself := t.Caller.Bot && change.deafen && change.user == t.Caller.UserID // music bots do, and hear nothing either way
+	if !botDeafensItself && !s.outranks(t.Caller, change.user) {
 		return turn.Outcome{}, errMuteRank
 	}
 	entry, store := s.logEntry(t, change.user, protocol.LogRemoveTimeout, nil /* reason */), s.db.LiftVoiceSanction

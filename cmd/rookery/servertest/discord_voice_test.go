@@ -23,5 +23,8 @@ func TestDiscordModeratesVoice(t *testing.T) {
 		{"founder", deafened, "", "200; #=1"},
 		{"manager", member, `{"deaf":false}`, "200"},
 		{"founder", deafened, "", "200; #=0"},
+
+		{"manager", "PATCH /guilds/$guild/members/$manager", `{"deaf":true}`, "200"},
+		{"manager", "PATCH /guilds/$guild/members/$manager", `{"mute":false}`, noPermission},
 	}...)
 }
