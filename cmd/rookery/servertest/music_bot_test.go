@@ -140,6 +140,8 @@ func (s *musicScene) testSound() {
 
 	s.join("near", s.near)
 	browser.awaitState(noTones)
+	listenTo(s.near)
+	browser.awaitState(bothTones)
 }
 
 func (s *musicScene) testAdmission() {

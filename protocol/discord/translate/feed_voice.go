@@ -68,7 +68,11 @@ func (s *step) requestVoice(community protocol.CommunityID, r discord.VoiceReque
 	if onlyMutes := before.RequestedAt != 0 && call.Channel == before.Channel && call != before; onlyMutes {
 		return s.setOwnCall(community, call)
 	}
-	return s.joinCall(community, call) // libraries repeat their request to get a new connection
+	err = s.joinCall(community, call) // libraries repeat their request to get a new connection
+	if err != nil || before.Channel.IsZero() || before.Channel == call.Channel {
+		return err
+	}
+	return s.t.cfg.LeaveCall(s.Ctx, s.Caller.UserID, before.Channel) // discord.py connects only after it has lost the old call
 }
 
 func (s *step) joinCall(community protocol.CommunityID, call ownCall) error {

@@ -31,3 +31,37 @@ func TestMovedBotGetsNoEventOfItsOldCall(t *testing.T) {
 	expectDispatches(t, resumed, left(from, time.Now().Add(-time.Hour)), 3)
 	expectDispatches(t, resumed, left(to, time.Now().Add(time.Second)), 4, discord.EventVoiceStateUpdate)
 }
+
+// oneChannelStore resolves any snowflake to its channel.
+type oneChannelStore struct {
+	Store
+	channel protocol.ChannelID
+}
+
+func (s oneChannelStore) RefsOf(_ context.Context, _ []discord.Kind, ids []discord.Snowflake) (map[discord.Snowflake]discord.Ref, error) {
+	return map[discord.Snowflake]discord.Ref{ids[0]: discord.RefTo(discord.KindChannel, s.channel)}, nil
+}
+
+func TestBotThatMovesItselfLosesItsOldCall(t *testing.T) {
+	server, translator := newCountingServer()
+	server.addChannel()
+	feed := startFeed(t, translator)
+	feed.state.Origin = "https://localhost"
+	guild, from, to := feed.state.Guilds[server.outline.Community.ID], server.outline.Channels[0].ID, server.outline.Channels[1].ID
+	for i, step := range []struct {
+		join, wantLeft protocol.ChannelID
+		refusal        error
+	}{{join: from}, {join: from}, {join: to, refusal: protocol.ErrForbidden}, {join: to, wantLeft: from}} {
+		var left protocol.ChannelID
+		translator.cfg.Store = oneChannelStore{server, step.join}
+		translator.cfg.JoinCall = func(context.Context, protocol.Caller, protocol.ChannelID) (string, error) { return "", step.refusal }
+		translator.cfg.LeaveCall = func(_ context.Context, _ protocol.UserID, channel protocol.ChannelID) error {
+			left = channel
+			return nil
+		}
+		_, err := feed.Voice(t.Context(), discord.VoiceRequest{Guild: guild.ID, Channel: guild.Channels[protocol.AnyID(step.join)].ID})
+		if err != nil || left != step.wantLeft {
+			t.Errorf("step %d: left %v with the error %v, want %v", i, left, err, step.wantLeft)
+		}
+	}
+}
