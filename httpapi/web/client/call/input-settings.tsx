@@ -19,6 +19,7 @@ import { isCapturing, suppressorFailed } from "./pipeline";
 import { mouseCodeOf } from "./push-to-talk";
 import { playOnSpeaker } from "./speaker";
 import { TalkButton } from "./talk-button";
+import { VolumeSlider } from "./volume-slider";
 
 /** The settings for what the microphone transmits, and their test. */
 export function InputSettings() {
@@ -121,14 +122,12 @@ const InputSwitch = ({ of: name }: { of: keyof typeof text.device.switches }) =>
 
 const InputVolume = () => (
   <Row title={text.device.inputVolume} hint={text.device.inputVolumeHint}>
-    <Range
+    <VolumeSlider
       label={text.device.inputVolume}
-      min={10}
-      max={200}
-      step={5}
-      value={Math.round(preference.value.inputVolume * 100)}
-      format={(percent) => `${percent}%`}
-      onInput={(percent) => changePreference({ inputVolume: percent / 100 })}
+      min={0.1}
+      max={2}
+      value={preference.value.inputVolume}
+      onInput={(inputVolume) => changePreference({ inputVolume })}
     />
   </Row>
 );

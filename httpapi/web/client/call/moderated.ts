@@ -38,7 +38,7 @@ on("voiceMoved", ({ communityId, channelId, toChannelId }) => {
   }
   if (silenced.value) muted.value = true; // the other channel may allow speaking
   playCue("moved");
-  toastUntilSeen(text.call.moved(channelOf(toChannelId)?.name ?? text.call.anotherChannel));
+  toastUntilSeen(text.call.moved(channelOf(toChannelId)?.name ?? text.call.anotherChannel), "move");
   join({ kind: "channel", id: toChannelId }, { communityId }).catch(toastFailure);
   if (route.value.at === "community" && route.value.channelId === channelId)
     go(pathOf.channel(communityId, toChannelId));
@@ -58,11 +58,11 @@ const isListener = ({ isAudience, isInvitedToSpeak }: VoiceUser) => isAudience &
 
 /** The tones for losing and regaining the microphone follow the media server instead (cue.ts). */
 function announceStanding(now: VoiceUser, before?: VoiceUser) {
-  if (now.isServerMuted && !before?.isServerMuted) toastUntilSeen(text.call.youAreMuted);
-  if (before && isListener(now) && !isListener(before)) toastUntilSeen(text.call.inAudience);
+  if (now.isServerMuted && !before?.isServerMuted) toastUntilSeen(text.call.youAreMuted, "speaking");
+  if (before && isListener(now) && !isListener(before)) toastUntilSeen(text.call.inAudience, "speaking");
   if (!now.isServerDeafened === !before?.isServerDeafened) return;
   playCue(now.isServerDeafened ? "restricted" : "allowed");
-  toastUntilSeen(now.isServerDeafened ? text.call.youAreDeafened : text.call.youAreUndeafened);
+  toastUntilSeen(now.isServerDeafened ? text.call.youAreDeafened : text.call.youAreUndeafened, "hearing");
 }
 
 /** The server lowers the hand of a user who is gone for more than a moment. */

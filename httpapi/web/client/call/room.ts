@@ -221,7 +221,7 @@ function checkPermission(me: LocalParticipant) {
     me.permissions?.canPublish === false || (allowedSources.length > 0 && !allowedSources.includes(microphoneSource));
   if (silenced.value && !isSilenced) {
     muted.value = true; // the others must not hear the user before he knows it
-    toastUntilSeen(text.call.mayspeak);
+    toastUntilSeen(text.call.mayspeak, "speaking");
   }
   silenced.value = isSilenced;
 }

@@ -70,7 +70,9 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
   );
 }
 
-const items = (menu: Element) => [...menu.querySelectorAll<HTMLElement>("[role^=menuitem]:not(:disabled)")];
+const items = (menu: Element) => [
+  ...menu.querySelectorAll<HTMLElement>(":is([role^=menuitem], [type=range]):not(:disabled)"),
+];
 
 /** Arrow keys move the focus in a menu. A letter moves it to the next entry that begins with this letter. */
 function handleKey(event: KeyboardEvent) {

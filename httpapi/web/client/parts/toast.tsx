@@ -11,6 +11,7 @@ interface Toast {
   id: number;
   message: string;
   isError: boolean;
+  topic?: string;
 }
 
 const toasts = signal<readonly Toast[]>([]);
@@ -21,8 +22,8 @@ const close = (id: number) => {
   toasts.value = toasts.value.filter((toast) => toast.id !== id);
 };
 
-function open(message: string, isError: boolean) {
-  toasts.value = [...toasts.value, { id: ++lastId, message, isError }];
+function open(message: string, isError: boolean, topic?: string) {
+  toasts.value = [...toasts.value, { id: ++lastId, message, isError, topic }];
   return lastId;
 }
 
@@ -31,14 +32,17 @@ export function toast(message: string, kind: "info" | "error" = "info") {
   setTimeout(close, durationMs, open(message, kind === "error"));
 }
 
-/** Like `toast`, but it waits for a user who is in another app. Returns a function that closes it. */
-export function toastUntilSeen(message: string) {
-  toasts.value = toasts.value.filter((earlier) => earlier.message !== message);
-  const id = open(message, false);
+export function closeToastAbout(topic: string) {
+  toasts.value = toasts.value.filter((toast) => toast.topic !== topic);
+}
+
+/** Like `toast`, but it waits for a user who is in another app. It replaces an earlier message on the same topic. */
+export function toastUntilSeen(message: string, topic = message) {
+  closeToastAbout(topic);
+  const id = open(message, false, topic);
   const closeSoon = () => setTimeout(close, durationMs, id);
   if (document.hasFocus()) closeSoon();
   else addEventListener("focus", closeSoon, { once: true });
-  return () => close(id);
 }
 
 /** Shows why something did not work. Use it as `.catch(toastFailure)`. */

@@ -71,5 +71,5 @@ export const device: Texts["device"] = {
   suppressorFailed: "Die erweiterte Geräuschunterdrückung ließ sich nicht starten. Stattdessen gilt „Standard“.",
   sounds: "Töne",
   cues: "Anruftöne",
-  cuesHint: "Wenn jemand kommt oder geht und wenn du dein Mikrofon oder den Ton ausschaltest.",
+  cuesHint: "Wenn jemand kommt oder geht, dein Mikrofon oder Ton ausgeht oder die Verbindung abbricht.",
 };

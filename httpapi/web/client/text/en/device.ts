@@ -67,5 +67,5 @@ export const device = {
   suppressorFailed: "Couldn't start enhanced noise suppression. Using standard instead.",
   sounds: "Sounds",
   cues: "Call sounds",
-  cuesHint: "When someone joins or leaves, and when you mute or deafen yourself.",
+  cuesHint: "When someone joins or leaves, you're muted or deafened, or your connection drops.",
 };
