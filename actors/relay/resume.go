@@ -1,7 +1,6 @@
 package relay
 
 import (
-
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
 )

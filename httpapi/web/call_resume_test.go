@@ -85,3 +85,30 @@ func TestCallResumes(t *testing.T) {
 	bea.Click("Create clip")
 	bea.See("New clip")
 }
+
+// TestCallSendsNothingUnexpected covers another tab's settings, a slow reload and a device that sleeps.
+func TestCallSendsNothingUnexpected(t *testing.T) {
+	t.Parallel()
+	const skipSeconds = `(seconds => { const now = Date.now; Date.now = () => now() + 1000 * seconds; })`
+	const showsCamera = `document.querySelector("[data-tile] video")?.videoWidth > 0`
+	oskar := webtest.StartWithCalls(t).NewVisitor(t, webtest.Window{Width: 1100, Height: 600})
+	oskar.SetUp("oskar", "Heron & Hull")
+	oskar.Click("voice-chat")
+	oskar.Go("/settings/voice")
+	webtest.Eval[bool](oskar, `dispatchEvent(new StorageEvent("storage", { key: "call", newValue: '{"mode":"key"}' }))`)
+	oskar.See("Release delay")
+
+	oskar.Go("/call")
+	oskar.Click("Turn camera on")
+	oskar.Until(showsCamera)
+	oskar.RunOnLoad(skipSeconds + `(21)`)
+	oskar.Open("/call")
+	oskar.Until(`find("control", "Unmute")`)
+	oskar.Click("Turn camera on")
+	oskar.Until(showsCamera)
+
+	webtest.Eval[bool](oskar, `window.camera = document.querySelector("[data-tile] video").srcObject.getTracks()[0], true`)
+	webtest.Eval[bool](oskar, skipSeconds+`(121), true`)
+	oskar.See("You're no longer in the call")
+	oskar.Until(`camera.readyState === "ended"`)
+}

@@ -1,3 +1,4 @@
+import { computed, effect } from "@preact/signals";
 import { loadCode } from "../parts/code";
 import { toastFailure, toastUntilSeen } from "../parts/toast";
 import { type Call, call, cameraOn, deafened, joinFailure, muted, mutedBeforeDeafening } from "../state/call";
@@ -6,6 +7,7 @@ import { onInitialData } from "../state/initial-data";
 import { isLoggingOut, loginEnded, phase } from "../state/me";
 import { go } from "../state/route";
 import { text } from "../text";
+import { systemClock } from "../wire/clock";
 import { notify } from "../wire/connection";
 import { type InterruptedCall, takeInterruptedCall } from "./resume";
 
@@ -73,7 +75,12 @@ function resume(interrupted: InterruptedCall) {
     return void toastUntilSeen(text.call.removed);
   deafened.value = !!interrupted.deafened && muted.value; // another tab may have unmuted
   mutedBeforeDeafening.value = !!interrupted.mutedBeforeDeafening;
-  join(where, { communityId: community, since, camera }).catch(toastFailure);
+  const isLate = Date.now() - left > longestReloadMs; // the page has shown no call meanwhile
+  if (isLate) {
+    muted.value = true;
+    toastUntilSeen(text.call.rejoiningMuted);
+  }
+  join(where, { communityId: community, since, camera: camera && !isLate }).catch(toastFailure);
 }
 
 onInitialData(({ user }) => {
@@ -81,6 +88,25 @@ onInitialData(({ user }) => {
   if (interrupted && !call.peek() && (interrupted.userId ?? user.id) === user.id) resume(interrupted);
 });
 phase.subscribe((current) => current === "out" && takeInterruptedCall());
+
+/** A page that wakes up would otherwise reconnect with its microphone, camera and screen, even days later. */
+function leaveAfterSleep() {
+  call.value = undefined; // so that `leave` announces nothing: the user may have joined on another device
+  leave().catch(toastFailure);
+  toastUntilSeen(text.call.removed);
+}
+
+addEventListener("pageshow", ({ persisted }) => persisted && call.value && leaveAfterSleep());
+
+const hasCall = computed(() => !!call.value);
+effect(() => {
+  if (!hasCall.value) return;
+  let awakeAt = Date.now();
+  return systemClock.every(500, () => {
+    if (Date.now() - awakeAt > longestOutageMs) leaveAfterSleep();
+    awakeAt = Date.now();
+  });
+});
 
 /** Starts or stops sharing the screen. The browser lets the user choose which screen or window. */
 export const toggleScreen = async () => (await importRoom()).toggleScreen();

@@ -52,5 +52,5 @@ addEventListener("pagehide", () => {
   };
   sessionStorage.setItem(storageKey, JSON.stringify(stored));
 });
-// A page that returns from the back/forward cache still has its call.
+// A page that returns from the back/forward cache leaves its call (join.ts).
 addEventListener("pageshow", ({ persisted }) => persisted && sessionStorage.removeItem(storageKey));

@@ -69,6 +69,11 @@ export function changePreference(change: Partial<Preference>) {
   localStorage.setItem(storageKey, JSON.stringify(preference.value));
 }
 
+// A tab with outdated settings would transmit without push to talk, and overwrite that choice with its next change.
+addEventListener("storage", ({ key, newValue }) => {
+  if (key === storageKey && newValue) preference.value = { ...defaults, ...JSON.parse(newValue) };
+});
+
 export const suppressions = ["off", "standard", "enhanced"] as const;
 type Suppression = (typeof suppressions)[number];
 

@@ -43,6 +43,7 @@ export const call: Texts["call"] = {
   connecting: "Verbinde",
   lost: "Verbinde erneut",
   dropped: "Die Verbindung zum Anruf ist abgebrochen.",
+  rejoiningMuted: "Du trittst dem Anruf wieder bei. Mikrofon und Kamera sind aus.",
   reconnected: "Du bist wieder im Anruf.",
   grades: { good: "Gute Verbindung", fair: "Mäßige Verbindung", poor: "Schlechte Verbindung" },
   ping: (grade: string, ms: number) => `${grade}, Ping ${ms} ms`,

@@ -42,6 +42,7 @@ export const call = {
   connecting: "Connecting…",
   lost: "Reconnecting…",
   dropped: "Lost the connection to the call.",
+  rejoiningMuted: "Rejoining your call with your microphone and camera off.",
   reconnected: "You're back in the call.",
   grades: { good: "Good connection", fair: "Fair connection", poor: "Poor connection" },
   ping: (grade: string, ms: number) => `${grade}, ping ${ms} ms`,
