@@ -33,6 +33,9 @@ func ScaledPath(id protocol.FileID, width int) string {
 	return thumbnailFolder + id.String() + "-" + strconv.Itoa(width)
 }
 
+// FullWidth takes the place of the width in the PreviewPath of a HEIC photo that is converted in full size.
+const FullWidth = 9999
+
 // PreviewPath returns the path of a smaller version of an image. Its number is the revision, followed by four digits for
 // the width.
 func PreviewPath(id protocol.FileID, width int) string {

@@ -81,6 +81,7 @@ func (s *Sweeper) deleteBytes(ctx context.Context, f persistence.DeletedFile) er
 		err = errors.Join(err, s.Blobs.Delete(ctx, f.StorageType, f.Thumbnail))
 	}
 	if f.IsImage {
+		err = errors.Join(err, s.Blobs.Delete(ctx, f.StorageType, PreviewPath(f.ID, FullWidth)))
 		for _, width := range protocol.ScaledWidths {
 			err = errors.Join(err, s.Blobs.Delete(ctx, f.StorageType, PreviewPath(f.ID, width)),
 				s.Blobs.Delete(ctx, f.StorageType, ScaledPath(f.ID, width))) // made by an earlier release
