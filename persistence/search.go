@@ -59,6 +59,7 @@ var (
 type MessageSearch struct {
 	Query    string
 	AnyText  bool                 // instead of a Query: every message that passes the filters is a WholeMatch
+	Exclude  string               // see fulltext.ParseExclusion
 	Channels []protocol.ChannelID // to search in; the caller has checked that the user may read them
 	Group    protocol.GroupID     // if not zero, this group is searched instead of Channels
 
@@ -122,6 +123,7 @@ type search struct {
 	request       MessageSearch
 	from          *continuation // nil: the search begins with the newest messages
 	query         fulltext.Query
+	exclusion     fulltext.Exclusion
 	conversations []protocol.AnyID // IDs of channels, or of one group
 	sql           searchStatements
 	filters       []any // the request's filters, such as the author: $1 to $8 of the statements in sql
@@ -158,6 +160,7 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 		sql:     searches.forPlace(protocol.InGroup(q.Group)), // the statements for channels if q.Group is zero
 		filters: []any{q.Authors, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, nullIfEmpty(q.FileType), q.HasLink, q.Pinned, q.Mentions},
 	}
+	s.exclusion = fulltext.ParseExclusion(q.Exclude)
 	s.terms, s.termsVersion0 = q.terms(query), q.terms(fulltext.ParseVersion0(q.Query))
 	return s
 }
@@ -194,7 +197,7 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
 	if s.request.Mentions != (protocol.UserID{}) || protocol.ValueOr(s.request.Pinned, false) { // Postgres has an index for each, so no segment is read
 		limit := maxCandidateRows
-		if s.request.AnyText {
+		if s.request.AnyText && len(s.exclusion) == 0 {
 			limit = s.wanted
 		}
 		b.Queue(s.sql.marked, append(slices.Clone(s.filters), s.conversations, limit)...).Query(addHits)
@@ -241,10 +244,14 @@ func (s *search) addHits(rows pgx.Rows, takenFrom map[messageKey]*candidates) er
 }
 
 func (s *search) match(text string) fulltext.Match {
-	if s.request.AnyText {
-		return fulltext.WholeMatch
+	match := fulltext.WholeMatch
+	if !s.request.AnyText {
+		match = s.query.Match(fulltext.Fold(text))
 	}
-	return s.query.Match(fulltext.Fold(text))
+	if match != fulltext.NoMatch && len(s.exclusion) > 0 && s.exclusion.Excludes(fulltext.Fold(text)) {
+		return fulltext.NoMatch
+	}
+	return match
 }
 
 func newestFirst(a, b hit) int {

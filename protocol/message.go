@@ -96,7 +96,8 @@ type SendMessage struct {
 	// ClientNonce works like Nonce, and the message repeats it, so that the client recognizes its message in an event.
 	ClientNonce string `json:"clientNonce,omitempty" rule:"optional,uuid"`
 
-	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
+	Silent bool         `json:"silent,omitempty" rule:"optional,bool"` // the message notifies no one
+	Rich   *RichContent `json:"rich,omitempty" rule:"optional"`        // only for bots and webhooks
 
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }

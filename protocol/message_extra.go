@@ -43,7 +43,7 @@ type MessageExtra struct {
 	WebhookBotID *UserID            `json:"webhookBotId,omitempty"` // the bot of the webhook, which answers its components
 	Interaction  *InteractionSource `json:"interaction,omitempty"`  // that the message answers
 
-	// These come from a RichContent.
+	// These come from a RichContent. People can set Silent too.
 	Components   []ActionRow `json:"components,omitempty"`
 	Silent       bool        `json:"silent,omitempty"`
 	NoPreviews   bool        `json:"noPreviews,omitempty"`

@@ -3,6 +3,9 @@ package protocol
 // MaxSearchOffset is the largest offset of a search. Users who need more results can search for more words.
 const MaxSearchOffset = 1000
 
+// MaxSearchIDs is the number of IDs that fit into the AuthorIDs or the ChannelIDs of SearchMessages.
+const MaxSearchIDs = 10
+
 // Searches for text in messages and in the names of their files. A blank Query finds nothing.
 //
 // The matches are ranked, best first. Offset (0 by default) skips that many of them, and the next Limit matches form the
@@ -71,6 +74,11 @@ type SearchMessages struct {
 	Mentions  *UserID `query:"mentions" json:"mentions" rule:"optionalBlank,uuid"`        // a user whom the text mentions by name
 	HasLink   string  `query:"hasLink" json:"hasLink" rule:"optionalBlank,enum=true;false"`
 	Pinned    string  `query:"pinned" json:"pinned" rule:"optionalBlank,enum=true;false"`
+
+	// ChannelIDs lists up to 10 more channels, separated by commas.
+	ChannelIDs string `query:"channelIds" json:"channelIds" rule:"optional,max=369,string"`
+	// Exclude lists whole words and phrases that a message must not contain, separated by commas.
+	Exclude string `query:"exclude" json:"exclude" rule:"optional,max=512,string"`
 }
 
 // SearchPage is the reply to SearchMessages. SearchedBackTo and ContinuationToken are absent unless the search has stopped

@@ -16,7 +16,8 @@ type SendThreadReply struct {
 	SilentReply bool       `json:"silentReply" rule:"optional,bool"`
 	ClientNonce string     `json:"clientNonce,omitempty" rule:"optional,uuid"` // as in SendMessage
 
-	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
+	Silent bool         `json:"silent,omitempty" rule:"optional,bool"` // the message notifies no one
+	Rich   *RichContent `json:"rich,omitempty" rule:"optional"`        // only for bots and webhooks
 
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }

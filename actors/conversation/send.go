@@ -35,6 +35,7 @@ type draft struct {
 	id             protocol.MessageID // chosen by the caller's node, which repeats the request with the same id
 	nonce          string             // chosen by the client, may be empty
 	isDelayed      bool               // see protocol.SendMessage.Delayed
+	isSilent       bool               // it notifies no one
 	parent         protocol.MessageID // zero unless it is a thread reply
 	reply          inlineReply
 	forwardOf      protocol.MessageID // zero unless it is a forward
@@ -60,7 +61,7 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 		return turn.Outcome{}, errNotOnePlace
 	}
 	return s.sendDraft(t, &draft{
-		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed,
+		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed, isSilent: req.Silent,
 		spans: req.Spans, files: req.Attachments, pendingUploads: protocol.ValueOr(req.PendingAttachments, 0),
 		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich,
 		needs: protocol.MessageSend.Permission, // MessageSend is the operation of this request
@@ -209,6 +210,9 @@ func (s *State) newMessage(t turn.Turn, d *draft, spans []protocol.Span) (*proto
 	}
 	if t.Caller.Webhook != nil {
 		m.SetExtra(rules.SignAsWebhook(m.Extra, t.Caller.Webhook))
+	}
+	if d.isSilent {
+		m.Extra = rules.MarkedAsSilent(m.Extra)
 	}
 	if d.rich != nil {
 		if err := rules.WithRich(m, spans, d.rich); err != nil {

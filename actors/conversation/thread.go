@@ -17,7 +17,7 @@ var (
 
 func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outcome, error) {
 	draft := &draft{
-		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed,
+		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed, isSilent: req.Silent,
 		parent: req.ParentMessageID, spans: req.Spans, files: req.Attachments,
 		pendingUploads: protocol.ValueOr(req.PendingAttachments, 0), needs: protocol.ThreadReply.Permission,
 		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich,

@@ -18,6 +18,13 @@ func MarkedAsBot(extra *protocol.MessageExtra) *protocol.MessageExtra {
 	return &marked
 }
 
+// MarkedAsSilent returns a copy of extra, which may be nil, that says that the message notifies no one.
+func MarkedAsSilent(extra *protocol.MessageExtra) *protocol.MessageExtra {
+	marked := protocol.ValueOr(extra, protocol.MessageExtra{})
+	marked.Silent = true
+	return &marked
+}
+
 // WithRich gives a new or edited message of a program its content: it sets Spans with the fallback, Extra and SearchText.
 // m must already have its attachments, and keeps the fields of its Extra that rich doesn't name. own are the new spans,
 // which WithRich may change; nil keeps the text.

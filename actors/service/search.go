@@ -1,6 +1,7 @@
 package service
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rookery-chat/rookery/cluster"
@@ -15,10 +16,8 @@ func init() {
 	atEdge(protocol.Search, (*Service).search)
 }
 
-var (
-	errSearchAuthors = protocol.BadRequest(protocol.ReasonValidationFailed, "authorIds must be UUIDs, separated by commas")
-	errSearchScope   = protocol.BadRequest(protocol.ReasonValidationFailed, "Provide either communityId, with an optional channelId, or groupId")
-)
+var errSearchScope = protocol.BadRequest(protocol.ReasonValidationFailed,
+	"Provide either communityId, with an optional channelId, or groupId")
 
 func (s *Service) searchChannel(c command[protocol.SearchChannel], _ *protocol.SearchGrant) ([]protocol.Message, error) {
 	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
@@ -46,20 +45,16 @@ func (s *Service) searchCommunity(c command[protocol.SearchCommunity], grant *pr
 }
 
 func (s *Service) search(c command[protocol.SearchMessages]) (protocol.SearchPage, error) {
-	var authors []protocol.UserID
-	for text := range strings.FieldsFuncSeq(c.Req.AuthorIDs, func(r rune) bool { return r == ',' || r == ' ' }) {
-		author, err := protocol.ParseID[protocol.UserID](text)
-		if err != nil {
-			return protocol.SearchPage{}, errSearchAuthors
-		}
-		authors = append(authors, author)
+	authors, err := parseIDList[protocol.UserID]("authorIds", c.Req.AuthorIDs)
+	if err != nil {
+		return protocol.SearchPage{}, err
 	}
 	grant, err := s.askSearchGrant(c)
 	if err != nil {
 		return protocol.SearchPage{}, err
 	}
 	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
-		Query: c.Req.Query, AnyText: strings.TrimSpace(c.Req.Query) == "",
+		Query: c.Req.Query, AnyText: strings.TrimSpace(c.Req.Query) == "", Exclude: c.Req.Exclude,
 		Channels: grant.Channels, Group: protocol.ValueOr(c.Req.GroupID, protocol.GroupID{}), FileType: c.Req.FileType,
 		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset, Continuation: c.Req.ContinuationToken,
 		Authors: authors, Mentions: protocol.ValueOr(c.Req.Mentions, protocol.UserID{}),
@@ -70,22 +65,56 @@ func (s *Service) search(c command[protocol.SearchMessages]) (protocol.SearchPag
 	}, err
 }
 
+func parseIDList[ID protocol.TypedID](field, list string) (ids []ID, err error) {
+	for text := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == ',' || r == ' ' }) {
+		id, err := protocol.ParseID[ID](text)
+		if err != nil {
+			return nil, protocol.BadRequest(protocol.ReasonValidationFailed, field+" must be UUIDs, separated by commas")
+		}
+		ids = append(ids, id)
+	}
+	return ids, nil
+}
+
 // askSearchGrant asks the actor of the community or the group whether the caller may search.
 func (s *Service) askSearchGrant(c command[protocol.SearchMessages]) (*protocol.SearchGrant, error) {
+	channels, err := parseIDList[protocol.ChannelID]("channelIds", c.Req.ChannelIDs)
+	if err != nil {
+		return nil, err
+	}
+	if c.Req.ChannelID != nil {
+		channels = append(channels, *c.Req.ChannelID)
+	}
 	var op *protocol.Operation
 	var in protocol.Input
-	switch community, channel, group := c.Req.CommunityID, c.Req.ChannelID, c.Req.GroupID; {
+	switch community, group := c.Req.CommunityID, c.Req.GroupID; {
 	case community != nil && group == nil:
 		op, in.Path = &protocol.SearchInCommunity.Operation, map[string]string{"communityId": community.String()}
-		if channel != nil {
-			in.Query = map[string]string{"channelId": channel.String()}
-		}
-	case group != nil && community == nil && channel == nil:
+	case group != nil && community == nil && len(channels) == 0:
 		op, in.Path = &protocol.SearchInGroup.Operation, map[string]string{"groupId": group.String()}
 	default:
 		return nil, errSearchScope
 	}
-	return cluster.ReplyAs[protocol.SearchGrant](s.dispatcher.Authorize(c, op, c.Caller, in))
+	grant, err := cluster.ReplyAs[protocol.SearchGrant](s.dispatcher.Authorize(c, op, c.Caller, in))
+	if err != nil || len(channels) == 0 {
+		return grant, err
+	}
+	return narrowSearchGrant(grant, channels)
+}
+
+// narrowSearchGrant returns a grant for only these channels. It fails unless the caller may read all of them.
+func narrowSearchGrant(grant *protocol.SearchGrant, channels []protocol.ChannelID) (*protocol.SearchGrant, error) {
+	narrowed := &protocol.SearchGrant{}
+	for _, channel := range channels {
+		i := slices.Index(grant.Channels, channel)
+		if i < 0 {
+			return nil, protocol.ErrForbidden
+		}
+		if !slices.Contains(narrowed.Channels, channel) {
+			narrowed.Channels, narrowed.Names = append(narrowed.Channels, channel), append(narrowed.Names, grant.Names[i])
+		}
+	}
+	return narrowed, nil
 }
 
 func withChannelNames(list []protocol.Message, grant *protocol.SearchGrant) []protocol.FoundMessage {

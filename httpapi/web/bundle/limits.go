@@ -80,6 +80,7 @@ var limits = map[string]int64{
 	"maxAssigned":             maximumOf[protocol.AssignMany]("UserIDs"),
 	"iconSize":                protocol.IconSize,
 	"maxRoleName":             maximumOf[protocol.CreateRole]("Name"),
+	"maxSearchIds":            protocol.MaxSearchIDs,
 	"maxSearchQuery":          maximumOf[protocol.SearchMessages]("Query"),
 	"maxSelectOptions":        protocol.MaxSelectOptions,
 	"maxSelected":             maximumOf[protocol.RemoveMessages]("MessageIDs"),
