@@ -9,8 +9,8 @@ import (
 )
 
 // A broadcast is a message that mentions over NoticeBatch members with @channel or roles. Most of them are absent, so it
-// notifies only those who are connected or have push subscriptions, and leaves one row for the others. catchUp turns that
-// row into a member's notification when they return.
+// notifies only those who are connected, have push subscriptions or want all messages, and leaves one row for the others.
+// catchUp turns that row into a member's notification when they return.
 //
 // catchUp sends no event and no push, so it must not see the row before the first pass has ended. A second pass reaches
 // those who have connected meanwhile.
@@ -117,7 +117,7 @@ func hadRole(condition string) string {
 // chooseBroadcast starts the first pass if a new notice is a broadcast.
 func chooseBroadcast(ctx context.Context, tx pgx.Tx, n *Notice) error {
 	mentionsMany := n.In.Group.IsZero() && (n.MentionsChannel || len(n.MentionedRoles) > 0)
-	if !mentionsMany || n.HasLevelAllUsers || n.After != nil || n.Pass != noBroadcast {
+	if !mentionsMany || n.After != nil || n.Pass != noBroadcast {
 		return nil
 	}
 	var community protocol.CommunityID

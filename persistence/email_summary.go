@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// EmailSummary lists the conversations in which a user has left mentions or direct messages unread for an hour. A user
-// gets at most one a day.
+// EmailSummary lists the conversations and threads in which a user has left mentions, direct messages or replies unread for
+// an hour. A user gets at most one a day.
 const EmailSummary EmailKind = "SUMMARY"
 
 // maxQueuedSummaries bounds how long a reset link waits behind summaries. As many users are checked in a minute.
@@ -20,8 +20,8 @@ const wantsSummary = `EXISTS (SELECT FROM email_summary WHERE user_id = $1 AND d
 
 // missedNotifications selects the notifications n of the subscriber e, with their channels c, that a summary may name.
 var missedNotifications = ` FROM notification n LEFT JOIN channel c ON c.id = n.channel_id
-	WHERE n.user_id = e.user_id AND NOT n.read AND NOT n.dismissed AND n.message_id IS NOT NULL
-		AND (n.type IN ('USER_MENTION', 'DIRECT_MESSAGE') OR ` + RowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND x.user_id = n.user_id`) + `)
+	WHERE n.user_id = e.user_id AND NOT n.read AND NOT n.dismissed AND (` + isMention + ` OR n.type = 'THREAD_REPLY')
+		AND ` + messageVisible + `
 		AND ` + conversationReadable + ` AND ` + takesNotifications("n.user_id", "n.author_id") + `
 		AND ` + acceptsPushes("n.user_id", "c.community_id", "n.channel_id", "n.direct_message_group_id")
 
@@ -32,32 +32,39 @@ var (
 	endSummary        = query(`UPDATE email_summary SET due_at = NULL WHERE user_id = $1`)
 	endSummaryByToken = query(`UPDATE email_summary SET due_at = NULL WHERE token = $1`)
 
-	// claimSummaries postpones the next subscribers, and returns those who have missed something.
+	// claimSummaries postpones the next subscribers, and returns them.
 	claimSummaries = query(`
-		WITH due AS (
-			UPDATE email_summary SET due_at = now() + interval '1 hour' WHERE user_id = ANY (ARRAY (
-				SELECT user_id FROM email_summary WHERE due_at <= now() ORDER BY due_at
-				LIMIT (SELECT greatest(0, $1 - count(*)) FROM outgoing_email e WHERE kind = 'SUMMARY' AND state = 'QUEUED' AND ` + emailIsCurrent + `)
-				FOR UPDATE SKIP LOCKED))
-			RETURNING user_id, covered_until
-		)
-		SELECT e.user_id, address, language FROM due e JOIN confirmed_email USING (user_id)
-		WHERE ` + RowExists(missedNotifications+` AND n.created_at > e.covered_until AND n.created_at < now() - interval '1 hour'`))
+		UPDATE email_summary SET due_at = now() + interval '1 hour' WHERE user_id = ANY (ARRAY (
+			SELECT user_id FROM email_summary WHERE due_at <= now() ORDER BY due_at
+			LIMIT (SELECT greatest(0, $1 - count(*)) FROM outgoing_email e WHERE kind = 'SUMMARY' AND state = 'QUEUED' AND ` + emailIsCurrent + `)
+			FOR UPDATE SKIP LOCKED))
+		RETURNING user_id`)
+
+	// selectSummaryRecipients returns those of the subscribers $1 who have missed something.
+	selectSummaryRecipients = query(`
+		SELECT e.user_id, address, language FROM email_summary e JOIN confirmed_email USING (user_id)
+		WHERE e.user_id = ANY ($1::uuid[])
+			AND ` + RowExists(missedNotifications+` AND n.created_at > e.covered_until AND n.created_at < now() - interval '1 hour'`))
 
 	advanceSummary = query(`
 		UPDATE email_summary SET covered_from = covered_until, covered_until = now(), due_at = now() + interval '1 day'
 		WHERE user_id = $1 AND due_at IS NOT NULL`)
 
+	// selectMissed lists mentions first, so that busy threads don't displace them.
 	selectMissed = query(`
-		SELECT e.token, p.channel_id, p.direct_message_group_id, p.community_id, coalesce(co.name, ''),
-			coalesce(p.name, '@' || u.username, ''), p.count
+		SELECT e.token, p.channel_id, p.direct_message_group_id, p.thread, p.community_id, coalesce(co.name, ''), coalesce(p.name, ''),
+			p.is_forum, coalesce(g.is_group, false), ARRAY (SELECT username FROM app_user WHERE id = ANY (p.authors) ORDER BY username),
+			p.mentions, p.count - p.mentions
 		FROM email_summary e JOIN confirmed_email a ON a.user_id = e.user_id AND a.address = $2 CROSS JOIN LATERAL (
-			SELECT n.channel_id, n.direct_message_group_id, c.community_id, c.name, count(*), max(n.created_at) AS at,
-				(array_agg(n.author_id))[1] AS author` + missedNotifications + ` AND n.created_at > e.covered_from AND n.created_at <= e.covered_until
-			GROUP BY 1, 2, 3, 4
+			SELECT n.channel_id, n.direct_message_group_id, c.community_id, c.name, c.forum IS NOT NULL AS is_forum,
+				coalesce(n.parent_message_id, CASE WHEN c.forum IS NOT NULL THEN n.message_id END) AS thread,
+				count(*), count(*) FILTER (WHERE ` + isMention + `) AS mentions, max(n.created_at) AS at,
+				array_agg(n.author_id) FILTER (WHERE n.channel_id IS NULL) AS authors
+			` + missedNotifications + ` AND n.created_at > e.covered_from AND n.created_at <= e.covered_until
+			GROUP BY 1, 2, 3, 4, 5, 6
 		) AS p LEFT JOIN community co ON co.id = p.community_id
-		LEFT JOIN app_user u ON u.id = p.author
-		WHERE e.user_id = $1 AND e.due_at IS NOT NULL ORDER BY p.at DESC LIMIT 20`)
+		LEFT JOIN direct_message_group g ON g.id = p.direct_message_group_id
+		WHERE e.user_id = $1 AND e.due_at IS NOT NULL ORDER BY p.mentions > 0 DESC, p.at DESC LIMIT 20`)
 
 	deleteEmail = query(`DELETE FROM outgoing_email WHERE id = $1`)
 )
@@ -66,10 +73,15 @@ var (
 type Missed struct {
 	UnsubscribeToken protocol.AnyID
 	In               protocol.Place
+	Thread           *protocol.MessageID // the first message of a thread or post; nil: the conversation itself
 	Community        protocol.CommunityID
 	CommunityName    string
-	Name             string // of the channel, or a DM author's username: strangers choose the names of groups
-	Count            int
+	ChannelName      string
+	IsForum          bool
+	IsGroup          bool     // a group DM. Its name is left out, because a stranger can choose it
+	Authors          []string // usernames, only for direct messages
+	Mentions         int      // or direct messages
+	Replies          int      // without those that are mentions
 }
 
 // SetEmailSummary subscribes or unsubscribes a user.
@@ -93,7 +105,7 @@ func (db *DB) QueueSummaries(ctx context.Context, _ protocol.Instant) (more bool
 	if !db.hasEmail() {
 		return false, nil
 	}
-	recipients, err := listRows(ctx, db, "find due summaries", scanStruct[EmailRecipient], claimSummaries, maxQueuedSummaries)
+	recipients, err := db.claimSummaryRecipients(ctx)
 	for _, to := range recipients {
 		err = errors.Join(err, db.InTx(ctx, func(tx pgx.Tx) error {
 			if err := db.queueEmail(ctx, tx, to, EmailSummary, ""); err != nil {
@@ -104,6 +116,24 @@ func (db *DB) QueueSummaries(ctx context.Context, _ protocol.Instant) (more bool
 		}))
 	}
 	return false, err
+}
+
+// claimSummaryRecipients returns those of the next subscribers who have missed something, which may be a broadcast.
+func (db *DB) claimSummaryRecipients(ctx context.Context) ([]EmailRecipient, error) {
+	due, err := listRows(ctx, db, "find due summaries", pgx.RowTo[protocol.UserID], claimSummaries, maxQueuedSummaries)
+	if err != nil || len(due) == 0 {
+		return nil, err
+	}
+	behind, err := db.readBehind(ctx, due)
+	if err != nil {
+		return nil, TranslateError(err, "find missed broadcasts")
+	}
+	for user := range behind {
+		if err := db.catchUp(ctx, user); err != nil {
+			return nil, err
+		}
+	}
+	return listRows(ctx, db, "find recipients of summaries", scanStruct[EmailRecipient], selectSummaryRecipients, due)
 }
 
 // SummaryLines returns what a queued summary has to say now. If that is nothing, it deletes the email.

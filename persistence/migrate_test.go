@@ -31,8 +31,8 @@ func TestMigrateTwice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// 67 tables have the data of users, 59 are internal, and one has the versions of the migrations.
-	if want := 67 + 59 + 1; tables != want {
+	// 67 tables have the data of users, 60 are internal, and one has the versions of the migrations.
+	if want := 67 + 60 + 1; tables != want {
 		t.Errorf("%d tables, want %d", tables, want)
 	}
 }

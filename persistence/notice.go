@@ -55,7 +55,7 @@ var (
 	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
 	//
 	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel, the community or by default.
-	// That level is ignored for replies, and in public channels of communities with over $1 members (LIMIT ends the count).
+	// That level is ignored for replies.
 	claimNotice = query(`
 		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
@@ -71,7 +71,6 @@ var (
 					OR EXISTS (SELECT FROM membership h WHERE h.community_id = c.community_id AND h.notification_level = 'all')
 					OR EXISTS (SELECT FROM user_notification_settings s JOIN membership h ON h.user_id = s.user_id AND h.community_id = c.community_id
 						WHERE s.default_channel_level = 'all'))
-				AND (` + isGated + ` OR (SELECT count(*) FROM (SELECT FROM membership h WHERE h.community_id = c.community_id LIMIT $1 + 1) AS h) <= $1)
 		FROM (
 			SELECT message_id, after_user, broadcast_pass FROM notice WHERE queued_at <= now() + interval '1 millisecond'
 			ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
@@ -142,7 +141,8 @@ func levelOf(user, channel string) string {
 // The statement has these steps. OFFSET 0 in a subquery makes Postgres do one index lookup for each user.
 //
 //	batch      the next candidates
-//	decided    the type of notification (NULL: none) for each of them who may be notified of the message
+//	decided    the type of notification (NULL: none) for each of them who may be notified of the message. Only this
+//	           step decides what is a mention; everything else reads the type
 //	added      inserts the notifications, marked as read if the user's read receipt covers the message (never for replies)
 //	handled    the number of users in the batch, and the last of them
 //	finished   deletes the notice if the batch was not full, and no pass follows
@@ -158,19 +158,20 @@ func notifyStatement(candidates string) string {
 		SELECT p.user_id, CASE
 			WHEN $3::uuid IS NOT NULL THEN CASE -- the message is in a group
 				WHEN NOT coalesce(s.dm_notifications, true) THEN NULL
-				WHEN p.subscribed THEN 'THREAD_REPLY' -- the user has subscribed to the thread
 				WHEN p.user_id = ANY ($8::uuid[]) THEN 'DIRECT_MESSAGE' -- a mention
+				WHEN p.as_follower IS NOT NULL THEN p.as_follower
 				WHEN $4::uuid IS NULL AND NOT ` + hasMutedGroup("p.user_id", "$3::uuid") + ` THEN 'DIRECT_MESSAGE' END
-			WHEN p.subscribed THEN 'THREAD_REPLY' -- from here on, the message is in a channel
-			WHEN coalesce(o.level, own.level, s.default_channel_level) = 'none' THEN NULL
+			-- From here on, the message is in a channel.
+			WHEN coalesce(o.level, own.level, s.default_channel_level) = 'none' THEN p.as_follower
 			WHEN p.user_id = ANY ($19::uuid[]) THEN 'USER_MENTION'
-			WHEN own.muted THEN NULL
+			WHEN own.muted THEN p.as_follower
 			WHEN NOT own.suppress_everyone AND ($10::boolean OR p.user_id = ANY ($8::uuid[])) THEN 'USER_MENTION'
 			WHEN NOT own.suppress_roles AND (
 				cardinality($17::uuid[]) > 0 AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
 				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + `) THEN 'USER_MENTION'
-			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, own.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE' END AS type
-		FROM (SELECT user_id, ` + RowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch
+			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, own.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE'
+			ELSE p.as_follower END AS type
+		FROM (SELECT user_id, CASE WHEN ` + follows("batch.user_id", "$4::uuid") + ` THEN 'THREAD_REPLY' END AS as_follower FROM batch
 			WHERE NOT ` + RowExists(`FROM notification n WHERE n.message_id = $1::uuid AND n.user_id = batch.user_id`) + ` OFFSET 0) AS p
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
@@ -206,16 +207,28 @@ func nextBatch(column, tableWhere string) string {
 		AND ` + column + ` > coalesce($12::uuid, '00000000-0000-0000-0000-000000000000') ORDER BY ` + column + ` LIMIT $13)`
 }
 
+// nextWithLevelAll is nextBatch for a table of notification levels. It leaves out those who aren't members of the community or
+// of the private channel, even the server's owners, who could read it.
+func nextWithLevelAll(tableWhere string) string {
+	return nextBatch(`user_id`, `(SELECT user_id FROM `+tableWhere+` = 'all') AS chosen WHERE $11::boolean AND CASE WHEN $7::boolean
+		THEN `+RowExists(`FROM channel_membership h WHERE h.user_id = chosen.user_id AND h.channel_id = $2`)+`
+		ELSE `+RowExists(`FROM membership h WHERE h.user_id = chosen.user_id AND h.community_id = $6`)+` END`)
+}
+
 var (
 	notifyCommunity = query(notifyStatement(nextBatch(`user_id`, `membership WHERE community_id = $6`)))
 	notifyChannel   = query(notifyStatement(nextBatch(`user_id`, `channel_membership WHERE channel_id = $2`)))
 	notifyGroup     = query(notifyStatement(nextBatch(`user_id`, `direct_message_group_member WHERE group_id = $3`)))
 
-	// namedCandidates are the mentioned users, the members of mentioned alias groups, and a thread's subscribers.
+	// namedCandidates are the mentioned users, the members of mentioned alias groups, a thread's subscribers, and the
+	// users with the level "all". Each has an index, so the size of the community doesn't matter.
 	namedCandidates = nextBatch(`id`, `unnest($8::uuid[]) AS n (id) WHERE true`) + `
 		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
-		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`)
-	notifyMentioned = query(notifyStatement(namedCandidates + `
+		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`) + `
+		UNION ` + nextWithLevelAll(`channel_notification_override WHERE channel_id = $2 AND level`) + `
+		UNION ` + nextWithLevelAll(`membership WHERE community_id = $6 AND notification_level`) + `
+		UNION ` + nextWithLevelAll(`user_notification_settings WHERE default_channel_level`)
+	notifyNamed = query(notifyStatement(namedCandidates + `
 		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m`))
 )
 
@@ -226,8 +239,8 @@ func (n *Notice) statement() string {
 		return notifyGroup
 	case n.Pass != noBroadcast:
 		return notifyPresent
-	case !n.MentionsChannel && !n.HasLevelAllUsers:
-		return notifyMentioned
+	case !n.MentionsChannel:
+		return notifyNamed
 	case n.Private:
 		return notifyChannel
 	default:
@@ -273,7 +286,7 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, who Attendan
 		return r, false, TranslateError(err, "look for notices")
 	}
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		n, err := firstRowOrNil(ctx, tx, scanStruct[Notice], claimNotice, protocol.LargeCommunityAbove)
+		n, err := firstRowOrNil(ctx, tx, scanStruct[Notice], claimNotice)
 		if err != nil || n == nil {
 			return err
 		}
@@ -312,9 +325,7 @@ func (n *Notice) args(ctx context.Context, now protocol.Instant, who Attendance)
 		if err != nil {
 			return nil, fmt.Errorf("find members who are online: %w", err)
 		}
-		if mentioned = slices.Concat(mentioned, online); n.statement() != notifyChannel {
-			mentioned = n.nextOf(mentioned)
-		}
+		mentioned = n.nextOf(slices.Concat(mentioned, online))
 	}
 	args := []any{
 		n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, // $1 to $7

@@ -11,6 +11,9 @@ import (
 const notificationColumns = `n.id, n.user_id, n.type, n.message_id, n.channel_id, n.direct_message_group_id, n.author_id, n.parent_message_id,
 	n.read, n.dismissed, n.created_at`
 
+// isMention is an SQL condition: the notification n counts as a mention, as every direct message does.
+const isMention = `n.type IN ('USER_MENTION', 'SPECIAL_MENTION', 'DIRECT_MESSAGE')`
+
 // updateNotification returns a statement that applies a SET clause to the notification $1 of the user $2. If the notification
 // counted as unread until now, the statement also stores an event that lowers the unread count on the user's devices.
 func updateNotification(set string) string {

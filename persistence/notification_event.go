@@ -212,12 +212,15 @@ var (
 			THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.user_id = n.user_id AND g.group_id = n.direct_message_group_id`) + `
 		ELSE true END`
 
+	// messageVisible is an SQL condition: neither the message of the notification n nor its thread was deleted.
+	messageVisible = RowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible)
+
 	// messageStillNotifies is an SQL condition: the message of the notification n exists, and one of these holds:
 	//   - n needs no mention: it is a CHANNEL_MESSAGE, a THREAD_REPLY, or a DIRECT_MESSAGE outside of a thread.
 	//   - The message mentions the user, an alias group or a role of the user, or everybody (special_kind: @channel or @here).
 	//     @here counts as everybody, because it is not known who was online.
 	//   - The message is an inline reply that notifies the user.
-	messageStillNotifies = `(` + RowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
+	messageStillNotifies = `(` + messageVisible + ` AND (
 		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
 		OR ` + RowExists(`FROM message m WHERE m.id = n.message_id AND n.user_id = `+repliedUser) + `
 		OR ` + RowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IN ('here', 'channel')
@@ -230,12 +233,13 @@ type reviewKind struct {
 	scope      string // column with the channel or message: channel_id or message_id
 	sortColumn string // column by which an index sorts the notifications of the channel or message
 	keep       string // SQL condition: the notification n stays
+	demote     string // SQL condition: otherwise, it becomes a THREAD_REPLY
 	ready      string // SQL condition: the review r can begin
 }
 
 // reviewBatch returns a statement that continues one review. It selects 1, or 0 if no review is ready. Its parts are:
 //   - due: the oldest review that is ready. Its after_id is the k.sortColumn of the last notification checked so far.
-//   - page: the next $1 notifications of that review. Those that fail k.keep are withdrawn.
+//   - page: the next $1 notifications of that review. Those that fail k.keep are demoted or withdrawn.
 //   - finished deletes the review if the page is not full. Otherwise, continued advances after_id.
 func reviewBatch(k reviewKind) string {
 	return query(`
@@ -247,7 +251,11 @@ func reviewBatch(k reviewKind) string {
 			SELECT * FROM notification o WHERE o.` + k.scope + ` = d.` + k.scope + `
 				AND o.` + k.sortColumn + ` > d.after_id ORDER BY o.` + k.sortColumn + ` LIMIT $1
 		) AS n
-	), ` + withdrawnAs(`SELECT n.id FROM notification n WHERE n.id = ANY (ARRAY (SELECT id FROM page)) AND NOT `+k.keep) + `, finished AS (
+	), failed AS (
+		SELECT n.id, ` + k.demote + ` AS stays FROM notification n WHERE n.id = ANY (ARRAY (SELECT id FROM page)) AND NOT ` + k.keep + `
+	), demoted AS (
+		UPDATE notification SET type = 'THREAD_REPLY' WHERE id = ANY (ARRAY (SELECT id FROM failed WHERE stays))
+	), ` + withdrawnAs(`SELECT id FROM failed WHERE NOT stays`) + `, finished AS (
 		DELETE FROM notification_review WHERE id = (SELECT id FROM due) AND (SELECT count(*) FROM page) < $1
 	), continued AS (
 		UPDATE notification_review SET after_id = (SELECT position FROM page ORDER BY position DESC LIMIT 1)
@@ -269,12 +277,15 @@ var (
 	)
 	SELECT count(*) FROM due`)
 
-	reviewChannel = reviewBatch(reviewKind{scope: "channel_id", sortColumn: "id", keep: conversationReadable, ready: "true"})
+	reviewChannel = reviewBatch(reviewKind{scope: "channel_id", sortColumn: "id", keep: conversationReadable, demote: "false", ready: "true"})
 
 	// reviewMessage waits until all notifications of the message are created, which deletes its row in notice. Until then,
-	// new notifications may still be based on the mentions from before the edit.
+	// new notifications may still be based on the mentions from before the edit. A follower whose mention was removed still
+	// has a reply to read, unless an import has brought a second notification for that.
 	reviewMessage = reviewBatch(reviewKind{
 		scope: "message_id", sortColumn: "user_id", keep: messageStillNotifies,
+		demote: follows("n.user_id", "n.parent_message_id") + ` AND ` + messageVisible + `
+			AND NOT ` + RowExists(`FROM notification o WHERE o.message_id = n.message_id AND o.user_id = n.user_id AND o.id <> n.id`),
 		ready: `NOT EXISTS (SELECT FROM notice WHERE message_id = r.message_id)`,
 	})
 

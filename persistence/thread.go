@@ -41,6 +41,8 @@ type SubscribedRow struct {
 	User   protocol.UserID
 	Parent protocol.MessageID
 	At     protocol.Instant
+
+	UnlessUnfollowed bool // for the message's author: store nothing if they have unsubscribed before
 }
 
 var insertSubscribers = newStatement(Statement{
@@ -49,9 +51,10 @@ var insertSubscribers = newStatement(Statement{
 	SQL: `
 	INSERT INTO thread_subscriber (id, user_id, parent_message_id, subscribed_at)
 	SELECT n.id, u.id, m.id, n.at
-	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::timestamptz[]) AS n (id, user_id, message_id, at)
+	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::timestamptz[], $5::boolean[]) AS n (id, user_id, message_id, at, unless_unfollowed)
 	JOIN message m ON m.id = n.message_id
 	JOIN app_user u ON u.id = n.user_id
+	WHERE NOT (n.unless_unfollowed AND ` + RowExists(`FROM unfollowed_thread f WHERE f.message_id = m.id`) + `)
 	ORDER BY u.id, m.id
 	ON CONFLICT (user_id, parent_message_id) DO NOTHING`,
 })
@@ -59,7 +62,7 @@ var insertSubscribers = newStatement(Statement{
 // Statement implements Row.
 func (*SubscribedRow) Statement() *Statement { return insertSubscribers }
 
-// UnsubscribedRow deletes a subscription to the replies to a message.
+// UnsubscribedRow deletes a subscription to the replies to a message, and records it if the user is the message's author.
 type UnsubscribedRow struct {
 	User   protocol.UserID
 	Parent protocol.MessageID
@@ -68,6 +71,12 @@ type UnsubscribedRow struct {
 var deleteSubscribers = newStatement(Statement{
 	Name: "delete thread subscribers",
 	SQL: `
+	WITH own AS (
+		INSERT INTO unfollowed_thread (message_id)
+		SELECT m.id FROM unnest($1::uuid[], $2::uuid[]) AS d (user_id, message_id)
+		JOIN message m ON m.id = d.message_id AND m.author_id = d.user_id
+		ON CONFLICT DO NOTHING
+	)
 	DELETE FROM thread_subscriber s USING unnest($1::uuid[], $2::uuid[]) AS d (user_id, message_id)
 	WHERE s.user_id = d.user_id AND s.parent_message_id = d.message_id`,
 })

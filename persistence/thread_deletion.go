@@ -19,6 +19,8 @@ var insertClearedThreads = newStatement(Statement{
 	SQL: `
 	WITH cleared AS (
 		UPDATE message SET last_reply_at = NULL WHERE id = ANY ($1::uuid[]) RETURNING id
+	), forgotten AS (
+		DELETE FROM unfollowed_thread WHERE message_id = ANY ($1::uuid[])
 	), unsubscribed AS (
 		DELETE FROM thread_subscriber WHERE parent_message_id = ANY ($1::uuid[])
 	)

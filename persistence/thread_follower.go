@@ -8,6 +8,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// follows returns an SQL condition: a user is subscribed to the replies to a message.
+func follows(user, parent string) string {
+	return RowExists(`FROM thread_subscriber t WHERE t.user_id = ` + user + ` AND t.parent_message_id = ` + parent)
+}
+
 var (
 	selectFollowers = query(`
 		SELECT s.user_id, s.subscribed_at FROM thread_subscriber s

@@ -129,8 +129,8 @@ func countUnreadIn(column, places string) string {
 		) AS counted
 	) AS messages
 	LEFT JOIN (
-		SELECT ` + column + ` AS id, count(*)::int AS unread FROM notification
-		WHERE user_id = $1 AND NOT read AND NOT dismissed AND type IN ('USER_MENTION', 'SPECIAL_MENTION', 'DIRECT_MESSAGE')
+		SELECT ` + column + ` AS id, count(*)::int AS unread FROM notification n
+		WHERE user_id = $1 AND NOT read AND NOT dismissed AND ` + isMention + `
 			AND ` + column + ` IS NOT NULL
 		GROUP BY 1
 	) AS mentions ON mentions.id = place.id

@@ -27,14 +27,8 @@ const (
 	SpecialChannel = "channel"
 )
 
-// Limits of notifications.
-const (
-	// LargeCommunityAbove is the number of members above which a community counts as large. In the public channels of a
-	// large community, LevelAll has no effect: only mentions cause notifications.
-	LargeCommunityAbove = 500
-	// MaxNotifications is how many notifications of a user are stored. Newer ones replace the oldest.
-	MaxNotifications = 500
-)
+// MaxNotifications is how many notifications of a user are stored. Newer ones replace the oldest.
+const MaxNotifications = 500
 
 // Notification is a notification of a user.
 type Notification struct {

@@ -12,3 +12,12 @@ type FollowedThread struct {
 var ThreadFollowed = Define[None, []FollowedThread](Operation{
 	Name: "thread.followed", Method: "GET", Path: "/api/followed-threads", Home: KindEdge, PeopleOnly: true,
 })
+
+// ThreadSubscription is the payload of threadSubscriptionUpdated.
+type ThreadSubscription struct {
+	ParentMessageID MessageID `json:"parentMessageId"`
+	IsSubscribed    bool      `json:"isSubscribed"`
+}
+
+// EventThreadSubscriptionUpdated goes to a user's own devices after ThreadSubscribe and ThreadUnsubscribe.
+var EventThreadSubscriptionUpdated = DefineEvent[ThreadSubscription]("threadSubscriptionUpdated")

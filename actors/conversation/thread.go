@@ -80,14 +80,16 @@ func (s *State) addReply(t turn.Turn, reply, parent *entry, out *turn.Outcome) {
 }
 
 // subscriptionRows returns the rows that subscribe the author of a reply to the thread. The first reply also subscribes
-// the author of the parent; later replies do not, because that user may have unsubscribed.
+// the author of the parent, unless that user has unsubscribed.
 func subscriptionRows(parent, reply *protocol.Message, isFirst bool) []persistence.Row {
 	var rows []persistence.Row
 	if reply.AuthorID != nil { // no webhook
 		rows = append(rows, &persistence.SubscribedRow{ID: newRowID(), User: *reply.AuthorID, Parent: parent.ID, At: reply.SentAt})
 	}
 	if isFirst && parent.AuthorID != nil && *parent.AuthorID != *senderOf(reply) {
-		rows = append(rows, &persistence.SubscribedRow{ID: newRowID(), User: *parent.AuthorID, Parent: parent.ID, At: reply.SentAt})
+		rows = append(rows, &persistence.SubscribedRow{
+			ID: newRowID(), User: *parent.AuthorID, Parent: parent.ID, At: reply.SentAt, UnlessUnfollowed: true,
+		})
 	}
 	return rows
 }
@@ -175,12 +177,18 @@ func (s *State) subscribe(t turn.Turn, req protocol.SubscribeThread) (turn.Outco
 			return turn.Outcome{}, errNested
 		}
 		row := &persistence.SubscribedRow{ID: newRowID(), User: t.Caller.UserID, Parent: parent.msg.ID, At: t.Now}
-		return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{row}}, nil
+		return changeSubscription(t, row, protocol.ThreadSubscription{ParentMessageID: row.Parent, IsSubscribed: true}), nil
 	})
 }
 
 // unsubscribe ends the caller's subscription to a thread. It also succeeds if the caller is not subscribed.
 func (s *State) unsubscribe(t turn.Turn, req protocol.UnsubscribeThread) (turn.Outcome, error) {
 	row := &persistence.UnsubscribedRow{User: t.Caller.UserID, Parent: req.ParentMessageID}
-	return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{row}}, nil
+	return changeSubscription(t, row, protocol.ThreadSubscription{ParentMessageID: row.Parent}), nil
+}
+
+// changeSubscription stores the row, and sends the change to the caller's devices.
+func changeSubscription(t turn.Turn, row persistence.Row, change protocol.ThreadSubscription) turn.Outcome {
+	event := protocol.EventThreadSubscriptionUpdated.With(change).To(protocol.UserTopic(t.Caller.UserID))
+	return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{row}, Events: []protocol.Event{event}}
 }

@@ -9,11 +9,12 @@ type wording struct {
 }
 
 type catalog struct {
-	timeLayout                 string
-	noticeButton, noticeAdvice string
-	mentions, messages         [2]string // singular and plural
-	unsubscribe                string
-	texts                      map[persistence.EmailKind]wording
+	timeLayout                  string
+	noticeButton, noticeAdvice  string
+	mentions, messages, replies [2]string // singular and plural
+	groupWith, post, thread     string
+	unsubscribe                 string
+	texts                       map[persistence.EmailKind]wording
 }
 
 var catalogs = map[string]*catalog{"en": &english, "de": &german}

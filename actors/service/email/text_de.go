@@ -8,6 +8,10 @@ var german = catalog{
 	noticeAdvice: "Das war am {time}. Wenn du das nicht warst, ändere sofort dein Passwort. Wenn du dich nicht anmelden kannst, frag die Admins.",
 	mentions:     [2]string{"Erwähnung", "Erwähnungen"},
 	messages:     [2]string{"Nachricht", "Nachrichten"},
+	replies:      [2]string{"Antwort", "Antworten"},
+	groupWith:    "Gruppe mit",
+	post:         "Beitrag",
+	thread:       "Thread",
 	unsubscribe:  "Abbestellen",
 	texts: map[persistence.EmailKind]wording{
 		persistence.EmailSummary: {

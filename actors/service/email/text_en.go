@@ -8,6 +8,10 @@ var english = catalog{
 	noticeAdvice: "This happened on {time}. If it wasn't you, change your password now. If you can't log in, contact a server admin.",
 	mentions:     [2]string{"mention", "mentions"},
 	messages:     [2]string{"message", "messages"},
+	replies:      [2]string{"reply", "replies"},
+	groupWith:    "Group with",
+	post:         "Post",
+	thread:       "Thread",
 	unsubscribe:  "Unsubscribe",
 	texts: map[persistence.EmailKind]wording{
 		persistence.EmailSummary: {

@@ -3,7 +3,6 @@ package push
 import (
 	"cmp"
 	"encoding/json"
-	"slices"
 	"time"
 
 	webpush "github.com/SherClockHolmes/webpush-go"
@@ -67,19 +66,12 @@ func payloadOf(delivery *persistence.Delivery) payload {
 		delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message,
 		protocol.MarkReadToken(delivery.Subscription.ID, delivery.ID),
 	}
-	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click, urgency: urgencyOf(delivery, spans)}
+	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click, urgency: urgencyOf(delivery)}
 }
 
 // urgencyOf returns high urgency for mentions and direct messages. Only that wakes a sleeping Android phone.
-func urgencyOf(delivery *persistence.Delivery, spans []protocol.Span) webpush.Urgency {
-	mentionsUser := func(s protocol.Span) bool {
-		return (s.UserID != nil && *s.UserID == delivery.User) || s.Type == protocol.SpanSpecial || s.Type == protocol.SpanAlias || s.Type == protocol.SpanRole
-	}
-	switch {
-	case delivery.Type == protocol.NoticeChannelMessage:
-		return webpush.UrgencyNormal
-	// Users who follow a thread get this type even if the reply mentions them or is in a direct message.
-	case delivery.Type == protocol.NoticeThreadReply && delivery.Group == nil && !slices.ContainsFunc(spans, mentionsUser):
+func urgencyOf(delivery *persistence.Delivery) webpush.Urgency {
+	if delivery.Type == protocol.NoticeChannelMessage || (delivery.Type == protocol.NoticeThreadReply && delivery.Group == nil) {
 		return webpush.UrgencyNormal
 	}
 	return webpush.UrgencyHigh

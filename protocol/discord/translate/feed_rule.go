@@ -160,6 +160,7 @@ var eventRules = map[string]eventRule{
 	protocol.EventMuteUpdated.Name:                 isForClients,
 	protocol.EventNewNotification.Name:             isForClients,
 	protocol.EventNotificationRead.Name:            isForClients,
+	protocol.EventThreadSubscriptionUpdated.Name:   isForClients,
 	protocol.EventNotificationLevelUpdated.Name:    isForClients,
 	protocol.EventNotificationSettingsUpdated.Name: isForClients,
 	protocol.EventReadReceiptUpdated.Name:          isForClients,
