@@ -138,7 +138,7 @@ tools-client: $(WEB)/node_modules
 tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(EXAMPLES)/tickets/node_modules
 tools-network: programs-network previous-release $(STOCK_CLIENTS) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-bots: programs-bots bots $(WEB)/node_modules
-tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS)
+tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules
 tools-browser: programs-browser $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules
 tools-race: programs-race
 

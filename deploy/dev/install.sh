@@ -27,7 +27,7 @@ browser              | WebKitWebDriver                       | webkit2gtk-driver
 browser              | Xvfb                                  | xvfb
 browser              | /usr/share/fonts/truetype/noto/NotoColorEmoji.ttf | fonts-noto-color-emoji
 network browser      | nft /usr/sbin/nft                     | nftables
-network bots browser | ip /usr/sbin/ip                       | iproute2
+network bots media browser | ip /usr/sbin/ip                 | iproute2
 packaging            | systemd-nspawn                        | systemd-container
 '
 wanted=$*
