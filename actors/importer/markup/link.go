@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/protocol/markdown"
@@ -43,12 +44,18 @@ func (l *Links) Find(address string) (link string, isInSpoiler bool) {
 		func(link string) bool { return link == address },
 		func(link string) bool { return pageOf(link) == page },
 		func(link string) bool { return strings.HasPrefix(link, address) }, // the other server has dropped the end
+		func(link string) bool { return pageOf(withoutPunctuation(link)) == pageOf(withoutPunctuation(address)) },
 	} {
 		if i := slices.IndexFunc(all, fits); i >= 0 && address != "" {
 			return all[i], i >= len(l.Shown)
 		}
 	}
 	return "", false
+}
+
+// withoutPunctuation removes the end of a link that one server takes for a part of the sentence, and another doesn't.
+func withoutPunctuation(link string) string {
+	return strings.TrimRightFunc(link, func(r rune) bool { return unicode.IsPunct(r) || r == '~' || r == '|' })
 }
 
 var (
