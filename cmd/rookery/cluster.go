@@ -26,6 +26,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/voiceroom"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/textfile"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -142,11 +143,11 @@ func (c *config) clusterTLS() (*tls.Config, error) {
 	if c.clusterCert == "" {
 		return nil, nil
 	}
-	cert, err := tls.LoadX509KeyPair(c.clusterCert, c.clusterKey)
+	cert, err := textfile.ReadKeyPair(c.clusterCert, c.clusterKey)
 	if err != nil {
 		return nil, fmt.Errorf("read cluster certificate: %w", err)
 	}
-	pem, err := os.ReadFile(c.clusterCA)
+	pem, err := textfile.Read(c.clusterCA)
 	if err != nil {
 		return nil, fmt.Errorf("read cluster CA certificate: %w", err)
 	}

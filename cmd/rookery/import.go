@@ -23,6 +23,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/importdb"
+	"github.com/rookery-chat/rookery/persistence/textfile"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -94,7 +95,7 @@ func openSemaphore(ctx context.Context, _ *config, command *cli.Command) (source
 		return source, fmt.Errorf("--from: %w", persistence.OneLine(err))
 	}
 	if file := command.String("refresh-secret-file"); file != "" {
-		secret, err := os.ReadFile(file)
+		secret, err := textfile.Read(file)
 		if err != nil {
 			return source, fmt.Errorf("--refresh-secret-file: %w", err)
 		}

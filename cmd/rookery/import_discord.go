@@ -14,6 +14,7 @@ import (
 	discordimport "github.com/rookery-chat/rookery/actors/importer/discord"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
+	"github.com/rookery-chat/rookery/persistence/textfile"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -64,7 +65,7 @@ func openDiscord(ctx context.Context, cfg *config, command *cli.Command) (source
 	case file != "" && (command.Args().Present() || command.Bool("public")):
 		return source, fmt.Errorf("--token-file takes no export, template or --public, %w", errUsage)
 	case file != "":
-		token, err := os.ReadFile(file)
+		token, err := textfile.Read(file)
 		if err != nil {
 			return source, fmt.Errorf("--token-file: %w", errors.Unwrap(err)) // without the name, which may be the token itself
 		}

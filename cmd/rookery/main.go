@@ -16,6 +16,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/launcher"
+	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/persistence"
 )
 
@@ -27,6 +28,7 @@ var version = "dev"
 var errUsage = admin.ErrUsage
 
 func main() {
+	settings.TrimEnvironment()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	err := run(ctx, os.Args, os.Stdout)
 	stop()

@@ -7,6 +7,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/rookery-chat/rookery/persistence/textfile"
 )
 
 // Files is a certificate in two PEM files. It reads them again after they have changed.
@@ -29,7 +31,7 @@ type version struct {
 func OpenFiles(cert, key string, log *slog.Logger) (*Files, error) {
 	f := &Files{cert: cert, key: key, log: log}
 	f.seen = f.versions()
-	pair, err := tls.LoadX509KeyPair(cert, key)
+	pair, err := textfile.ReadKeyPair(cert, key)
 	if err != nil {
 		return nil, fmt.Errorf("read the certificate %s and its key %s: %w", cert, key, err)
 	}
@@ -55,7 +57,7 @@ func (f *Files) newest() *tls.Certificate {
 		return f.current
 	}
 	f.seen = versions
-	pair, err := tls.LoadX509KeyPair(f.cert, f.key)
+	pair, err := textfile.ReadKeyPair(f.cert, f.key)
 	if err != nil {
 		f.log.Warn("the new certificate cannot be used, the previous one stays", "file", f.cert, "error", err)
 		return f.current

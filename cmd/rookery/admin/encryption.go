@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/textfile"
 )
 
 // KeySources are where a node looks for the key that encrypts secrets in the database.
@@ -20,7 +21,7 @@ type KeySources struct {
 
 // Read returns the keys.
 func (s KeySources) Read() (persistence.EncryptionKeys, error) {
-	content, err := os.ReadFile(s.File)
+	content, err := textfile.Read(s.File)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return persistence.EncryptionKeys{}, fmt.Errorf("read the encryption key: %w", err)
 	}

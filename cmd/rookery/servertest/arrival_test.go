@@ -185,7 +185,8 @@ func TestImportGuildByCommand(t *testing.T) {
 	t.Parallel()
 	s, tokenFile := fake.Start(fake.Sample()), filepath.Join(t.TempDir(), "token")
 	defer s.Close()
-	if err := os.WriteFile(tokenFile, []byte(fake.Token+"\n"), 0o600); err != nil {
+	inUTF16 := "\xfe\xff\x00" + strings.Join(strings.Split(fake.Token+"\r\n", ""), "\x00")
+	if err := os.WriteFile(tokenFile, []byte(inUTF16), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	command := append([]string{"import", "discord", "--data", t.TempDir(), "--database-url", pgtest.URL(t)}, s.Flags()...)

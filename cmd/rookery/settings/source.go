@@ -8,6 +8,8 @@ import (
 
 	"github.com/BurntSushi/toml"
 	"github.com/urfave/cli/v3"
+
+	"github.com/rookery-chat/rookery/persistence/textfile"
 )
 
 // fileSuffix ends the name of a variable that contains the path of a file with the secret, such as JWT_SECRET_FILE.
@@ -69,7 +71,11 @@ func (s *Set) secretFile(item *setting) (string, bool) {
 	if path == "" {
 		return "", false
 	}
-	content, err := os.ReadFile(path)
+	read := textfile.Read
+	if verbatimKeys[item.variable] {
+		read = os.ReadFile
+	}
+	content, err := read(path)
 	if err != nil {
 		// Check reports this error later, together with those of the configuration file.
 		s.configFile().errs = append(s.configFile().errs, fmt.Errorf("$%s%s: %w", item.variable, fileSuffix, err))
@@ -101,7 +107,11 @@ func readFile(path string) *file {
 		return f
 	}
 	var content map[string]any
-	if _, err := toml.DecodeFile(path, &content); err != nil {
+	text, err := textfile.Read(path)
+	if err == nil {
+		err = toml.Unmarshal(text, &content)
+	}
+	if err != nil {
 		var syntax toml.ParseError
 		if errors.As(err, &syntax) {
 			err = fmt.Errorf("%s, line %d: %s", path, syntax.Position.Line, syntax.Message)
