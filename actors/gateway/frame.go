@@ -87,7 +87,7 @@ func decodeFrame(data []byte) (any, *connection.Refusal) {
 	case discord.OpVoiceStateUpdate:
 		var m discord.VoiceRequest
 		if discord.Unmarshal(frame.Data, &m) != nil {
-			return discord.VoiceRequest{}, nil // names no guild, so the Feed refuses it
+			return discord.VoiceRequest{}, nil //nolint:nilerr // names no guild, so the Feed refuses it
 		}
 		return m, nil
 	case discord.OpRequestSoundboardSounds:
