@@ -14,11 +14,7 @@ import (
 func newReaderInCrowd(t *testing.T) *reader {
 	t.Helper()
 	r := newReader(t)
-	r.exec(`WITH u AS (
-			INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'crowd' || i, 'x' FROM generate_series(1, $3::int) AS i RETURNING id
-		), m AS (INSERT INTO membership (id, user_id, community_id) SELECT id, id, $1 FROM u)
-		INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT id, id, $1, $2 FROM u`,
-		protocol.CommunityID{1}, protocol.RoleID{1}, persistence.NoticeBatch)
+	r.addMembers(1, persistence.NoticeBatch)
 	return r
 }
 

@@ -134,6 +134,33 @@ func TestMentionEditedOut(t *testing.T) {
 	}
 }
 
+// replyToFollower notifies r.me of a reply in a thread that they follow. mentioned may be nil.
+func (r *reader) replyToFollower(mentioned *protocol.UserID) *protocol.Message {
+	r.t.Helper()
+	first, reply := r.message(1, "question"), r.message(2, "answer")
+	if reply.ParentMessageID = &first.ID; mentioned != nil {
+		reply.Spans[0].Type, reply.Spans[0].UserID = protocol.SpanUser, mentioned
+	}
+	r.mustStore(&persistence.MessageRow{Message: first}, &persistence.MessageRow{Message: reply}, &persistence.NoticeRow{Message: reply.ID},
+		&persistence.SubscribedRow{ID: protocol.AnyID{1}, User: r.me, Parent: first.ID, At: 1})
+	r.notifyAll()
+	return reply
+}
+
+func TestMentionOfFollower(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	reply := r.replyToFollower(&r.me)
+	if got := r.unread(); len(got) != 1 || got[0].MentionCount != 1 {
+		t.Errorf("unread = %+v, want a mention", got)
+	}
+	r.mustStore(&persistence.EditRow{ID: reply.ID, EditedAt: 1, Spans: newSpans(reply.ID, "hello")})
+	r.review()
+	if got := r.inbox(); got.UnreadCount != 1 || got.Notifications[0].Type != protocol.NoticeThreadReply {
+		t.Errorf("after an edit has removed the mention: %+v, want a reply", got)
+	}
+}
+
 // Messages count as unread only if they were sent after the user could read them.
 func TestUnreadSinceJoining(t *testing.T) {
 	t.Parallel()

@@ -238,6 +238,27 @@ func TestSubscriptions(t *testing.T) {
 	}
 }
 
+func TestUnsubscribeBeforeFirstReply(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv := env.newChannel(t)
+	alice, bob := env.users[0], env.users[1]
+	for name, c := range map[string]struct {
+		unsubscribes, replies protocol.UserID
+		authorFollows         bool
+	}{"author": {alice, bob, false}, "someone else": {bob, bob, true}, "author, who then replies": {alice, alice, true}} {
+		parent := conv.send(alice, "parent")
+		if _, err := do(conv, (*State).unsubscribe, by(c.unsubscribes), protocol.UnsubscribeThread{ParentMessageID: parent.ID}); err != nil {
+			t.Fatal(err)
+		}
+		conv.reply(c.replies, parent.ID, "one")
+		conv.flush()
+		if got, err := conv.db.IsSubscribedToThread(conv.ctx, alice, parent.ID); err != nil || got != c.authorFollows {
+			t.Errorf("%s: the author follows: %v %v", name, got, err)
+		}
+	}
+}
+
 // A reply that Postgres refuses no longer counts at its parent, also when another reply has followed.
 func TestRefusedReply(t *testing.T) {
 	t.Parallel()

@@ -205,8 +205,7 @@ func (c *crowd) notifyAll() (items []protocol.AddedNotification, steps int) {
 	}
 }
 
-// wanted returns the type of notification that notificationType wants for a person; empty: none. The community is
-// so large that only messages in the private channel notify users who want to be notified of every message.
+// wanted returns the type of notification that notificationType wants for a person; empty: none.
 func (m testMessage) wanted(p person, author protocol.AnyID) string {
 	r := recipient{
 		IsAuthor: p.id == author, BlocksAuthor: p.blocks, Subscribed: p.subscribed, WantsDirect: p.dms, Level: "mentions",
@@ -221,7 +220,7 @@ func (m testMessage) wanted(p person, author protocol.AnyID) string {
 			r.Level = level
 		}
 	}
-	return notificationType(messageFacts{Direct: m.group, Reply: m.reply, NotifiesAll: m.private}, r)
+	return notificationType(messageFacts{Direct: m.group, Reply: m.reply}, r)
 }
 
 // TestNotifyByTheRule sends every kind of message to every person. SQL must create the notifications that
@@ -257,7 +256,7 @@ func TestNotifyByTheRule(t *testing.T) {
 				t.Errorf("%s: %+v got %q, want %q", m.name, p, got[protocol.UserID(p.id)], want)
 			}
 		}
-		if notified == 0 && m.name != "plain" { // the community is too large for notifications of plain messages
+		if notified == 0 {
 			t.Errorf("%s notifies nobody", m.name)
 		}
 	}

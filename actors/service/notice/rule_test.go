@@ -19,9 +19,8 @@ type recipient struct {
 
 // messageFacts describes a message, as far as notifications depend on it.
 type messageFacts struct {
-	Direct      bool // it is in a direct message group
-	Reply       bool // it is in a thread
-	NotifiesAll bool // the channel is private, or its community is small: only there the level "all" has an effect
+	Direct bool // it is in a direct message group
+	Reply  bool // it is in a thread
 }
 
 // notificationType returns the type of the notification that a user gets about a message, or "" for none. The
@@ -32,7 +31,7 @@ func notificationType(message messageFacts, recipient recipient) string {
 		return ""
 	case message.Direct && !recipient.WantsDirect:
 		return ""
-	case message.Reply && recipient.Subscribed:
+	case message.Reply && recipient.Subscribed && (!recipient.IsMentioned || !message.Direct && recipient.Level == protocol.LevelNone):
 		return protocol.NoticeThreadReply
 	case message.Direct && (!message.Reply || recipient.IsMentioned): // other replies notify only users who have subscribed to the thread
 		return protocol.NoticeDirectMessage
@@ -40,7 +39,7 @@ func notificationType(message messageFacts, recipient recipient) string {
 		return ""
 	case recipient.IsMentioned:
 		return protocol.NoticeUserMention
-	case !message.Reply && message.NotifiesAll && recipient.Level == protocol.LevelAll:
+	case !message.Reply && recipient.Level == protocol.LevelAll:
 		return protocol.NoticeChannelMessage
 	default:
 		return ""
@@ -49,7 +48,7 @@ func notificationType(message messageFacts, recipient recipient) string {
 
 func TestNotificationType(t *testing.T) {
 	t.Parallel()
-	largeChannel, smallChannel, reply := messageFacts{}, messageFacts{NotifiesAll: true}, messageFacts{Reply: true}
+	channel, reply := messageFacts{}, messageFacts{Reply: true}
 	direct, directReply := messageFacts{Direct: true}, messageFacts{Direct: true, Reply: true}
 	reader := recipient{MayRead: true, Level: protocol.LevelMentions, WantsDirect: true}
 	with := func(change func(*recipient)) recipient {
@@ -64,19 +63,18 @@ func TestNotificationType(t *testing.T) {
 		recipient recipient
 		want      string
 	}{
-		{"no mention", smallChannel, reader, ""},
-		{"mention", largeChannel, mentioned, protocol.NoticeUserMention},
-		{"mention, level none", largeChannel, with(func(r *recipient) { r.IsMentioned, r.Level = true, protocol.LevelNone }), ""},
-		{"mention, level all", largeChannel, with(func(r *recipient) { r.IsMentioned, r.Level = true, protocol.LevelAll }), protocol.NoticeUserMention},
-		{"mention of a user who may not read", largeChannel, with(func(r *recipient) { r.IsMentioned, r.MayRead = true, false }), ""},
-		{"mention of the author", largeChannel, with(func(r *recipient) { r.IsMentioned, r.IsAuthor = true, true }), ""},
-		{"mention by a blocked user", largeChannel, with(func(r *recipient) { r.IsMentioned, r.BlocksAuthor = true, true }), ""},
-		{"mention, no direct messages wanted", largeChannel, with(func(r *recipient) { r.IsMentioned, r.WantsDirect = true, false }), protocol.NoticeUserMention},
-		{"level all", smallChannel, with(func(r *recipient) { r.Level = protocol.LevelAll }), protocol.NoticeChannelMessage},
-		{"level all, large channel", largeChannel, with(func(r *recipient) { r.Level = protocol.LevelAll }), ""},
-		{"level all, reply", messageFacts{Reply: true, NotifiesAll: true}, with(func(r *recipient) { r.Level = protocol.LevelAll }), ""},
+		{"no mention", channel, reader, ""},
+		{"mention", channel, mentioned, protocol.NoticeUserMention},
+		{"mention, level none", channel, with(func(r *recipient) { r.IsMentioned, r.Level = true, protocol.LevelNone }), ""},
+		{"mention, level all", channel, with(func(r *recipient) { r.IsMentioned, r.Level = true, protocol.LevelAll }), protocol.NoticeUserMention},
+		{"mention of a user who may not read", channel, with(func(r *recipient) { r.IsMentioned, r.MayRead = true, false }), ""},
+		{"mention of the author", channel, with(func(r *recipient) { r.IsMentioned, r.IsAuthor = true, true }), ""},
+		{"mention by a blocked user", channel, with(func(r *recipient) { r.IsMentioned, r.BlocksAuthor = true, true }), ""},
+		{"mention, no direct messages wanted", channel, with(func(r *recipient) { r.IsMentioned, r.WantsDirect = true, false }), protocol.NoticeUserMention},
+		{"level all", channel, with(func(r *recipient) { r.Level = protocol.LevelAll }), protocol.NoticeChannelMessage},
+		{"level all, reply", reply, with(func(r *recipient) { r.Level = protocol.LevelAll }), ""},
 		{"subscribed", reply, with(func(r *recipient) { r.Subscribed, r.Level = true, protocol.LevelNone }), protocol.NoticeThreadReply},
-		{"subscribed, mention", reply, with(func(r *recipient) { r.Subscribed, r.IsMentioned = true, true }), protocol.NoticeThreadReply},
+		{"subscribed, mention", reply, with(func(r *recipient) { r.Subscribed, r.IsMentioned = true, true }), protocol.NoticeUserMention},
 		{"subscribed, may no longer read", reply, with(func(r *recipient) { r.Subscribed, r.MayRead = true, false }), ""},
 		{"mention in a reply", reply, mentioned, protocol.NoticeUserMention},
 		{"direct", direct, reader, protocol.NoticeDirectMessage},

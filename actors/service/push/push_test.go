@@ -121,8 +121,6 @@ func TestUrgency(t *testing.T) {
 		{protocol.NoticeChannelMessage, plain, nil, "normal"},
 		{protocol.NoticeThreadReply, plain, nil, "normal"},
 		{protocol.NoticeThreadReply, mentionOf(other), nil, "normal"},
-		{protocol.NoticeThreadReply, mentionOf(bob), nil, "high"},
-		{protocol.NoticeThreadReply, `[{"type":"SPECIAL_MENTION"}]`, nil, "high"},
 		{protocol.NoticeThreadReply, plain, &protocol.GroupID{1}, "high"},
 	} {
 		p := payloadOf(&persistence.Delivery{User: bob, Type: tt.kind, Group: tt.group, Spans: []byte(tt.spans)})

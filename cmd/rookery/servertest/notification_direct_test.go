@@ -130,7 +130,7 @@ func TestDirectNotifications(t *testing.T) {
 		{"reply", func(t *testing.T, d *directConversations) string { return d.reply(t, "hello") }, map[string]string{"bob": reply}},
 		{"reply with mentions", func(t *testing.T, d *directConversations) string {
 			return d.reply(t, "hello", mentionOf(d.bob), mentionOf(d.cid), mentionOf(d.dan))
-		}, map[string]string{"bob": reply, "cid": direct}},
+		}, map[string]string{"bob": direct, "cid": direct}},
 		{"reply to a user who has turned off notifications of direct messages", func(t *testing.T, d *directConversations) string {
 			d.changeSettings(t, d.bob, map[string]any{"dmNotifications": false})
 			return d.reply(t, "hello")

@@ -1,5 +1,6 @@
 import { effect, untracked } from "@preact/signals";
 import { excerpt } from "../markdown/excerpt";
+import { crowdDelay } from "../state/community-permission";
 import { hasInitialData, onInitialData } from "../state/initial-data";
 import { loadable } from "../state/loader";
 import { subscribed, thread } from "../state/thread";
@@ -16,6 +17,7 @@ onInitialData((data) => followed.fill(data.followedThreads ?? []));
 /** The recently active threads and posts that the user follows in a channel. */
 export const followedIn = (channelId: string) => followed.value?.filter((one) => one.channelId === channelId) ?? [];
 
+const reload = () => followed.invalidate();
 const remove = (id: string) => followed.change((all) => all.filter((one) => one.id !== id));
 const isListed = (id: string) => followed.peek()?.some((one) => one.id === id);
 
@@ -31,20 +33,23 @@ function put(first: Message) {
   );
 }
 
-export async function unfollow(parentMessageId: string) {
-  await command("thread.unsubscribe", { parentMessageId });
-  if (thread.peek()?.parent.id === parentMessageId) subscribed.value = false;
-  remove(parentMessageId);
-}
+export const unfollow = (parentMessageId: string) => command("thread.unsubscribe", { parentMessageId });
 
 effect(() => {
   const [first, isFollowed] = [thread.value?.parent, subscribed.value];
   if (first) untracked(() => (isFollowed ? put(first) : remove(first.id)));
 });
-on("newNotification", ({ type, channelId, parentMessageId: id, threadName: title }) => {
-  if (type !== "THREAD_REPLY" || !channelId || !id || isListed(id)) return;
-  if (title) followed.change((all) => [{ id, channelId, title }, ...all.filter((one) => one.id !== id)]);
-  else followed.invalidate();
+on("threadSubscriptionUpdated", ({ parentMessageId, isSubscribed }) => {
+  if (!isSubscribed) remove(parentMessageId);
+  // The event can arrive before the change is stored, which thread.get waits for.
+  else if (!isListed(parentMessageId)) read("thread.get", { parentMessageId }).then(reload, reload);
+});
+on("newNotification", ({ type, communityId, channelId, parentMessageId: id, threadName: title }) => {
+  if (!communityId || !channelId || !id || isListed(id)) return;
+  // A mention doesn't say whether the user follows the thread.
+  if (type !== "THREAD_REPLY") setTimeout(reload, crowdDelay(communityId));
+  else if (title) followed.change((all) => [{ id, channelId, title }, ...all.filter((one) => one.id !== id)]);
+  else reload();
 });
 on("updateMessage", ({ message }) => isListed(message.id) && put(message));
 on("deleteMessage", ({ messageId }) => isListed(messageId) && remove(messageId));

@@ -1,4 +1,3 @@
-import { me } from "../state/me";
 import type { ShownNotification } from "../wire/types";
 
 export interface InboxRow {
@@ -7,13 +6,7 @@ export interface InboxRow {
   all: ShownNotification[];
 }
 
-/** The server calls every reply in a followed thread a THREAD_REPLY, even if it mentions the user. */
-export const typeOf = ({ type, message }: ShownNotification) =>
-  type === "THREAD_REPLY" && message?.spans.some(({ userId }) => userId && userId === me.value?.id)
-    ? "USER_MENTION"
-    : type;
-
-const weightOf = (notice: ShownNotification) => (notice.read ? 0 : typeOf(notice) === "THREAD_REPLY" ? 1 : 2);
+const weightOf = (notice: ShownNotification) => (notice.read ? 0 : notice.type === "THREAD_REPLY" ? 1 : 2);
 
 /** Makes one row of all notifications from a thread. Both lists have the newest first. */
 export function inboxRows(notices: readonly ShownNotification[]): InboxRow[] {

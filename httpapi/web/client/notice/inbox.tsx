@@ -26,7 +26,7 @@ type Filter = "forYou" | "threads" | "all";
 /** Which notifications each filter shows. */
 const filters: Record<Filter, (notice: ShownNotification) => boolean> = {
   forYou: ({ type }) => type !== "CHANNEL_MESSAGE",
-  threads: ({ type }) => type === "THREAD_REPLY",
+  threads: ({ type, parentMessageId }) => type === "THREAD_REPLY" || !!parentMessageId,
   all: () => true,
 };
 

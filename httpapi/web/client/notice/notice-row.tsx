@@ -19,7 +19,6 @@ import type { ShownNotification, Span } from "../wire/types";
 import { followedIn } from "./followed";
 import * as css from "./inbox.module.css";
 import type { InboxRow } from "./inbox-row";
-import { typeOf } from "./inbox-row";
 import { dismiss, markNoticeRead } from "./list";
 import { pathOfNotification } from "./place";
 
@@ -56,13 +55,13 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
       <span class={css.face}>
         <Avatar user={author} />
         <i>
-          <Icon of={icons[typeOf(notice)] ?? MessagesSquare} />
+          <Icon of={icons[notice.type] ?? MessagesSquare} />
         </i>
       </span>
       <a href={pathOfNotification(notice)} onClick={open}>
         <span class={css.what}>
           <span>
-            <b>{nameIn(notice.communityId, author)}</b> {text.notice.did(typeOf(notice))}
+            <b>{nameIn(notice.communityId, author)}</b> {text.notice.did(notice.type)}
           </span>
           {all.length > 1 && <small>{text.notice.inThread(all.length)}</small>}
         </span>

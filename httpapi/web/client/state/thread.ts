@@ -47,7 +47,18 @@ export function closeThread(id: string) {
 export async function setSubscribed(isOn: boolean) {
   const parentMessageId = openedId ?? "";
   await command(isOn ? "thread.subscribe" : "thread.unsubscribe", { parentMessageId });
-  if (openedId === parentMessageId) subscribed.value = isOn;
+  showSubscribed(parentMessageId, isOn);
+}
+
+function showSubscribed(parentId: string, isOn: boolean) {
+  if (thread.peek()?.parent.id === parentId) subscribed.value = isOn;
+}
+
+function refreshSubscribed(parentMessageId: string) {
+  read("thread.get", { parentMessageId }).then(
+    ({ isSubscribed }) => showSubscribed(parentMessageId, isSubscribed),
+    () => undefined, // the thread is gone, or the next connection asks again
+  );
 }
 
 /** Finds a message of a list: one of its rows, or the first message of the thread that it shows. */
@@ -100,12 +111,14 @@ function changeEach(next: (message: Message) => Message) {
 on("updateMessage", ({ message }) => changeEach(withQuoteOf(message)));
 on("deleteMessage", ({ messageId }) => changeEach(withoutQuoteOf(messageId)));
 on("newThreadReply", ({ reply, parentMessageId }) => replies(parentMessageId)?.add(reply));
-// The server subscribes those who reply, and with the first reply the thread's author. It sends no event about that.
+on("threadSubscriptionUpdated", ({ parentMessageId, isSubscribed }) => showSubscribed(parentMessageId, isSubscribed));
+// Without that event, the server subscribes those who reply, and with the first reply an author who hasn't unfollowed.
 on("newThreadReply", ({ reply, parentMessageId }) => {
   const first = thread.peek()?.parent;
   if (first?.id !== parentMessageId) return;
   const userId = me.peek()?.id;
-  if (reply.authorId === userId || (first.replyCount === 0 && first.authorId === userId)) subscribed.value = true;
+  if (reply.authorId === userId) subscribed.value = true;
+  else if (first.replyCount === 0 && first.authorId === userId) refreshSubscribed(parentMessageId);
 });
 on("updateThreadReply", ({ reply, parentMessageId }) => replies(parentMessageId)?.change(reply.id, replaceBy(reply)));
 on("deleteThreadReply", ({ replyId, parentMessageId }) => replies(parentMessageId)?.remove(replyId));
@@ -129,6 +142,7 @@ function refresh() {
   const open = thread.peek();
   if (!open) return;
   void open.replies.refresh(); // reports a failure of the connection or a refusal
+  refreshSubscribed(open.parent.id);
   read("message.get", { id: open.parent.id }).then(
     (parent) => changeParent(parent.id, replaceBy(parent)),
     () => undefined,

@@ -1,0 +1,78 @@
+package persistence_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// addMembers adds members who can read, named by the numbers from first to last.
+func (r *reader) addMembers(first, last int) {
+	r.t.Helper()
+	r.exec(`WITH u AS (
+			INSERT INTO app_user (id, username, password_hash)
+			SELECT gen_random_uuid(), i, 'x' FROM generate_series($3::int, $4::int) AS i RETURNING id
+		), m AS (INSERT INTO membership (id, user_id, community_id) SELECT id, id, $1 FROM u)
+		INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT id, id, $1, $2 FROM u`,
+		protocol.CommunityID{1}, protocol.RoleID{1}, first, last)
+}
+
+// "All messages" reads rows only for those who chose it, whether for the channel, for the community or by default.
+func TestLevelAllGrowth(t *testing.T) {
+	t.Parallel()
+	r, members := newReader(t), 0
+	for i, c := range []struct{ members, chosen int }{{2000, 30}, {10000, 30}, {10000, 300}} {
+		r.addMembers(members+1, c.members)
+		members = c.members
+		r.exec(`WITH u AS (SELECT id, i % 3 AS way FROM generate_series(1, $1::int) AS i JOIN app_user ON username = i::text),
+			c AS (INSERT INTO channel_notification_override (id, user_id, channel_id, level)
+				SELECT id, id, $2, 'all' FROM u WHERE way = 0 ON CONFLICT DO NOTHING),
+			m AS (UPDATE membership SET notification_level = 'all' WHERE user_id IN (SELECT id FROM u WHERE way = 1)),
+			s AS (INSERT INTO user_notification_settings (id, user_id, default_channel_level)
+				SELECT id, id, 'all' FROM u WHERE way = 2 ON CONFLICT DO NOTHING)
+			INSERT INTO push_subscription (id, user_id, endpoint, keys) SELECT id, id, id::text, '{}' FROM u ON CONFLICT DO NOTHING`,
+			c.chosen, r.channel)
+		r.exec(`ANALYZE app_user, membership, role_assignment`)
+		m := r.message(int64(i+1), "news")
+		r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
+		r.db.Pool().Reset() // a new session counts from zero
+		var read int
+		count := func(ctx context.Context, tx pgx.Tx, _ []persistence.Push) error {
+			return tx.QueryRow(ctx, `SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
+				WHERE relnamespace = 'public'::regnamespace`).Scan(&read)
+		}
+		step, _, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}, count)
+		t.Logf("%+v: read %d rows and index entries", c, read)
+		if err != nil || step.More || len(step.Items) != c.chosen || read > 30*c.chosen {
+			t.Errorf("%+v: %d notifications, more %v, %d rows read: %v", c, len(step.Items), step.More, read, err)
+		}
+	}
+}
+
+func TestLevelAllInCrowd(t *testing.T) {
+	t.Parallel()
+	r := newReaderInCrowd(t)
+	r.exec(`UPDATE membership SET notification_level = 'all', suppress_everyone = true WHERE user_id = $1`, r.me)
+	if events, _ := r.broadcast("channel"); events != 1 || r.inbox().Notifications[0].Type != protocol.NoticeChannelMessage {
+		t.Errorf("a broadcast has notified %d absent members, want the one who chose all messages", events)
+	}
+	for i, c := range []struct {
+		name, change string
+		want         int64
+	}{
+		{"more than a batch", `UPDATE membership SET notification_level = 'all'`, persistence.NoticeBatch + 1},
+		{"owners outside of a private channel", `UPDATE channel SET is_private = true; UPDATE app_user SET role = 'OWNER'`, 0},
+	} {
+		r.exec(c.change)
+		m := r.message(int64(i+2), "news")
+		r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
+		r.notifyAll()
+		if got := r.count(`SELECT count(*) FROM notification WHERE message_id = $1`, m.ID); got != c.want {
+			t.Errorf("%s: %d notifications, want %d", c.name, got, c.want)
+		}
+	}
+}
