@@ -25,7 +25,10 @@ func (r *reader) addMembers(first, last int) {
 func TestLevelAllGrowth(t *testing.T) {
 	t.Parallel()
 	r, members := newReader(t), 0
-	for i, c := range []struct{ members, chosen int }{{2000, 30}, {10000, 30}, {10000, 300}} {
+	for i, c := range []struct {
+		members, chosen int
+		plans           string
+	}{{2000, 30, "auto"}, {10000, 30, "auto"}, {10000, 30, "force_generic_plan"}, {10000, 300, "auto"}} {
 		r.addMembers(members+1, c.members)
 		members = c.members
 		r.exec(`WITH u AS (SELECT id, i % 3 AS way FROM generate_series(1, $1::int) AS i JOIN app_user ON username = i::text),
@@ -39,6 +42,7 @@ func TestLevelAllGrowth(t *testing.T) {
 		r.exec(`ANALYZE app_user, membership, role_assignment`)
 		m := r.message(int64(i+1), "news")
 		r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
+		r.exec(`DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET plan_cache_mode = ` + c.plans + `', current_database()); END $$`)
 		r.db.Pool().Reset() // a new session counts from zero
 		var read int
 		count := func(ctx context.Context, tx pgx.Tx, _ []persistence.Push) error {

@@ -371,7 +371,7 @@ CREATE TABLE channel_notification_override (
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,
     CHECK (level = ANY (ARRAY['all'::text, 'mentions'::text, 'none'::text]))
 );
-CREATE INDEX channel_notification_override_all_idx ON channel_notification_override USING btree (channel_id) WHERE level = 'all'::text;
+CREATE INDEX channel_notification_override_all_users_idx ON channel_notification_override USING btree (channel_id, user_id) WHERE level = 'all'::text;
 CREATE INDEX channel_notification_override_channel_id_idx ON channel_notification_override USING btree (channel_id);
 
 -- 00120_thread.sql
@@ -1105,9 +1105,9 @@ CREATE TABLE membership (
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
 );
+CREATE INDEX membership_all_users_idx ON membership USING btree (community_id, user_id) WHERE notification_level = 'all'::text;
 CREATE INDEX membership_community_id_idx ON membership USING btree (community_id, joined_at, id);
 CREATE INDEX membership_community_id_user_id_idx ON membership USING btree (community_id, user_id);
-CREATE INDEX membership_level_all_idx ON membership USING btree (community_id) WHERE notification_level = 'all'::text;
 CREATE INDEX membership_nickname_prefix_idx ON membership USING btree (community_id, folded_nickname COLLATE "C") INCLUDE (user_id, id) WHERE nickname IS NOT NULL;
 CREATE TRIGGER membership_pending BEFORE INSERT ON membership FOR EACH ROW WHEN (new.pending IS NULL) EXECUTE FUNCTION membership_pending();
 CREATE TRIGGER name_changed AFTER UPDATE OF nickname ON membership FOR EACH ROW WHEN (old.nickname IS DISTINCT FROM new.nickname AND current_setting('rookery.own_nickname'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION record_ended_name();
@@ -1927,6 +1927,13 @@ CREATE TABLE two_factor (
     failed_at timestamp(3) with time zone,
     PRIMARY KEY (user_id),
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+
+-- 00153_following.sql
+CREATE TABLE unfollowed_thread (
+    message_id uuid NOT NULL,
+    PRIMARY KEY (message_id),
+    FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );
 
 -- 00033_untold_change.sql
