@@ -584,6 +584,7 @@ export interface Events {
   "soundboardSoundUpdated": SoundChanged;
   "threadChanged": ThreadChanged;
   "threadReplyCountUpdated": ThreadReplyCount;
+  "threadSubscriptionUpdated": ThreadSubscription;
   "timeoutRemoved": TimeoutRemoved;
   "unread": UnreadOutOfFocus;
   "unreadUpdated": Unread;
@@ -1789,6 +1790,7 @@ export interface CreatePost {
   attachments?: string[];
   nonce?: string;
   delayed?: boolean;
+  silent?: boolean;
   rich?: RichContent | null;
 }
 
@@ -5185,6 +5187,8 @@ export interface SearchMessages {
   mentions?: string | null;
   hasLink?: "true" | "false";
   pinned?: "true" | "false";
+  channelIds?: string;
+  exclude?: string;
 }
 
 export interface SearchPage {
@@ -5225,6 +5229,7 @@ export interface SendMessage {
   replyToId?: string | null;
   silentReply?: boolean;
   clientNonce?: string;
+  silent?: boolean;
   rich?: RichContent | null;
 }
 
@@ -5248,6 +5253,7 @@ export interface SendThreadReply {
   replyToId?: string | null;
   silentReply?: boolean;
   clientNonce?: string;
+  silent?: boolean;
   rich?: RichContent | null;
 }
 
@@ -5757,6 +5763,11 @@ export interface ThreadReplyCount {
 export interface ThreadReplyDeleted {
   replyId: string;
   parentMessageId: string;
+}
+
+export interface ThreadSubscription {
+  parentMessageId: string;
+  isSubscribed: boolean;
 }
 
 export interface Timeout {
