@@ -32,13 +32,18 @@ const watchHomeCall = `(() => {
 	return true;
 })()`
 
+// showsAddressWarning closes the warning about this machine's disk, if there is one, because the bar shows only the first.
+const showsAddressWarning = `[...document.querySelectorAll("p[role=status]:has(+ button + button)")]
+	.find((warning) => /disk/i.test(warning.textContent))?.parentElement.lastElementChild.click(),
+	sees("Calls from the internet may not connect")`
+
 // startHomeCall has bea join from the LAN while DNS fails, and then oskar from the internet.
 func startHomeCall(t *testing.T, home *webtest.Home) (bea, oskar *webtest.Person) {
 	t.Helper()
 	window := webtest.Window{Width: 900, Height: 600}
 	bea = home.Inside.NewVisitor(t, window)
 	bea.SetUp("bea", "Heron & Hull")
-	bea.See("Calls from the internet may not connect")
+	bea.Until(showsAddressWarning)
 	bea.Until(fakeMicrophone + "&&" + watchPeers + "&&" + watchHomeCall)
 	bea.Click("voice-chat")
 	bea.See("No one else is here yet")
