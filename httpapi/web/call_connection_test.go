@@ -51,6 +51,7 @@ func TestConnectionTest(t *testing.T) {
 func TestFailedCallSaysWhy(t *testing.T) {
 	t.Parallel()
 	server, firewall := webtest.StartBehindFirewall(t, "--media-turn", "off")
+	server.ExpectRateLimit("voice.reportFailure") // the first two attempts can fail within one second
 	firewall.Allow(t, "tcp 443")
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
