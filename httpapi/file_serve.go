@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -37,6 +38,7 @@ type storedFile struct {
 	cacheControl  string
 	disposition   string // Content-Disposition; empty: none
 	mayBeVideo    bool
+	isHEIC        bool
 	errMissing    error // the error for the client if the storage has no content
 }
 
@@ -63,10 +65,11 @@ func originalOf(grant *protocol.FileGrant) storedFile {
 	if strings.HasPrefix(mimeType, "text/") { // by default browsers expect Latin-1
 		mimeType += "; charset=utf-8"
 	}
+	isHEIC := filecheck.IsHEIC(f.FileType, f.MimeType) // a motion photo contains a video
 	return storedFile{
 		storage: f.StorageType, path: grant.Path, size: f.Size, errMissing: protocol.ErrFileNotFound,
 		mimeType: mimeType, tag: `"` + f.Checksum + `"`, cacheControl: fileCacheControl,
-		disposition: contentDisposition(disposition, f.Filename), mayBeVideo: f.FileType != "IMAGE",
+		disposition: contentDisposition(disposition, f.Filename), mayBeVideo: f.FileType != "IMAGE" || isHEIC, isHEIC: isHEIC,
 	}
 }
 

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,6 +23,8 @@ import (
 const (
 	// scaleWait is how long a request waits for a scaled picture before it gets the original.
 	scaleWait = 5 * time.Second
+	// convertWait replaces scaleWait for a HEIC photo, whose original is of no use to most browsers.
+	convertWait = 25 * time.Second
 	// scaleTimeout limits the time to make a scaled picture, including the time in the queue.
 	scaleTimeout = time.Minute
 	// maxKnownScaled is how many scaled pictures a node remembers. Each takes about 150 bytes.
@@ -55,6 +58,9 @@ func newPictureScaler(blobs *blob.Store) *pictureScaler {
 // row of the file in Postgres, and original describes its content in the storage.
 func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original storedFile) storedFile {
 	width := scaledWidth(x.r.URL.Query().Get("w"))
+	if requested, _ := strconv.Atoi(x.r.URL.Query().Get("w")); original.isHEIC && requested > 0 {
+		width = cmp.Or(width, blob.FullWidth)
+	}
 	isVector := f.MimeType == "image/svg+xml" // browsers scale it well
 	mayBeAnimated := f.MimeType == "image/gif"
 	isScalable := f.FileType == "IMAGE" && !isVector && !mayBeAnimated
@@ -71,10 +77,16 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 		}
 	}
 	if scaled.size == 0 {
+		if original.isHEIC { // ffmpeg may be installed later
+			original.cacheControl = unscaledCache
+		}
 		return original
 	}
 	chosen := original
 	chosen.path, chosen.size, chosen.mimeType = path, scaled.size, scaled.mimeType
+	if original.isHEIC {
+		chosen.disposition = contentDisposition("inline", f.Filename+".jpg")
+	}
 	// Each version needs its own ETag: for the width 320, "abc" becomes "abc-320-2", including the quotes.
 	chosen.tag = fmt.Sprintf(`%s-%d-%d"`, strings.TrimSuffix(original.tag, `"`), width, protocol.PreviewRevision)
 	return chosen
@@ -85,7 +97,11 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 func (s *pictureScaler) waitForScaled(x *exchange, original storedFile, path string, width int) (scaledPicture, error) {
 	detached := context.WithoutCancel(x.r.Context()) // other requests may wait for the same version
 	result := s.making.DoChan(path, func() (any, error) { return s.findOrMake(detached, original, path, width) })
-	ctx, cancel := context.WithTimeout(x.r.Context(), scaleWait)
+	wait := scaleWait
+	if original.isHEIC {
+		wait = convertWait
+	}
+	ctx, cancel := context.WithTimeout(x.r.Context(), wait)
 	defer cancel()
 	select {
 	case r := <-result:
@@ -121,13 +137,14 @@ func (s *pictureScaler) findOrMake(
 	ctx, cancel := context.WithTimeout(ctx, scaleTimeout)
 	defer cancel()
 	scaled.size, err = s.blobs.Size(ctx, original.storage, path)
-	if errors.Is(err, blob.ErrNotFound) {
+	isFromOlderNode := original.isHEIC && err == nil && scaled.size == 0 // which took it for a picture that can't be scaled
+	if errors.Is(err, blob.ErrNotFound) || isFromOlderNode {
 		scaled.size, err = s.scaleAndStore(ctx, original, path, width)
 	}
 	if err == nil && scaled.size > 0 {
 		scaled.mimeType, err = s.typeOfStored(ctx, original.storage, path, scaled.size)
 	}
-	if err == nil {
+	if err == nil || errors.Is(err, picture.ErrNotConverted) { // only in memory, because another ffmpeg may succeed
 		s.known.Add(path, scaled)
 	}
 	return scaled, err
@@ -149,8 +166,11 @@ func (s *pictureScaler) typeOfStored(ctx context.Context, storage, path string, 
 }
 
 // scaleAndStore scales a picture, stores the result and returns its size. If the result is not smaller than the original,
-// or the picture cannot be scaled, it stores an empty file, so that no node tries again.
+// or the picture cannot be scaled, it stores an empty file, so that no node tries again. Neither applies to a HEIC photo.
 func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, path string, width int) (int64, error) {
+	if original.isHEIC && !picture.CanConvertHEIC() {
+		return 0, nil
+	}
 	if err := s.blobs.CheckRoom(original.storage, original.size); err != nil { // or each request would scale it in vain
 		return 0, err
 	}
@@ -164,8 +184,15 @@ func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, 
 	if err != nil {
 		return 0, err
 	}
-	content, err := picture.Scale(in, width) // content and err are both nil if the picture cannot be scaled
-	in.Close()
+	defer in.Close()
+	if original.isHEIC {
+		content, err := picture.ConvertHEIC(ctx, in, width)
+		if err != nil {
+			return 0, err
+		}
+		return int64(len(content)), s.store(ctx, original.storage, path, content)
+	}
+	content, err := picture.Scale(in, width)                              // content and err are both nil if the picture cannot be scaled
 	if _, hasPanicked := errors.AsType[*panics.Error](err); hasPanicked { // it would panic again
 		return 0, errors.Join(err, s.store(ctx, original.storage, path, nil))
 	}

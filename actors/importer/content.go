@@ -21,6 +21,7 @@ import (
 // Content describes the stored bytes of a file.
 type Content struct {
 	MediaType     string
+	FileType      string // such as "IMAGE"
 	Size          int64
 	Width, Height int    // of an image, in pixels
 	Checksum      string // SHA-256 in hexadecimal digits
@@ -123,7 +124,7 @@ func (s *Store) storeContent(ctx context.Context, in io.Reader, declaredType, re
 	if f.MimeType != mediaType {
 		c.Changes = append(c.Changes, "the image is damaged or too large to show: it is a download")
 	}
-	c.MediaType, c.Size = f.MimeType, f.Size
+	c.MediaType, c.FileType, c.Size = f.MimeType, f.FileType, f.Size
 	c.Checksum, c.OriginalChecksum = hex.EncodeToString(storedSum.Sum(nil)), hex.EncodeToString(originalSum.Sum(nil))
 	return c, nil
 }
@@ -144,7 +145,7 @@ func copyAndCheck(to io.Writer, content io.Reader, f *protocol.File) error {
 	counted := &countingWriter{to: to}
 	buffered := bufio.NewWriterSize(counted, 64<<10) // it also keeps a write error that CheckImage ignores
 	var imageErr error
-	if f.FileType == "IMAGE" { // videos pass anyway, and a periodic job measures them
+	if f.FileType != "VIDEO" { // videos pass anyway, and a periodic job measures them
 		imageErr = filecheck.CheckImage(f, forwardOnly{io.TeeReader(content, buffered)})
 	}
 	if _, err := buffered.ReadFrom(content); err != nil {
@@ -158,7 +159,7 @@ func copyAndCheck(to io.Writer, content io.Reader, f *protocol.File) error {
 		return errNoAvatar
 	}
 	if f.FileType == "IMAGE" && protocol.CheckFileType(f.ResourceType, f.MimeType, f.Size) != nil {
-		f.MimeType = protocol.TypeUnknown
+		f.MimeType, f.FileType = protocol.TypeUnknown, protocol.FileTypeOf(protocol.TypeUnknown)
 	}
 	return nil
 }

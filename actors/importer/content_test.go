@@ -7,6 +7,7 @@ import (
 	"image/jpeg"
 	"image/png"
 	"io"
+	"os"
 	"strings"
 	"testing"
 
@@ -79,5 +80,23 @@ func TestStoreContent(t *testing.T) {
 		if string(stored) != c.wantStored || content.Size != int64(len(stored)) {
 			t.Errorf("%s: %d bytes are stored, the size is %d, want %d", name, len(stored), content.Size, len(c.wantStored))
 		}
+	}
+}
+
+func TestHEICIsImportedAsImage(t *testing.T) {
+	photo, err := os.Open("../../persistence/filecheck/picture/testdata/index-last.heic")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer photo.Close()
+	blobs, err := blob.Open(t.Context(), blob.Config{Dir: t.TempDir()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer blobs.Close()
+	s := &importer.Store{Target: importer.Target{Blobs: blobs}}
+	c, err := s.StoreContent(t.Context(), photo, "", protocol.FileAttachment, "photo")
+	if err != nil || c.FileType != "IMAGE" || c.Height != 1000 || c.Checksum == c.OriginalChecksum {
+		t.Errorf("%+v, %v", c, err)
 	}
 }

@@ -65,7 +65,7 @@ func (w *recordWriter) importContent(location string, f File, meta fileMetadata)
 	}
 	mediaType := cmp.Or(content.MediaType, declaredType(f), protocol.TypeUnknown)
 	r.Values = []*string{ // the id, and then the columns of importdb.Files
-		&id, &name, &mediaType, new(protocol.FileTypeOf(mediaType)),
+		&id, &name, &mediaType, new(cmp.Or(content.FileType, protocol.FileTypeOf(mediaType))),
 		new(strconv.FormatInt(content.Size, 10)), &content.Checksum,
 		meta.uploader, new(meta.uploadedAt.String()), &meta.resource,
 		new(w.StorageType()), &storagePath, nil, // no thumbnail

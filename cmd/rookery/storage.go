@@ -64,7 +64,7 @@ func (s *server) thumbnails() *jobs.Thumbnails {
 		s.node.Send(actorKind, actorID, &protocol.FileChanged{Message: m.ID})
 	}
 	if t.FFmpeg == "" {
-		s.log.Info("ffmpeg is not installed: videos get no thumbnails")
+		s.log.Info("ffmpeg is not installed: videos get no thumbnails, and HEIC photos no previews")
 	}
 	return t
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
@@ -139,6 +141,7 @@ func filesOf(m *persistence.PublicMessage) []file {
 		f.Description, f.Width, f.Height = cmp.Or(a.Description, f.Name), protocol.ValueOr(a.Width, 0), protocol.ValueOr(a.Height, 0)
 		if a.Size <= maxFileSize {
 			f.URL, f.IsImage = FilesPath+m.ID.String()+"/"+a.ID.String(), slices.Contains(imageTypes, a.MimeType)
+			f.IsImage = f.IsImage || filecheck.IsHEIC(a.FileType, a.MimeType) && f.Width > 0 && picture.CanConvertHEIC()
 		}
 	}
 	return files

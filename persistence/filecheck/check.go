@@ -26,12 +26,13 @@ func Clean(in io.Reader, contentType string, refusedTypes []string, spool *Spool
 		return "", nil, err
 	}
 	content = io.MultiReader(bytes.NewReader(head), in)
-	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil {
+	detected := detectedTypeName(head)
+	if stripped := picture.Strip(detected, content); stripped != nil {
 		content = stripped
 	}
 	if video.NeedsScan(head) {
 		original := content // not read yet, so that the caller can still refuse the file by its type
-		content = lazyReader(sync.OnceValues(func() (io.Reader, error) { return spool.mask(original) }))
+		content = lazyReader(sync.OnceValues(func() (io.Reader, error) { return spool.mask(original, detected) }))
 	}
 	return storedType(declared, head), video.Filter(head, content), nil
 }
@@ -40,11 +41,19 @@ func Clean(in io.Reader, contentType string, refusedTypes []string, spool *Spool
 //
 // It returns a *protocol.Error for an image whose header is damaged, or that has too many pixels to be decoded safely.
 // An attachment becomes a file of unknown type instead, which clients offer as a download.
+//
+// An attachment of unknown type becomes an image if it is a HEIC photo. See IsHEIC.
 func CheckImage(f *protocol.File, content io.ReadSeeker) error {
 	if !HasDimensions(f) {
 		return nil
 	}
 	width, height := Measure(f, content)
+	if f.MimeType == protocol.TypeUnknown {
+		if protocol.CheckPixels(width, height) == nil {
+			f.FileType, f.Width, f.Height = "IMAGE", &width, &height
+		}
+		return nil
+	}
 	f.Width, f.Height = &width, &height
 	if f.FileType == "VIDEO" || f.MimeType == "image/svg+xml" { // accepted even if their size is unknown
 		return nil
@@ -61,15 +70,27 @@ func CheckImage(f *protocol.File, content io.ReadSeeker) error {
 }
 
 // HasDimensions reports whether CheckImage reads the content of f.
-func HasDimensions(f *protocol.File) bool { return f.FileType == "IMAGE" || f.FileType == "VIDEO" }
+func HasDimensions(f *protocol.File) bool {
+	mayBeHEIC := f.MimeType == protocol.TypeUnknown && f.ResourceType == protocol.FileAttachment
+	return f.FileType == "IMAGE" || f.FileType == "VIDEO" || mayBeHEIC
+}
+
+// IsHEIC reports whether a stored file is an image that most browsers show only after picture.ConvertHEIC. Its media type stays
+// unknown, so that clients that never request previews offer a download instead of a broken image.
+func IsHEIC(fileType, mimeType string) bool {
+	return fileType == "IMAGE" && mimeType == protocol.TypeUnknown
+}
 
 // Measure returns the width and height with which an image or video is shown, or zeros if they are unknown. It reads
 // only the header.
 func Measure(f *protocol.File, content io.ReadSeeker) (width, height int) {
 	var err error
-	if f.FileType == "VIDEO" {
+	switch {
+	case f.FileType == "VIDEO":
 		width, height, err = picture.VideoSize(content)
-	} else {
+	case f.MimeType == protocol.TypeUnknown:
+		width, height, err = picture.HEICSize(content)
+	default:
 		width, height, err = picture.Size(content)
 	}
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"os"
 
 	"github.com/rookery-chat/rookery/persistence/disk"
+	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 )
 
@@ -55,8 +56,9 @@ func (s *Spool) Write(p []byte) (n int, err error) {
 	return n, nil
 }
 
-// mask reads a whole video, and returns it without the metadata that video.Scan finds.
-func (s *Spool) mask(in io.Reader) (io.Reader, error) {
+// mask reads a whole video, and returns it without the metadata that video.Scan finds. A HEIC or AVIF image, which may contain
+// a video, loses its own metadata too.
+func (s *Spool) mask(in io.Reader, detectedType string) (io.Reader, error) {
 	buffered := bufio.NewWriterSize(disk.KeepReserve(cmp.Or(s.Dir, os.TempDir()), s), 64<<10)
 	size, err := buffered.ReadFrom(io.LimitReader(in, s.Limit+1))
 	if err != nil {
@@ -71,7 +73,11 @@ func (s *Spool) mask(in io.Reader) (io.Reader, error) {
 	scanSlots <- struct{}{}
 	defer func() { <-scanSlots }()
 	mask, err := video.Scan(s.file, size)
-	return mask.Apply(io.NewSectionReader(s.file, 0, size)), err
+	masked := mask.Apply(io.NewSectionReader(s.file, 0, size))
+	if err == nil && picture.IsHEIF(detectedType) {
+		return picture.StripHEIF(masked, io.NewSectionReader(s.file, 0, size))
+	}
+	return masked, err
 }
 
 // lazyReader reads from what its function returns, which must be the same each time.

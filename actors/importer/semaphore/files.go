@@ -166,7 +166,7 @@ func (s *source) copyContent(ctx context.Context, to *importer.Store, r *importe
 		return err
 	}
 	r.Values[fileSize], r.Values[fileChecksum] = new(strconv.FormatInt(content.Size, 10)), &content.Checksum
-	r.Values[fileMediaType], r.Values[fileType] = &content.MediaType, new(protocol.FileTypeOf(content.MediaType))
+	r.Values[fileMediaType], r.Values[fileType] = &content.MediaType, &content.FileType
 	r.Changes = append(r.Changes, content.Changes...)
 	isComparable := oldChecksum != nil && len(*oldChecksum) == len(content.Checksum) // another length: not SHA-256
 	if isComparable && !strings.EqualFold(*oldChecksum, content.OriginalChecksum) {

@@ -20,7 +20,7 @@ func init() {
 // avifConfig reads the width and height with which an AVIF picture is shown. The file lists several sizes. The largest is
 // that of the picture; the others belong to thumbnails and tiles.
 func avifConfig(r io.Reader) (c image.Config, err error) {
-	index, err := readIndex(r)
+	index, _, err := readIndex(r)
 	if err != nil {
 		return c, err
 	}
@@ -45,31 +45,6 @@ func avifConfig(r io.Reader) (c image.Config, err error) {
 		return c, ErrFormat
 	}
 	return c, nil
-}
-
-// readIndex skips all boxes before the index of a file, and returns the boxes in the index.
-func readIndex(r io.Reader) ([]byte, error) {
-	for {
-		header := make([]byte, boxHeader)
-		if _, err := io.ReadFull(r, header); err != nil {
-			return nil, ErrFormat
-		}
-		contentSize := int64(binary.BigEndian.Uint32(header)) - int64(len(header))
-		isIndex := string(header[4:]) == "meta"
-		if contentSize < 0 || (isIndex && contentSize > maxHEIFIndex) {
-			return nil, ErrFormat
-		}
-		if isIndex {
-			index, err := io.ReadAll(io.LimitReader(r, contentSize))
-			if err != nil || len(index) < 4 {
-				return nil, ErrFormat
-			}
-			return index[4:], nil // without version and flags
-		}
-		if _, err := io.CopyN(io.Discard, r, contentSize); err != nil {
-			return nil, ErrFormat
-		}
-	}
 }
 
 // findBox returns the content of the first box of a type, or nil.

@@ -2,7 +2,7 @@
 // copies that may show what was cropped later. EXIF and XMP are formats of metadata. The package also measures pictures
 // and videos, and scales pictures.
 //
-// Strip supports JPEG, PNG, WebP, GIF, HEIC and AVIF. It does not decode them, so the visible picture stays exactly the
+// Strip supports JPEG, PNG, WebP and GIF, and StripHEIF HEIC and AVIF. They decode nothing, so the visible picture stays exactly the
 // same. Each format consists of parts with a length, which are called segments, chunks, blocks or boxes. Strip decides
 // for each part whether it stays:
 //
@@ -32,8 +32,9 @@
 //   - The orientation stays, in a new EXIF block, because otherwise photos would be shown lying on their side.
 //   - A WebP file begins with its length, and Strip returns the beginning before it has read the
 //     metadata. So it overwrites metadata with zeros, which does not change the length.
-//   - HEIC and AVIF have an index with the offset of every part, so Strip overwrites metadata with zeros too. If
-//     metadata come before the index, Strip has already returned them when it finds the index, and returns ErrFormat.
+//   - HEIC and AVIF have an index with the offset of every part, so StripHEIF overwrites metadata with zeros too.
+//   - ConvertHEIC leaves HEVC to ffmpeg, a process whose memory and time can be limited. Linking libheif would put LGPL code
+//     and a patented codec into the server. The container is read here, because older ffmpeg releases can't read it.
 //   - Strip returns a truncated picture without an error. So the caller must check its header, for example with Size.
 //   - Scale copies the color profile and leaves the conversion to the browser, so a wide gamut stays visible.
 //   - Scale computes from the file's structure how much memory the decoder will need, because that differs tenfold between

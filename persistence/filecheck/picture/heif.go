@@ -1,8 +1,10 @@
 package picture
 
 import (
+	"bufio"
 	"cmp"
 	"encoding/binary"
+	"errors"
 	"io"
 	"math"
 	"slices"
@@ -26,64 +28,75 @@ const (
 // span is a range of byte offsets in a file or a box. It includes from and excludes to.
 type span struct{ from, to int64 }
 
-// heifStart checks that the file begins with the box ftyp. heifBox then keeps this box.
-func heifStart(r *Reader) error {
-	b, err := r.in.Peek(boxHeader)
-	if err != nil {
-		return eofToFormat(err)
-	}
-	if string(b[4:]) != "ftyp" {
-		return ErrFormat
-	}
-	r.next = heifBox
-	return nil
+// IsHEIF reports whether a media type is that of HEIC or AVIF, which share this container.
+func IsHEIF(mimeType string) bool {
+	return slices.Contains([]string{"image/heic", "image/heif", "image/heic-sequence", "image/heif-sequence", "image/avif"}, mimeType)
 }
 
-// heifBox handles one top-level box. It keeps boxes before the index unchanged. From the index it learns where the
-// metadata are: it zeroes those inside the index, and leaves the others to heifData. The orientation is not lost, because
-// these formats store it outside the metadata.
-func heifBox(r *Reader) error {
-	b, err := r.in.Peek(longBoxHeader)
-	if len(b) < boxHeader {
-		return err
+// StripHEIF returns a Reader that overwrites the metadata of in. The index may follow the metadata, so StripHEIF first looks for it
+// in ahead, another reader of the same file. The orientation is not lost, because it is stored outside the metadata.
+func StripHEIF(in, ahead io.Reader) (io.Reader, error) {
+	index, start, err := readIndex(ahead)
+	if errors.Is(err, errNoIndex) {
+		return in, nil
+	} else if err != nil {
+		return nil, err
 	}
-	size, header := int64(binary.BigEndian.Uint32(b)), int64(boxHeader)
-	if size == 1 && len(b) == longBoxHeader { // the real size follows, with 64 bits
-		size, header = int64(min(binary.BigEndian.Uint64(b[boxHeader:]), math.MaxInt64)), longBoxHeader // #nosec G115 -- bounded
-	}
-	kind := string(b[4:boxHeader])
-	maxSize := math.MaxInt64 - r.offset // r.offset is where this box begins in the file
-	switch {
-	case size == 0: // up to the end of the file
-		size = maxSize
-	case size < header, size > maxSize:
-		return ErrFormat
-	}
-	if kind != "meta" {
-		r.unchanged = size
-		r.offset += size
-		return nil
-	}
-	if size > maxHEIFIndex {
-		return ErrFormat
-	}
-	index, err := io.ReadAll(io.LimitReader(r.in, size))
+	metadata, err := findMetadata(index, start)
 	if err != nil {
-		return eofToFormat(err)
+		return nil, err
 	}
-	if int64(len(index)) < size { // the file ends inside the index
-		return ErrFormat
+	return &Reader{in: bufio.NewReaderSize(in, bufferSize), metadata: metadata, next: heifData}, nil
+}
+
+var errNoIndex = errors.New("the picture has no index")
+
+// readIndex skips all boxes before the index. It returns the boxes in the index, and their offset in the file.
+func readIndex(r io.Reader) (index []byte, offset int64, err error) {
+	in := bufio.NewReader(r)
+	for {
+		b, err := in.Peek(longBoxHeader)
+		switch {
+		case err != nil && !errors.Is(err, io.EOF):
+			return nil, 0, err
+		case offset == 0 && brandOf(b) == "":
+			return nil, 0, ErrFormat
+		case len(b) < boxHeader:
+			return nil, 0, errNoIndex
+		}
+		size, header := int64(binary.BigEndian.Uint32(b)), int64(boxHeader)
+		if size == 1 && len(b) == longBoxHeader { // the real size follows, with 64 bits
+			size, header = int64(min(binary.BigEndian.Uint64(b[boxHeader:]), math.MaxInt64)), longBoxHeader // #nosec G115 -- bounded
+		} else if size == 0 { // up to the end of the file
+			size = math.MaxInt64 - offset
+		}
+		if string(b[4:boxHeader]) == "meta" {
+			header += 4 // version and flags
+			if size < header || size > maxHEIFIndex {
+				return nil, 0, ErrFormat
+			}
+			index, err := io.ReadAll(io.LimitReader(in, size))
+			if int64(len(index)) < size {
+				return nil, 0, cmp.Or(err, ErrFormat)
+			}
+			return index[header:], offset + header, nil
+		}
+		if size < header || size > math.MaxInt64-offset {
+			return nil, 0, ErrFormat
+		}
+		if _, err := io.CopyN(io.Discard, in, size); err != nil && !errors.Is(err, io.EOF) {
+			return nil, 0, err
+		}
+		offset += size
 	}
-	inIndex, inFile, err := findMetadata(index[header:])
-	if err != nil {
-		return err
+}
+
+// brandOf returns the format that the box ftyp at the start of a file names, or "" if there is no such box.
+func brandOf(start []byte) string {
+	if len(start) < boxHeader+4 || string(start[4:boxHeader]) != "ftyp" {
+		return ""
 	}
-	for _, s := range inIndex {
-		clear(index[header+s.from : header+s.to])
-	}
-	r.offset += size
-	r.out, r.metadata, r.next = index, inFile, heifData
-	return nil
+	return string(start[boxHeader:][:4])
 }
 
 // heifData keeps the data up to the next metadata, and overwrites the metadata.
@@ -94,17 +107,49 @@ func heifData(r *Reader) error {
 	}
 	s := r.metadata[0]
 	r.metadata = r.metadata[1:]
-	if s.from < r.offset { // already returned, or it overlaps the previous span
+	if s.from < r.offset { // it overlaps the previous span
 		return ErrFormat
 	}
 	r.unchanged, r.zeroed, r.offset = s.from-r.offset, s.to-s.from, s.to
 	return nil
 }
 
-// findMetadata returns where EXIF and XMP are: in the content of the index, and in the file.
-func findMetadata(index []byte) (inIndex, inFile []span, err error) {
+// findMetadata returns where in the file EXIF and XMP are, ordered by offset. start is the offset of the index.
+func findMetadata(index []byte, start int64) ([]span, error) {
+	types, extents, err := readItems(index, start)
+	if err != nil {
+		return nil, err
+	}
+	indexEnd := start + int64(len(index))
+	slices.SortFunc(extents, func(a, b extent) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
+	var metadata []span
+	for i, e := range extents {
+		if types[e.item] != "Exif" && types[e.item] != "mime" { // XMP has the type mime
+			continue
+		}
+		isInFile := e.limit == math.MaxInt64
+		if isInFile && e.from < indexEnd {
+			e.limit = start - boxHeader - 4 // where the box meta begins
+		}
+		if e.from < 0 || e.to > e.limit { // it can't be located, or overlaps the index
+			return nil, ErrFormat
+		}
+		if e.from == e.to { // in the format, this means "up to the end"
+			e.to = e.limit
+			if i+1 < len(extents) { // but stop at the next extent, so that no picture data is zeroed
+				e.to = min(e.to, extents[i+1].from)
+			}
+		}
+		if e.to > e.from {
+			metadata = append(metadata, e.span)
+		}
+	}
+	return metadata, nil
+}
+
+// readItems returns the type of each item, and where their data are. start is the offset of the index.
+func readItems(index []byte, start int64) (types map[uint64]string, extents []extent, err error) {
 	f := fieldReader{b: index}
-	f.take(4) // version and flags
 	var itemInfos, itemLocations []byte
 	var itemData span
 	for f.hasMore() {
@@ -115,25 +160,25 @@ func findMetadata(index []byte) (inIndex, inFile []span, err error) {
 		case "iloc":
 			itemLocations = content
 		case "idat":
-			end := int64(len(index) - len(f.b)) // the box ends where the unread bytes begin
+			end := start + int64(len(index)-len(f.b)) // the box ends where the unread bytes begin
 			itemData = span{end - int64(len(content)), end}
 		}
 	}
 	if f.failed {
 		return nil, nil, ErrFormat
 	}
-	ids, err := metadataItems(itemInfos)
-	if err != nil || len(ids) == 0 {
+	if types, err = itemTypes(itemInfos); err != nil || len(types) == 0 {
 		return nil, nil, err
 	}
-	return locateItems(itemLocations, ids, itemData)
+	extents, err = locateItems(itemLocations, itemData)
+	return types, extents, err
 }
 
-// metadataItems returns the ids of the items that are EXIF or XMP.
-func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
-	ids = map[uint64]bool{}
+// itemTypes reads the content of the box iinf.
+func itemTypes(infos []byte) (map[uint64]string, error) {
+	types := map[uint64]string{}
 	if len(infos) == 0 { // the index has no box iinf
-		return ids, nil
+		return types, nil
 	}
 	f := fieldReader{b: infos}
 	version := f.uint(1)
@@ -157,15 +202,12 @@ func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
 		}
 		id := item.uint(idSize)
 		item.take(2) // the field item_protection_index
-		itemType := string(item.take(4))
-		if itemType == "Exif" || itemType == "mime" { // XMP has the type mime
-			ids[id] = true
-		}
+		types[id] = string(item.take(4))
 	}
 	if f.failed {
 		return nil, ErrFormat
 	}
-	return ids, nil
+	return types, nil
 }
 
 // Construction methods of an item, which say what its offsets are relative to.
@@ -176,17 +218,18 @@ const (
 
 // extent is a part of the data of an item.
 type extent struct {
-	span
-	isMetadata bool
+	span  // in the file; negative: unknown
+	item  uint64
+	limit int64 // the end of idat, or math.MaxInt64 for data outside the index
 }
 
-// locateItems returns where the items with the given ids are. itemData is the span of the box idat. locations is the
+// locateItems returns where the items are. itemData is the span of the box idat. locations is the
 // content of the box iloc, which has these fields:
 //
 //	version, flags, sizes of the fields below, number of items
 //	for each item:      id, construction method, reference to another file, base offset, number of extents
 //	  for each extent:  extent index, offset from the base, length
-func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex, inFile []span, err error) {
+func locateItems(locations []byte, itemData span) (located []extent, err error) {
 	f := fieldReader{b: locations}
 	version := f.uint(1)
 	f.take(3)          // flags
@@ -200,13 +243,12 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	}
 	// Without lengths an extent may need no bytes at all, so a small index could list billions of them.
 	if version > 2 || lengthSize == 0 {
-		return nil, nil, ErrFormat
+		return nil, ErrFormat
 	}
 	idSize := 2
 	if version == 2 {
 		idSize = 4
 	}
-	var indexExtents, fileExtents []extent
 	itemCount := f.uint(idSize) // the count has as many bytes as an id
 	for items := itemCount; items > 0 && !f.failed; items-- {
 		id, method := f.uint(idSize), uint64(relativeToFile)
@@ -219,45 +261,27 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 			f.take(extentIndexSize)
 			offset, length := base+f.uint(offsetSize), f.uint(lengthSize)
 			if offset > math.MaxInt64/2 || length > math.MaxInt64/2 {
-				return nil, nil, ErrFormat
+				return nil, ErrFormat
 			}
-			e := extent{span: span{int64(offset), int64(offset + length)}, isMetadata: ids[id]} // #nosec G115 -- bounded
+			e := extent{span: span{int64(offset), int64(offset + length)}, item: id, limit: math.MaxInt64} // #nosec G115 -- bounded
 			switch {
 			case method == relativeToFile && e.to == 0:
 				// Skip an item without data. The length 0 normally means "up to the end". But here the offset is 0 too,
 				// and the file begins with the box ftyp, not with the data of an item.
 			case method == relativeToFile:
-				fileExtents = append(fileExtents, e)
+				located = append(located, e)
 			case method == relativeToIdat && e.to <= itemData.to-itemData.from: // and it fits into idat
-				e.from, e.to = itemData.from+e.from, itemData.from+e.to
-				indexExtents = append(indexExtents, e)
-			case e.isMetadata: // metadata that cannot be located cannot be removed
-				return nil, nil, ErrFormat
+				e.from, e.to, e.limit = itemData.from+e.from, itemData.from+e.to, itemData.to
+				located = append(located, e)
+			default:
+				located = append(located, extent{span: span{-1, -1}, item: id})
 			}
 		}
 	}
 	if f.failed {
-		return nil, nil, ErrFormat
+		return nil, ErrFormat
 	}
-	return metadataSpans(indexExtents, itemData.to), metadataSpans(fileExtents, math.MaxInt64), nil
-}
-
-// metadataSpans returns the spans of the extents that are metadata, ordered by offset. It leaves out empty spans. end is
-// the end of the file or box that contains the extents.
-func metadataSpans(extents []extent, end int64) (metadata []span) {
-	slices.SortFunc(extents, func(a, b extent) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
-	for i, e := range extents {
-		if length := e.to - e.from; length == 0 { // in the format, this means "up to the end"
-			e.to = end
-			if i+1 < len(extents) { // but stop at the next extent, so that no picture data is zeroed
-				e.to = extents[i+1].from
-			}
-		}
-		if e.isMetadata && e.to > e.from {
-			metadata = append(metadata, e.span)
-		}
-	}
-	return metadata
+	return located, nil
 }
 
 // fieldReader reads numbers and boxes. A read beyond the end sets failed and returns zero values.

@@ -63,6 +63,14 @@ func makeHEIF(version byte, inIndex bool) []byte {
 	return []byte(start + index(pixelsAt) + box("mdat", mdat) + box("free", "the end"))
 }
 
+func stripHEIF(in io.Reader, content []byte) ([]byte, error) {
+	r, err := StripHEIF(in, bytes.NewReader(content))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(r)
+}
+
 // TestStripHEIF checks that metadata are overwritten wherever they are, and which files are refused.
 func TestStripHEIF(t *testing.T) {
 	for version := range byte(3) {
@@ -72,7 +80,7 @@ func TestStripHEIF(t *testing.T) {
 			}
 			content := makeHEIF(version, inIndex)
 			for _, in := range []io.Reader{bytes.NewReader(content), iotest.OneByteReader(bytes.NewReader(content))} {
-				got, err := io.ReadAll(Strip("image/heic", in))
+				got, err := stripHEIF(in, content)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -91,7 +99,7 @@ func TestStripHEIF(t *testing.T) {
 	if _, _, err := image.Decode(bytes.NewReader(content)); err == nil {
 		t.Error("an AVIF was decoded")
 	}
-	// Metadata before the index cannot be removed.
+	// Moving the index without changing its offsets makes it list a part of itself as metadata.
 	start := bytes.Index(content, []byte("meta")) - 4
 	end := bytes.Index(content, []byte("mdat")) - 4
 	early := append(bytes.Clone(content[:start]), append(bytes.Clone(content[end:]), content[start:end]...)...)
@@ -102,9 +110,10 @@ func TestStripHEIF(t *testing.T) {
 		"extents without bytes": string(content[:start]) + emptyExtents,
 
 		"empty": "", "a PNG": "\x89PNG\r\n\x1a\n", "a malformed box": string(content[:start]) + "\x00\x00\x00\x03meta", "a truncated index": string(content[:end-9]),
-		"a large index": string(content[:start]) + "\x7f\x00\x00\x00meta" + strings.Repeat("x", 1000), "metadata before the index": string(early),
+		"a large index":           string(content[:start]) + "\x7f\x00\x00\x00meta" + strings.Repeat("x", 1000),
+		"metadata over the index": string(early),
 	} {
-		if _, err := io.ReadAll(Strip("image/avif", strings.NewReader(bad))); !errors.Is(err, ErrFormat) {
+		if _, err := stripHEIF(strings.NewReader(bad), []byte(bad)); !errors.Is(err, ErrFormat) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -122,7 +131,7 @@ func TestStripHEIFWithoutLengths(t *testing.T) {
 		t.Helper()
 		changed = bytes.Replace(content, extent(exifAt, len(exif)), newEXIF, 1)
 		changed = bytes.Replace(changed, extent(exifAt+len(exif), len(description)), newXMP, 1)
-		got, err := io.ReadAll(Strip("image/heic", bytes.NewReader(changed)))
+		got, err := stripHEIF(bytes.NewReader(changed), changed)
 		if err != nil || len(got) != len(changed) || bytes.Equal(changed, content) {
 			t.Fatalf("%d of %d bytes, %v", len(got), len(changed), err)
 		}
@@ -156,7 +165,7 @@ func TestStripRealAVIF(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := io.ReadAll(Strip("image/avif", bytes.NewReader(content))); err != nil || !bytes.Equal(got, content) {
+	if got, err := stripHEIF(bytes.NewReader(content), content); err != nil || !bytes.Equal(got, content) {
 		t.Errorf("%d bytes became %d, %v", len(content), len(got), err)
 	}
 	if c, _, err := image.DecodeConfig(bytes.NewReader(content)); err != nil || c.Width != 64 || c.Height != 48 {

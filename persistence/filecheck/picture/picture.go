@@ -44,8 +44,6 @@ func Strip(mimeType string, in io.Reader) *Reader {
 		r.next = webpStart
 	case "image/gif":
 		r.next = gifStart
-	case "image/heic", "image/heif", "image/heic-sequence", "image/heif-sequence", "image/avif":
-		r.next = heifStart
 	default:
 		return nil
 	}

@@ -262,13 +262,11 @@ func TestStripErrors(t *testing.T) {
 
 // FuzzStrip checks that a second pass changes nothing, and that valid pictures look the same as before.
 func FuzzStrip(f *testing.F) {
-	mimes := []string{"image/jpeg", "image/png", "image/webp", "image/gif", "image/avif"}
+	mimes := []string{"image/jpeg", "image/png", "image/webp", "image/gif"}
 	f.Add(byte(0), makeJPEG(f, segment(0xe1, "Exif\x00\x00", string(makeEXIF(little, 6))), segment(0xfe, secret)))
 	f.Add(byte(1), makePNG(f, chunk("eXIf", string(makeEXIF(big, 5))), chunk("tEXt", secret)))
 	f.Add(byte(2), makeWebP(f, nil, [][]byte{webpChunkOf("EXIF", string(makeEXIF(big, 2))), webpChunkOf("XMP ", secret)}))
 	f.Add(byte(3), makeGIF(f, gifExtensionOf("\x21\xfe", secret)))
-	f.Add(byte(4), makeHEIF(1, false))
-	f.Add(byte(4), makeHEIF(2, true))
 	f.Fuzz(func(t *testing.T, kind byte, content []byte) {
 		mime := mimes[int(kind)%len(mimes)]
 		got, err := io.ReadAll(Strip(mime, bytes.NewReader(content)))

@@ -58,7 +58,10 @@ func Size(in io.Reader) (width, height int, err error) {
 func readHeader(in io.Reader) (_ header, err error) {
 	defer panics.Recover(&err)
 	start, _ := io.ReadAll(io.LimitReader(in, maxHeader)) // a read error matters only if DecodeConfig needs more bytes
-	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), io.LimitReader(in, maxAfterHeader)))
+	if brandOf(start) == "" {                             // the index of HEIC and AVIF may be at the end
+		in = io.LimitReader(in, maxAfterHeader)
+	}
+	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), in))
 	if err == nil && (c.Width <= 0 || c.Height <= 0) { // the decoders of JPEG, GIF and BMP accept a side of 0 pixels
 		return header{}, ErrFormat
 	}
