@@ -11,7 +11,7 @@ import { Player } from "./player";
 import { type ShownFile, sizeStyles } from "./size";
 import { Cover, isCovered } from "./spoiler";
 import { Video } from "./video";
-import { viewPictures } from "./viewer";
+import { fullSizeUrl, viewPictures } from "./viewer";
 
 /** The files of a message: first all pictures together, then the other files. */
 export function Attachments({ files }: { files: ShownFile[] }) {
@@ -56,7 +56,7 @@ function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (error: E
         ) : (
           <a
             key={file.id}
-            href={fileUrl(file.id)}
+            href={fullSizeUrl(file)}
             title={file.description || file.filename}
             onClick={(event) => {
               if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab

@@ -8,6 +8,7 @@ import { formatSeconds } from "../text/format";
 import type { Memo } from "../wire/types";
 import { isMemo } from "./file-type";
 import * as css from "./player.module.css";
+import { Unplayable } from "./unplayable";
 import { barsOf, measureSound } from "./wave";
 
 const speeds = [1, 1.5, 2];
@@ -73,7 +74,7 @@ export function Player({ source, file, name, size, memo }: Props) {
     const { duration = 0 } = audio.current ?? {};
     setLength(Number.isFinite(duration) ? duration : 0); // browsers record files without a length
   };
-  return (
+  const controls = (
     <div class={css.player}>
       {/* biome-ignore lint/a11y/useMediaCaption: what people send has none */}
       <audio
@@ -96,7 +97,7 @@ export function Player({ source, file, name, size, memo }: Props) {
         <Icon of={playing ? Pause : Play} />
       </button>
       <span class={css.about}>
-        {(broken || !isMemo({ name, memo })) && <b title={name}>{broken ? text.message.cantPlay : name}</b>}
+        {broken && file ? <b>{text.message.cantPlay}</b> : !isMemo({ name, memo }) && <b title={name}>{name}</b>}
         <Bars heights={barsOf(wave?.waveform ?? "", barCount)} playedShare={seconds ? position / seconds : 0} />
         <input
           type="range"
@@ -119,6 +120,12 @@ export function Player({ source, file, name, size, memo }: Props) {
         {speed}×
       </button>
     </div>
+  );
+  return (
+    <>
+      {controls}
+      {broken && !file && <Unplayable source={source} name={name} notice={text.message.cantPlay} />}
+    </>
   );
 }
 

@@ -2,7 +2,7 @@ import { signal } from "@preact/signals";
 import { ChevronLeft, ChevronRight, Download, X, ZoomIn, ZoomOut } from "lucide";
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { fileUrl } from "../parts/avatar";
+import { fileUrl, previewUrl } from "../parts/avatar";
 import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
@@ -15,6 +15,10 @@ import * as css from "./viewer.module.css";
 
 const shownPictures = signal<{ files: Attachment[]; first: number } | undefined>(undefined);
 let host: HTMLElement | undefined;
+
+/** An image of unknown type is a HEIC photo. The server converts it in full size for any width above its previews. */
+export const fullSizeUrl = ({ id, mimeType }: Pick<Attachment, "id" | "mimeType">) =>
+  mimeType === "application/octet-stream" ? previewUrl(id, 9999) : fileUrl(id);
 
 /** Shows pictures in full size, over the whole window. `first` is the index of the first one to show. */
 export function viewPictures(files: Attachment[], first: number) {
@@ -91,7 +95,7 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
         {/* biome-ignore lint/a11y/useKeyWithClickEvents: there is a button for it */}
         <img
           key={file.id}
-          src={fileUrl(file.id)}
+          src={fullSizeUrl(file)}
           alt={file.description || file.filename}
           onClick={() => setIsZoomed(!isZoomed)}
         />

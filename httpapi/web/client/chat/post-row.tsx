@@ -6,6 +6,7 @@ import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { memo } from "../parts/memo";
 import { openMenu } from "../parts/open";
+import { useBrokenImages } from "../parts/retry-image";
 import { isBlocked } from "../state/block";
 import { faceOf, ownSpans } from "../state/extra";
 import { nameHere } from "../state/nickname";
@@ -33,6 +34,7 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
   const quoted = match ?? message;
   const channel = channelAround(message);
   const picture = message.attachments.find((file) => file.fileType === "IMAGE" && !isSpoiler(file.filename));
+  const [broken, onBroken] = useBrokenImages();
   const lastName = lastAuthorId && !isBlocked(lastAuthorId) && nameHere(userOf(lastAuthorId));
   const open = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -74,7 +76,9 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
           </time>
         </div>
       </div>
-      {picture && <img class={css.picture} src={fileUrl(picture.id, pictureSize)} alt="" loading="lazy" />}
+      {picture && broken.length === 0 && (
+        <img class={css.picture} src={fileUrl(picture.id, pictureSize)} alt="" loading="lazy" onError={onBroken} />
+      )}
       <IconButton
         class={css.menu}
         icon={Ellipsis}

@@ -114,6 +114,7 @@ function Loop({ video, embed: { image, link }, onError }: { video: Attachment; e
       loop
       muted
       playsInline
+      onLoadedData={({ currentTarget }) => currentTarget.videoWidth === 0 && onError()}
       onError={onError}
     />
   );

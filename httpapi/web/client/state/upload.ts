@@ -81,9 +81,10 @@ export const currentUploadsOf = (place: string) => list.read().filter((entry) =>
 /** The content of a file, if it is in memory. */
 export const fileOf = (id: string) => files.get(id);
 
-/** A URL by which the page can show the file before it is sent. */
+/** A URL by which the page can show the file before it is sent, unless most browsers can't show its format. */
 export function previewUrl(id: string): string | undefined {
   const file = files.get(id);
+  if (/^image\/(hei[cf]|tiff|.*dng)/.test(file?.type ?? "")) return undefined;
   if (file && !previewUrls.has(id)) previewUrls.set(id, URL.createObjectURL(file));
   return previewUrls.get(id);
 }

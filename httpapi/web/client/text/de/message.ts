@@ -59,6 +59,7 @@ export const message: Texts["message"] = {
   pause: "Pause",
   position: "Stelle",
   speed: (speed) => `Tempo ${speed}×`,
+  soundOnly: "Dein Browser kann nur den Ton dieser Datei abspielen.",
   cantPlay: "Dein Browser kann das nicht abspielen.",
   pictureOf: (n, all) => `${n} von ${all}`,
   zoomIn: "Vergrößern",

@@ -59,6 +59,7 @@ export const message = {
   pause: "Pause",
   position: "Position",
   speed: (speed: number) => `Speed ${speed}×`,
+  soundOnly: "Your browser can only play this file's audio.",
   cantPlay: "Your browser can't play this.",
   pictureOf: (n: number, all: number) => `${n} of ${all}`,
   zoomIn: "Zoom in",
