@@ -10,8 +10,8 @@ RUN CGO_ENABLED=0 GOARCH=$TARGETARCH GOFLAGS=$(grep ^- deploy/package/goflags) \
     go build -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o /rookery ./cmd/rookery
 
 FROM docker.io/library/debian:trixie-slim
-# Extra packages, such as ffmpeg for video thumbnails and HEIC photos. ffmpeg is larger than everything else combined.
-ARG PACKAGES=""
+# Optional packages. ffmpeg makes the previews of videos and HEIC photos, and is larger than everything else combined.
+ARG PACKAGES=ffmpeg
 # When adding a newer Postgres version, keep this version too: upgrading existing data needs it. The Postgres JIT compiler is
 # removed because the server doesn't use it and it would take up a third of the image.
 RUN mkdir /etc/postgresql-common \
