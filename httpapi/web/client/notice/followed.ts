@@ -33,7 +33,11 @@ function put(first: Message) {
   );
 }
 
-export const unfollow = (parentMessageId: string) => command("thread.unsubscribe", { parentMessageId });
+export async function unfollow(parentMessageId: string) {
+  await command("thread.unsubscribe", { parentMessageId });
+  if (thread.peek()?.parent.id === parentMessageId) subscribed.value = false;
+  remove(parentMessageId);
+}
 
 effect(() => {
   const [first, isFollowed] = [thread.value?.parent, subscribed.value];
