@@ -36,7 +36,8 @@ var (
 	claimSummaries = query(`
 		UPDATE email_summary SET due_at = now() + interval '1 hour' WHERE user_id = ANY (ARRAY (
 			SELECT user_id FROM email_summary WHERE due_at <= now() ORDER BY due_at
-			LIMIT (SELECT greatest(0, $1 - count(*)) FROM outgoing_email e WHERE kind = 'SUMMARY' AND state = 'QUEUED' AND ` + emailIsCurrent + `)
+			LIMIT (SELECT greatest(0, $1 - count(*)) FROM outgoing_email e
+				WHERE kind = 'SUMMARY' AND state = 'QUEUED' AND ` + emailIsCurrent + `)
 			FOR UPDATE SKIP LOCKED))
 		RETURNING user_id`)
 

@@ -44,7 +44,8 @@ func TestSummaryOfReplies(t *testing.T) {
 		`UPDATE membership SET muted_until = CASE WHEN $1 THEN now() + interval '1 day' END`,
 		`UPDATE notification SET read = $1`,
 	} {
-		if got := r.summary(); len(got) != 1 || deref(got[0].Thread) != *reply.ParentMessageID || got[0].Replies != 1 || got[0].Mentions != 0 {
+		got := r.summary()
+		if len(got) != 1 || deref(got[0].Thread) != *reply.ParentMessageID || got[0].Replies != 1 || got[0].Mentions != 0 {
 			t.Errorf("before %s: %+v", change, got)
 		}
 		if r.exec(change, true); len(r.summary()) != 0 {

@@ -277,7 +277,9 @@ var (
 	)
 	SELECT count(*) FROM due`)
 
-	reviewChannel = reviewBatch(reviewKind{scope: "channel_id", sortColumn: "id", keep: conversationReadable, demote: "false", ready: "true"})
+	reviewChannel = reviewBatch(reviewKind{
+		scope: "channel_id", sortColumn: "id", keep: conversationReadable, demote: "false", ready: "true",
+	})
 
 	// reviewMessage waits until all notifications of the message are created, which deletes its row in notice. Until then,
 	// new notifications may still be based on the mentions from before the edit. A follower whose mention was removed still

@@ -248,7 +248,8 @@ func TestUnsubscribeBeforeFirstReply(t *testing.T) {
 		authorFollows         bool
 	}{"author": {alice, bob, false}, "someone else": {bob, bob, true}, "author, who then replies": {alice, alice, true}} {
 		parent := conv.send(alice, "parent")
-		if _, err := do(conv, (*State).unsubscribe, by(c.unsubscribes), protocol.UnsubscribeThread{ParentMessageID: parent.ID}); err != nil {
+		_, err := do(conv, (*State).unsubscribe, by(c.unsubscribes), protocol.UnsubscribeThread{ParentMessageID: parent.ID})
+		if err != nil {
 			t.Fatal(err)
 		}
 		conv.reply(c.replies, parent.ID, "one")
