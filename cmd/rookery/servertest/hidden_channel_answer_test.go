@@ -53,6 +53,7 @@ var storedSurfaces = []surface{
 	{path: "/api/messages/search/channel/$channel?q=treasure", text: "$secret", allowed: mayRead},
 	{path: "/api/messages/search/community/$community?q=treasure", text: "$secret", allowed: mayRead},
 	{path: "/api/search/messages?communityId=$community&q=treasure", text: "$secret", allowed: mayRead},
+	{path: "/api/search/messages?communityId=$community&channelIds=$channel&q=treasure", text: "$secret", allowed: mayRead},
 
 	{path: "/api/file/$file", text: "PNG", allowed: mayRead},
 	{path: "/api/file/$file?w=96", allowed: mayRead},

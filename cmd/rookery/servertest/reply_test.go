@@ -60,6 +60,9 @@ func TestRepliesNotifyLikeMentions(t *testing.T) {
 	silent := answer()
 	silent["silentReply"] = true
 	expect("silent", reply(s.bob, silent), false)
+	silent = mentionBody(s.general, "no hurry", s.alice.mention())
+	silent["silent"] = true
+	expect("a silent message that mentions her", reply(s.bob, silent), false)
 	expect("her own", reply(s.alice, answer()), false)
 
 	s.alice.call("POST", "/api/users/block/"+s.bob.id, nil, nil)

@@ -24,6 +24,7 @@ import { ReadOnlyNote } from "./read-only";
 import { ReplyBar } from "./reply";
 import { SlowModeNote } from "./slow-mode";
 import { StrangerNote } from "./stranger-note";
+import { reactToNewest } from "./typed-reaction";
 
 interface Props {
   messages: MessageWindow;
@@ -64,6 +65,7 @@ export function Dock({ messages, communityId, name }: Props) {
           mayAttach={!channel || !lacks("ATTACH_FILES", channel)}
           mayEmbed={!channel || !lacks("EMBED_LINKS", channel)}
           onPoll={channel && lacks("CREATE_POLL", channel) ? undefined : createPoll}
+          onReact={(emoji) => reactToNewest(messages, emoji, communityId)}
           CommandInput={hasBots(where) === false ? undefined : CommandInput}
         />
       </Boundary>

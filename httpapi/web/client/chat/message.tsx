@@ -130,6 +130,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
               {text.chat.edited}
             </small>
           )}
+          {message.extra?.silent && !message.extra.bot && <small class={css.edited}>{text.message.silent}</small>}
           {follows && message.pinned && <Pinned />}
         </div>
         {message.extra && !message.extra.announces && <Extra message={message} />}

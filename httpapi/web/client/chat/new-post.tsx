@@ -4,6 +4,7 @@ import { DropZone } from "../composer/drop";
 import { Editor, type EditorControl } from "../composer/editor";
 import { ComposerFiles } from "../composer/files";
 import { FormatButton } from "../composer/format";
+import { expandShorthand } from "../composer/shorthand";
 import { emojiLabel } from "../emoji/image";
 import { pickEmoji } from "../emoji/picker";
 import { Markdown } from "../markdown/markdown";
@@ -60,8 +61,9 @@ export function NewPost({ channel, forum, onEnd }: Props) {
   const tagIds = existingTags(forum, chosenTags);
   const mayAttach = !lacks("ATTACH_FILES", channel);
 
-  const publish = async (draft: DraftSpan[]) => {
+  const publish = async (typed: readonly DraftSpan[]) => {
     const files = uploadsOf(channel.id);
+    const { spans: draft, silent } = expandShorthand(typed, files.length > 0);
     const attachments = files.flatMap(({ file }) => file ?? []);
     if (busy || !form.current?.reportValidity()) return;
     if (draft.length + files.length === 0) return setError(text.forum.needsBody);
@@ -70,7 +72,7 @@ export function NewPost({ channel, forum, onEnd }: Props) {
     setBusy(true);
     try {
       const spans = await resolveMentions(where, draft.length > 0 ? draft : [{ type: "PLAINTEXT", text: "" }]);
-      const post = { channelId: channel.id, name, tagIds, spans, attachments };
+      const post = { channelId: channel.id, name, tagIds, spans, attachments, silent };
       const { id } = await sendOnce(`post:${channel.id}`, post, (all) => command("post.create", all));
       for (const file of files) forgetFile(file.id);
       keepDraft(where, []);
@@ -140,8 +142,8 @@ export function NewPost({ channel, forum, onEnd }: Props) {
           mayBeEmpty
           onInput={(spans) => keepDraft(where, spans)}
           onFiles={attach}
-          onSend={(spans) => {
-            void publish(spans);
+          onSend={(_, typed) => {
+            void publish(typed);
             return false; // the text stays, in case the server refuses the post
           }}
         />

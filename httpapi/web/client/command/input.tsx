@@ -1,5 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { CommandInputProps } from "../composer/composer";
+import { isBuiltInCommand } from "../composer/shorthand";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { toast } from "../parts/toast";
@@ -190,7 +191,7 @@ function useSubmit(
       const typed = list ? parseCommand(draft, slashCommandsOf(list)) : known;
       if (typed.candidates.length === 0) {
         // The list lacks the commands that the user may not use, and their options aren't meant for everyone.
-        if (!looksLikeCommand(plainText(draft))) return sendAsText();
+        if (isBuiltInCommand(draft) || !looksLikeCommand(plainText(draft))) return sendAsText();
         onRefused();
         return showMistake({ message: words.command.unavailable }, typed);
       }

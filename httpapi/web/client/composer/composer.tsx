@@ -7,10 +7,10 @@ import { emojiLabel } from "../emoji/image";
 import { pickEmoji } from "../emoji/picker";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
-import { toast } from "../parts/toast";
+import { toast, toastFailure } from "../parts/toast";
 import type { Conversation } from "../state/conversation";
-import { draftOf, keepDraft, onDraftChanged, plainText } from "../state/draft";
-import { type DraftSpan, trimmed } from "../state/draft-span";
+import { draftOf, keepDraft, onDraftChanged, plainText, returnDraft } from "../state/draft";
+import type { DraftSpan } from "../state/draft-span";
 import { editLast } from "../state/editing";
 import { isCustomReaction } from "../state/emoji";
 import { onKeys } from "../state/key";
@@ -29,6 +29,7 @@ import { FormatButton } from "./format";
 import { GifButton } from "./gif";
 import { MemoButton } from "./memo";
 import { explainOversize } from "./message-limit";
+import { expandShorthand, typedReaction } from "./shorthand";
 
 interface Props {
   where: Conversation;
@@ -41,6 +42,8 @@ interface Props {
   mayEmbed: boolean;
   /** Opens the dialog for a new poll; undefined if the user may not create one. */
   onPoll?: () => void;
+  /** Called for a draft such as "+:fire:". Unless it succeeds, the draft returns. */
+  onReact: (emoji: string) => Promise<boolean>;
   /** Takes over a draft that may be a command; undefined if there are no bots. */
   CommandInput?: ComponentType<CommandInputProps>;
 }
@@ -57,7 +60,7 @@ export interface CommandInputProps extends Pick<Props, "where" | "parentId"> {
 }
 
 /** The text box for new messages. Its text and files are stored as a draft until they are sent. */
-export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, CommandInput }: Props) {
+export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, onReact, CommandInput }: Props) {
   const editor = useRef<EditorControl>(null);
   const form = useRef<HTMLFormElement>(null);
   const fileInput = useRef<HTMLInputElement>(null);
@@ -83,15 +86,23 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
     if (isBlank(spans) || (CommandInput && mayBeCommand(spans))) stopTyping(where);
     else showTyping(where);
   };
-  const send = (spans: SpanInput[]) => {
+  const send = (typed: readonly DraftSpan[]) => {
     const hasFailedFile = uploadsOf(draftId).some(({ state }) => state === "refused" || state === "lost");
     if (hasFailedFile) toast(text.message.fixFiles, "error");
     else {
       setShowsTools(false);
       stopTyping(where, true);
-      sendMessage(where, spans, parentId);
+      const { spans, silent } = expandShorthand(typed, uploadsOf(draftId).length > 0);
+      sendMessage(where, spans, parentId, silent);
     }
     return !hasFailedFile;
+  };
+  const react = async (emoji: string, spans: DraftSpan[]) => {
+    if (!(await onReact(emoji).catch(toastFailure))) returnDraft(draftId, spans);
+  };
+  const submit = (spans: DraftSpan[], typed: readonly DraftSpan[]) => {
+    const emoji = uploadsOf(draftId).length === 0 && typedReaction(typed);
+    return emoji ? react(emoji, spans) : send(typed);
   };
   const submitCommand = () => {
     setSubmitted(true);
@@ -129,7 +140,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
           assistant={assistant}
           isSubmitted={isSubmitted}
           onRefused={() => setSubmitted(false)}
-          sendAsText={() => (send(trimmed(draft)) ? editor.current?.clear() : setSubmitted(false))}
+          sendAsText={() => (send(draft) ? editor.current?.clear() : setSubmitted(false))}
         />
       )}
       <ComposerFiles draftId={draftId} />
@@ -143,7 +154,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
         focus={matchMedia("(pointer: fine)").matches}
         mayBeEmpty={files.length > 0}
         onInput={handleInput}
-        onSend={isCommand ? submitCommand : send}
+        onSend={isCommand ? submitCommand : submit}
         onFiles={(pasted) => attach(pasted.map(withPastedName))}
         onUp={() => editLast(where, parentId !== undefined)}
       />

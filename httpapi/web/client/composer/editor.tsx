@@ -14,6 +14,7 @@ import { type Choice, Completion, choicesFor, findPrefix, type TypedPrefix, useL
 import * as css from "./editor.module.css";
 import { explainOversize } from "./message-limit";
 import { Mirror } from "./mirror";
+import { formatAfterPaste } from "./paste";
 import { wrapSelection } from "./wrap";
 
 interface Props {
@@ -27,9 +28,9 @@ interface Props {
   initial?: readonly DraftSpan[];
   /**
    * Called when the user presses Enter. The editor then becomes empty, unless this returns false. With `onCancel` the
-   * text stays as well, because the parent component closes the editor.
+   * text stays as well, because the parent component closes the editor. `typed` still has its outer white space.
    */
-  onSend: (spans: DraftSpan[]) => unknown;
+  onSend: (spans: DraftSpan[], typed: readonly DraftSpan[]) => unknown;
   /** Called when the user presses Escape. */
   onCancel?: () => void;
   onInput?: (spans: DraftSpan[]) => void;
@@ -80,6 +81,7 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
   const box = useRef<HTMLTextAreaElement>(null);
   const mirror = useRef<HTMLDivElement>(null);
   const draft = useRef(initial); // a handler may change it twice before the next render
+  const pastesPlain = useRef(false); // a paste event doesn't say which keys are down
   const [, setShown] = useState(initial);
   const text = plainText(draft.current);
   const [prefix, setPrefix] = useState<TypedPrefix>();
@@ -123,7 +125,7 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
     if (spans.length === 0 && !props.mayBeEmpty) return;
     const problem = explainOversize(previewMentions(where, spans, typedNames(spans)));
     if (problem) toast(problem, "error");
-    else if (props.onSend(spans) !== false && !props.onCancel) setDraft([]);
+    else if (props.onSend(spans, draft.current) !== false && !props.onCancel) setDraft([]);
     box.current?.focus();
   };
   /** Replaces a part of the text. The browser treats this as typing, so that the user can undo it. */
@@ -186,6 +188,9 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
     Escape: () => setPrefix(undefined),
   };
   const handlePaste = (event: ClipboardEvent) => {
+    if (box.current && event.clipboardData && !pastesPlain.current && !assistant && !isInCodeBlock())
+      formatAfterPaste(box.current, event.clipboardData, replace);
+    pastesPlain.current = false;
     const files = [...(event.clipboardData?.files ?? [])];
     // Office programs copy text together with a picture of the text.
     if (!props.onFiles || files.length === 0 || event.clipboardData?.types.includes("text/plain")) return;
@@ -210,6 +215,7 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
           onInput={(event) => readText(event.currentTarget)}
           onScroll={({ currentTarget }) => mirror.current?.scrollTo(0, currentTarget.scrollTop)}
           onKeyDown={(event) => {
+            pastesPlain.current = event.shiftKey && (event.ctrlKey || event.metaKey) && event.code === "KeyV";
             assistant?.onKeyDown(event);
             onKeys({ ...editingKeys, ...(choices.length > 0 && choosingKeys) })(event);
           }}

@@ -6,32 +6,18 @@ import { route } from "../state/route";
 import { nameOf } from "../state/user";
 import type { SearchMessages } from "../wire/types";
 import { findAuthors } from "./author";
+import { type Conditions, combine } from "./combine";
 import { type FilterName, findNamed, periodOf, type TypedSearch } from "./typed-filters";
 
 /** A filter for messages with files: any files, or those of one type. */
 export type Files = "any" | NonNullable<SearchMessages["fileType"]>;
 
-/** The filters of a search as the server takes them. */
-export type Conditions = Partial<
-  Pick<
-    SearchMessages,
-    | "authorId"
-    | "authorIds"
-    | "mentions"
-    | "hasLink"
-    | "pinned"
-    | "channelId"
-    | "hasAttachment"
-    | "fileType"
-    | "after"
-    | "before"
-  >
->;
-
-/** A typed filter whose value means nothing, or several things. */
-export interface UnknownValue {
+/** A typed filter that prevents the search. */
+export interface RefusedFilter {
   filter: FilterName;
   value: string;
+  /** "unknown": its value means nothing, or several things. */
+  reason: "unknown" | "notCombinable" | "notExcludable";
 }
 
 export const filesCondition = (files: Files): Conditions => ({
@@ -61,7 +47,7 @@ async function idOfUser(name: string, communityId?: string) {
 const resolvers: Record<FilterName, Resolve> = {
   async from(name, communityId) {
     const authorIds = await idOfUser(name, communityId);
-    return authorIds ? { authorId: undefined, authorIds } : undefined;
+    return authorIds ? { authorIds } : undefined;
   },
   async mentions(name, communityId) {
     const mentions = await idOfUser(name, communityId);
@@ -84,7 +70,7 @@ const resolvers: Record<FilterName, Resolve> = {
     if (!channel) return undefined;
     const isMeant = channel.categoryId === channelOf(openId)?.categoryId || name.length > channel.name.length;
     return isMeant || namesakesOf(channel).every(({ type }) => type === "VOICE")
-      ? { channelId: channel.id }
+      ? { channelIds: channel.id }
       : undefined;
   },
   has(name) {
@@ -102,17 +88,27 @@ const resolvers: Record<FilterName, Resolve> = {
   },
 };
 
-/** Turns typed filters into conditions, or finds the first one that it can't. Except for authors, the last of a kind counts. */
+/** The opposite of one filter, if the server can search for it. */
+function negate({ hasLink, hasAttachment, fileType, pinned }: Conditions): Conditions | undefined {
+  if (hasLink) return { hasLink: "false" };
+  if (pinned) return { pinned: pinned === "true" ? "false" : "true" };
+  return hasAttachment && !fileType ? { hasAttachment: "false" } : undefined;
+}
+
+/** Adds typed filters to the conditions, or finds the first one that it can't. */
 export async function resolveFilters(
+  conditions: Conditions,
   values: TypedSearch["values"],
   communityId?: string,
-): Promise<Conditions | UnknownValue> {
-  const conditions: Conditions = {};
-  for (const [filter, value] of values) {
+): Promise<Conditions | RefusedFilter> {
+  for (const [filter, value, isNegated] of values) {
     const resolved = await resolvers[filter](value, communityId);
-    if (!resolved) return { filter, value };
-    if (resolved.authorIds && conditions.authorIds) resolved.authorIds += `,${conditions.authorIds}`;
-    Object.assign(conditions, resolved);
+    if (!resolved) return { filter, value, reason: "unknown" };
+    const added = isNegated ? negate(resolved) : resolved;
+    if (!added) return { filter, value, reason: "notExcludable" };
+    const combined = combine(conditions, added);
+    if (!combined) return { filter, value, reason: "notCombinable" };
+    conditions = combined;
   }
   return conditions;
 }

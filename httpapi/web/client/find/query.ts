@@ -5,14 +5,15 @@ import { startOfDay } from "../text/format";
 import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Channel, Message, SearchPage } from "../wire/types";
-import { type Conditions, type Files, filesCondition, resolveFilters, type UnknownValue } from "./conditions";
+import type { Conditions } from "./combine";
+import { type Files, filesCondition, type RefusedFilter, resolveFilters } from "./conditions";
 import { parseSearch } from "./typed-filters";
 
 /** The options for the age of a message, in days. */
 export const ages = { day: 1, week: 7, month: 30, year: 365 };
 export type Age = keyof typeof ages;
 
-/** The filters that the user has chosen with the buttons. Typed filters replace those of the same kind. */
+/** The filters that the user has chosen with the buttons. Typed filters are added to them. */
 export interface Filters {
   channel?: Channel;
   author?: User;
@@ -35,9 +36,11 @@ export const filters = signal<Filters>({});
 const parsed = computed(() => parseSearch(typed.value));
 /** What the user has typed, without the filters. */
 export const words = computed(() => parsed.value.words);
-export const hasFilters = computed(() => parsed.value.values.length > 0 || Object.values(filters.value).some(Boolean));
+export const hasFilters = computed(
+  () => parsed.value.values.length > 0 || !!parsed.value.exclude || Object.values(filters.value).some(Boolean),
+);
 /** The typed filter that has prevented the search. */
-export const unknownValue = signal<UnknownValue | undefined>(undefined);
+export const refusedFilter = signal<RefusedFilter | undefined>(undefined);
 /** The messages that were found; undefined before the first search. */
 export const results = signal<readonly SearchResult[] | undefined>(undefined);
 /** Whether the last page was full, so that another one may follow. */
@@ -102,16 +105,24 @@ async function load(position: Position) {
   const { offset, continuationToken } = position;
   const isFirstPage = !offset && !continuationToken;
   const request = ++lastRequest;
-  const { words: query, values } = parsed.peek();
+  const { words: query, values, exclude } = parsed.peek();
   const searched = scope.peek();
   if (!searched || (!query && !hasFilters.peek())) return clearResults();
   busy.value = true;
   if (isFirstPage) stopped.value = undefined; // it belongs to another search
   try {
-    const typedConditions = await resolveFilters(values, searched.communityId);
+    const { where, communityId } = searched;
+    const conditions = await resolveFilters(conditionsOf(filters.peek()), values, communityId);
     if (request !== lastRequest) return;
-    if ("filter" in typedConditions) return clearResults(typedConditions);
-    const page = await requestPage(searched, query, typedConditions, position);
+    if ("filter" in conditions) return clearResults(conditions);
+    const page = await read("search.messages", {
+      ...(communityId ? { communityId } : { groupId: where.id }),
+      ...position,
+      ...conditions,
+      q: query,
+      exclude,
+      limit: pageSize,
+    });
     if (request !== lastRequest) return;
     const found = page.messages;
     nextPage = { offset: offset + found.length, continuationToken };
@@ -123,7 +134,7 @@ async function load(position: Position) {
       hasNextPage.value = found.length === pageSize;
       // If a later page gets further, its offset can skip matches. So the first stop counts.
       if (!offset || !stopped.peek()) stopped.value = page.continuationToken ? page : undefined;
-      failure.value = unknownValue.value = undefined;
+      failure.value = refusedFilter.value = undefined;
     });
   } catch (reason) {
     if (request === lastRequest) failure.value = reason as Failure;
@@ -132,29 +143,17 @@ async function load(position: Position) {
   }
 }
 
-function clearResults(because?: UnknownValue) {
+function clearResults(because?: RefusedFilter) {
   batch(() => {
     results.value = failure.value = stopped.value = undefined;
     busy.value = hasNextPage.value = false;
-    unknownValue.value = because;
+    refusedFilter.value = because;
   });
 }
 
-function requestPage(
-  { where, communityId }: Scope,
-  query: string,
-  typedConditions: Conditions,
-  position: Position,
-): Promise<SearchPage> {
-  const { channel, author, files, age } = filters.peek();
-  return read("search.messages", {
-    ...(communityId ? { communityId, channelId: channel?.id } : { groupId: where.id }),
-    ...position,
-    q: query,
-    limit: pageSize,
-    authorId: author?.id,
-    ...(files && filesCondition(files)),
-    after: age && startOfDay(ages[age]).toISOString(),
-    ...typedConditions,
-  });
-}
+const conditionsOf = ({ channel, author, files, age }: Filters): Conditions => ({
+  channelIds: channel?.id,
+  authorIds: author?.id,
+  ...(files && filesCondition(files)),
+  after: age && startOfDay(ages[age]).toISOString(),
+});

@@ -26,6 +26,7 @@ import {
   filters,
   hasFilters,
   loadMore,
+  refusedFilter,
   results,
   search,
   searchedBackTo,
@@ -33,7 +34,6 @@ import {
   searchIn,
   searchOlder,
   typed,
-  unknownValue,
   words,
 } from "./query";
 import { ResultRow } from "./result-row";
@@ -149,7 +149,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
         )}
         <FilterChips communityId={communityId} />
       </search>
-      {!(active && unknownValue.value) && <SearchStatus />}
+      {!(active && refusedFilter.value) && <SearchStatus />}
       <ul ref={list} class={css.list} onScroll={handleScroll} aria-busy={busy.value}>
         {results.value?.map((result) => (
           <MessageBoundary key={result.id}>
@@ -170,7 +170,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
 /** The number of results, or why there are none. */
 function SearchStatus() {
   const found = results.value;
-  const unknown = unknownValue.value;
+  const refused = refusedFilter.value;
   if (failure.value)
     return (
       <div class={css.none} role="alert">
@@ -178,10 +178,12 @@ function SearchStatus() {
         <Button onClick={searchedBackTo.value ? searchOlder : search}>{text.common.retry}</Button>
       </div>
     );
-  if (unknown)
+  if (refused)
     return (
       <p class={css.hint} role="status">
-        {text.find.unknown[unknown.filter === "mentions" ? "from" : unknown.filter](unknown.value)}
+        {refused.reason === "unknown"
+          ? text.find.unknown[refused.filter === "mentions" ? "from" : refused.filter](refused.value)
+          : text.find[refused.reason](`${refused.filter}:${refused.value}`)}
       </p>
     );
   if (!found) return busy.value ? null : <p class={css.hint}>{text.find.searchHint}</p>;

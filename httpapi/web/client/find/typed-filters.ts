@@ -7,27 +7,39 @@ export type FilterName = (typeof names)[number];
 export interface TypedSearch {
   /** What remains without the filters. */
   words: string;
-  values: [FilterName, string][];
+  values: [name: FilterName, value: string, isNegated?: true][];
+  /** The words and phrases after a minus sign, separated by commas. */
+  exclude?: string;
 }
 
 const anyName = names.join("|");
 
 /** Matches a phrase, in which nothing is a filter, or else a filter. A value with spaces needs quotation marks. */
 const phraseOrFilter = new RegExp(
-  `["“„][^"“”]*["“”]|(?<=^|\\s)(${anyName}):(?: +(?! |(?:${anyName}):))?(?:[@#]?["“„]([^"“”]*)["“”]?|[@#]?(\\S*))`,
+  `["“„][^"“”]*["“”]|(?<=^|\\s)-?(${anyName}):(?: +(?! |-?(?:${anyName}):))?(?:[@#]?["“„]([^"“”]*)["“”]?|[@#]?(\\S*))`,
   "gi",
 );
+
+/** Matches a phrase, or else what is excluded. Numbers and options, such as -5 and --force, are ordinary words. */
+const phraseOrExclusion = /["“„][^"“”]*["“”]|(?<=^|\s)-(?:["“„]([^"“”]*)["“”]?|([^\s\d-]\S*))/g;
 
 /** Separates the filters from the words. A filter without a value is ignored. */
 export function parseSearch(typed: string): TypedSearch {
   const values: TypedSearch["values"] = [];
-  const words = typed.replace(phraseOrFilter, (all, name?: string, quoted?: string, plain?: string) => {
+  const rest = typed.replace(phraseOrFilter, (all, name?: string, quoted?: string, plain?: string) => {
     if (!name) return all;
     const value = (quoted ?? plain)?.trim();
-    if (value) values.push([name.toLowerCase() as FilterName, value]);
+    const filter = name.toLowerCase() as FilterName;
+    if (value) values.push(all.startsWith("-") ? [filter, value, true] : [filter, value]);
     return "";
   });
-  return { words: words.replace(/\s+/g, " ").trim(), values };
+  const excluded: string[] = [];
+  const words = rest.replace(phraseOrExclusion, (all, phrase?: string, word?: string) => {
+    const entry = phrase ?? word;
+    if (entry) excluded.push(entry.replaceAll(",", " "));
+    return entry ? "" : all;
+  });
+  return { words: words.replace(/\s+/g, " ").trim(), values, ...(excluded.length > 0 && { exclude: excluded.join() }) };
 }
 
 /** The filter at the end of the text, which the user is still typing. */
@@ -35,8 +47,9 @@ export function openFilter(typed: string) {
   const last = [...typed.matchAll(phraseOrFilter)].at(-1);
   if (!last?.[1] || last.index + last[0].length < typed.length) return undefined;
   const name = last[1].toLowerCase() as FilterName;
+  const sign = last[0].startsWith("-") ? "-" : "";
   const completed = (value: string) =>
-    `${typed.slice(0, last.index)}${name}:${/\s/.test(value) ? `"${value}"` : value} `;
+    `${typed.slice(0, last.index)}${sign}${name}:${/\s/.test(value) ? `"${value}"` : value} `;
   return { name, part: last[2] ?? last[3] ?? "", completed };
 }
 

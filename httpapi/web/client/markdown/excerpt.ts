@@ -1,6 +1,6 @@
 import { lineOf } from "../grammar/line";
 import { parse } from "../grammar/parse";
-import type { Node } from "../grammar/tree";
+import { allNodes, type Node } from "../grammar/tree";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mentionText } from "../state/mention";
 import { openCommunity } from "../state/nickname";
@@ -36,10 +36,18 @@ function textOf(node: Node, spans: Spans, communityId?: string | null) {
   return node.type === "time" ? timeText(node) : node.text;
 }
 
+/** A line has no elements for code. So beside right-to-left text, Unicode's isolates keep its direction. */
+function parseForLine(spans: Spans): Node[] {
+  const tree = parse(spans);
+  if (spans.some(({ text }) => /[\p{sc=Hebrew}\p{sc=Arabic}]/u.test(text ?? "")))
+    for (const node of allNodes(tree)) if (node.type.startsWith("code")) node.text = `\u2066${node.text}\u2069`;
+  return tree;
+}
+
 /** The text of a message in one line, without formats. Spoilers are replaced by dots. */
 export function excerpt(written: Spans, communityId?: string | null) {
   const spans = withEmbedMentions(written);
-  return lineOf(parse(spans))
+  return lineOf(parseForLine(spans))
     .map((node) => textOf(node, spans, communityId))
     .join("");
 }
@@ -47,7 +55,7 @@ export function excerpt(written: Spans, communityId?: string | null) {
 /** The same with the pictures of custom emoji; undefined if the message has no text. */
 export function excerptWithEmoji(written: Spans, communityId?: string | null) {
   const spans = withEmbedMentions(written);
-  const parts = lineOf(parse(spans)).map((node) =>
+  const parts = lineOf(parseForLine(spans)).map((node) =>
     node.type === "emoji" || spans[node.span ?? -1]?.type === "EMOJI"
       ? render([node], { spans })
       : textOf(node, spans, communityId),

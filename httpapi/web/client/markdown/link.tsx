@@ -44,7 +44,12 @@ export function Link({ to, text = "", children }: Props) {
       <a href={address.href} title={text && address.href} target="_blank" rel="noreferrer noopener">
         {children}
       </a>
-      {text && !beginsWith(text, destination) && <small class={css.host}> ({destination})</small>}
+      {text && !beginsWith(text, destination) && (
+        <small class={css.host} data-link-host>
+          {" "}
+          ({destination})
+        </small>
+      )}
     </>
   );
 }

@@ -25,12 +25,14 @@ interface Context {
   dir?: "auto";
   /** Set for the cells in the first row of a table. */
   isHeader?: boolean;
+  /** Set in a list item, whose text must share a line with its marker to be copied as one. */
+  isInItem?: boolean;
 }
 
 type View = (content: ComponentChildren[], node: Node, context: Context) => ComponentChildren;
 
 const views: Record<Node["type"], View> = {
-  paragraph: (content) => <p>{content}</p>,
+  paragraph: (content, _, { isInItem }) => (isInItem ? <span>{content}</span> : <p>{content}</p>),
   heading: (content, { detail }) => <p class={detail === "#" ? css.large : css.heading}>{content}</p>,
   subtext: (content) => <p class={css.subtext}>{content}</p>,
   quote: (content, _, { dir }) => <blockquote dir={dir}>{content}</blockquote>,
@@ -38,8 +40,8 @@ const views: Record<Node["type"], View> = {
     isNumbered(children?.[0]?.detail) ? <ol dir={dir}>{content}</ol> : <ul dir={dir}>{content}</ul>,
   item: (content, { detail }) => (
     <li>
-      <span>{isNumbered(detail) ? detail : "•"}</span>
-      <div>{content}</div>
+      <span data-marker>{isNumbered(detail) ? `${detail} ` : "• "}</span>
+      {content}
     </li>
   ),
   table: ([head, ...rows], _, { dir }) => (
@@ -81,7 +83,11 @@ const views: Record<Node["type"], View> = {
 
 export const render = (nodes: readonly Node[] = [], context: Context): ComponentChildren[] =>
   nodes.map((node, i) => {
-    const content = render(node.children, { spans: context.spans, isHeader: node.type === "row" && i === 0 });
+    const content = render(node.children, {
+      spans: context.spans,
+      isHeader: node.type === "row" && i === 0,
+      isInItem: node.type === "item",
+    });
     return views[node.type](content, node, context);
   });
 

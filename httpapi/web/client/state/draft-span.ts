@@ -88,9 +88,12 @@ export function withText(draft: readonly DraftSpan[], next: string, cursor = 0):
   return replaceRange(draft, head, old.length - tail, plainSpan(next.slice(head, next.length - tail)));
 }
 
-/** A draft without the white space around it. */
+/** A draft without the white space around it, except for empty cells and the indentation of the first of several lines. */
 export function trimmed(draft: readonly DraftSpan[]): DraftSpan[] {
   const text = plainText(draft);
   const withoutEnd = replaceRange(draft, text.trimEnd().length, text.length);
-  return replaceRange(withoutEnd, 0, text.length - text.trimStart().length);
+  const space = text.slice(0, text.length - text.trimStart().length);
+  const lineStart = space.lastIndexOf("\n") + 1;
+  const isIndented = space[lineStart] === "\t" || (space.length - lineStart > 1 && text.trim().includes("\n"));
+  return replaceRange(withoutEnd, 0, isIndented ? lineStart : space.length);
 }

@@ -30,6 +30,8 @@ export interface Outgoing {
   /** The message that it replies to inline. */
   reply?: ReplyTarget;
   spans: DraftSpan[];
+  /** It notifies no one. */
+  silent?: boolean;
   /** When the user has sent it. */
   at: string;
   state: "waiting" | "sending" | "refused" | "withdrawn";
@@ -76,14 +78,14 @@ export const outbox = computed<readonly Outgoing[]>(() =>
 );
 
 /** Sends a message with the files and the reply target of its draft, as soon as there is a connection. */
-export function sendMessage(where: Conversation, spans: DraftSpan[], parent?: string) {
+export function sendMessage(where: Conversation, spans: DraftSpan[], parent?: string, silent?: boolean) {
   const nonce = newUuid();
   const draftId = parent ?? where.id;
   const reply = replyTargetOf(draftId);
   const at = new Date().toISOString();
   setReplyTarget(draftId, undefined);
   moveFiles(draftId, nonce);
-  list.add(nonce, { nonce, where, parent, reply, spans, at, state: "waiting", isDelayed: !canSendNow() });
+  list.add(nonce, { nonce, where, parent, reply, spans, silent, at, state: "waiting", isDelayed: !canSendNow() });
   void sendNext(where.id);
 }
 
@@ -109,7 +111,7 @@ export function editAgain(nonce: string) {
   const place = message.parent ?? message.where.id;
   if (message.mayBeStored) uploadAgain(nonce); // the server deletes the files with its copy
   moveFiles(nonce, place);
-  returnDraft(place, message.spans);
+  returnDraft(place, message.silent ? [plainSpan("@silent "), ...message.spans] : message.spans);
   if (message.reply && message.reason?.errorCode !== "QUOTE_NOT_FOUND") setReplyTarget(place, message.reply);
   deleteOutgoing(nonce);
 }
@@ -153,11 +155,11 @@ function request({ where, parent, nonce }: Outgoing, content: Content) {
     : command("message.send", { ...conversationFields(where), nonce, ...content });
 }
 
-type Content = Pick<SendMessage, "spans" | "attachments" | "delayed" | "replyToId" | "silentReply">;
+type Content = Pick<SendMessage, "spans" | "attachments" | "delayed" | "silent" | "replyToId" | "silentReply">;
 
 /** Makes one attempt. It throws only failures that may pass. */
 async function send(message: Outgoing) {
-  const { nonce, reply } = message;
+  const { nonce, reply, silent } = message;
   // The user may discard it at any time, also in another tab.
   const isWanted = () => (list.get(nonce)?.state ?? "withdrawn") !== "withdrawn";
   list.update(nonce, { state: "sending", after: undefined, isDelayed: true, mayBeStored: true });
@@ -167,7 +169,7 @@ async function send(message: Outgoing) {
     if (!isWanted()) return;
     if (!canSendNow()) throw offline();
     const delayed = message.isDelayed || elapsed(Date.parse(message.at)) > longestPromptSend || undefined;
-    await request(message, { spans, attachments, delayed, replyToId: reply?.id, silentReply: reply?.silent });
+    await request(message, { spans, attachments, delayed, silent, replyToId: reply?.id, silentReply: reply?.silent });
   } catch (error) {
     const failure = error as Failure;
     if (failure.code !== "gone" && isWanted()) return handleFailure(message, failure); // gone: sent, and deleted since

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { type Conditions, combine } from "../find/combine";
 import { findNamed, openFilter, parseSearch, periodOf, type TypedSearch } from "../find/typed-filters";
 
 test("typed filters are separated from the words", () => {
@@ -49,6 +50,7 @@ test("typed filters are separated from the words", () => {
         ["during", "2024"],
       ],
     ],
+    ["-has:link", "", [["has", "link", true]]],
     ["kettle from:", "kettle", []],
     ['"sent from:home" tea', '"sent from:home" tea', []],
     ["login:failed https://example.org/in:x", "login:failed https://example.org/in:x", []],
@@ -102,6 +104,7 @@ test("a channel is found without its decoration", () => {
 test("a suggestion completes the filter at the end", () => {
   const cases = {
     "tea from:": 'tea from:"Jo M" ',
+    "-has:": '-has:"Jo M" ',
     "in: j": 'in:"Jo M" ',
     "from: ": 'from:"Jo M" ',
     "from:jo ": undefined,
@@ -109,4 +112,24 @@ test("a suggestion completes the filter at the end", () => {
   };
   for (const [typed, completed] of Object.entries(cases))
     assert.equal(openFilter(typed)?.completed("Jo M"), completed, typed);
+});
+
+test("a minus sign excludes a word or phrase", () => {
+  assert.deepEqual(parseSearch('-lemon kiwi -"a,b in:c"'), { words: "kiwi", values: [], exclude: "lemon,a b in:c" });
+  for (const words of ["e-mail", "a - b", "-5", "--force", '"rm -rf"'])
+    assert.deepEqual(parseSearch(words), { words, values: [] });
+});
+
+test("filters of one kind are combined or refused, never dropped", () => {
+  const cases: [Conditions, Conditions, Conditions?][] = [
+    [{ channelIds: "a" }, { channelIds: "b" }, { channelIds: "a,b" }],
+    [{ after: "2023" }, { after: "2022" }, { after: "2023" }],
+    [{ before: "2022" }, { before: "2023" }, { before: "2022" }],
+    [{ fileType: "IMAGE" }, { fileType: undefined }, { fileType: "IMAGE" }],
+    [{ before: "2022" }, { after: "2023" }],
+    [{ authorIds: "0,1,2,3,4,5,6,7,8,9" }, { authorIds: "a" }],
+    [{ mentions: "a" }, { mentions: "b" }],
+    [{ pinned: "true" }, { pinned: "false" }],
+  ];
+  for (const [old, added, all] of cases) assert.deepEqual(combine(old, added), all);
 });

@@ -37,7 +37,7 @@ export const find: Texts["find"] = {
   key: { Ctrl: "Strg", Shift: "Umschalt", Alt: "Alt", Enter: "Enter", Escape: "Esc" },
 
   searchHint:
-    "Durchsuche Nachrichten und Dateinamen. Wähle einen Filter oder tippe from:, mentions:, in:, has:, pinned:, during:, before: oder after:.",
+    "Durchsuche Nachrichten und Dateinamen. Wähle einen Filter oder tippe from:, mentions:, in:, has:, pinned:, during:, before: oder after:. Mit -Wort schließt du ein Wort aus.",
   unknown: {
     from: (name) => `Unklar, wer „${name}“ ist. Gib den ganzen Benutzernamen ein.`,
     in: (name) => `Unklar, welcher Kanal „${name}“ ist. Gib den ganzen Namen ein oder entferne den Filter.`,
@@ -47,6 +47,9 @@ export const find: Texts["find"] = {
     before: () => "Verwende before: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",
     after: () => "Verwende after: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",
   },
+  notCombinable: (filter) => `${filter} lässt sich nicht mit den anderen Filtern kombinieren. Suche getrennt danach.`,
+  notExcludable: (filter) =>
+    `${filter} lässt sich nicht ausschließen. Verwende das Minus mit Wörtern, has:link, has:datei oder pinned:.`,
   clear: "Text leeren",
   found: (n, all) => `${n}${all ? "" : "+"} ${n === 1 ? "Nachricht" : "Nachrichten"}`,
   searchedBackTo: (time) => `Zurück bis ${time} durchsucht`,

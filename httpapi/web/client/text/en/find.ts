@@ -43,7 +43,7 @@ export const find = {
   key: { Ctrl: "Ctrl", Shift: "Shift", Alt: "Alt", Enter: "Enter", Escape: "Esc" } as Record<string, string>,
 
   searchHint:
-    "Search messages and file names. Choose a filter, or type from:, mentions:, in:, has:, pinned:, during:, before: or after:.",
+    "Search messages and file names. Choose a filter, or type from:, mentions:, in:, has:, pinned:, during:, before: or after:. Type -word to exclude a word.",
   unknown: {
     from: (name: string) => `Couldn't tell who “${name}” is. Type a full username.`,
     in: (name: string) => `Couldn't tell which channel “${name}” is. Type its full name, or remove the filter.`,
@@ -53,6 +53,9 @@ export const find = {
     before: (_date: string) => "Use before: with a date such as 2025-03-14, 2025-03 or yesterday.",
     after: (_date: string) => "Use after: with a date such as 2025-03-14, 2025-03 or yesterday.",
   },
+  notCombinable: (filter: string) => `Can't combine ${filter} with the other filters. Search for it separately.`,
+  notExcludable: (filter: string) =>
+    `Can't exclude ${filter}. Use the minus sign with words, has:link, has:file or pinned:.`,
   clear: "Clear search",
   found: (n: number, all: boolean) => `${n}${all ? "" : "+"} ${n === 1 ? "message" : "messages"}`,
   searchedBackTo: (time: string) => `Searched back to ${time}`,
