@@ -19,6 +19,8 @@ func TestTypedAndPastedText(t *testing.T) {
 	bea.Say("9. **oars**\n10. rope\n  - long")
 	bea.See("long")
 	bea.Settle()
+	// A headless browser has no mouse, and on touch screens a long press opens the menu instead of selecting.
+	bea.Until(`document.querySelector("[data-marker]").closest("div").style.userSelect = "text"`)
 	const selectList = `document.activeElement.blur(),
 		getSelection().selectAllChildren(document.querySelector("[data-marker]").closest("div")), String(getSelection()).trim()`
 	if got := webtest.Eval[string](bea, "("+selectList+")"); got != "9. oars\n10. rope\n• long" {
@@ -74,9 +76,11 @@ func pasteDocuments(t *testing.T, p *webtest.Person) {
 		p.Press("Ctrl+C")
 		expectAfterKey(t, p, "Ctrl+V", c.want)
 	}
-	expectAfterKey(t, p, "Ctrl+Z", "plain")
 	expectAfterKey(t, p, "Ctrl+Z", "")
 	expectAfterKey(t, p, "Ctrl+Shift+V", "plain")
+	p.Type(":")
+	expectAfterKey(t, p, "Ctrl+V", "plain:\n"+markdown)
+	expectAfterKey(t, p, "Ctrl+Z", "plain:")
 }
 
 func expectAfterKey(t *testing.T, p *webtest.Person, key, want string) {

@@ -10,7 +10,7 @@ const anyFormat = /<(a|li|h\d|blockquote|b|strong|i|em|s|del|code)[\s>]|mso-list
 
 /**
  * Lets the browser paste the plain text, and then replaces that by Markdown. So the text is there at once, also without a
- * connection, and undoing brings it back.
+ * connection.
  */
 export function formatAfterPaste(
   box: HTMLTextAreaElement,
@@ -18,7 +18,7 @@ export function formatAfterPaste(
   replace: (from: number, to: number, by: string) => void,
 ) {
   const html = data.getData("text/html");
-  const from = box.selectionStart;
+  const { value: original, selectionStart: from, selectionEnd: originalTo } = box;
   if (!data.getData("text/plain") || html.length > longestHtml || !anyFormat.test(html)) return;
   const before = box.value.slice(0, from);
   if (before.endsWith("](") || endsInInlineCode(before)) return;
@@ -31,7 +31,10 @@ export function formatAfterPaste(
     const isBlock = /^(-|\d+\.|#+|>) /.test(markdown);
     const start = isBlock ? (/[^\n]$/.test(before) ? "\n" : "") : plain.startsWith(" ") ? " " : "";
     const formatted = start + markdown + plain.slice(plain.trimEnd().length);
-    if (formatted !== plain) replace(from, to, formatted);
+    if (formatted === plain) return;
+    // Chromium can't undo a paste anymore once all of its text was replaced. So the Markdown takes its place in the history.
+    if (document.execCommand("undo") && box.value !== original) document.execCommand("redo");
+    replace(from, box.value === original ? originalTo : to, formatted);
   };
   box.addEventListener("input", () => format().catch(toastFailure), { once: true });
 }

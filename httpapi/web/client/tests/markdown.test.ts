@@ -25,8 +25,8 @@ function show(node: ComponentChildren): string {
 test("trees become elements", () => {
   const rows: [source: string, shown: string][] = [
     ["**a** *b* __c__ ~~d~~ `e`", "<p><strong>a</> <em>b</> <u>c</> <del>d</> <code>e</></>"],
-    ["24. a\n31. b", "<ol dir><li><span>24.</><div><p>a</></></><li><span>31.</><div><p>b</></></></>"],
-    ["> - a", "<blockquote dir><ul><li><span>•</><div><p>a</></></></></>"],
+    ["24. a\n31. b", "<ol dir><li><span>24. </><span>a</></><li><span>31. </><span>b</></></>"],
+    ["> - a", "<blockquote dir><ul><li><span>• </><span>a</></></></>"],
     ["|a|\n|-|\n|b|", "<div dir><table><thead><tr><th>a</></></><tbody><tr><td>b</></></></></>"],
     ["[notes.txt](https://example.org/f/7)", "<p><a>notes.txt</><small> (example.org)</></>"],
     ["[bank.example](https://bank.example.org)", "<p><a>bank.example</><small> (bank.example.org)</></>"],
