@@ -39,12 +39,12 @@ func (l *Links) add(tree []markdown.Node, to *[]string) {
 
 // Find returns the link to which a preview of this address belongs, or "".
 func (l *Links) Find(address string) (link string, isInSpoiler bool) {
-	all, page := slices.Concat(l.Shown, l.InSpoilers), pageOf(address)
+	all, page, barePage := slices.Concat(l.Shown, l.InSpoilers), pageOf(address), pageOf(withoutPunctuation(address))
 	for _, fits := range []func(string) bool{
 		func(link string) bool { return link == address },
 		func(link string) bool { return pageOf(link) == page },
+		func(link string) bool { return pageOf(withoutPunctuation(link)) == barePage },
 		func(link string) bool { return strings.HasPrefix(link, address) }, // the other server has dropped the end
-		func(link string) bool { return pageOf(withoutPunctuation(link)) == pageOf(withoutPunctuation(address)) },
 	} {
 		if i := slices.IndexFunc(all, fits); i >= 0 && address != "" {
 			return all[i], i >= len(l.Shown)

@@ -16,7 +16,7 @@ func TestPreviewOfLinkBeforePunctuation(t *testing.T) {
 		{page + "?!", page + "?!", page, false},
 		{"(" + page + "), too", page + "),", page, false},
 		{"https://e.example/1 and " + page + "...", page + "...", page, false},
-		{"||" + page + ".||", page + ".", page, true},
+		{page + ".5 ||" + page + ".||", page + ".", page, true},
 		{page + ".", page + "3.", "", false},
 		{"`" + page + ".`", page + ".", "", false},
 	} {
