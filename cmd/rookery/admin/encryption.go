@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/textfile"
 )
 
 // KeySources are where a node looks for the key that encrypts secrets in the database.
@@ -21,7 +20,7 @@ type KeySources struct {
 
 // Read returns the keys.
 func (s KeySources) Read() (persistence.EncryptionKeys, error) {
-	content, err := textfile.Read(s.File)
+	content, err := os.ReadFile(s.File)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return persistence.EncryptionKeys{}, fmt.Errorf("read the encryption key: %w", err)
 	}
