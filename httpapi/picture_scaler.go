@@ -41,6 +41,8 @@ type pictureScaler struct {
 	known  *lru.Cache[string, scaledPicture] // versions that exist or cannot be made, by path in the storage
 	making singleflight.Group                // by path; if several requests need a version, only one makes it
 	slot   chan struct{}                     // has one element while a picture is scaled
+	// heicSlot lets one HEIC photo at a time queue for slot. Each takes seconds, so an album would hold up all other pictures.
+	heicSlot chan struct{}
 }
 
 // scaledPicture is a stored version of a picture.
@@ -51,7 +53,7 @@ type scaledPicture struct {
 
 func newPictureScaler(blobs *blob.Store) *pictureScaler {
 	known, _ := lru.New[string, scaledPicture](maxKnownScaled) // fails only if the size is not positive
-	return &pictureScaler{blobs: blobs, known: known, slot: make(chan struct{}, 1)}
+	return &pictureScaler{blobs: blobs, known: known, slot: make(chan struct{}, 1), heicSlot: make(chan struct{}, 1)}
 }
 
 // scaledOrOriginal returns the smaller version that the request asks for, as in ?w=320, or else the original. f is the
@@ -173,6 +175,14 @@ func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, 
 	}
 	if err := s.blobs.CheckRoom(original.storage, original.size); err != nil { // or each request would scale it in vain
 		return 0, err
+	}
+	if original.isHEIC {
+		select {
+		case s.heicSlot <- struct{}{}:
+			defer func() { <-s.heicSlot }()
+		case <-ctx.Done():
+			return 0, ctx.Err()
+		}
 	}
 	select {
 	case s.slot <- struct{}{}:

@@ -190,7 +190,11 @@ func (h *heic) data(file []byte, item uint64) (data []byte) {
 		if e.from < 0 || e.from > e.to || e.to > size || int64(len(data))+e.to-e.from > size {
 			return nil
 		}
-		data = append(data, file[e.from:e.to]...)
+		if data == nil {
+			data = file[e.from:e.to:e.to] // a copy would exceed the memory limit
+		} else {
+			data = append(data, file[e.from:e.to]...)
+		}
 	}
 	return data
 }

@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"strconv"
 	"sync"
+	"syscall"
 
 	xdraw "golang.org/x/image/draw"
 
@@ -44,7 +45,9 @@ func ConvertHEIC(ctx context.Context, in io.ReadSeeker, width int) ([]byte, erro
 		return nil, err
 	}
 	converted, err := convertHEIC(ctx, file, width)
-	if err != nil {
+	if _, isOfSystem := errors.AsType[syscall.Errno](err); isOfSystem { // such as too many processes, which passes
+		return nil, err
+	} else if err != nil {
 		return nil, cmp.Or(ctx.Err(), fmt.Errorf("%w: %w", ErrNotConverted, err))
 	}
 	return converted, nil

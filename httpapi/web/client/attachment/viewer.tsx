@@ -41,6 +41,7 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [index, setIndex] = useState(first);
   const [isZoomed, setIsZoomed] = useState(false);
+  const [failedId, setFailedId] = useState<string>();
   const file = files[index];
 
   // A modal dialog: the browser keeps the focus inside, closes it on Escape, and then returns the focus.
@@ -95,7 +96,8 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
         {/* biome-ignore lint/a11y/useKeyWithClickEvents: there is a button for it */}
         <img
           key={file.id}
-          src={fullSizeUrl(file)}
+          src={file.id === failedId ? previewUrl(file.id, 960) : fullSizeUrl(file)}
+          onError={() => setFailedId(file.id)}
           alt={file.description || file.filename}
           onClick={() => setIsZoomed(!isZoomed)}
         />
