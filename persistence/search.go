@@ -91,6 +91,10 @@ func (db *DB) SearchMessages(ctx context.Context, q MessageSearch) (result Searc
 	if !q.Group.IsZero() {
 		conversations = []protocol.AnyID{protocol.AnyID(q.Group)}
 	}
+	exclusion, err := fulltext.ParseExclusion(q.Exclude)
+	if err != nil {
+		return result, protocol.BadRequest(protocol.ReasonValidationFailed, "exclude: "+err.Error())
+	}
 	from, err := parseContinuation(q.Continuation)
 	if err != nil || (query.Empty() && !q.AnyText) || len(conversations) == 0 {
 		return result, err
@@ -108,7 +112,7 @@ func (db *DB) SearchMessages(ctx context.Context, q MessageSearch) (result Searc
 	// All queries need one snapshot, because a job may replace segments during the search.
 	err = db.readPreferringReplica(ctx, timeout, func(ctx context.Context, tx pgx.Tx) (err error) {
 		s := newSearch(q, query, conversations)
-		s.tx, s.from, s.softTimeout = tx, from, db.searchSoftTimeout
+		s.tx, s.from, s.exclusion, s.softTimeout = tx, from, exclusion, db.searchSoftTimeout
 		result, err = s.run(ctx)
 		if pe, ok := errors.AsType[*pgconn.PgError](err); ok && pe.Code == codeCanceled {
 			return errSlowSearch // final: the slowest searches are the ones that a replica should keep from the primary
@@ -160,7 +164,6 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 		sql:     searches.forPlace(protocol.InGroup(q.Group)), // the statements for channels if q.Group is zero
 		filters: []any{q.Authors, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, nullIfEmpty(q.FileType), q.HasLink, q.Pinned, q.Mentions},
 	}
-	s.exclusion = fulltext.ParseExclusion(q.Exclude)
 	s.terms, s.termsVersion0 = q.terms(query), q.terms(fulltext.ParseVersion0(q.Query))
 	return s
 }
@@ -244,11 +247,14 @@ func (s *search) addHits(rows pgx.Rows, takenFrom map[messageKey]*candidates) er
 }
 
 func (s *search) match(text string) fulltext.Match {
-	match := fulltext.WholeMatch
-	if !s.request.AnyText {
-		match = s.query.Match(fulltext.Fold(text))
+	if s.request.AnyText && len(s.exclusion) == 0 {
+		return fulltext.WholeMatch
 	}
-	if match != fulltext.NoMatch && len(s.exclusion) > 0 && s.exclusion.Excludes(fulltext.Fold(text)) {
+	match, folded := fulltext.WholeMatch, fulltext.Fold(text)
+	if !s.request.AnyText {
+		match = s.query.Match(folded)
+	}
+	if match != fulltext.NoMatch && s.exclusion.Excludes(folded) {
 		return fulltext.NoMatch
 	}
 	return match

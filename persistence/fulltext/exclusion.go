@@ -1,6 +1,8 @@
 package fulltext
 
 import (
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -9,14 +11,22 @@ import (
 // The index can't help with it: a text that has all terms of a word may still lack the word.
 type Exclusion []phrase
 
-// ParseExclusion parses words and phrases that are separated by commas.
-func ParseExclusion(list string) (e Exclusion) {
+// maxExcluded limits the entries of an Exclusion, because each one is a scan of every match.
+const maxExcluded = 10
+
+// ParseExclusion parses words and phrases that are separated by commas. It skips blank entries.
+func ParseExclusion(list string) (e Exclusion, err error) {
 	for entry := range strings.SplitSeq(list, ",") {
 		if p := slices.Collect(runsOf(Fold(entry))); len(p) > 0 {
 			e = append(e, p)
+		} else if strings.TrimSpace(entry) != "" {
+			return nil, errors.New("each entry must have a letter, digit or emoji")
 		}
 	}
-	return e
+	if len(e) > maxExcluded {
+		return nil, fmt.Errorf("at most %d words or phrases are allowed", maxExcluded)
+	}
+	return e, nil
 }
 
 // Excludes reports whether a folded text contains one of the words or phrases.

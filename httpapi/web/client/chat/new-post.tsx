@@ -63,10 +63,11 @@ export function NewPost({ channel, forum, onEnd }: Props) {
 
   const publish = async (typed: readonly DraftSpan[]) => {
     const files = uploadsOf(channel.id);
-    const { spans: draft, silent } = expandShorthand(typed, files.length > 0);
+    const { spans: draft, silent, isExposed } = expandShorthand(typed, files.length > 0);
     const attachments = files.flatMap(({ file }) => file ?? []);
     if (busy || !form.current?.reportValidity()) return;
     if (draft.length + files.length === 0) return setError(text.forum.needsBody);
+    if (isExposed) return setError(text.message.spoilerExposed);
     if (files.some(({ state }) => state === "refused" || state === "lost")) return setError(text.message.fixFiles);
     if (attachments.length < files.length) return setError(text.forum.stillUploading);
     setBusy(true);

@@ -88,16 +88,18 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
   };
   const send = (typed: readonly DraftSpan[]) => {
     const hasFailedFile = uploadsOf(draftId).some(({ state }) => state === "refused" || state === "lost");
-    if (hasFailedFile) toast(text.message.fixFiles, "error");
+    const { spans, silent, isExposed } = expandShorthand(typed, uploadsOf(draftId).length > 0);
+    const problem = hasFailedFile ? text.message.fixFiles : isExposed && text.message.spoilerExposed;
+    if (problem) toast(problem, "error");
     else {
       setShowsTools(false);
       stopTyping(where, true);
-      const { spans, silent } = expandShorthand(typed, uploadsOf(draftId).length > 0);
       sendMessage(where, spans, parentId, silent);
     }
-    return !hasFailedFile;
+    return !problem;
   };
   const react = async (emoji: string, spans: DraftSpan[]) => {
+    stopTyping(where);
     if (!(await onReact(emoji).catch(toastFailure))) returnDraft(draftId, spans);
   };
   const submit = (spans: DraftSpan[], typed: readonly DraftSpan[]) => {

@@ -21,11 +21,14 @@ export function markdownOfHtml(html: string): string | undefined {
   for (const element of body.querySelectorAll(unseen)) element.remove();
   const all = body.textContent.trim();
   const isAll = (element: Element) => element.textContent.trim() === all;
-  if ([...body.querySelectorAll("table")].some(isAll)) return undefined;
+  const isOnlyCells = (table: Element) => isAll(table) && !table.querySelector("li, a[href], [data-spoiler]");
+  if ([...body.querySelectorAll("table")].some(isOnlyCells)) return undefined;
   const context: Context = { marks: [], formatted: [] };
   const markdown = joinBlocks(convert(body, context));
   // Words that were copied out of a heading or a bold line are only words.
-  return context.formatted.some((element) => element.matches("a") || !isAll(element)) ? markdown : undefined;
+  return context.formatted.some((element) => element.matches("a, [data-spoiler]") || !isAll(element))
+    ? markdown
+    : undefined;
 }
 
 /** The page's content security policy forbids inline styles even in a document that is never shown. */
@@ -47,7 +50,12 @@ const linesOf = (text: string) =>
     .filter(Boolean)
     .flatMap((block) => block.replace(/\n$/, "").split(/ ?\n ?/));
 
-const joinBlocks = (text: string) => linesOf(text).join("\n").replaceAll("\u00A0", " ").trim();
+const joinBlocks = (text: string) =>
+  linesOf(text)
+    .join("\n")
+    .replaceAll("\u00A0", " ")
+    .replace(/^[^\S\t]+/, "")
+    .trimEnd(); // a tab is an empty cell
 const asBlock = (text: string) => boundary + text + boundary;
 const indent = (levels: number) => "\u00A0\u00A0".repeat(Math.min(Math.max(levels, 0), 6));
 
@@ -69,6 +77,7 @@ function convert(node: Node, context: Context): string {
   const marked = isHeading ? content : added.reduce((text, mark) => surround(text, mark, mark), content);
   const result = joinBlocks(content) ? withStructure(node, marked) : content;
   if (result !== content) context.formatted.push(node);
+  if (node.matches("td, th") && node.querySelector("li, table, p + p")) return asBlock(result); // a layout, as in email
   if (node.matches("td, th")) return linesOf(result).join(" ") + (node.nextElementSibling ? "\t" : "");
   return node.matches(blocks) ? asBlock(result) : result;
 }
@@ -90,6 +99,7 @@ function marksOf(element: Element): string[] {
     (weight ? /^(bold|[6-9]\d\d)/.test(weight) : element.matches("b, strong")) && "**",
     (element.matches("i, em") || styleOf(element, "font-style") === "italic") && "*",
     (element.matches("s, del, strike") || styleOf(element, "text-decoration").includes("line-through")) && "~~",
+    element.matches("[data-spoiler]") && "||",
   ].filter((mark) => mark !== false);
 }
 

@@ -1,12 +1,12 @@
 import { parse } from "../grammar/parse";
 import { allNodes } from "../grammar/tree";
 import { loadCode } from "../parts/code";
-import { toastFailure } from "../parts/toast";
 import { plainSpan } from "../state/draft-span";
 
 /** Longer HTML is pasted as plain text, in characters. */
 const longestHtml = 1_000_000;
-const anyFormat = /<(a|li|h\d|blockquote|b|strong|i|em|s|del|code)[\s>]|mso-list|font-weight: ?(bold|700)/i;
+const anyFormat =
+  /<(a|li|h\d|blockquote|b|strong|i|em|s|del|code)[\s>]|data-spoiler|mso-list|font-weight: ?(bold|700)/i;
 
 /**
  * Lets the browser paste the plain text, and then replaces that by Markdown. So the text is there at once, also without a
@@ -24,8 +24,8 @@ export function formatAfterPaste(
   if (before.endsWith("](") || endsInInlineCode(before)) return;
   const format = async () => {
     const { value, selectionEnd: to } = box;
-    const { markdownOfHtml } = await loadCode(() => import("./html-markdown"));
-    const markdown = markdownOfHtml(html);
+    const converter = await loadCode(() => import("./html-markdown")).catch(() => undefined); // the plain text stays
+    const markdown = converter?.markdownOfHtml(html);
     if (!markdown || box.value !== value || document.activeElement !== box) return;
     const plain = value.slice(from, to);
     const isBlock = /^(-|\d+\.|#+|>) /.test(markdown);
@@ -36,7 +36,7 @@ export function formatAfterPaste(
     if (document.execCommand("undo") && box.value !== original) document.execCommand("redo");
     replace(from, box.value === original ? originalTo : to, formatted);
   };
-  box.addEventListener("input", () => format().catch(toastFailure), { once: true });
+  box.addEventListener("input", format, { once: true });
 }
 
 const endsInInlineCode = (text: string) =>

@@ -20,8 +20,11 @@ const phraseOrFilter = new RegExp(
   "gi",
 );
 
-/** Matches a phrase, or else what is excluded. Numbers and options, such as -5 and --force, are ordinary words. */
-const phraseOrExclusion = /["“„][^"“”]*["“”]|(?<=^|\s)-(?:["“„]([^"“”]*)["“”]?|([^\s\d-]\S*))/g;
+/** Matches a phrase, or else what is excluded. An option, such as --force, is an ordinary word. */
+const phraseOrExclusion = /["“„][^"“”]*["“”]|(?<=^|\s)-(?:["“„]([^"“”]*)["“”]?|([^\s-]\S*))/g;
+
+/** What the server can exclude. Without it, as in "->", a minus sign is ordinary text. */
+const searchable = /[\p{L}\p{N}\p{So}]/u;
 
 /** Separates the filters from the words. A filter without a value is ignored. */
 export function parseSearch(typed: string): TypedSearch {
@@ -33,8 +36,10 @@ export function parseSearch(typed: string): TypedSearch {
     if (value) values.push(all.startsWith("-") ? [filter, value, true] : [filter, value]);
     return "";
   });
+  const isOnlyNumber = /^-\d[\d.,]*$/.test(rest.trim());
   const excluded: string[] = [];
   const words = rest.replace(phraseOrExclusion, (all, phrase?: string, word?: string) => {
+    if (isOnlyNumber || (word && !searchable.test(word))) return all;
     const entry = phrase ?? word;
     if (entry) excluded.push(entry.replaceAll(",", " "));
     return entry ? "" : all;

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Conditions, combine } from "../find/combine";
+import fc from "fast-check";
+import { type Conditions, combine, withSingleIds } from "../find/combine";
 import { findNamed, openFilter, parseSearch, periodOf, type TypedSearch } from "../find/typed-filters";
 
 test("typed filters are separated from the words", () => {
@@ -116,7 +117,7 @@ test("a suggestion completes the filter at the end", () => {
 
 test("a minus sign excludes a word or phrase", () => {
   assert.deepEqual(parseSearch('-lemon kiwi -"a,b in:c"'), { words: "kiwi", values: [], exclude: "lemon,a b in:c" });
-  for (const words of ["e-mail", "a - b", "-5", "--force", '"rm -rf"'])
+  for (const words of ["e-mail", "a - b", "-5", "->", "-_-", "a -:)", "--force", '"rm -rf"'])
     assert.deepEqual(parseSearch(words), { words, values: [] });
 });
 
@@ -132,4 +133,24 @@ test("filters of one kind are combined or refused, never dropped", () => {
     [{ pinned: "true" }, { pinned: "false" }],
   ];
   for (const [old, added, all] of cases) assert.deepEqual(combine(old, added), all);
+});
+
+test("every word, exclusion and filter is kept, in any order", () => {
+  const word = fc.constantFrom("lemon", "2024", "3d", "é", "東京", "🔥", "e-mail", "in");
+  const property = fc.property(fc.array(fc.tuple(fc.constantFrom("", "-", "in:"), word)), (parts) => {
+    const after = (prefix: string) => parts.filter((part) => part[0] === prefix).map((part) => part[1]);
+    const { words, values, exclude = "" } = parseSearch(`kiwi ${parts.map((part) => part.join("")).join(" ")}`);
+    assert.equal(words, ["kiwi", ...after("")].join(" "));
+    assert.equal(exclude, after("-").join());
+    assert.deepEqual(
+      values,
+      after("in:").map((value) => ["in", value]),
+    );
+  });
+  fc.assert(property, { seed: 1, numRuns: 500 });
+});
+
+test("only several IDs are sent as a list", () => {
+  assert.deepEqual(withSingleIds({ channelIds: "a", authorIds: "b,c" }), { channelId: "a", authorIds: "b,c" });
+  assert.deepEqual(withSingleIds({ channelIds: "a,b", authorIds: "c" }), { channelIds: "a,b", authorId: "c" });
 });

@@ -1,7 +1,10 @@
 import "./browser";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import fc from "fast-check";
 import { expandShorthand, typedReaction } from "../composer/shorthand";
+import { parse } from "../grammar/parse";
+import type { Node } from "../grammar/tree";
 import { plainText } from "../state/draft";
 import { plainSpan } from "../state/draft-span";
 
@@ -11,6 +14,10 @@ test("what is sent for a typed text", () => {
     ["/tableflip no ", "no (╯°□°)╯︵ ┻━┻"],
     ["/me  waves", "*waves*"],
     ["/spoiler it sinks", "||it sinks||"],
+    ["/spoiler a ||b|| c", "||a b c||"],
+    ["/spoiler `a || b || c`", "||`a || b || c`||"],
+    ["/me *really* waves", "*really waves*"],
+    ["/me is **so** sure of 2 * 3 * 4", "*is **so** sure of 2 * 3 * 4*"],
     ["/me", "/me"],
     ["/menu x", "/menu x"],
     [" /shrug", "/shrug"],
@@ -40,4 +47,23 @@ test("a chosen mention stays one, even of a user named silent", () => {
 test("only a plus with one emoji is a reaction", () => {
   const cases = { "+:fire:": ":fire:", "+:+1:": ":+1:", "+🔥 ": "🔥", "+1": "", " +🔥": "", "+:fire: yes": "" };
   for (const [typed, emoji] of Object.entries(cases)) assert.equal(typedReaction([plainSpan(typed)]) ?? "", emoji);
+});
+
+const spoilerOf = (text: string) => expandShorthand([plainSpan(`/spoiler ${text}`)], false);
+
+test("/spoiler refuses only what it can't hide", () => {
+  for (const text of ["a\n\nb", "- a\n- b", "```\na\n```"]) assert.ok(!spoilerOf(text).isExposed, text);
+  for (const text of ["a\\", "a || b"]) assert.ok(spoilerOf(text).isExposed, text);
+});
+
+test("/spoiler neither shows nor loses a word", () => {
+  const visible = (nodes: Node[] = []): string =>
+    nodes.map(({ type, text = "", children }) => (type === "spoiler" ? "" : text + visible(children))).join("");
+  const unit = fc.constantFrom("X", " ", "\n", "||", "|", "*", "`", "```", "\\", "- ", "> ");
+  const property = fc.property(fc.string({ unit }), (text) => {
+    const { spans, isExposed } = spoilerOf(text);
+    assert.equal(plainText(spans).split("X").length, text.split("X").length);
+    assert.ok(isExposed || !visible(parse(spans)).includes("X"));
+  });
+  fc.assert(property, { seed: 1, numRuns: 1000 });
 });

@@ -34,6 +34,7 @@ export const message: Texts["message"] = {
   unknownEmoji: (name) => `Das Emoji ${name} wurde nicht gefunden. Wähle eines aus den Vorschlägen.`,
   nothingToReactTo: "Keine Nachricht zum Reagieren. Spring zuerst zur neuesten Nachricht.",
   fixFiles: "Entferne zuerst die roten Dateien, sie lassen sich nicht senden.",
+  spoilerExposed: "Der Text lässt sich nicht ganz verbergen. Entferne /spoiler und setze || um jeden Teil.",
   nextInLine: "Als Nächstes dran",
   waitsForConnection: "Unterbrochen, geht von selbst weiter",
   lostFile: "Der Browser hat diese Datei nicht behalten. Wähl sie noch einmal aus.",

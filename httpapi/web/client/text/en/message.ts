@@ -33,6 +33,7 @@ export const message = {
   unknownEmoji: (name: string) => `Couldn't find the emoji ${name}. Choose one from the suggestions.`,
   nothingToReactTo: "No message to react to. Jump to the newest message first.",
   fixFiles: "Remove the files marked in red. They can't be sent.",
+  spoilerExposed: "Can't hide all of this text. Remove /spoiler and put || around each part.",
   nextInLine: "Queued",
   waitsForConnection: "Waiting for connection…",
   lostFile: "This file is no longer available. Attach it again.",
