@@ -21,7 +21,7 @@ const wantsSummary = `EXISTS (SELECT FROM email_summary WHERE user_id = $1 AND d
 // missedNotifications selects the notifications n of the subscriber e, with their channels c, that a summary may name.
 var missedNotifications = ` FROM notification n LEFT JOIN channel c ON c.id = n.channel_id
 	WHERE n.user_id = e.user_id AND NOT n.read AND NOT n.dismissed AND (` + isMention + ` OR n.type = 'THREAD_REPLY')
-		AND ` + messageVisible + `
+		AND ` + messageVisible + ` AND (n.channel_id IS NULL OR ` + levelOf("n.user_id", "n.channel_id") + ` <> 'none')
 		AND ` + conversationReadable + ` AND ` + takesNotifications("n.user_id", "n.author_id") + `
 		AND ` + acceptsPushes("n.user_id", "c.community_id", "n.channel_id", "n.direct_message_group_id")
 
@@ -120,21 +120,19 @@ func (db *DB) QueueSummaries(ctx context.Context, _ protocol.Instant) (more bool
 }
 
 // claimSummaryRecipients returns those of the next subscribers who have missed something, which may be a broadcast.
+// It can return recipients with an error: all are already postponed, so one failure must not cost the others their summaries.
 func (db *DB) claimSummaryRecipients(ctx context.Context) ([]EmailRecipient, error) {
 	due, err := listRows(ctx, db, "find due summaries", pgx.RowTo[protocol.UserID], claimSummaries, maxQueuedSummaries)
 	if err != nil || len(due) == 0 {
 		return nil, err
 	}
 	behind, err := db.readBehind(ctx, due)
-	if err != nil {
-		return nil, TranslateError(err, "find missed broadcasts")
-	}
+	err = TranslateError(err, "find missed broadcasts")
 	for user := range behind {
-		if err := db.catchUp(ctx, user); err != nil {
-			return nil, err
-		}
+		err = errors.Join(err, db.catchUp(ctx, user))
 	}
-	return listRows(ctx, db, "find recipients of summaries", scanStruct[EmailRecipient], selectSummaryRecipients, due)
+	recipients, listErr := listRows(ctx, db, "find recipients of summaries", scanStruct[EmailRecipient], selectSummaryRecipients, due)
+	return recipients, errors.Join(err, listErr)
 }
 
 // SummaryLines returns what a queued summary has to say now. If that is nothing, it deletes the email.

@@ -14,13 +14,23 @@ import (
 // queueSummary subscribes r.me, lets two hours pass, and runs the job.
 func (r *reader) queueSummary() {
 	r.t.Helper()
+	if err := r.tryQueueSummary(); err != nil {
+		r.t.Fatal(err)
+	}
+}
+
+// tryQueueSummary is queueSummary for a job that may fail in part.
+func (r *reader) tryQueueSummary() error {
+	r.t.Helper()
 	r.db.EnableEmail(func(context.Context, pgx.Tx, protocol.AnyID) error { return nil })
 	r.exec(`INSERT INTO confirmed_email VALUES ($1, 'me@example.test', 'me@example.test', 'en')`, r.me)
 	r.exec(`INSERT INTO email_summary (user_id, covered_until, due_at) VALUES ($1, '2020-01-01', '2020-01-01')`, r.me)
 	r.exec(`UPDATE notification SET created_at = now() - interval '2 hours'`)
-	if _, err := r.db.QueueSummaries(r.t.Context(), 0); err != nil || r.count(`SELECT count(*) FROM outgoing_email`) != 1 {
+	_, err := r.db.QueueSummaries(r.t.Context(), 0)
+	if r.count(`SELECT count(*) FROM outgoing_email`) != 1 {
 		r.t.Fatalf("no summary is queued: %v", err)
 	}
+	return err
 }
 
 func (r *reader) summary() []persistence.Missed {
@@ -42,6 +52,7 @@ func TestSummaryOfReplies(t *testing.T) {
 		`UPDATE channel SET deleted_at = CASE WHEN $1 THEN now() END`,
 		`UPDATE message SET deleted_at = CASE WHEN $1 THEN now() END WHERE parent_message_id IS NULL`,
 		`UPDATE membership SET muted_until = CASE WHEN $1 THEN now() + interval '1 day' END`,
+		`UPDATE membership SET notification_level = CASE WHEN $1 THEN 'none' END`,
 		`UPDATE notification SET read = $1`,
 	} {
 		got := r.summary()
@@ -82,5 +93,16 @@ func TestSummaryOfBroadcast(t *testing.T) {
 	r.queueSummary()
 	if got := r.summary(); len(got) != 1 || got[0].Mentions != 1 || got[0].Thread != nil {
 		t.Errorf("summary = %+v", got)
+	}
+}
+
+func TestSummaryAfterFailedCatchUp(t *testing.T) {
+	t.Parallel()
+	r := newReaderInCrowd(t)
+	r.replyToFollower(nil)
+	r.broadcast("channel")
+	r.exec(`ALTER TABLE notification ADD CHECK (type = 'THREAD_REPLY') NOT VALID`)
+	if r.tryQueueSummary() == nil {
+		t.Error("the failure is not reported")
 	}
 }

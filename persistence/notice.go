@@ -215,6 +215,15 @@ func nextWithLevelAll(tableWhere string) string {
 		ELSE `+RowExists(`FROM membership h WHERE h.user_id = chosen.user_id AND h.community_id = $6`)+` END`)
 }
 
+// nextWithDefaultAll is nextBatch for the members whose default level is "all". The index of that level covers the whole server,
+// so a place with less than a batch of members looks at these instead.
+var nextWithDefaultAll = `(WITH few AS MATERIALIZED (
+		SELECT user_id FROM channel_membership WHERE $11::boolean AND $7::boolean AND channel_id = $2
+		UNION ALL SELECT user_id FROM membership WHERE $11::boolean AND NOT $7::boolean AND community_id = $6 LIMIT $13
+	) ` + nextBatch(`user_id`, `few WHERE (SELECT count(*) FROM few) < $13
+		AND (SELECT s.default_channel_level FROM user_notification_settings s WHERE s.user_id = few.user_id) = 'all'`) + `
+	UNION ALL ` + nextWithLevelAll(`user_notification_settings WHERE (SELECT count(*) FROM few) >= $13 AND default_channel_level`) + `)`
+
 var (
 	notifyCommunity = query(notifyStatement(nextBatch(`user_id`, `membership WHERE community_id = $6`)))
 	notifyChannel   = query(notifyStatement(nextBatch(`user_id`, `channel_membership WHERE channel_id = $2`)))
@@ -227,7 +236,7 @@ var (
 		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`) + `
 		UNION ` + nextWithLevelAll(`channel_notification_override WHERE channel_id = $2 AND level`) + `
 		UNION ` + nextWithLevelAll(`membership WHERE community_id = $6 AND notification_level`) + `
-		UNION ` + nextWithLevelAll(`user_notification_settings WHERE default_channel_level`)
+		UNION ` + nextWithDefaultAll
 	notifyNamed = query(notifyStatement(namedCandidates + `
 		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m`))
 )

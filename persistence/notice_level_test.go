@@ -21,7 +21,7 @@ func (r *reader) addMembers(first, last int) {
 		protocol.CommunityID{1}, protocol.RoleID{1}, first, last)
 }
 
-// "All messages" reads rows only for those who chose it, whether for the channel, for the community or by default.
+// "All messages" reads rows for one batch of members, and for those who chose it: for the channel, the community or by default.
 func TestLevelAllGrowth(t *testing.T) {
 	t.Parallel()
 	r, members := newReader(t), 0
@@ -40,20 +40,54 @@ func TestLevelAllGrowth(t *testing.T) {
 			INSERT INTO push_subscription (id, user_id, endpoint, keys) SELECT id, id, id::text, '{}' FROM u ON CONFLICT DO NOTHING`,
 			c.chosen, r.channel)
 		r.exec(`ANALYZE app_user, membership, role_assignment`)
-		m := r.message(int64(i+1), "news")
-		r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
 		r.exec(`DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET plan_cache_mode = ` + c.plans + `', current_database()); END $$`)
-		r.db.Pool().Reset() // a new session counts from zero
-		var read int
-		count := func(ctx context.Context, tx pgx.Tx, _ []persistence.Push) error {
-			return tx.QueryRow(ctx, `SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
-				WHERE relnamespace = 'public'::regnamespace`).Scan(&read)
-		}
-		step, _, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}, count)
+		step, read, err := r.measureNotice(int64(i + 1))
 		t.Logf("%+v: read %d rows and index entries", c, read)
-		if err != nil || step.More || len(step.Items) != c.chosen || read > 30*c.chosen {
+		if err != nil || step.More || len(step.Items) != c.chosen || read > persistence.NoticeBatch+30*c.chosen {
 			t.Errorf("%+v: %d notifications, more %v, %d rows read: %v", c, len(step.Items), step.More, read, err)
 		}
+	}
+}
+
+// measureNotice sends a message and counts the rows and index entries read, if a recipient has a push subscription.
+func (r *reader) measureNotice(seq int64) (step persistence.NotifyStepResult, read int, err error) {
+	r.t.Helper()
+	m := r.message(seq, "news")
+	r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
+	r.db.Pool().Reset() // a new session counts from zero
+	count := func(ctx context.Context, tx pgx.Tx, _ []persistence.Push) error {
+		return tx.QueryRow(ctx, `SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
+			WHERE relnamespace = 'public'::regnamespace`).Scan(&read)
+	}
+	step, _, err = r.db.NotifyStep(r.t.Context(), farFuture, persistence.Attendance{}, count)
+	return step, read, err
+}
+
+func TestLevelAllAmongOutsiders(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.exec(`INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), i, 'x' FROM generate_series(1, 5000) AS i`)
+	r.exec(`INSERT INTO user_notification_settings (id, user_id, default_channel_level) SELECT id, id, 'all' FROM app_user`)
+	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES ($1, $1, 'x', '{}')`, r.me)
+	r.exec(`ANALYZE app_user, membership, user_notification_settings`)
+	if step, read, err := r.measureNotice(1); err != nil || len(step.Items) != 1 || read > 1000 {
+		t.Errorf("%d notifications, %d rows read: %v", len(step.Items), read, err)
+	}
+}
+
+func TestLevelAllKeepsMentions(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.exec(`INSERT INTO notification (id, user_id, type, author_id, created_at)
+		SELECT gen_random_uuid(), $1, CASE i WHEN 0 THEN 'USER_MENTION' ELSE 'CHANNEL_MESSAGE' END, $2, now() + i * interval '1 second'
+		FROM generate_series(0, $3::int) AS i`, r.me, r.user, protocol.MaxNotifications)
+	start, err := r.db.FirstScreen(t.Context(), r.me, protocol.CommunityID{1}, 100, nil, 1)
+	if err != nil || start.Notifications.UnreadItems[protocol.MaxNotifications-1].Type != protocol.NoticeUserMention {
+		t.Errorf("the first screen lacks the mention: %v", err)
+	}
+	_, err = r.db.SweepExcessNotifications(t.Context(), 0, protocol.UserID{})
+	if err != nil || r.count(`SELECT count(*) FROM notification WHERE type = 'USER_MENTION'`) != 1 {
+		t.Errorf("the sweep has deleted the mention: %v", err)
 	}
 }
 

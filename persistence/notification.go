@@ -267,19 +267,23 @@ func (db *DB) DeleteChannelOverride(ctx context.Context, user protocol.UserID, c
 	return db.exec(ctx, "delete level of channel", deleteOverride, user, channel)
 }
 
+// keptFirst orders a user's notifications for protocol.MaxNotifications, so that a busy channel with the level "all" doesn't
+// displace unread mentions, direct messages and replies.
+const keptFirst = `(type <> 'CHANNEL_MESSAGE' AND NOT read AND NOT dismissed) DESC, created_at DESC, id DESC`
+
 const notificationRetention = 90 * 24 * 60 * 60 * 1000 // 90 days in milliseconds
 
 var (
 	sweepOldNotifications = withdrawBatch(`SELECT id FROM notification WHERE created_at < $1 LIMIT $2`)
 
 	// sweepExcessNotifications checks the next $2 users after the user $1, and returns the last of them. For each user it
-	// keeps the newest $3 notifications, and deletes at most $4 of the older ones.
+	// keeps $3 notifications (keptFirst), and deletes at most $4 of the others.
 	sweepExcessNotifications = query(`
 		WITH checked AS (
 			SELECT id FROM app_user WHERE $1::uuid IS NULL OR id > $1::uuid ORDER BY id LIMIT $2
 		), ` + withdrawnAs(`
 			SELECT n.id FROM checked c CROSS JOIN LATERAL (
-				SELECT id FROM notification WHERE user_id = c.id ORDER BY created_at DESC, id DESC OFFSET $3 LIMIT $4
+				SELECT id FROM notification WHERE user_id = c.id ORDER BY `+keptFirst+` OFFSET $3 LIMIT $4
 			) AS n`) + `
 		SELECT id FROM checked ORDER BY id DESC LIMIT 1`)
 )
@@ -294,7 +298,7 @@ func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (
 	return tag.RowsAffected() == sweepBatch, TranslateError(err, "sweep old notifications")
 }
 
-// SweepExcessNotifications deletes all but the newest protocol.MaxNotifications of each user, for one page of users. It deletes
+// SweepExcessNotifications deletes all but protocol.MaxNotifications of each user, for one page of users. It deletes
 // at most sweepBatch per user, and leaves the rest to a later sweep. It returns the last user of the page, or zero when all
 // users are done. The Instant parameter exists only because package jobs expects this signature.
 func (db *DB) SweepExcessNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {

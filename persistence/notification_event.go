@@ -233,13 +233,12 @@ type reviewKind struct {
 	scope      string // column with the channel or message: channel_id or message_id
 	sortColumn string // column by which an index sorts the notifications of the channel or message
 	keep       string // SQL condition: the notification n stays
-	demote     string // SQL condition: otherwise, it becomes a THREAD_REPLY
 	ready      string // SQL condition: the review r can begin
 }
 
 // reviewBatch returns a statement that continues one review. It selects 1, or 0 if no review is ready. Its parts are:
 //   - due: the oldest review that is ready. Its after_id is the k.sortColumn of the last notification checked so far.
-//   - page: the next $1 notifications of that review. Those that fail k.keep are demoted or withdrawn.
+//   - page: the next $1 notifications of that review. Those that fail k.keep are withdrawn.
 //   - finished deletes the review if the page is not full. Otherwise, continued advances after_id.
 func reviewBatch(k reviewKind) string {
 	return query(`
@@ -251,11 +250,7 @@ func reviewBatch(k reviewKind) string {
 			SELECT * FROM notification o WHERE o.` + k.scope + ` = d.` + k.scope + `
 				AND o.` + k.sortColumn + ` > d.after_id ORDER BY o.` + k.sortColumn + ` LIMIT $1
 		) AS n
-	), failed AS (
-		SELECT n.id, ` + k.demote + ` AS stays FROM notification n WHERE n.id = ANY (ARRAY (SELECT id FROM page)) AND NOT ` + k.keep + `
-	), demoted AS (
-		UPDATE notification SET type = 'THREAD_REPLY' WHERE id = ANY (ARRAY (SELECT id FROM failed WHERE stays))
-	), ` + withdrawnAs(`SELECT id FROM failed WHERE NOT stays`) + `, finished AS (
+	), ` + withdrawnAs(`SELECT n.id FROM notification n WHERE n.id = ANY (ARRAY (SELECT id FROM page)) AND NOT `+k.keep) + `, finished AS (
 		DELETE FROM notification_review WHERE id = (SELECT id FROM due) AND (SELECT count(*) FROM page) < $1
 	), continued AS (
 		UPDATE notification_review SET after_id = (SELECT position FROM page ORDER BY position DESC LIMIT 1)
@@ -277,17 +272,12 @@ var (
 	)
 	SELECT count(*) FROM due`)
 
-	reviewChannel = reviewBatch(reviewKind{
-		scope: "channel_id", sortColumn: "id", keep: conversationReadable, demote: "false", ready: "true",
-	})
+	reviewChannel = reviewBatch(reviewKind{scope: "channel_id", sortColumn: "id", keep: conversationReadable, ready: "true"})
 
 	// reviewMessage waits until all notifications of the message are created, which deletes its row in notice. Until then,
-	// new notifications may still be based on the mentions from before the edit. A follower whose mention was removed still
-	// has a reply to read, unless an import has brought a second notification for that.
+	// new notifications may still be based on the mentions from before the edit.
 	reviewMessage = reviewBatch(reviewKind{
 		scope: "message_id", sortColumn: "user_id", keep: messageStillNotifies,
-		demote: follows("n.user_id", "n.parent_message_id") + ` AND ` + messageVisible + `
-			AND NOT ` + RowExists(`FROM notification o WHERE o.message_id = n.message_id AND o.user_id = n.user_id AND o.id <> n.id`),
 		ready: `NOT EXISTS (SELECT FROM notice WHERE message_id = r.message_id)`,
 	})
 

@@ -156,8 +156,23 @@ func TestMentionOfFollower(t *testing.T) {
 	}
 	r.mustStore(&persistence.EditRow{ID: reply.ID, EditedAt: 1, Spans: newSpans(reply.ID, "hello")})
 	r.review()
-	if got := r.inbox(); got.UnreadCount != 1 || got.Notifications[0].Type != protocol.NoticeThreadReply {
-		t.Errorf("after an edit has removed the mention: %+v, want a reply", got)
+	if got := r.inbox(); got.UnreadCount != 0 {
+		t.Errorf("after an edit has removed the mention: %+v, want nothing", got)
+	}
+	if ended := noLongerUnread(r.events()); len(ended) != 1 {
+		t.Errorf("events for the removed mention = %+v", ended)
+	}
+}
+
+func TestMentionOfFollowerAfterReadingChannel(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.replyToFollower(&r.me)
+	if err := r.db.MarkNotificationsRead(t.Context(), protocol.Place{Channel: r.channel}, []protocol.UserID{r.me}); err != nil {
+		t.Fatal(err)
+	}
+	if got := r.inbox(); got.UnreadCount != 1 || got.Notifications[0].Type != protocol.NoticeUserMention {
+		t.Errorf("inbox = %+v, want an unread mention", got)
 	}
 }
 

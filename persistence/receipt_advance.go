@@ -165,7 +165,7 @@ type notifiedReader struct {
 
 // updateNotificationsRead takes the columns of notifiedReader. For each reader with marked notifications, it stores an event
 // and returns the reader's index and the count. It locks notifications in the order of their IDs, to avoid deadlocks.
-// THREAD_REPLY notifications stay unread. Any other notification becomes read if
+// THREAD_REPLY notifications and mentions in followed threads stay unread. Any other notification becomes read if
 //   - it has no message, which can happen after an import, or
 //   - it is a mention in a thread reply: that counts as a mention in the place, but receipts do not cover replies, or
 //   - the user's read receipt has reached its message.
@@ -181,6 +181,7 @@ var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
 			SELECT n.id FROM notification n
 			WHERE n.user_id = reader.user_id AND n.` + column + ` = reader.` + column + ` AND NOT n.read AND NOT n.dismissed
 				AND n.type IN ('USER_MENTION', 'SPECIAL_MENTION', 'CHANNEL_MESSAGE', 'DIRECT_MESSAGE')
+				AND (n.parent_message_id IS NULL OR NOT ` + follows("n.user_id", "n.parent_message_id") + `)
 				AND (n.message_id IS NULL OR n.parent_message_id IS NOT NULL OR (SELECT seq FROM message WHERE id = n.message_id)
 					<= (SELECT last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.` + column + ` = n.` + column + `))
 			OFFSET 0

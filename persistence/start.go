@@ -47,8 +47,9 @@ var (
 		LIMIT $2`)
 
 	selectUnreadNotifications = query(`
-		SELECT id, type, channel_id, direct_message_group_id, parent_message_id FROM notification
-		WHERE user_id = $1 AND NOT read AND NOT dismissed ORDER BY created_at DESC, id DESC LIMIT $2`)
+		SELECT id, type, channel_id, direct_message_group_id, parent_message_id FROM (
+			SELECT * FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed ORDER BY ` + keptFirst + ` LIMIT $2
+		) AS kept ORDER BY created_at DESC, id DESC`)
 
 	countFriendRequests = query(`SELECT count(*) FROM (SELECT FROM friendship WHERE user_b_id = $1 AND status = 'PENDING' LIMIT $2) AS f`)
 

@@ -49,6 +49,11 @@ var insertSubscribers = newStatement(Statement{
 	Name:  "insert thread subscribers",
 	Stage: 4, // after messages, replies and what refers to them
 	SQL: `
+	WITH followed_again AS (
+		DELETE FROM unfollowed_thread WHERE message_id = ANY (ARRAY (
+			SELECT n.message_id FROM unnest($2::uuid[], $3::uuid[], $5::boolean[]) AS n (user_id, message_id, unless_unfollowed)
+			WHERE NOT n.unless_unfollowed AND n.user_id = (SELECT author_id FROM message WHERE id = n.message_id)))
+	)
 	INSERT INTO thread_subscriber (id, user_id, parent_message_id, subscribed_at)
 	SELECT n.id, u.id, m.id, n.at
 	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::timestamptz[], $5::boolean[]) AS n (id, user_id, message_id, at, unless_unfollowed)

@@ -31,10 +31,11 @@ export function CommunityMenu({
   ...menu
 }: MenuProps & { communityId: string; children?: ComponentChildren }) {
   const name = communityOf(communityId)?.name ?? "";
+  const channels = channelsIn(communityId).value ?? [];
   const firstSettingsPage = firstPage(communityId);
   return (
     <Menu label={name} titled {...menu}>
-      <MarkReadItem conversations={channelsIn(communityId).value ?? []} mark={() => markCommunityRead(communityId)} />
+      <MarkReadItem conversations={channels} mark={() => markCommunityRead(communityId, channels)} />
       {mayInvite(communityId) && (
         <MenuItem icon={UserPlus} onClick={() => openInvite(communityId)}>
           {text.invite.invite}

@@ -21,6 +21,15 @@ const reload = () => followed.invalidate();
 const remove = (id: string) => followed.change((all) => all.filter((one) => one.id !== id));
 const isListed = (id: string) => followed.peek()?.some((one) => one.id === id);
 
+let reloadTimer: ReturnType<typeof setTimeout> | undefined;
+
+function reloadLater(communityId: string) {
+  reloadTimer ??= setTimeout(() => {
+    reloadTimer = undefined;
+    reload();
+  }, crowdDelay(communityId));
+}
+
 /** A listed thread keeps its place, so that it doesn't move away under a click. */
 function put(first: Message) {
   const next = {
@@ -51,7 +60,7 @@ on("threadSubscriptionUpdated", ({ parentMessageId, isSubscribed }) => {
 on("newNotification", ({ type, communityId, channelId, parentMessageId: id, threadName: title }) => {
   if (!communityId || !channelId || !id || isListed(id)) return;
   // A mention doesn't say whether the user follows the thread.
-  if (type !== "THREAD_REPLY") setTimeout(reload, crowdDelay(communityId));
+  if (type !== "THREAD_REPLY") reloadLater(communityId);
   else if (title) followed.change((all) => [{ id, channelId, title }, ...all.filter((one) => one.id !== id)]);
   else reload();
 });

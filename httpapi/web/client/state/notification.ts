@@ -15,6 +15,15 @@ export type UnreadItem = Pick<UnreadNotification, "id" | "type"> &
 
 const limit = 100;
 
+const distinct = (items: readonly UnreadItem[]) => [...new Map(items.map((item) => [item.id, item])).values()];
+
+/** Makes room as the server does: the oldest plain message goes before any mention or reply. */
+function withinLimit(items: UnreadItem[]) {
+  if (items.length <= maxNotifications) return items;
+  const oldest = items.map(({ type }) => type).lastIndexOf("CHANNEL_MESSAGE");
+  return items.filter((_, i) => i !== oldest).slice(0, maxNotifications);
+}
+
 async function loadPage(from = "0") {
   const offset = Number(from);
   const { notifications } = await read("notification.list", { unreadOnly: "true", limit, offset });
@@ -27,7 +36,7 @@ export const unreadItems = loadable<readonly UnreadItem[]>({
   enabled: hasInitialData,
   async load() {
     const { rows } = await readPages(loadPage, maxNotifications);
-    return [...new Map(rows.map((item) => [item.id, item])).values()]; // a new notification shifts the pages
+    return distinct(rows); // a new notification shifts the pages
   },
 });
 unreadItems.follow();
@@ -55,16 +64,30 @@ export function removeUnread(isRead: (item: UnreadItem) => boolean) {
   if (ids.size > 0) unreadItems.change((items) => items.filter(({ id }) => !ids.has(id)));
 }
 
-/** Reading a conversation marks the mentions in its threads as read. They stay here until the user has seen them. */
+/**
+ * Reading a conversation marks the mentions in its threads as read, except in followed threads.
+ * They all stay here until the user has seen them.
+ */
 const unseenMentions = signal<readonly UnreadItem[]>([]);
 
 /** Removes the notifications that reading a conversation marks as read. */
 export function removeUnreadIn(conversationId: string) {
   const isRead = (item: UnreadItem) => conversationOf(item).id === conversationId && item.type !== "THREAD_REPLY";
-  const inThreads = unreadItems.peek()?.filter((item) => item.parentMessageId && isRead(item)) ?? [];
-  if (inThreads.length > 0) unseenMentions.value = [...inThreads, ...unseenMentions.peek()].slice(0, maxNotifications);
-  removeUnread(isRead);
+  const inThreads = mentionsInThreads(conversationId);
+  if (inThreads.length > 0)
+    unseenMentions.value = distinct([...inThreads, ...unseenMentions.peek()]).slice(0, maxNotifications);
+  removeUnread((item) => isRead(item) && !item.parentMessageId); // only the server knows all followed threads
 }
+
+/** The unread mentions in the threads of a conversation. */
+export const mentionsInThreads = (conversationId: string) =>
+  (unreadItems.peek() ?? []).filter(
+    (item) => item.parentMessageId && mentionTypes.has(item.type) && conversationOf(item).id === conversationId,
+  );
+
+/** How many mentions have outlasted reading a conversation, so that reading it again is of no use. */
+export const lastingMentions = (conversationId: string) =>
+  mentionsInThreads(conversationId).filter(({ id }) => unseenMentions.peek().some((item) => item.id === id)).length;
 
 function forgetMentionsInThread(parentId: string) {
   const others = unseenMentions.peek().filter((item) => item.parentMessageId !== parentId);
@@ -79,7 +102,7 @@ export function removeUnreadInThread(parentId: string) {
 }
 
 const aboutReplies = computed(() =>
-  [...(unreadItems.value ?? []), ...unseenMentions.value].filter((item) => item.parentMessageId),
+  distinct([...(unreadItems.value ?? []), ...unseenMentions.value].filter((item) => item.parentMessageId)),
 );
 
 /** How many replies in a thread have notified the user, who hasn't seen them yet. */
@@ -109,7 +132,7 @@ export const isBeingRead = (notice: NewNotification) =>
 
 on("newNotification", ({ notificationId: id, type, channelId, directMessageGroupId, parentMessageId }) => {
   const added = { id, type, channelId, directMessageGroupId, parentMessageId };
-  unreadItems.change((items) => [added, ...items.filter((item) => item.id !== id)].slice(0, maxNotifications));
+  unreadItems.change((items) => withinLimit([added, ...items.filter((item) => item.id !== id)]));
 });
 on("notificationRead", ({ notificationId }) =>
   unreadItems.change((items) => items.filter(({ id }) => id !== notificationId)),

@@ -8,7 +8,15 @@ import { historyOf } from "./history";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";
-import { mentionCounts, removeUnread, removeUnreadIn, removeUnreadInThread, unreadItems } from "./notification";
+import {
+  lastingMentions,
+  mentionCounts,
+  mentionsInThreads,
+  removeUnread,
+  removeUnreadIn,
+  removeUnreadInThread,
+  unreadItems,
+} from "./notification";
 import { throttled } from "./throttle";
 
 // Events raise the counts. When an event may have lowered one, the client asks the server. TestMarksEqualFreshLoad checks
@@ -386,17 +394,18 @@ async function sendMark(mark: Mark) {
   if (unconfirmed.get(where.id) === mark) unconfirmed.delete(where.id);
 }
 
-/** Marks everything up to a message as read, on all devices. That includes mentions in threads. */
+/** Marks everything up to a message as read, on all devices. That includes mentions in unfollowed threads. */
 export function markRead(where: Conversation, messageId: string) {
   const { id } = where;
   const { messages, mentions, lastRead } = peekUnread(id);
-  if (markedUnread === id || (lastRead === messageId && messages + mentions === 0)) return;
+  const isCaughtUp = messages === 0 && mentions <= lastingMentions(id);
+  if (markedUnread === id || (lastRead === messageId && isCaughtUp)) return;
   entryOf(id).value = { counted: 0, lastRead: messageId };
   removeUnreadIn(id);
   const mark = { where, messageId };
   unsent.set(id, mark);
   unconfirmed.set(id, mark);
-  const isFollowing = where.kind === "channel" && messages + mentions === 0 && untracked(() => isWatched(id));
+  const isFollowing = where.kind === "channel" && isCaughtUp && untracked(() => isWatched(id));
   if (isFollowing) sendMarksLater();
   else sendMarksSoon();
 }
@@ -408,13 +417,21 @@ export function markThreadRead(parentMessageId: string) {
   sendMarksSoon();
 }
 
+function markMentioningThreadsRead(conversationId: string) {
+  for (const { parentMessageId } of mentionsInThreads(conversationId)) {
+    if (parentMessageId) markThreadRead(parentMessageId);
+  }
+}
+
 /** Marks all of a conversation as read, which need not be open. */
 export async function markConversationRead(where: Conversation) {
+  markMentioningThreadsRead(where.id);
   const last = (await historyOf(where).end()).messages.at(-1);
   if (last) await command("receipt.mark", { lastReadMessageId: last.id, ...conversationFields(where) });
 }
 
-export async function markCommunityRead(communityId: string) {
+export async function markCommunityRead(communityId: string, channels: readonly { id: string }[] = []) {
+  for (const { id } of channels) markMentioningThreadsRead(id);
   await command("receipt.markCommunity", { communityId });
 }
 
