@@ -65,6 +65,7 @@ func pasteDocuments(t *testing.T, p *webtest.Person) {
 		{"", `<table><tr><td>` + list + `</table>`, markdown},
 		{"", `it <span data-spoiler>sinks</span>`, "it ||sinks||"},
 		{"", `<span data-spoiler>sinks</span>`, "||sinks||"},
+		{"", `<b>a</b> __init__.py un<i>believ</i>able <i>b</i> 10<sup>2</sup>`, `**a** \_\_init\_\_.py unbelievable *b* 10^2`},
 		{"", `<h1>A title</h1>`, "plain"},
 		{"", `<a href="file:///a">a</a> <a href="https://e.example/">https://e.example</a>`, "plain"},
 		{"```\n", list, "```\nplain"},

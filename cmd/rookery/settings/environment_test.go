@@ -23,7 +23,8 @@ func TestVariablesFromWindows(t *testing.T) {
 
 func TestFilesFromWindows(t *testing.T) {
 	for _, charset := range []encoding.Encoding{
-		unicode.UTF8, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
+		unicode.UTF8, unicode.UTF8BOM,
+		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
 	} {
 		encode := func(text string) string {
 			encoded, _ := charset.NewEncoder().String(text)

@@ -77,6 +77,7 @@ function convert(node: Node, context: Context): string {
   const marked = isHeading ? content : added.reduce((text, mark) => surround(text, mark, mark), content);
   const result = joinBlocks(content) ? withStructure(node, marked) : content;
   if (result !== content) context.formatted.push(node);
+  if (node.matches("sup") && /^[-−]?\d+$/.test(result)) return `^${result}`;
   if (node.matches("td, th") && node.querySelector("li, table, p + p")) return asBlock(result); // a layout, as in email
   if (node.matches("td, th")) return linesOf(result).join(" ") + (node.nextElementSibling ? "\t" : "");
   return node.matches(blocks) ? asBlock(result) : result;
@@ -91,13 +92,25 @@ function append(text: string, next: string): string {
 
 /** Escapes what could become a format, but not in addresses or in names such as snake_case. */
 const escapeMarks = (text: string) =>
-  text.replace(/((?:https?:\/\/|www\.|@)\S+)|[*`]|\b_|_\b|~(?=~)|\|(?=\|)/g, (all, kept) => kept ?? `\\${all}`);
+  text.replace(
+    /((?:https?:\/\/|www\.|@)\S+)|[*`]|\b_+|(?<!_)_+\b|~(?=~)|\|(?=\|)/g,
+    (all, kept) => kept ?? all.replace(/./g, "\\$&"),
+  );
+
+const wordCharacter = /[\p{L}\p{N}]/u;
+
+/** Within a word, the marks for italics would show as asterisks. */
+const isInWord = ({ previousSibling, textContent, nextSibling }: Element) =>
+  [
+    [previousSibling?.textContent?.at(-1), textContent.at(0)],
+    [textContent.at(-1), nextSibling?.textContent?.at(0)],
+  ].some((pair) => pair.every((character = "") => wordCharacter.test(character)));
 
 function marksOf(element: Element): string[] {
   const weight = styleOf(element, "font-weight"); // Google Docs puts everything into a <b> of normal weight
   return [
     (weight ? /^(bold|[6-9]\d\d)/.test(weight) : element.matches("b, strong")) && "**",
-    (element.matches("i, em") || styleOf(element, "font-style") === "italic") && "*",
+    (element.matches("i, em") || styleOf(element, "font-style") === "italic") && !isInWord(element) && "*",
     (element.matches("s, del, strike") || styleOf(element, "text-decoration").includes("line-through")) && "~~",
     element.matches("[data-spoiler]") && "||",
   ].filter((mark) => mark !== false);
