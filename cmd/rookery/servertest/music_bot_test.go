@@ -176,7 +176,7 @@ func (s *musicScene) testRemoval(elsewhere string) {
 	s.startBot(reset.Token)
 	s.join("elsewhere", elsewhere)
 	s.join("far", s.far)
-	s.callAsOwner("POST", s.moderationPath("ban", s.bot), map[string]any{}, nil)
+	s.callAsOwner("POST", s.moderationPath("kick", s.bot), map[string]any{}, nil)
 	s.awaitLeft(s.far)
 	s.tell("crash")
 	s.awaitLeft(elsewhere)

@@ -15,7 +15,7 @@ const onDisconnected = (_, state) => console.log("closed", state.closeCode);
 const commands = {
   join(name) {
     const { id: channelId, guild } = client.channels.cache.find((channel) => channel.name === name);
-    // The library would hang up after a ban or a token reset, which the server must not rely on.
+    // The library would hang up after a kick or a token reset, which the server must not rely on.
     const adapterCreator = (methods) => guild.voiceAdapterCreator({ ...methods, destroy: () => undefined });
     connection = voice.joinVoiceChannel({ channelId, guildId: guild.id, adapterCreator, selfDeaf: false });
     connection.off("disconnected", onDisconnected).on("disconnected", onDisconnected).subscribe(player);
