@@ -48,7 +48,12 @@ func TestMainFlowInFirefox(t *testing.T) {
 	oskar.Open("/settings/voice")
 	oskar.See("list your devices") // this hint moves the controls below it
 	oskar.Until(listenToTest)
+	oskar.Click("Automatic sensitivity") // off, because the suppressor leaves too little of the fake microphone's tone
 	oskar.Click("Enhanced")
 	oskar.Click("Start test")
 	oskar.Until(`peak > 0 && sees("Also reduces keyboard noise")`)
+	oskar.Click("Automatic sensitivity")
+	oskar.See("Nothing gets through")
+	oskar.Click("Off")
+	oskar.Until(showsInputLevel + ` && sees("Your voice gets through")`)
 }
