@@ -24,7 +24,8 @@ const isListed = (id: string) => followed.peek()?.some((one) => one.id === id);
 let reloadTimer: ReturnType<typeof setTimeout> | undefined;
 
 function reloadLater(communityId: string) {
-  reloadTimer ??= setTimeout(() => {
+  if (reloadTimer) return;
+  reloadTimer = setTimeout(() => {
     reloadTimer = undefined;
     reload();
   }, crowdDelay(communityId));
