@@ -14,6 +14,7 @@ var (
 	code         = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
 	relativeLink = regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`) // without a colon, so not a URL
 	heading      = regexp.MustCompile(`(?m)^#+ (.+)$`)
+	htmlAnchor   = regexp.MustCompile(`<a id="([^"]+)">`)
 	punctuation  = regexp.MustCompile(`[^\pL\pN _-]`)
 )
 
@@ -46,10 +47,11 @@ func markdownFiles(t *testing.T) (pages []string) {
 	const root = ".."
 	skipped := []string{"node_modules", "testdata", "bin", "data", "dist"}
 	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil || path == root:
+		if err != nil || path == root {
 			return err
-		case entry.IsDir() && (strings.HasPrefix(entry.Name(), ".") || slices.Contains(skipped, entry.Name())):
+		}
+		switch isHidden := strings.HasPrefix(entry.Name(), ".") && entry.Name() != ".github"; {
+		case entry.IsDir() && (isHidden || slices.Contains(skipped, entry.Name())):
 			return filepath.SkipDir
 		case filepath.Ext(path) == ".md":
 			pages = append(pages, path)
@@ -62,11 +64,14 @@ func markdownFiles(t *testing.T) (pages []string) {
 	return pages
 }
 
-// anchors returns the anchors that GitHub gives to the headings of a page.
+// anchors returns the anchors that GitHub gives to the headings of a page, and those written as HTML.
 func anchors(page string) (names []string) {
 	for _, match := range heading.FindAllStringSubmatch(page, -1) {
 		name := punctuation.ReplaceAllString(strings.ToLower(match[1]), "")
 		names = append(names, strings.ReplaceAll(name, " ", "-"))
+	}
+	for _, match := range htmlAnchor.FindAllStringSubmatch(page, -1) {
+		names = append(names, match[1])
 	}
 	return names
 }
