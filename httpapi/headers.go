@@ -24,6 +24,9 @@ var securityHeaders = http.Header{
 	"X-Xss-Protection":                  {"0"}, // turns off the XSS filter of old browsers, which is itself unsafe
 	"Access-Control-Allow-Credentials":  {"true"},
 	"Vary":                              {"Origin"},
+
+	// A CDN may store a response without this header, and give it to other users. Handlers replace it to allow caching.
+	"Cache-Control": {"private, no-cache"},
 }
 
 // Values of Content-Type, shared between responses.

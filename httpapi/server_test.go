@@ -362,6 +362,15 @@ func TestEntityTags(t *testing.T) {
 	}
 }
 
+func TestSharedCachesKeepNoReply(t *testing.T) {
+	addr := startServer(t, Config{}, func(doCall) (any, error) { return json.RawMessage(`{}`), nil })
+	for _, target := range []string{"/api/messages/channel/" + someID, "/api/unknown"} {
+		if got := call(t, addr, "GET", target, "", withToken).header.Get("Cache-Control"); got != "private, no-cache" {
+			t.Errorf("%s has the Cache-Control %q", target, got)
+		}
+	}
+}
+
 // TestLongRequestLine sends a path of almost 128 KiB.
 func TestLongRequestLine(t *testing.T) {
 	var got protocol.Input
