@@ -160,6 +160,10 @@ bin/rookery-$(PREVIOUS_RELEASE):
 bin/versitygw: persistence/testdata/versitygw/go.mod
 	go -C $(<D) build -ldflags=-s -o "$(CURDIR)/$@" github.com/versity/versitygw/cmd/versitygw
 	@touch $@
+# An emulator of Google Cloud Storage.
+bin/fake-gcs-server: persistence/testdata/fakegcs/go.mod
+	go -C $(<D) build -ldflags=-s -o "$(CURDIR)/$@" github.com/fsouza/fake-gcs-server
+	@touch $@
 # A certificate authority.
 bin/pebble: httpapi/certificate/testdata/pebble/go.mod
 	go -C $(<D) build -ldflags=-s -o "$(CURDIR)/$@" github.com/letsencrypt/pebble/v2/cmd/pebble

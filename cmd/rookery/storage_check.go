@@ -9,7 +9,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -84,7 +86,7 @@ func (s *server) reportStorage(ctx context.Context) {
 	case problem == "":
 		s.log.Info("file storage works again")
 	default:
-		s.log.Warn("this node can't serve all files: check --files and --blob-url, which all nodes must share", "problem", problem)
+		s.log.Warn("this node can't serve all files", "problem", problem, "fix", admin.StorageAdvice(problem))
 	}
 }
 
@@ -198,8 +200,11 @@ func mustYield(own, other *protocol.StorageSurvey, longMissing []protocol.FileID
 
 // storageProblem returns what is wrong with the storage of this node, or "".
 func (s *server) storageProblem() string {
-	if err := cmp.Or(s.storage.verdict.Load(), s.storage.failure.Load()); err != nil {
+	if err := s.storage.verdict.Load(); err != nil {
 		return (*err).Error()
+	}
+	if err := s.storage.failure.Load(); err != nil {
+		return admin.StorageFailed + blob.RedactURLs((*err).Error())
 	}
 	if s.storage.survey.Load().LacksAll() {
 		return "its storage has none of the newest files"

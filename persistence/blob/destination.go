@@ -83,8 +83,7 @@ func OpenDestination(ctx context.Context, address Address) (*Destination, error)
 	if folder != "" {
 		bucket = cloudblob.PrefixedBucket(bucket, folder+"/")
 	}
-	storageType := storageTypes[u.Scheme]
-	return &Destination{&Store{typeOfNewFiles: storageType, buckets: map[string]*cloudblob.Bucket{storageType: bucket}}, storageType}, nil
+	return &Destination{storeOf(bucket, u), storageTypes[u.Scheme]}, nil
 }
 
 // Close closes the destination.
@@ -112,7 +111,7 @@ func (d *Destination) Names(ctx context.Context, folder string) (names []string,
 			return names, nil
 		}
 		if err != nil {
-			return nil, persistence.OneLine(fmt.Errorf("list bucket: %w", err))
+			return nil, persistence.OneLine(fmt.Errorf("list bucket: %w", d.store.withHint(err)))
 		}
 		names = append(names, strings.TrimPrefix(object.Key, folder))
 	}
@@ -169,7 +168,7 @@ func (d *Destination) Write(ctx context.Context, path string, fill func(io.Write
 	if err = fill(w); err != nil {
 		abort()
 	}
-	return persistence.OneLine(cmp.Or(err, w.Close()))
+	return persistence.OneLine(cmp.Or(err, d.store.withHint(w.Close())))
 }
 
 // Link makes a blob a hard link to a file, and reports whether that was possible.

@@ -26,7 +26,7 @@ func OpenForeignBucket(ctx context.Context, address string) (*ForeignBucket, err
 	if err != nil {
 		return nil, fmt.Errorf("open bucket: %w", err)
 	}
-	store := &Store{typeOfNewFiles: protocol.StorageS3, buckets: map[string]*cloudblob.Bucket{protocol.StorageS3: bucket}}
+	store := storeOf(bucket, bucketURL)
 	if err := store.CheckAccess(ctx); err != nil {
 		return nil, errors.Join(err, store.Close())
 	}

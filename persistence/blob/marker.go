@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"gocloud.dev/gcerrors"
 
@@ -29,7 +30,7 @@ func (b *Store) readMarker(ctx context.Context, storageType, name string) (strin
 		return "", fmt.Errorf("this server has no storage of type %s", storageType)
 	}
 	r, err := bucket.NewReader(ctx, name, nil)
-	if gcerrors.Code(err) == gcerrors.NotFound {
+	if gcerrors.Code(err) == gcerrors.NotFound && !isBucketMissing(err) {
 		return "", nil
 	}
 	var content []byte
@@ -38,9 +39,15 @@ func (b *Store) readMarker(ctx context.Context, storageType, name string) (strin
 		content, err = io.ReadAll(io.LimitReader(r, maxMarkerSize))
 	}
 	if err != nil {
-		return "", persistence.OneLine(fmt.Errorf("read %s: %w", name, err))
+		return "", persistence.OneLine(fmt.Errorf("read %s: %w", name, b.withHint(err)))
 	}
 	return string(content), nil
+}
+
+// isBucketMissing recognizes the error codes of S3 and Azure, which the drivers report like a missing blob. It reads the text,
+// because the types of these errors would link the SDKs into every user of this package.
+func isBucketMissing(err error) bool {
+	return strings.Contains(err.Error(), "NoSuchBucket") || strings.Contains(err.Error(), "ContainerNotFound")
 }
 
 // writeMarker may use the reserve of the disk.

@@ -41,6 +41,7 @@ type Store struct {
 	typeOfNewFiles string                       // a storage type
 	buckets        map[string]*cloudblob.Bucket // by storage type; the directory is opened as a Bucket, too
 	dir            string                       // path of the directory
+	bucketURL      *url.URL                     // nil without one
 	unshared       atomic.Bool                  // see SetUnshared
 	isGuest        atomic.Bool                  // the storage for new files is another database's
 	hasNewFiles    atomic.Bool                  // since the database was last known to own it, or has left a guestMarker
@@ -81,7 +82,7 @@ func Open(ctx context.Context, cfg Config) (*Store, error) {
 			return nil, errors.Join(fmt.Errorf("open bucket: %w", err), local.Close())
 		}
 	}
-	return &Store{typeOfNewFiles: storageType, buckets: buckets, dir: dir}, nil
+	return &Store{typeOfNewFiles: storageType, buckets: buckets, dir: dir, bucketURL: bucketURL}, nil
 }
 
 func openDir(dir string) (*cloudblob.Bucket, error) {
@@ -99,11 +100,10 @@ func openDir(dir string) (*cloudblob.Bucket, error) {
 // Amazon's library always sends checksums, but some S3-compatible servers refuse them. The URL stays unchanged for
 // Amazon's own servers, for other kinds of buckets, and where the operator has configured checksums.
 func skipOptionalChecksums(bucket *url.URL) {
-	q := bucket.Query()
-	isAmazon := !q.Has("endpoint") && os.Getenv("AWS_ENDPOINT_URL") == "" && os.Getenv("AWS_ENDPOINT_URL_S3") == ""
-	if bucket.Scheme != "s3" || isAmazon {
+	if customEndpoint(bucket) == "" {
 		return
 	}
+	q := bucket.Query()
 	for param, variable := range map[string]string{
 		"request_checksum_calculation": "AWS_REQUEST_CHECKSUM_CALCULATION",
 		"response_checksum_validation": "AWS_RESPONSE_CHECKSUM_VALIDATION",
@@ -113,6 +113,12 @@ func skipOptionalChecksums(bucket *url.URL) {
 		}
 	}
 	bucket.RawQuery = q.Encode()
+}
+
+// storeOf returns a Store without a directory.
+func storeOf(bucket *cloudblob.Bucket, bucketURL *url.URL) *Store {
+	storageType := storageTypes[bucketURL.Scheme]
+	return &Store{typeOfNewFiles: storageType, buckets: map[string]*cloudblob.Bucket{storageType: bucket}, bucketURL: bucketURL}
 }
 
 // NewFileStorageType returns the storage type in which this server stores new files.
@@ -137,9 +143,9 @@ func (b *Store) CheckAccess(ctx context.Context) error {
 	ok, err := b.buckets[b.typeOfNewFiles].IsAccessible(ctx)
 	switch {
 	case err != nil:
-		return persistence.OneLine(fmt.Errorf("reach bucket: %w", err))
+		return persistence.OneLine(fmt.Errorf("reach bucket: %w", b.withHint(err)))
 	case !ok:
-		return errors.New("reach bucket: it does not exist")
+		return b.withHint(errors.New("reach bucket: it does not exist"))
 	}
 	return nil
 }
@@ -187,7 +193,7 @@ func (b *Store) list(ctx context.Context, storageType, prefix string, onBlobs fu
 	for token := cloudblob.FirstPageToken; len(token) > 0; {
 		objects, next, err := b.buckets[storageType].ListPage(ctx, token, listPage, &cloudblob.ListOptions{Prefix: prefix})
 		if err != nil {
-			return persistence.OneLine(fmt.Errorf("list blobs: %w", err))
+			return persistence.OneLine(fmt.Errorf("list blobs: %w", b.withHint(err)))
 		}
 		if err := onBlobs(objects); err != nil {
 			return err

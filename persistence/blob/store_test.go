@@ -11,11 +11,14 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
+	_ "github.com/rookery-chat/rookery/persistence/blob/buckets"
+	"github.com/rookery-chat/rookery/persistence/cloudtest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// onStorages runs a test with a directory and with an S3 server.
+// onStorages runs a test with a directory and with an S3 server, and in make soak with the emulators of other clouds.
 func onStorages(t *testing.T, f func(t *testing.T, s blobtest.Store)) {
 	t.Helper()
 	t.Run("disk", func(t *testing.T) {
@@ -25,6 +28,12 @@ func onStorages(t *testing.T, f func(t *testing.T, s blobtest.Store)) {
 		url, dir := s3test.Start(t)
 		f(t, blobtest.Open(t, blob.Config{Dir: t.TempDir(), URL: url}, dir))
 	})
+	if pgtest.IsSoak() {
+		cloudtest.Run(t, func(t *testing.T, url string) {
+			dir := t.TempDir()
+			f(t, blobtest.Open(t, blob.Config{Dir: dir, URL: url}, dir))
+		})
+	}
 }
 
 // Bytes can be written, read from any offset, and deleted.
@@ -70,6 +79,9 @@ func TestBlobs(t *testing.T) {
 			if err := s.Delete(t.Context(), s.NewFileStorageType(), path); err != nil {
 				t.Error(err)
 			}
+		}
+		if _, err := s.Size(t.Context(), s.NewFileStorageType(), path); !errors.Is(err, blob.ErrNotFound) {
+			t.Errorf("size after the deletion: %v, want ErrNotFound", err)
 		}
 		if files := s.Files(); len(files) != 0 {
 			t.Errorf("files after the deletion: %q", files)

@@ -3,9 +3,26 @@ package admin
 import (
 	"context"
 	"encoding/json"
+	"strings"
 
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
+
+// StorageFailed begins the storage problem of a node that can't use its storage at all.
+const StorageFailed = "its storage failed: "
+
+// StorageAdvice returns what to do about a node's storage problem, which nodes exchange as text.
+func StorageAdvice(problem string) string {
+	switch {
+	case strings.Contains(problem, blob.PathStyleHint):
+		return "add use_path_style=true to --blob-url if the store is self-hosted; otherwise check the URL and the credentials"
+	case strings.HasPrefix(problem, StorageFailed):
+		return "check that the directory or bucket exists, that the node can reach it, and that it may read and write there"
+	default:
+		return "give all nodes the same --files and --blob-url, and check that the files are there"
+	}
+}
 
 func (c *client) examineStorage(ctx context.Context) (health protocol.StorageHealth) {
 	if reply, err := c.send(ctx, "POST", storagePath, nil); err != nil || json.Unmarshal(reply, &health) != nil {
@@ -21,7 +38,7 @@ func (e *examination) checkStorage(context.Context) {
 	for i := range e.nodes {
 		if n := &e.nodes[i]; n.StorageProblem != "" {
 			isHealthy = false
-			e.problem(subject, "give all nodes the same --files and --blob-url, and check that the files are there",
+			e.problem(subject, StorageAdvice(n.StorageProblem),
 				"node %s can't serve all files: %s", nodeLabel(e.nodes, n), n.StorageProblem)
 		}
 	}
