@@ -1,15 +1,10 @@
 # Runs Rookery with an embedded Postgres at http://127.0.0.1:3000:
 #   docker compose --file deploy/compose.yaml up --detach
-# To add a domain, HTTPS and a public IP address for voice, put this in deploy/.env:
-#   COMPOSE_PROFILES=https
-#   DOMAIN=chat.example.com
-#   PUBLIC_URL=https://chat.example.com
-#   MEDIA_ADDRESS=203.0.113.5
-# For calls from networks that allow only port 443, use the built-in HTTPS instead: see docs/voice.md.
+# Settings go in deploy/.env. For HTTPS, voice or a ready image, see docs/install.md.
 name: rookery
 services:
   rookery:
-    image: rookery
+    image: ${SERVER_IMAGE:-rookery} # not ROOKERY_IMAGE, which the server would reject as a misspelled setting
     build: {context: .., dockerfile: deploy/container/Dockerfile}
     restart: unless-stopped
     init: true
@@ -18,15 +13,20 @@ services:
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     stop_grace_period: 100s
+    env_file: [{path: .env, required: false}]
+    # These override env_file, so each reads its own name. The short names keep older .env files working.
     environment:
-      ROOKERY_PUBLIC_URL: ${PUBLIC_URL:-}
-      ROOKERY_MEDIA_ADDRESS: ${MEDIA_ADDRESS:-}
-      ROOKERY_MEDIA_LAN_ADDRESS: ${MEDIA_LAN_ADDRESS:-}
-      ROOKERY_MEDIA_UDP_PORT: 7882
-      ROOKERY_MEDIA_TCP_PORT: ${MEDIA_TCP_PORT:-7881}
-      TRUST_PROXY: uniquelocal # private addresses, where Docker and Podman put the proxy
+      ROOKERY_PUBLIC_URL: ${PUBLIC_URL:-${ROOKERY_PUBLIC_URL:-}}
+      ROOKERY_MEDIA_ADDRESS: ${MEDIA_ADDRESS:-${ROOKERY_MEDIA_ADDRESS:-}}
+      ROOKERY_MEDIA_LAN_ADDRESS: ${MEDIA_LAN_ADDRESS:-${ROOKERY_MEDIA_LAN_ADDRESS:-}}
+      ROOKERY_MEDIA_UDP_PORT: &udp ${ROOKERY_MEDIA_UDP_PORT:-7882}
+      ROOKERY_MEDIA_TCP_PORT: &tcp ${MEDIA_TCP_PORT:-${ROOKERY_MEDIA_TCP_PORT:-7881}}
+      TRUST_PROXY: ${TRUST_PROXY-uniquelocal} # private addresses, where Docker and Podman put the proxy
     # For music bots on other machines, add "7883:7883/udp".
-    ports: ["127.0.0.1:3000:3000", "7882:7882/udp", "${MEDIA_TCP_PORT:-7881}:${MEDIA_TCP_PORT:-7881}"]
+    ports:
+      - 127.0.0.1:3000:3000
+      - {published: *udp, target: *udp, protocol: udp}
+      - {published: *tcp, target: *tcp, protocol: tcp} # remove this line if you set the port to 0
     volumes: ["data:/data"]
 
   https:
