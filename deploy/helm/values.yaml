@@ -35,5 +35,8 @@ voiceTCPPort: 7881
 # UDP host port for the audio of music bots, such as 7883. With 0, they can't reach the server.
 botVoicePort: 0
 
+# Runs the pods without the server, so that you can restore a backup with kubectl exec.
+maintenance: false
+
 resources:
   requests: {cpu: 250m, memory: 512Mi}

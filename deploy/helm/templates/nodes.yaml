@@ -61,12 +61,17 @@ spec:
             - {name: voice-tcp, containerPort: {{ .Values.voiceTCPPort }}, hostPort: {{ .Values.voiceTCPPort }}, protocol: TCP}
             {{- end }}
             {{- end }}
+          {{- if .Values.maintenance }}
+          # Process 1 ignores SIGTERM unless it has a handler.
+          command: [bash, -c, "trap exit TERM; sleep infinity & wait"]
+          {{- else }}
           # Migrations at startup can take minutes on a large database.
           startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 2, failureThreshold: 1800}
           livenessProbe: {httpGet: {path: /healthz, port: http}, timeoutSeconds: 5, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 2, timeoutSeconds: 5}
           # Load balancers need a moment to remove the node. Then the server moves its clients and actors to other nodes.
           lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
+          {{- end }}
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /data}

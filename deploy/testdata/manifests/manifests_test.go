@@ -3,7 +3,9 @@
 package manifests
 
 import (
+	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -192,6 +194,25 @@ settings:
 	}
 }
 
+// A restore needs the server's volumes and settings, and no probe may restart the pod meanwhile.
+func TestMaintenance(t *testing.T) {
+	for _, isOn := range []bool{false, true} {
+		files, err := render(t, values{"image": "x", "maintenance": isOn})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var nodes apps.StatefulSet
+		if err := yaml.Unmarshal([]byte(files["rookery/templates/nodes.yaml"]), &nodes); err != nil {
+			t.Fatal(err)
+		}
+		c := nodes.Spec.Template.Spec.Containers[0]
+		hasProbe := c.StartupProbe != nil || c.LivenessProbe != nil || c.ReadinessProbe != nil
+		if (c.Command != nil) != isOn || hasProbe == isOn || len(c.Env) == 0 || len(c.VolumeMounts) == 0 {
+			t.Errorf("maintenance %v: %+v", isOn, c)
+		}
+	}
+}
+
 func render(t *testing.T, v values) (map[string]string, error) {
 	t.Helper()
 	chart, err := loader.Load(chartFolder)
@@ -223,6 +244,56 @@ func TestComposeFile(t *testing.T) {
 			t.Error(err)
 		}
 	}
+}
+
+func TestComposeSettings(t *testing.T) {
+	for line, want := range map[string][]string{
+		"":                                   {"image rookery", "TRUST_PROXY=uniquelocal", "7882:7882/udp", "7881:7881/tcp"},
+		"SERVER_IMAGE=example.com/rookery:1": {"image example.com/rookery:1"},
+		"ROOKERY_SMTP_HOST=mail.example.com": {"ROOKERY_SMTP_HOST=mail.example.com"},
+		"JWT_SECRET='a$b #c'":                {"JWT_SECRET=a$b #c"},
+		"TRUST_PROXY=":                       {"TRUST_PROXY="},
+		"ROOKERY_PUBLIC_URL=https://a.test":  {"ROOKERY_PUBLIC_URL=https://a.test"},
+		"PUBLIC_URL=https://a.test":          {"ROOKERY_PUBLIC_URL=https://a.test"},
+		"ROOKERY_MEDIA_ADDRESS=203.0.113.5":  {"ROOKERY_MEDIA_ADDRESS=203.0.113.5"},
+		"MEDIA_ADDRESS=203.0.113.5":          {"ROOKERY_MEDIA_ADDRESS=203.0.113.5"},
+		"ROOKERY_MEDIA_LAN_ADDRESS=10.0.0.2": {"ROOKERY_MEDIA_LAN_ADDRESS=10.0.0.2"},
+		"MEDIA_LAN_ADDRESS=10.0.0.2":         {"ROOKERY_MEDIA_LAN_ADDRESS=10.0.0.2"},
+		"ROOKERY_MEDIA_UDP_PORT=9000":        {"ROOKERY_MEDIA_UDP_PORT=9000", "9000:9000/udp"},
+		"ROOKERY_MEDIA_TCP_PORT=9000":        {"ROOKERY_MEDIA_TCP_PORT=9000", "9000:9000/tcp"},
+		"MEDIA_TCP_PORT=9000":                {"ROOKERY_MEDIA_TCP_PORT=9000", "9000:9000/tcp"},
+	} {
+		got := describeService(t, line)
+		for _, item := range want {
+			if !slices.Contains(got, item) {
+				t.Errorf("with %q in .env, %q is missing from %q", line, item, got)
+			}
+		}
+	}
+}
+
+// describeService lists the image, variables and ports that Compose gives the server with this .env file.
+func describeService(t *testing.T, dotEnv string) []string {
+	t.Helper()
+	folder := t.TempDir()
+	if err := os.WriteFile(filepath.Join(folder, ".env"), []byte(dotEnv), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	options, err := cli.NewProjectOptions([]string{"../../compose.yaml"},
+		cli.WithWorkingDirectory(folder), cli.WithEnvFiles(), cli.WithDotEnv)
+	if err != nil {
+		t.Fatal(err)
+	}
+	project, err := options.LoadProject(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	service := project.Services["rookery"]
+	items := append(service.Environment.ToMapping().Values(), "image "+service.Image)
+	for _, port := range service.Ports {
+		items = append(items, fmt.Sprintf("%s:%d/%s", port.Published, port.Target, port.Protocol))
+	}
+	return items
 }
 
 func TestDockerfile(t *testing.T) {
