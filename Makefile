@@ -7,8 +7,6 @@ unexport CDPATH
 # Only the command line chooses a part of the tests, not the environment.
 PART :=
 
-VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
-LDFLAGS := -s -w -X main.version=$(VERSION)
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
 GOTESTSUM := gotest.tools/gotestsum@v1.13.0
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.10.0
@@ -48,11 +46,20 @@ go:
 
 .PHONY: build
 build: go ## build bin/rookery
-	go build -ldflags '$(LDFLAGS)' -o bin/rookery ./cmd/rookery
+	go build -ldflags '-s -w' -o bin/rookery ./cmd/rookery
 
 .PHONY: release
 release: go ## build tarballs and Debian packages into dist/
-	deploy/package/release.sh $(VERSION)
+	deploy/package/release.sh
+
+PLATFORMS := linux/amd64,linux/arm64
+.PHONY: image push-image
+image: ## build the container image for PLATFORMS; needs Buildah, which also gets BUILDAH_FLAGS
+	deploy/container/build.sh $(PLATFORMS) $(BUILDAH_FLAGS)
+push-image: ## push that image to REPOSITORY, with the version as its tag
+	$(if $(REPOSITORY),,$(error name the destination, as in REPOSITORY=registry.example.com/rookery))
+	version=$$(deploy/package/version.sh) && \
+		buildah manifest push --all --format v2s2 $(BUILDAH_FLAGS) localhost/rookery:$$version docker://$(REPOSITORY):$$version
 
 .PHONY: run
 run: go programs-run build ## install what is missing, build and start the server on 127.0.0.1:3000

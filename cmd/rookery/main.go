@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime/debug"
 	"strings"
 	"syscall"
 	_ "time/tzdata" // users choose time zones for do-not-disturb, and some containers have no time zone database
@@ -17,12 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/launcher"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
-	"github.com/rookery-chat/rookery/persistence"
 )
-
-// version is the output of git describe, set by the linker. In builds without that step, such as go install, the function
-// run sets it to the module version.
-var version = "dev"
 
 // errUsage marks a mistake in the command line. An error that wraps it ends the process with exit code 2.
 var errUsage = admin.ErrUsage
@@ -47,9 +41,6 @@ func main() {
 
 // run executes a command line. args[0] is the name of the program.
 func run(ctx context.Context, args []string, out io.Writer) error {
-	if info, ok := debug.ReadBuildInfo(); ok && version == "dev" && info.Main.Version != "" {
-		version = info.Main.Version
-	}
 	// Make the help show only the first name of each flag. The other names are aliases from earlier releases.
 	cli.FlagNamePrefixer = func(names []string, placeholder string) string {
 		return strings.TrimSpace("--" + names[0] + " " + placeholder) // "--name value", or only "--name"
@@ -116,13 +107,4 @@ func noCommand(_ context.Context, root *cli.Command) error {
 		return fmt.Errorf("unknown command %q, did you mean %s? %w", name, known, errUsage)
 	}
 	return fmt.Errorf("unknown command %q, %w", name, errUsage)
-}
-
-// printVersion adds the schema, because a version can be "dev". That goes to standard error: scripts read the version.
-func printVersion(_ context.Context, command *cli.Command) error {
-	if _, err := fmt.Fprintln(command.Root().Writer, version); err != nil {
-		return err
-	}
-	_, err := fmt.Fprintln(command.Root().ErrWriter, "schema", persistence.NewestSchema())
-	return err
 }

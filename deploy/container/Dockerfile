@@ -1,13 +1,12 @@
 # The image for linux/amd64 and linux/arm64, with an embedded Postgres. See deploy/docs/install.md for how to build it.
 FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.26 AS build
 ARG TARGETARCH
-ARG VERSION=dev
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
 RUN CGO_ENABLED=0 GOARCH=$TARGETARCH GOFLAGS=$(grep ^- deploy/package/goflags) \
-    go build -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o /rookery ./cmd/rookery
+    go build -ldflags "-s -w" -o /rookery ./cmd/rookery
 
 FROM docker.io/library/debian:trixie-slim
 # Optional packages. ffmpeg makes the previews of videos and HEIC photos, and is larger than everything else combined.

@@ -11,7 +11,7 @@ export SOURCE_DATE_EPOCH
 staging=$(mktemp -d)
 trap 'rm -rf "$staging"' EXIT
 
-name=rookery-$version-$system-$architecture
+name=rookery-v$version-$system-$architecture
 mkdir "$staging/$name"
 cp "$binary" "$staging/$name/rookery"
 cp httpapi/license/notices.txt "$staging/$name"
@@ -23,15 +23,12 @@ tar --create --directory "$staging" --sort=name --format=gnu --mtime="@$SOURCE_D
 	--owner=0 --group=0 --numeric-owner --mode='u=rwX,go=rX' "$name" | gzip -n "-$level" >"$out/$name.tar.gz"
 [ "$system" = linux ] || exit 0
 
-# The version of a Debian package begins with a digit, and has to grow: v1.2.0-rc1 is 1.2.0~rc1, the third commit after v1.2.0
-# is 1.2.0+3.gabcdef, and a commit without any tag has its time.
-case $version in
-v[0-9]*) package_version=$(sed -E 's/^v//; s/-([0-9]+)-g([0-9a-f]+)/+\1.g\2/; s/-dirty$/+dirty/; s/-/~/g' <<<"$version") ;;
-*) package_version=0~$(date --utc --date="@$SOURCE_DATE_EPOCH" +%Y%m%d%H%M%S).${version//-/.} ;;
-esac
+# The commit's time is the Debian revision, so that apt upgrades to any later commit. A tilde sorts 1.2.0-rc1 below 1.2.0.
+package_version=$(tr - '~' <<<"$version")-$(date --utc --date="@$SOURCE_DATE_EPOCH" +%Y%m%d%H%M%S)
 {
 	cat deploy/package/nfpm.yaml
 	echo "deb: {compression: 'gzip:$level'}" # nfpm reads no variable here
 } >"$staging/nfpm.yaml"
 PACKAGE_VERSION=$package_version ARCHITECTURE=$architecture STAGING=$staging/$name \
-	go run github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.46.3 package --config "$staging/nfpm.yaml" --packager deb --target "$out"
+	go run github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.46.3 package --config "$staging/nfpm.yaml" --packager deb \
+	--target "$out/rookery_${version}_$architecture.deb"

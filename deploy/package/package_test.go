@@ -33,7 +33,8 @@ func TestPackage(t *testing.T) {
 	}
 	folder := t.TempDir()
 	binary := serverBinary(t, folder)
-	pack(t, binary, "v1.0.0", folder)
+	pack(t, binary, "1.0.0", folder)
+	checkPackageOrder(t, filepath.Join(folder, "rookery_1.0.0_"+runtime.GOARCH+".deb"))
 	// Debian's container images drop /usr/share/doc when they install a package, so this looks into the package itself.
 	run(t, "sh", "-c", "dpkg-deb --fsys-tarfile "+folder+"/*.deb | tar -xO ./usr/share/doc/rookery/notices.txt | cmp - "+noticesFile)
 	variables := containerVariable + "=1"
@@ -41,7 +42,7 @@ func TestPackage(t *testing.T) {
 		binary = buildNext(t, folder)
 		variables += " ROOKERY_TEST_SOAK=1"
 	}
-	pack(t, binary, "v1.1.0", folder)
+	pack(t, binary, "1.1.0", folder)
 	run(t, "cp", os.Args[0], filepath.Join(folder, "package.test"))
 	run(t, "cp", "../docs/backup.md", folder)
 	script := "#!/bin/sh\nexport " + variables + "\n" +
