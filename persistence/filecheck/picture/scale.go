@@ -5,6 +5,7 @@ import (
 	"image"
 	"image/draw"
 	"io"
+	"runtime/debug"
 
 	xdraw "golang.org/x/image/draw"
 
@@ -15,6 +16,9 @@ const (
 	// maxScaleMemory limits the bytes that Scale allocates for the file and its pixels. That is enough for an ordinary JPEG
 	// of 96 megapixels, a PNG of 50, and a progressive JPEG of 30.
 	maxScaleMemory = 256 << 20
+	// minReleasedMemory is the allocation from which Scale collects its garbage at once. The collector would wait for two more
+	// pictures of that size, which is too much for a small machine.
+	minReleasedMemory = 64 << 20
 	// maxScaledFile is the largest file that Scale reads, in bytes. Only imported images can be larger.
 	maxScaledFile = 64 << 20
 	// maxSide is the largest width or height of a JPEG.
@@ -40,8 +44,14 @@ func Scale(in io.ReadSeeker, width int) (_ []byte, err error) {
 		size.X, size.Y = size.Y, size.X // the picture is scaled while it still lies on its side
 	}
 	from, ok := inspect(file, head)
-	if !ok || int64(len(file))+from.decoderMemory+scalingMemory(head, size) > maxScaleMemory {
+	if !ok {
 		return nil, nil
+	}
+	switch memory := int64(len(file)) + from.decoderMemory + scalingMemory(head, size); {
+	case memory > maxScaleMemory:
+		return nil, nil
+	case memory >= minReleasedMemory:
+		defer debug.FreeOSMemory()
 	}
 	full, _, err := image.Decode(bytes.NewReader(file))
 	if err != nil {
