@@ -5,5 +5,5 @@ import "embed"
 
 // Files are the pages and their pictures.
 //
-//go:embed *.md images
+//go:embed *.md images members moderators
 var Files embed.FS

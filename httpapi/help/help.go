@@ -11,12 +11,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
-
 	"github.com/rookery-chat/rookery/deploy/docs"
 )
 
@@ -25,91 +19,83 @@ var (
 	pageHTML string
 	//go:embed page.css
 	pageCSS []byte
+
+	layout = template.Must(template.New("page").Parse(pageHTML))
 )
 
-const policy = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'"
+const (
+	searchPath = "/help/search"
+	policy     = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
+)
 
-// files returns the pages, pictures and styles by URL path. All are embedded and tested, so it ignores errors.
-var files = sync.OnceValue(func() map[string][]byte {
-	layout := template.Must(template.New("page").Parse(pageHTML))
-	all := map[string][]byte{"/help/page.css": pageCSS}
-	_ = fs.WalkDir(docs.Files, ".", func(name string, entry fs.DirEntry, _ error) error {
-		content, _ := docs.Files.ReadFile(name)
-		if path.Ext(name) == ".md" {
-			content = render(layout, content)
-		}
-		if !entry.IsDir() {
-			all[urlOf(name)] = content
-		}
-		return nil
-	})
-	all["/help"] = all["/help/user-guide"]
-	return all
-})
+type link struct{ URL, Name string }
 
-// Has reports whether a URL path names a file of the manual.
-func Has(urlPath string) bool {
-	return strings.HasPrefix(urlPath, "/help") && files()[path.Clean(urlPath)] != nil
+// indexes has the page that lists each folder of the manual.
+var indexes = map[string]link{
+	"members":    {"/help/user-guide", "Member's guide"},
+	"moderators": {"/help/moderation", "Moderator's guide"},
+	".":          {"/help/README", "Manual"},
 }
 
-// Serve sends the file at the path of a request, for which Has must be true.
-func Serve(w http.ResponseWriter, r *http.Request) {
-	w.Header().Set("Content-Security-Policy", policy)
-	w.Header().Set("Cache-Control", "max-age=300")
-	name := path.Clean(r.URL.Path)
-	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(files()[name]))
+// view is what page.html shows: a page of the manual or, without a Body, a search.
+type view struct {
+	Title    string
+	Index    link // zero on an index
+	Sections []link
+	Body     template.HTML
+	Query    string
+	Results  []result
 }
 
-// urlOf returns where a link of the manual leads on the server.
-func urlOf(link string) string {
-	if strings.HasPrefix(link, "#") || strings.Contains(link, ":") {
-		return link
-	}
-	return "/help/" + strings.Replace(link, ".md", "", 1)
-}
-
-func render(layout *template.Template, source []byte) []byte {
-	markdown := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
-	document := markdown.Parser().Parse(text.NewReader(source))
-	var view struct {
-		Title    string
-		Sections []struct{ ID, Name string }
-		Body     template.HTML
-	}
-	for node := document.FirstChild(); node != nil; node = node.NextSibling() {
-		if heading, ok := node.(*ast.Heading); ok && heading.Level == 1 {
-			view.Title = string(heading.Lines().Value(source))
-		} else if ok && heading.Level == 2 {
-			attribute, _ := heading.AttributeString("id")
-			id, _ := attribute.([]byte)
-			view.Sections = append(view.Sections, struct{ ID, Name string }{string(id), string(heading.Lines().Value(source))})
-		}
-	}
-	rewriteLinks(document)
-	var body, page bytes.Buffer
-	_ = markdown.Renderer().Render(&body, source, document)
-	view.Body = template.HTML(body.String()) // #nosec G203 -- embedded, not input
-	_ = layout.Execute(&page, view)
+func (v view) render() []byte {
+	var page bytes.Buffer
+	_ = layout.Execute(&page, v)
 	return page.Bytes()
 }
 
-// rewriteLinks points links at the server's pages, and turns those to source files into text.
-func rewriteLinks(parent ast.Node) {
-	var next ast.Node
-	for node := parent.FirstChild(); node != nil; node = next {
-		next = node.NextSibling()
-		rewriteLinks(node)
-		switch node := node.(type) {
-		case *ast.Image:
-			node.Destination = []byte(urlOf(string(node.Destination)))
-		case *ast.Link:
-			if bytes.HasPrefix(node.Destination, []byte("../")) {
-				for node.HasChildren() {
-					parent.InsertBefore(parent, node, node.FirstChild())
-				}
-				parent.RemoveChild(parent, node)
-			}
-			node.Destination = []byte(urlOf(string(node.Destination)))
+// sources yields the name and content of each file of the manual. All are embedded and tested, so it ignores errors.
+func sources(yield func(name string, content []byte) bool) {
+	_ = fs.WalkDir(docs.Files, ".", func(name string, entry fs.DirEntry, _ error) error {
+		if content, _ := docs.Files.ReadFile(name); !entry.IsDir() && !yield(name, content) {
+			return fs.SkipAll
 		}
+		return nil
+	})
+}
+
+// files returns the pages, pictures and styles by URL path.
+var files = sync.OnceValue(func() map[string][]byte {
+	all := map[string][]byte{"/help/page.css": pageCSS}
+	for name, content := range sources {
+		if path.Ext(name) == ".md" {
+			content = parsePage(name, content).render()
+		}
+		all[urlOf(name)] = content
 	}
+	for folder, index := range indexes {
+		all[urlOf(folder)] = all[index.URL]
+	}
+	all["/help"] = all[indexes["members"].URL]
+	return all
+})
+
+// urlOf returns the URL of a file of the manual. The name can end in an anchor.
+func urlOf(name string) string { return path.Join("/help", strings.Replace(name, ".md", "", 1)) }
+
+// Has reports whether a URL path names the search or a file of the manual.
+func Has(urlPath string) bool {
+	return urlPath == searchPath || strings.HasPrefix(urlPath, "/help") && files()[path.Clean(urlPath)] != nil
+}
+
+// Serve answers a request for whose path Has is true.
+func Serve(w http.ResponseWriter, r *http.Request) {
+	name := path.Clean(r.URL.Path)
+	content := files()[name]
+	if name == searchPath {
+		query := limitQuery(r.URL.Query().Get("q"))
+		content = view{Title: "Search help", Query: query, Results: search(query)}.render()
+	}
+	w.Header().Set("Content-Security-Policy", policy)
+	w.Header().Set("Cache-Control", "max-age=300")
+	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(content))
 }
