@@ -131,7 +131,7 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
         </div>
       </details>
       <p>
-        <HelpLink to="moderation#who-sees-a-channel" />
+        <HelpLink to="moderators/private-channel" />
       </p>
       <SaveBar changes={changes} onUndo={undo} onSave={warnAndSave} />
     </div>

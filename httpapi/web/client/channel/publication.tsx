@@ -96,7 +96,7 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
           />
         </>
       )}
-      <HelpLink to="publishing" />
+      <HelpLink to="moderators/publish" />
     </div>
   );
 }

@@ -157,7 +157,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
             <Button onClick={() => confirmDeletion(communityId, role)}>{text.role.deleteRole}</Button>
           )}
         {role && <CopyId kind="role" id={role.id} communityId={communityId} as={Button} />}
-        <HelpLink to="moderation#roles" />
+        <HelpLink to="moderators/create-role" />
       </div>
       <SaveBar changes={changes} onUndo={undo} onSave={warnAndSave} />
     </div>

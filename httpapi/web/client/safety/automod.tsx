@@ -77,7 +77,7 @@ export function AutoMod({ communityId }: { communityId: string }) {
       ) : (
         <div class={css.form}>
           <p class={css.lead}>
-            {text.autoMod.lead} <HelpLink to="automod" />
+            {text.autoMod.lead} <HelpLink to="moderators/automod" />
           </p>
           <LoadError of={list} />
           {list.value?.length === 0 && <p class={css.none}>{text.autoMod.none}</p>}
