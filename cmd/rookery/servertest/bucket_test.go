@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -26,6 +27,10 @@ func TestAdviceForBucket(t *testing.T) {
 		// As a proxy, the store gets the requests for any host, and no name is looked up.
 		n := startNode(t, "--database-url", pgtest.URL(t), "--blob-url", url, variablePrefix+"HTTP_PROXY="+store)
 		await(t, "the log says: "+advice, func() bool { return n.hasLogged(advice) })
+		if _, err := n.api().Setup(within(t)); err != nil { // doctor asks the nodes as an owner
+			t.Fatal(err)
+		}
+		n.args = slices.DeleteFunc(n.args, func(arg string) bool { return strings.HasPrefix(arg, variablePrefix) }) // doctor gets them too
 		n.expectDoctorProblem(t, advice)
 		if n.hasLogged(blob.PathStyleHint) == strings.Contains(url, "use_path_style") {
 			t.Errorf("the log for %s has the wrong hint:\n%s", url, n.tail())
