@@ -32,7 +32,7 @@ func limitQuery(query string) string {
 
 // search returns the best section of each page that matches a query, best first.
 func search(query string) (results []result) {
-	terms := termsOf(query)
+	terms := termsOf(compounds.Replace(strings.ToLower(query)))
 	terms = terms[:min(len(terms), maxTerms)]
 	for _, s := range rank(terms) {
 		if len(results) == maxResults {

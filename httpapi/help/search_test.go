@@ -25,6 +25,8 @@ func TestFirstResult(t *testing.T) {
 		"test my mic":                 "members/devices",
 		"upload photos":               "members/upload",
 		"call doesn’t connect":        "members/call-problems",
+		"Screenshare":                 "members/screen-share",
+		"unmute a channel":            "members/mute",
 		"spoiler":                     "members/formatting",
 		"how to block someone":        "members/block",
 		"how do I ban someone":        "moderators/ban",

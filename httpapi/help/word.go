@@ -25,7 +25,11 @@ var stopWords = strings.Fields(`a an and are at be by can could do does for from
 var synonyms = map[string]string{
 	"2fa": "factor", "mfa": "factor", "dms": "dm", "mic": "microphon", "webcam": "camera", "hotkey": "shortcut",
 	"photo": "imag", "pictur": "imag", "emot": "emoji", "colour": "color", "guild": "communiti",
+	"unmut": "mute", "max": "limit", "maximum": "limit",
 }
+
+// compounds respells a lowercase query as the manual would.
+var compounds = strings.NewReplacer("screenshar", "screen shar", "slowmode", "slow mode", "logout", "log out", "sign out", "log out")
 
 func splitWords(text string) (words []word) {
 	for _, match := range wordPattern.FindAllStringSubmatch(text, -1) {
