@@ -57,7 +57,7 @@ func keyFrame(t *testing.T) []byte {
 func (p participant) sendVideo(t *testing.T, source livekit.TrackSource, frame []byte) {
 	t.Helper()
 	codec := webrtc.RTPCodecCapability{MimeType: webrtc.MimeTypeH264, ClockRate: 90000}
-	p.publish(t, source, codec, media.Sample{Data: frame, Duration: time.Second / 5}, nil)
+	p.publish(t, source, codec, media.Sample{Data: frame, Duration: time.Second / 5})
 }
 
 // speak sends silence that is labeled as loud. The media server detects speakers by that label.
@@ -65,11 +65,11 @@ func (p participant) speak(t *testing.T) {
 	t.Helper()
 	codec := webrtc.RTPCodecCapability{MimeType: webrtc.MimeTypeOpus, ClockRate: 48000}
 	silence := media.Sample{Data: []byte{0xf8, 0xff, 0xfe}, Duration: 20 * time.Millisecond}
-	p.publish(t, livekit.TrackSource_MICROPHONE, codec, silence, new(uint8(20)))
+	p.publish(t, livekit.TrackSource_MICROPHONE, codec, silence)
 }
 
 // publish repeats a sample until the test ends.
-func (p participant) publish(t *testing.T, source livekit.TrackSource, codec webrtc.RTPCodecCapability, sample media.Sample, level *uint8) {
+func (p participant) publish(t *testing.T, source livekit.TrackSource, codec webrtc.RTPCodecCapability, sample media.Sample) {
 	t.Helper()
 	track, err := lksdk.NewLocalTrack(codec)
 	if err == nil {
@@ -80,7 +80,9 @@ func (p participant) publish(t *testing.T, source livekit.TrackSource, codec web
 	}
 	go func() {
 		for ticks := time.Tick(sample.Duration); t.Context().Err() == nil; <-ticks {
-			_ = track.WriteSample(sample, &lksdk.SampleWriteOptions{AudioLevel: level}) // fails once the participant has left
+			// The level alternates, because the media server reports only changes, and only to those who have subscribed.
+			level := uint8(5 + 15*(time.Now().Unix()%2))
+			_ = track.WriteSample(sample, &lksdk.SampleWriteOptions{AudioLevel: &level}) // fails once the participant has left
 		}
 	}()
 }

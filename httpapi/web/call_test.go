@@ -15,7 +15,11 @@ const fakeMicrophone = `(() => {
 	devices.getUserMedia = async (wanted) => {
 		if (!wanted.audio) return real(wanted).then((stream) => (cameras.push(...stream.getTracks()), stream));
 		const context = new AudioContext(), tone = new OscillatorNode(context), output = context.createMediaStreamDestination();
-		tone.connect(output);
+		// The volume varies, because the media server reports only changes, and only to those who have subscribed.
+		const volume = new GainNode(context, { gain: 0.8 }), swell = new OscillatorNode(context, { frequency: 0.25 });
+		swell.connect(new GainNode(context, { gain: 0.2 })).connect(volume.gain);
+		swell.start();
+		tone.connect(volume).connect(output);
 		tone.start();
 		globalThis.microphoneTone = tone;
 		microphones.push(...output.stream.getTracks());

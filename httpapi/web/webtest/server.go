@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -81,9 +82,15 @@ func StartInsecure(t testing.TB, args ...string) *Server {
 	return s
 }
 
+// callSlots limits the tests that are in a call to one per core. Media has deadlines, which more of them would miss.
+var callSlots = make(chan struct{}, runtime.NumCPU())
+
 // StartWithCalls starts a server with a media server. Each Person of this server can send sound and video.
+// Call it only once in a test.
 func StartWithCalls(t testing.TB, args ...string) *Server {
 	t.Helper()
+	callSlots <- struct{}{}
+	t.Cleanup(func() { <-callSlots })
 	s := Start(t, append([]string{"--voice", "on", "--media-address", "127.0.0.1"}, args...)...)
 	s.browser = fullBrowser // calls need the full Chromium; the default is its lighter variant, the headless shell
 	return s
