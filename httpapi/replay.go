@@ -72,9 +72,7 @@ func (s *Server) servePlaylist(x *exchange) error {
 	case playlist.Text == "":
 		return protocol.ErrReplayEmpty
 	}
-	mediaType := protocol.ReplayPlaylist.Serves
-	h := x.w.Header()
-	h["Content-Type"], h["Cache-Control"] = []string{mediaType}, []string{"no-cache"}
+	x.w.Header().Set("Content-Type", protocol.ReplayPlaylist.Serves)
 	x.w.WriteHeader(http.StatusOK)
 	if x.r.Method != http.MethodHead {
 		_, _ = io.WriteString(x.w, playlist.Text) // if it fails, the client has disconnected

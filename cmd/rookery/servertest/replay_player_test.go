@@ -54,7 +54,8 @@ func playReplay(t *testing.T, n *node, token string) int {
 	t.Helper()
 	const prefix = "/api/livekit/replay/preview/segment/"
 	res, list := fetchAsPlayer(t, n, token, "/api/livekit/replay/preview/playlist.m3u8", "")
-	if res.StatusCode != http.StatusOK || res.Header.Get("Content-Type") != "application/vnd.apple.mpegurl" || res.Header.Get("Cache-Control") != "no-cache" {
+	if res.StatusCode != http.StatusOK || res.Header.Get("Content-Type") != "application/vnd.apple.mpegurl" ||
+		res.Header.Get("Cache-Control") != "private, no-cache" {
 		t.Fatalf("playlist: got %d %v, want 200 with the type of playlists, not cached\n%s", res.StatusCode, res.Header, list)
 	}
 	dir := t.TempDir()
