@@ -34,13 +34,15 @@ jobs:
     permissions:
       contents: read
       packages: write
+    env:
+      IMAGE: ${{ vars.IMAGE }}
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
         with: {fetch-depth: 0, persist-credentials: false}
       - run: sudo apt-get update && sudo apt-get install --yes buildah qemu-user-static
       - run: make image
       - name: Log in to the registry
-        run: buildah login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$TOKEN"
+        run: buildah login --username "$GITHUB_ACTOR" --password-stdin "${IMAGE%%/*}" <<<"$TOKEN"
         env:
           TOKEN: ${{ github.token }}
-      - run: make push-image REPOSITORY="ghcr.io/${GITHUB_REPOSITORY,,}"
+      - run: make push-image REPOSITORY="$IMAGE"

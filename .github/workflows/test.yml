@@ -29,7 +29,7 @@ jobs:
     timeout-minutes: 60
     # The tests install Debian's packages, and create network namespaces and containers.
     container:
-      image: docker.io/library/node:20-bookworm
+      image: node:20-bookworm
       options: --privileged --init --tmpfs /dev/shm:exec,size=6g
     steps:
       - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
