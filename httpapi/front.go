@@ -14,7 +14,9 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/help"
 	"github.com/rookery-chat/rookery/httpapi/license"
 	"github.com/rookery-chat/rookery/httpapi/public"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/httpapi/web"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 //go:embed front.html
@@ -106,8 +108,7 @@ func (s *Server) serveWeb(x *exchange) error {
 	isRead := x.r.Method == http.MethodGet || x.r.Method == http.MethodHead
 	switch {
 	case isRead && help.Has(path) && (s.cfg.Web == nil || s.cfg.Web.IsBuiltIn()): // another client may have its own /help
-		help.Serve(x.w, x.r)
-		return nil
+		return s.serveHelp(x)
 	case x.r.Method == http.MethodPost && path == "/share" && s.cfg.Web != nil && s.cfg.Web.IsBuiltIn():
 		// The service worker receives what other apps share, unless the browser has deleted it. Opening the client brings it back.
 		http.Redirect(x.w, x.r, "/?share=failed", http.StatusSeeOther)
@@ -128,6 +129,16 @@ func (s *Server) serveWeb(x *exchange) error {
 		return s.serveClient(x)
 	}
 	return unknownRoute(x.r)
+}
+
+func (s *Server) serveHelp(x *exchange) error {
+	if x.r.URL.Path == help.SearchPath {
+		if _, err := s.cfg.Service.Limiter().Hit(x.r.Context(), "help|"+protocol.NetworkOf(x.address), ratelimit.HelpSearches); err != nil {
+			return err
+		}
+	}
+	help.Serve(x.w, x.r)
+	return nil
 }
 
 func opensPage(r *http.Request) bool { return strings.Contains(r.Header.Get("Accept"), "text/html") }

@@ -329,3 +329,18 @@ func TestUpgradesBehindProxy(t *testing.T) {
 		t.Errorf("without a trusted proxy it was refused after %d attempts, want %d", n, ratelimit.Upgrades[0].Max)
 	}
 }
+
+func TestHelpSearchIsLimited(t *testing.T) {
+	now := time.Now()
+	addr := startServer(t, Config{Service: limitedService(func() time.Time { return now })}, nil)
+	for range 300 {
+		if a := call(t, addr, "GET", "/help/search", ""); a.status != 200 {
+			t.Fatalf("within the limit: got %d, want 200", a.status)
+		}
+	}
+	for path, want := range map[string]int{"/help/search?q=ban": 429, "/help": 200} {
+		if a := call(t, addr, "GET", path, ""); a.status != want {
+			t.Errorf("%s: got %d, want %d", path, a.status, want)
+		}
+	}
+}

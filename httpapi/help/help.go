@@ -23,10 +23,10 @@ var (
 	layout = template.Must(template.New("page").Parse(pageHTML))
 )
 
-const (
-	searchPath = "/help/search"
-	policy     = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
-)
+// SearchPath is the only page that is rendered for each request.
+const SearchPath = "/help/search"
+
+const policy = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
 
 type link struct{ URL, Name string }
 
@@ -84,14 +84,14 @@ func urlOf(name string) string { return path.Join("/help", strings.Replace(name,
 
 // Has reports whether a URL path names the search or a file of the manual.
 func Has(urlPath string) bool {
-	return urlPath == searchPath || strings.HasPrefix(urlPath, "/help") && files()[path.Clean(urlPath)] != nil
+	return urlPath == SearchPath || strings.HasPrefix(urlPath, "/help") && files()[path.Clean(urlPath)] != nil
 }
 
 // Serve answers a request for whose path Has is true.
 func Serve(w http.ResponseWriter, r *http.Request) {
 	name := path.Clean(r.URL.Path)
 	content := files()[name]
-	if name == searchPath {
+	if name == SearchPath {
 		query := limitQuery(r.URL.Query().Get("q"))
 		content = view{Title: "Search help", Query: query, Results: search(query)}.render()
 	}

@@ -66,7 +66,7 @@ func TestTasksAreFoundByTitle(t *testing.T) {
 
 func searchPage(query string) string {
 	response := httptest.NewRecorder()
-	Serve(response, httptest.NewRequest(http.MethodGet, searchPath+"?q="+url.QueryEscape(query), nil))
+	Serve(response, httptest.NewRequest(http.MethodGet, SearchPath+"?q="+url.QueryEscape(query), nil))
 	return response.Body.String()
 }
 

@@ -65,6 +65,8 @@ var (
 	Refunds = []Limit{{"long", 1000, 10 * time.Minute}}
 	// RefundedRegistrations replaces Refunds for registrations with an invite. It bounds what a leaked invite allows.
 	RefundedRegistrations = []Limit{{"long", 300, time.Hour}}
+	// HelpSearches limit the searches of the manual from one network.
+	HelpSearches = []Limit{{"long", 300, time.Minute}}
 	// Upgrades limit the upgrades to websockets from one network.
 	Upgrades = []Limit{{"short", 500, time.Second}, {"medium", 1000, 10 * time.Second}, {"long", 2000, time.Minute}}
 	// LoginAttempts limit the attempts at one account from one network. A successful login resets their counters.
