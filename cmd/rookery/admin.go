@@ -88,7 +88,7 @@ func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, er
 // has no media server and makes no recordings. It listens only on a Unix socket in socketDir, until stop is called.
 func startForCommand(ctx context.Context, cfg config, socketDir string) (stop func(), err error) {
 	if _, err := os.Stat(filepath.Join(cfg.data, secretsFile)); errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("no server has run with the data directory %s: name another with --data", cfg.data)
+		return nil, fmt.Errorf("no server has run with the data directory %s: name another with --data, or start the server once", cfg.data)
 	}
 	// cfg is a copy, so these changes affect only the temporary server.
 	cfg.voice = "off"
