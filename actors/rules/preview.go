@@ -52,13 +52,16 @@ func mayHaveLink(s protocol.Span) bool {
 	return strings.Contains(text, "://") || strings.Contains(text, "w.") || strings.Contains(text, "W.") // as in "www."
 }
 
+// eventLink matches the address of a scheduled event. The client shows its card, with the reader's own access.
+var eventLink = regexp.MustCompile(`^https?://[^/]+/c/[\w-]{36}/events/[\w-]{36}\b`)
+
 func appendLinks(links []string, nodes []markdown.Node) []string {
 	for _, n := range nodes {
 		switch {
 		case n.Type == markdown.Spoiler || len(links) == protocol.MaxPreviews:
 		case n.Type != markdown.Link:
 			links = appendLinks(links, n.Children)
-		case !n.NoPreview && IsFetchable(EscapeURL(n.Detail)) && !hasLinkToPage(links, n.Detail):
+		case !n.NoPreview && IsFetchable(EscapeURL(n.Detail)) && !hasLinkToPage(links, n.Detail) && !eventLink.MatchString(n.Detail):
 			links = append(links, n.Detail)
 		}
 	}

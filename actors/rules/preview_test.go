@@ -30,10 +30,12 @@ func TestMissingPreviews(t *testing.T) {
 		}
 	}
 	link := new("https://a.test")
+	id := protocol.AnyID{}.String()
 	for name, m := range map[string]protocol.Message{
 		"code flag":  {Spans: []protocol.Span{{Type: protocol.SpanPlaintext, Text: link, Code: true}}},
 		"code block": {Spans: []protocol.Span{{Type: protocol.SpanCodeBlock, Text: link}}},
 		"fallback":   {Spans: []protocol.Span{text(*link)}, Extra: &protocol.MessageExtra{FallbackSpans: 1}},
+		"event":      {Spans: []protocol.Span{text(*link + "/c/" + id + "/events/" + id)}},
 		"bot's card": {Spans: []protocol.Span{text(*link)}, Extra: &protocol.MessageExtra{Embeds: []protocol.Embed{{URL: *link}}}},
 	} {
 		if got := MissingPreviews(&m); len(got) > 0 {
