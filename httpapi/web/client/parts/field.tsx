@@ -25,7 +25,7 @@ interface CommonProps {
 }
 
 interface TextProps extends CommonProps {
-  type?: "text" | "password" | "email" | "search" | "number";
+  type?: "text" | "password" | "email" | "search" | "number" | "datetime-local";
   role?: "combobox";
   autocomplete?: string;
   inputMode?: "text" | "numeric" | "email";

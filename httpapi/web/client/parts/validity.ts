@@ -23,7 +23,7 @@ function messageFor(field: HTMLInputElement | HTMLTextAreaElement): string | und
   if (length > 0 && length < field.minLength) return text.form.tooShort(field.minLength);
   if (field.validity.patternMismatch) return field.title;
   if (field.validity.typeMismatch) return text.form.email;
-  if (field.validity.badInput) return text.form.number;
+  if (field.validity.badInput) return field.type === "number" ? text.form.number : text.form.invalid;
   if (field.validity.rangeUnderflow) return text.form.atLeast((field as HTMLInputElement).min);
   if (field.validity.rangeOverflow) return text.form.atMost((field as HTMLInputElement).max);
   return undefined;

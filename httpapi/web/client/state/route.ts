@@ -4,7 +4,7 @@ import { type ReadingPosition, shownLists } from "./reading-position";
 /** What the URL of the page names. */
 export type Route =
   | { at: "home" }
-  | { at: "community"; communityId: string; channelId?: string; messageId?: string }
+  | { at: "community"; communityId: string; channelId?: string; messageId?: string; events?: { openId?: string } }
   | { at: "group"; groupId: string; messageId?: string }
   | { at: "join"; code: string }
   | { at: "login" }
@@ -63,6 +63,7 @@ export function parse(address: string): Route {
       return { at: first };
     case "c":
       if (third === "settings") return { at: "manage", communityId: second, page: fourth ?? "overview", userId };
+      if (third === "events") return { at: "community", communityId: second, events: { openId: fourth } };
       return { at: "community", communityId: second, channelId: third || undefined, messageId: fourth };
     case "dm":
       return { at: "group", groupId: second, messageId: third || undefined };
@@ -89,6 +90,8 @@ export const pathOf = {
     `/c/${communityId}/${channelId}?thread=${parentId}`,
   publicChannel: (channelId: string) => `/public/channels/${channelId}`,
   community: (communityId: string) => `/c/${communityId}`,
+  events: (communityId: string) => `/c/${communityId}/events`,
+  event: (communityId: string, eventId: string) => `/c/${communityId}/events/${eventId}`,
   group: (groupId: string, messageId = "") => `/dm/${groupId}${messageId && `/${messageId}`}`,
   manage: (communityId: string, page: string) => `/c/${communityId}/settings/${page}`,
   member: (communityId: string, userId: string) => `/c/${communityId}/settings/members/${userId}`,

@@ -12,6 +12,7 @@ test("a path that was made for a page opens this page", () => {
     channelId: "x2",
     messageId: "m3",
   });
+  assert.deepEqual(parse(pathOf.event("c1", "e2")), { at: "community", communityId: "c1", events: { openId: "e2" } });
   assert.deepEqual(parse("/c/c1/x2?thread=m3"), parse("/c/c1/x2"));
   assert.deepEqual(parse("/#/join/CODE%20"), { at: "join", code: "CODE" });
   assert.deepEqual(parse("/join/CODE"), { at: "join", code: "CODE" });
