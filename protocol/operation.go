@@ -112,6 +112,8 @@ const (
 
 	RateConnectionTest // tests of the network paths for calls, each of which opens three rooms on a media server
 
+	RateCalendarFeed // new URLs of a user's calendar feed; also the downloads of each URL
+
 	RateVisitor     // public pages, feeds and sitemaps together
 	RateVisitorFile // the files of public pages
 )

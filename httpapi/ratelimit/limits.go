@@ -35,6 +35,7 @@ var ByClass = map[protocol.RateClass][]Limit{
 	protocol.RateDryRun:       {{"short", 3, time.Second}, {"medium", 20, time.Minute}, {"long", 200, time.Hour}},
 	protocol.RateInteraction:  {{"short", 5, time.Second}, {"medium", 25, 10 * time.Second}, {"long", 100, time.Minute}},
 	protocol.RateAutocomplete: {{"short", 10, time.Second}, {"medium", 60, 10 * time.Second}, {"long", 240, time.Minute}},
+	protocol.RateCalendarFeed: {{"short", 10, time.Second}, {"medium", 20, time.Minute}, {"long", 120, time.Hour}},
 	protocol.RateVisitor:      standardLimits(20, 240),
 	protocol.RateVisitorFile:  {{"short", 100, time.Second}, {"medium", 600, time.Minute}, {"long", 3000, time.Hour}},
 	// An operator may test each node of a cluster, and again after each change to a firewall.

@@ -1,0 +1,42 @@
+package protocol
+
+// A calendar feed is a secret URL at which calendar apps read the scheduled events that a user is interested in.
+
+// CalendarFeed says whether the caller has a feed.
+type CalendarFeed struct {
+	CreatedAt *Instant `json:"createdAt"`      // null: the caller has none
+	Path      string   `json:"path,omitempty"` // of the URL; only calendarFeed.create returns it
+}
+
+// DownloadCalendar reads a feed. The secret replaces a login.
+type DownloadCalendar struct {
+	Secret string `path:"secret" json:"secret" rule:"atMost=100,string"`
+}
+
+// CalendarFile has the iCalendar text that the HTTP server sends instead of a JSON reply.
+type CalendarFile struct {
+	Text string `json:"text"`
+}
+
+// Operations on calendar feeds.
+var (
+	CalendarFeedGet = Define[None, CalendarFeed](Operation{
+		Name: "calendarFeed.get", Method: "GET", Path: "/api/calendar-feed", Home: KindEdge, PeopleOnly: true, Revision: 3,
+	})
+	// CalendarFeedCreate revokes the caller's previous URL.
+	CalendarFeedCreate = Define[None, CalendarFeed](Operation{
+		Name: "calendarFeed.create", Method: "POST", Path: "/api/calendar-feed", Rate: RateCalendarFeed,
+		Home: KindEdge, PeopleOnly: true, Revision: 3,
+	})
+	CalendarFeedRevoke = Define[None, None](Operation{
+		Name: "calendarFeed.revoke", Method: "DELETE", Path: "/api/calendar-feed", Status: 204,
+		Home: KindEdge, PeopleOnly: true, Revision: 3,
+	})
+	CalendarFeedDownload = DefineGranted[DownloadCalendar, CalendarFile, None](Operation{
+		Name: "calendarFeed.download", Method: "GET", Path: "/api/calendar-feed/{secret}/events.ics", Serves: "text/calendar",
+		Home: KindEdge, Public: true, RESTOnly: true, Revision: 3,
+	})
+)
+
+// ErrCalendarFeedNotFound doesn't reveal whether the URL was revoked or its account was banned.
+var ErrCalendarFeedNotFound = NotFound(ReasonNotFound, "Calendar feed not found")
