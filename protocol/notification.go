@@ -27,7 +27,8 @@ const (
 	SpecialChannel = "channel"
 )
 
-// MaxNotifications is how many notifications of a user are stored. Newer ones replace the oldest.
+// MaxNotifications is how many notifications of a user are kept: first the unread mentions, direct messages and replies, and
+// then the others, each from the newest. An hourly job deletes the rest.
 const MaxNotifications = 500
 
 // Notification is a notification of a user.

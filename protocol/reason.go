@@ -198,6 +198,12 @@ var (
 	ReasonTooManyReactions     = defineReason("TOO_MANY_REACTIONS")
 )
 
+// Saved messages.
+var (
+	ReasonReminderTimeInvalid  = defineReason("REMINDER_TIME_INVALID")
+	ReasonTooManySavedMessages = defineReason("TOO_MANY_SAVED_MESSAGES")
+)
+
 // Named threads and forums.
 var (
 	ReasonNotForum     = defineReason("NOT_FORUM")

@@ -42,6 +42,9 @@ type Start struct {
 
 	Preferences     []CommunityPreferences `json:"preferences,omitempty"`
 	FollowedThreads []FollowedThread       `json:"followedThreads,omitempty"` // as in thread.followed
+
+	SavedMessages   []MessageID `json:"savedMessages,omitempty"`   // all of them
+	UnreadReminders []AnyID     `json:"unreadReminders,omitempty"` // as in reminder.list
 }
 
 // StartCommunity is a community of the user. Unread and Mentions are the sums for its channels that are not archived.
@@ -75,7 +78,7 @@ type StartGroup struct {
 type StartNotifications struct {
 	Unread   int                  `json:"unread"`
 	Settings NotificationSettings `json:"settings"`
-	// UnreadItems are the newest unread notifications, at most MaxNotifications. With newNotification and
+	// UnreadItems are the unread notifications that MaxNotifications keeps, the newest first. With newNotification and
 	// notificationRead, a client can keep all counts of mentions up to date without further requests.
 	UnreadItems []UnreadNotification `json:"unreadItems"`
 }

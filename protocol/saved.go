@@ -1,0 +1,73 @@
+package protocol
+
+// Limits of saved messages.
+const (
+	MaxSavedMessages = 1000 // of a user
+	SavedPageSize    = 50
+	MaxReminderDays  = 366 // how far ahead a reminder can be
+)
+
+// SavedMessage is an entry of a user's private list.
+type SavedMessage struct {
+	MessageID MessageID     `json:"messageId"`
+	SavedAt   Instant       `json:"savedAt"`
+	RemindAt  *Instant      `json:"remindAt"` // null: there is no reminder, or it has fired
+	Message   *SavedContent `json:"message"`  // null: it was deleted, or the user may no longer read it
+}
+
+// SavedContent is what lists show of a saved message, as it is now.
+type SavedContent struct {
+	CommunityID          *CommunityID `json:"communityId"`
+	ChannelID            *ChannelID   `json:"channelId"`
+	DirectMessageGroupID *GroupID     `json:"directMessageGroupId"`
+	ParentMessageID      *MessageID   `json:"parentMessageId"` // only for a reply in a thread
+	ChannelName          *string      `json:"channelName"`
+	ThreadName           *string      `json:"threadName"`
+	Author               *Author      `json:"author"` // with the nickname as displayName; null: the account was deleted
+	SentAt               Instant      `json:"sentAt"`
+	Spans                []Span       `json:"spans"`
+	AttachmentCount      int          `json:"attachmentCount"`
+}
+
+// Requests about the caller's saved messages. Saving and removing also dismiss the message's reminder from the inbox.
+type (
+	// ListSaved returns SavedPageSize messages, the last saved first.
+	ListSaved struct {
+		Offset int `query:"offset" json:"offset" rule:"queryOffset=0"`
+	}
+	// SaveMessage saves a message that the caller can read, and sets, replaces or cancels its reminder.
+	SaveMessage struct {
+		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
+		RemindAt  *Instant  `json:"remindAt" rule:"optional,isoDate"` // absent: no reminder
+	}
+	// RemoveSaved removes a message from the list, if it's there.
+	RemoveSaved struct {
+		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
+	}
+)
+
+// Operations on saved messages.
+var (
+	SavedList = Define[ListSaved, []SavedMessage](Operation{
+		Name: "saved.list", Method: "GET", Path: "/api/saved-messages", Home: KindEdge, PeopleOnly: true, Revision: 3,
+	})
+	SavedSet = Define[SaveMessage, SavedMessage](Operation{
+		Name: "saved.set", Method: "PUT", Path: "/api/saved-messages/{messageId}",
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 3,
+	})
+	SavedRemove = Define[RemoveSaved, None](Operation{
+		Name: "saved.remove", Method: "DELETE", Path: "/api/saved-messages/{messageId}", Status: 204,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 3,
+	})
+)
+
+// SavedMessageRemoved is the payload of savedMessageRemoved.
+type SavedMessageRemoved struct {
+	MessageID MessageID `json:"messageId"`
+}
+
+// Events for the user's own devices. Both imply that the inbox has no reminder of the message.
+var (
+	EventMessageSaved        = DefineEvent[SavedMessage]("messageSaved")
+	EventSavedMessageRemoved = DefineEvent[SavedMessageRemoved]("savedMessageRemoved")
+)
