@@ -74,6 +74,7 @@ func (db *DB) FirstScreen(
 	var communities []protocol.Community
 	var channels []protocol.StartChannel
 	var categories []startCategory
+	var events []startEvent
 	var groups []protocol.DirectGroup
 	var channelUnreads, groupUnreads []protocol.Unread
 	b := &pgx.Batch{}
@@ -82,6 +83,7 @@ func (db *DB) FirstScreen(
 	queueList(b, &communities, scanStruct[protocol.Community], selectCommunitiesOf, user)
 	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, shown, protocol.MaxStartChannels+1)
 	queueList(b, &categories, scanStruct[startCategory], selectStartCategories, user)
+	queueList(b, &events, scanStruct[startEvent], selectStartEvents, user, shown, protocol.MaxStartEvents)
 	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, unreadArgs(user, unstored, maxUnread)...)
 	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
 	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, unreadArgs(user, unstored, protocol.MaxOverviewUnread)...)
@@ -108,6 +110,7 @@ func (db *DB) FirstScreen(
 		return nil, err
 	}
 	fillCategories(s, categories)
+	fillEvents(s, events)
 	unread := make(map[protocol.GroupID]protocol.Unread, len(groupUnreads))
 	for _, u := range groupUnreads {
 		unread[*u.DirectMessageGroupID] = u

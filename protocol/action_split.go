@@ -34,6 +34,10 @@ var splits = slices.Concat(
 		{Action: ActionMoveParticipant, Parent: ActionMuteParticipant},
 	}),
 	generation([]Split{{Action: ActionReplyInThreads, Parent: ActionCreateMessage}}),
+	generation([]Split{
+		{Action: ActionCreateEvents, Parent: ActionUpdateChannel},
+		{Action: ActionManageEvents, Parent: ActionUpdateChannel},
+	}),
 )
 
 func generation(list []Split) []Split {

@@ -26,7 +26,7 @@ var (
 var ActionsNeedingFactor = EveryAction().Without(NewActionSet(
 	ActionReadCommunity, ActionReadChannel, ActionReadMessage, ActionReadMember, ActionReadRole, ActionReadAliasGroup,
 	ActionReadAliasGroupMember, ActionCreateMessage, ActionCreateReaction, ActionDeleteReaction, ActionPinMessage,
-	ActionUnpinMessage, ActionJoinChannel, ActionCaptureReplay, ActionCreateInvite,
+	ActionUnpinMessage, ActionJoinChannel, ActionCaptureReplay, ActionCreateInvite, ActionCreateEvents,
 ).WithSplits())
 
 // NeedsFactor reports whether the operation is a privilege that FactorPolicy protects.

@@ -18,6 +18,7 @@ const (
 	FileAttachment      = "MESSAGE_ATTACHMENT"
 	FileEmoji           = "CUSTOM_EMOJI"
 	FileSound           = "SOUNDBOARD_SOUND"
+	FileEventCover      = "EVENT_COVER"
 	FileClip            = "REPLAY_CLIP"
 	FileMessageAvatar   = "MESSAGE_AVATAR" // shown in place of the author's picture; belongs to a community
 	FilePreview         = "LINK_PREVIEW"   // the image of a link preview; belongs to a message, and has no uploader
@@ -56,7 +57,7 @@ type File struct {
 	UploadedByID *UserID      `json:"uploadedById"`
 	UploadedAt   Instant      `json:"uploadedAt"`
 	DeletedAt    *Instant     `json:"deletedAt"`
-	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR,LINK_PREVIEW,SOUNDBOARD_SOUND"`
+	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR,LINK_PREVIEW,SOUNDBOARD_SOUND,EVENT_COVER"`
 	UserID       *UserID      `json:"fileUserId"`      // the user whose avatar or banner it is
 	CommunityID  *CommunityID `json:"fileCommunityId"` // the community whose avatar or banner it is
 	MessageID    *MessageID   `json:"fileMessageId"`   // the message that shows it
@@ -76,7 +77,7 @@ const PreviewRevision = 2
 
 // UploadFile contains the form fields of an upload. The file itself is another part of the form.
 type UploadFile struct {
-	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND,nonempty"`
+	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND;EVENT_COVER,nonempty"`
 	ResourceID   string `json:"resourceId" rule:"optional,string"`  // the user, community, group or message that the file is for; empty: not known yet
 	Description  string `json:"description" rule:"optional,string"` // alt text
 

@@ -97,6 +97,7 @@ var (
 		FileUserAvatar:      {pictureTypes, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
 		FileUserBanner:      {pictureTypes, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
 		FileMessageAvatar:   {pictureTypes, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
+		FileEventCover:      {pictureTypes, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
 		FileCommunityAvatar: {pictureTypes, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
 		FileGroupAvatar:     {pictureTypes, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
 		FileCommunityBanner: {pictureTypes, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},

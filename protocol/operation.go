@@ -116,6 +116,8 @@ const (
 
 	RateVisitor     // public pages, feeds and sitemaps together
 	RateVisitorFile // the files of public pages
+
+	RateEventChange // changes of scheduled events, each of which all members receive
 )
 
 // EventGroup names a set of Socket.IO events that share a rate limit.

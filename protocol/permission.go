@@ -82,6 +82,8 @@ const (
 	ActionManageThreads
 	ActionMoveParticipant
 	ActionReplyInThreads
+	ActionCreateEvents
+	ActionManageEvents
 	actionEnd // not an action: one more than the last one
 )
 
@@ -160,6 +162,8 @@ var actionNames = [actionEnd]string{
 	ActionManageThreads:            "MANAGE_THREADS",
 	ActionMoveParticipant:          "MOVE_PARTICIPANT",
 	ActionReplyInThreads:           "REPLY_IN_THREADS",
+	ActionCreateEvents:             "CREATE_EVENTS",
+	ActionManageEvents:             "MANAGE_EVENTS",
 }
 
 // String returns the name that clients see, such as "READ_MESSAGE".

@@ -9,6 +9,8 @@ const (
 	MaxStartGroups = 100
 	// MaxStartCalls limits the running voice calls in Start.Calls.
 	MaxStartCalls = 50
+	// MaxStartEvents limits the scheduled events of all communities together. Start omits the latest ones.
+	MaxStartEvents = 500
 )
 
 // GetStart returns everything that a client needs for its first screen.
@@ -55,6 +57,8 @@ type StartCommunity struct {
 	Channels []StartChannel `json:"channels"` // null: omitted, see MaxStartChannels
 
 	Categories []Category `json:"categories"` // as in category.list; null: omitted with the channels
+
+	Events []EventSummary `json:"events,omitempty"` // the open ones, the earliest first
 }
 
 // StartChannel is a channel that the user may read.

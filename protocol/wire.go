@@ -13,6 +13,7 @@ var wireTypes = typesOf(map[string]any{
 	"accountChanged":      AccountChanged{},
 	"accountGone":         AccountDeleted{},
 	"admitMember":         AdmitMember{},
+	"advanceEvent":        AdvanceEvent{},
 	"advanceRead":         AdvanceReadPosition{},
 	"aliasGone":           AliasDeleted{},
 	"announceJoin":        AnnounceJoin{},

@@ -31,6 +31,7 @@ var ByClass = map[protocol.RateClass][]Limit{
 	protocol.RateBurst:        burstLimits,
 	protocol.RateExport:       {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
 	protocol.RateNickname:     {{"short", 3, time.Second}, {"medium", 10, time.Minute}, {"long", 30, time.Hour}},
+	protocol.RateEventChange:  {{"short", 20, time.Second}, {"medium", 40, time.Minute}, {"long", 300, time.Hour}},
 	protocol.RateGIFSearch:    {{"short", 5, time.Second}, {"medium", 60, time.Minute}, {"long", 600, time.Hour}},
 	protocol.RateDryRun:       {{"short", 3, time.Second}, {"medium", 20, time.Minute}, {"long", 200, time.Hour}},
 	protocol.RateInteraction:  {{"short", 5, time.Second}, {"medium", 25, 10 * time.Second}, {"long", 100, time.Minute}},
