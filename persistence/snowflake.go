@@ -20,7 +20,7 @@ const discordOrigin = protocol.DiscordOrigin
 // datedKinds are the kinds whose tables have the column created_at.
 var datedKinds = []discord.Kind{
 	discord.KindUser, discord.KindCommunity, discord.KindChannel, discord.KindCategory, discord.KindGroup, discord.KindRole,
-	discord.KindEmoji, discord.KindWebhook,
+	discord.KindEmoji, discord.KindWebhook, discord.KindEvent,
 }
 
 // forDatedKinds repeats an SQL fragment for each of datedKinds, with the kind in place of KIND.

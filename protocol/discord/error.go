@@ -56,6 +56,7 @@ var (
 	ErrUnknownBan         = NewError(http.StatusNotFound, 10026, "Unknown Ban")
 	ErrUnknownInteraction = NewError(http.StatusNotFound, 10062, "Unknown interaction")
 	ErrUnknownCommand     = NewError(http.StatusNotFound, 10063, "Unknown application command")
+	ErrUnknownEvent       = NewError(http.StatusNotFound, 10070, "Unknown Guild Scheduled Event")
 
 	ErrMissingAccess      = NewError(http.StatusForbidden, 50001, "Missing Access")
 	ErrForeignMessage     = NewError(http.StatusForbidden, 50005, "Cannot edit a message authored by another user")

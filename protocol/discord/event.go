@@ -30,6 +30,12 @@ const (
 	EventInviteCreate      = "INVITE_CREATE"
 	EventInviteDelete      = "INVITE_DELETE"
 
+	EventScheduledCreate     = "GUILD_SCHEDULED_EVENT_CREATE"
+	EventScheduledUpdate     = "GUILD_SCHEDULED_EVENT_UPDATE"
+	EventScheduledDelete     = "GUILD_SCHEDULED_EVENT_DELETE"
+	EventScheduledUserAdd    = "GUILD_SCHEDULED_EVENT_USER_ADD"
+	EventScheduledUserRemove = "GUILD_SCHEDULED_EVENT_USER_REMOVE"
+
 	EventChannelCreate     = "CHANNEL_CREATE"
 	EventChannelUpdate     = "CHANNEL_UPDATE"
 	EventChannelDelete     = "CHANNEL_DELETE"
@@ -63,6 +69,7 @@ var (
 	guildIntents      = EventIntents{InGuild: IntentGuilds}
 	memberIntents     = EventIntents{InGuild: IntentGuildMembers}
 	moderationIntents = EventIntents{InGuild: IntentGuildModeration}
+	scheduledIntents  = EventIntents{InGuild: IntentGuildScheduledEvents}
 	messageIntents    = EventIntents{IntentGuildMessages, IntentDirectMessages}
 	reactionIntents   = EventIntents{IntentGuildMessageReactions, IntentDirectMessageReactions}
 	pollIntents       = EventIntents{IntentGuildMessagePolls, IntentDirectMessagePolls}
@@ -81,6 +88,9 @@ var eventIntents = map[string]EventIntents{
 	EventMemberAdd: memberIntents, EventMemberUpdate: memberIntents, EventMemberRemove: memberIntents,
 	EventBanAdd: moderationIntents, EventBanRemove: moderationIntents, EventAuditEntryCreate: moderationIntents,
 	EventInviteCreate: {InGuild: IntentGuildInvites}, EventInviteDelete: {InGuild: IntentGuildInvites},
+
+	EventScheduledCreate: scheduledIntents, EventScheduledUpdate: scheduledIntents, EventScheduledDelete: scheduledIntents,
+	EventScheduledUserAdd: scheduledIntents, EventScheduledUserRemove: scheduledIntents,
 
 	EventMessageCreate: messageIntents, EventMessageUpdate: messageIntents, EventMessageDelete: messageIntents,
 	EventMessageDeleteBulk: messageIntents,

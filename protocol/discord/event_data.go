@@ -33,18 +33,18 @@ type GuildCreate struct {
 	Guild
 	// Unavailable is false for a guild that READY has announced, and absent for one that the bot has just joined.
 	// Libraries tell the two apart by that.
-	Unavailable      *bool            `json:"unavailable,omitempty"`
-	JoinedAt         Time             `json:"joined_at"`
-	Large            bool             `json:"large"` // Members lacks some even with the intent for presences
-	MemberCount      int              `json:"member_count"`
-	Members          List[Member]     `json:"members"`
-	Channels         List[Channel]    `json:"channels"`
-	Threads          List[Channel]    `json:"threads"`
-	Presences        List[Presence]   `json:"presences"`
-	VoiceStates      List[VoiceState] `json:"voice_states"`
-	StageInstances   Empty            `json:"stage_instances"`
-	ScheduledEvents  Empty            `json:"guild_scheduled_events"`
-	SoundboardSounds Empty            `json:"soundboard_sounds"`
+	Unavailable      *bool                `json:"unavailable,omitempty"`
+	JoinedAt         Time                 `json:"joined_at"`
+	Large            bool                 `json:"large"` // Members lacks some even with the intent for presences
+	MemberCount      int                  `json:"member_count"`
+	Members          List[Member]         `json:"members"`
+	Channels         List[Channel]        `json:"channels"`
+	Threads          List[Channel]        `json:"threads"`
+	Presences        List[Presence]       `json:"presences"`
+	VoiceStates      List[VoiceState]     `json:"voice_states"`
+	StageInstances   Empty                `json:"stage_instances"`
+	ScheduledEvents  List[ScheduledEvent] `json:"guild_scheduled_events"`
+	SoundboardSounds Empty                `json:"soundboard_sounds"`
 }
 
 // MembersChunk is the data of GUILD_MEMBERS_CHUNK.

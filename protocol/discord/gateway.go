@@ -58,6 +58,7 @@ const (
 	IntentDirectMessageReactions Intents = 1 << 13
 	IntentDirectMessageTyping    Intents = 1 << 14
 	IntentMessageContent         Intents = 1 << 15
+	IntentGuildScheduledEvents   Intents = 1 << 16
 	IntentGuildMessagePolls      Intents = 1 << 24
 	IntentDirectMessagePolls     Intents = 1 << 25
 )

@@ -48,6 +48,9 @@ const (
 	AuditBulkDelete    AuditAction = 73
 	AuditPin           AuditAction = 74
 	AuditUnpin         AuditAction = 75
+	AuditEventCreate   AuditAction = 100
+	AuditEventUpdate   AuditAction = 101
+	AuditEventDelete   AuditAction = 102
 
 	AuditOverwriteCreate AuditAction = 13
 	AuditOverwriteUpdate AuditAction = 14

@@ -41,12 +41,14 @@ const (
 	ManageWebhooks         Permissions = 1 << 29
 	ManageGuildExpressions Permissions = 1 << 30
 	UseApplicationCommands Permissions = 1 << 31
+	ManageEvents           Permissions = 1 << 33
 	ManageThreads          Permissions = 1 << 34
 	CreatePublicThreads    Permissions = 1 << 35
 	SendMessagesInThreads  Permissions = 1 << 38
 	ModerateMembers        Permissions = 1 << 40
 	UseSoundboard          Permissions = 1 << 42
 	CreateGuildExpressions Permissions = 1 << 43
+	CreateEvents           Permissions = 1 << 44
 	SendPolls              Permissions = 1 << 49
 	PinMessages            Permissions = 1 << 51
 
@@ -87,6 +89,8 @@ var equivalents = []equivalent{
 	{bit: ManageGuild, needs: set(protocol.ActionUpdateCommunity)},
 	{bit: ManageGuildExpressions, implied: CreateGuildExpressions, needs: set(protocol.ActionManageEmojis)},
 	{bit: CreateInstantInvite, needs: set(protocol.ActionCreateInvite)},
+	{bit: CreateEvents, needs: set(protocol.ActionCreateEvents)},
+	{bit: ManageEvents, needs: set(protocol.ActionManageEvents)},
 	{bit: ChangeNickname, needs: set(protocol.ActionChangeNickname)},
 	{bit: ManageNicknames, needs: set(protocol.ActionManageNicknames)},
 	{bit: KickMembers, needs: set(protocol.ActionKickUser)},

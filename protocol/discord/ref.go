@@ -17,6 +17,7 @@ const (
 	KindThread    Kind = "thread" // its UUID is that of its first message
 	KindWebhook   Kind = "webhook"
 	KindCommand   Kind = "command"
+	KindEvent     Kind = "scheduled_event"
 	KindOther     Kind = "other" // such as the tag of a forum; its rows are never deleted
 )
 
