@@ -170,6 +170,8 @@ var exportParts = []exportPart{
 			'directMessageGroupId', direct_message_group_id, 'authorId', author_id, 'read', read,
 			'dismissed', dismissed, 'createdAt', ` + iso("created_at") + `)
 		FROM notification WHERE user_id = $1 ORDER BY created_at, id`)},
+	{"savedMessages.jsonl", exportSaved},
+	{"reminders.jsonl", exportReminders},
 	{"linkEvents.jsonl", query(`
 		SELECT json_build_object('type', e.type, 'creatorId', e.creator_id, 'creatorUsername', u.username,
 			'fromCommandLine', e.from_command_line, 'network', e.network, 'createdAt', ` + iso("e.created_at") + `)

@@ -254,6 +254,16 @@ CREATE TABLE buried_thread (
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );
 
+-- 00155_scheduled_event.sql
+CREATE TABLE calendar_feed (
+    user_id uuid NOT NULL,
+    secret_hash bytea NOT NULL,
+    created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    PRIMARY KEY (user_id),
+    UNIQUE (secret_hash),
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+
 -- 00089_category.sql
 CREATE TABLE category (
     id uuid NOT NULL,
@@ -691,6 +701,33 @@ CREATE TABLE ended_name (
 );
 CREATE INDEX ended_name_user_idx ON ended_name USING btree (user_id);
 
+-- 00155_scheduled_event.sql
+CREATE TABLE event_interest (
+    event_id uuid NOT NULL,
+    user_id uuid NOT NULL,
+    created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    PRIMARY KEY (event_id, user_id),
+    FOREIGN KEY (event_id) REFERENCES scheduled_event(id) ON DELETE CASCADE,
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+CREATE INDEX event_interest_user_id_idx ON event_interest USING btree (user_id);
+
+-- 00156_reminder.sql
+CREATE TABLE event_reminder (
+    event_id uuid NOT NULL,
+    reminded_start timestamp(3) with time zone,
+    former_start timestamp(3) with time zone,
+    changed_at timestamp(3) with time zone,
+    paused_until timestamp(3) with time zone,
+    round_kind text,
+    round_start timestamp(3) with time zone,
+    round_due_at timestamp(3) with time zone,
+    round_after uuid,
+    PRIMARY KEY (event_id),
+    FOREIGN KEY (event_id) REFERENCES scheduled_event(id) ON DELETE CASCADE
+);
+CREATE INDEX event_reminder_pending_idx ON event_reminder USING btree (event_id) WHERE round_kind IS NOT NULL OR former_start IS NOT NULL;
+
 -- 00002_community.sql
 CREATE TABLE file (
     id uuid NOT NULL,
@@ -723,7 +760,7 @@ CREATE TABLE file (
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,
     CHECK (file_type = ANY (ARRAY['IMAGE'::text, 'VIDEO'::text, 'AUDIO'::text, 'DOCUMENT'::text, 'OTHER'::text])),
     CHECK (num_nonnulls(user_id, community_id, message_id) <= 1),
-    CHECK (resource_type = ANY (ARRAY['USER_AVATAR'::text, 'USER_BANNER'::text, 'COMMUNITY_BANNER'::text, 'COMMUNITY_AVATAR'::text, 'MESSAGE_ATTACHMENT'::text, 'CUSTOM_EMOJI'::text, 'REPLAY_CLIP'::text, 'GROUP_AVATAR'::text, 'MESSAGE_AVATAR'::text, 'LINK_PREVIEW'::text, 'SOUNDBOARD_SOUND'::text])) NOT VALID,
+    CHECK (resource_type = ANY (ARRAY['USER_AVATAR'::text, 'USER_BANNER'::text, 'COMMUNITY_BANNER'::text, 'COMMUNITY_AVATAR'::text, 'MESSAGE_ATTACHMENT'::text, 'CUSTOM_EMOJI'::text, 'REPLAY_CLIP'::text, 'GROUP_AVATAR'::text, 'MESSAGE_AVATAR'::text, 'LINK_PREVIEW'::text, 'SOUNDBOARD_SOUND'::text, 'EVENT_COVER'::text])) NOT VALID,
     CHECK (size >= 0),
     CHECK (storage_type = ANY (ARRAY['LOCAL'::text, 'S3'::text, 'AZURE_BLOB'::text, 'GCS'::text]))
 );
@@ -1109,6 +1146,7 @@ CREATE INDEX membership_all_users_idx ON membership USING btree (community_id, u
 CREATE INDEX membership_community_id_idx ON membership USING btree (community_id, joined_at, id);
 CREATE INDEX membership_community_id_user_id_idx ON membership USING btree (community_id, user_id);
 CREATE INDEX membership_nickname_prefix_idx ON membership USING btree (community_id, folded_nickname COLLATE "C") INCLUDE (user_id, id) WHERE nickname IS NOT NULL;
+CREATE TRIGGER event_interest_member_left AFTER DELETE ON membership FOR EACH ROW EXECUTE FUNCTION event_interest_member_left();
 CREATE TRIGGER membership_pending BEFORE INSERT ON membership FOR EACH ROW WHEN (new.pending IS NULL) EXECUTE FUNCTION membership_pending();
 CREATE TRIGGER name_changed AFTER UPDATE OF nickname ON membership FOR EACH ROW WHEN (old.nickname IS DISTINCT FROM new.nickname AND current_setting('rookery.own_nickname'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION record_ended_name();
 CREATE TRIGGER name_left AFTER DELETE ON membership FOR EACH ROW EXECUTE FUNCTION record_ended_name();
@@ -1601,6 +1639,20 @@ CREATE INDEX refresh_token_expires_at_idx ON refresh_token USING btree (expires_
 CREATE INDEX refresh_token_family_id_idx ON refresh_token USING btree (family_id);
 CREATE INDEX refresh_token_user_id_last_used_at_idx ON refresh_token USING btree (user_id, last_used_at);
 
+-- 00156_reminder.sql
+CREATE TABLE reminder (
+    user_id uuid NOT NULL,
+    subject_id uuid NOT NULL,
+    kind text NOT NULL,
+    starts_at timestamp(3) with time zone,
+    fired_at timestamp(3) with time zone NOT NULL,
+    read boolean NOT NULL DEFAULT false,
+    PRIMARY KEY (user_id, subject_id),
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,
+    CHECK (kind = ANY (ARRAY['message'::text, 'eventSoon'::text, 'eventMoved'::text, 'eventCanceled'::text]))
+);
+CREATE INDEX reminder_fired_idx ON reminder USING btree (fired_at);
+
 -- 00039_removed_thread.sql
 CREATE TABLE removed_thread (
     message_id uuid NOT NULL,
@@ -1766,6 +1818,53 @@ CREATE UNIQUE INDEX role_assignment_user_id_role_id_key ON role_assignment USING
 CREATE TRIGGER end_ownership AFTER DELETE ON role_assignment REFERENCING OLD TABLE AS lost FOR EACH STATEMENT EXECUTE FUNCTION end_ownership();
 CREATE TRIGGER notification_review AFTER DELETE ON role_assignment REFERENCING OLD TABLE AS lost FOR EACH STATEMENT EXECUTE FUNCTION notification_review_members();
 CREATE TRIGGER notification_review_assigned AFTER INSERT ON role_assignment REFERENCING NEW TABLE AS assigned FOR EACH STATEMENT EXECUTE FUNCTION notification_review_assigned();
+
+-- 00156_reminder.sql
+CREATE TABLE saved_message (
+    user_id uuid NOT NULL,
+    message_id uuid NOT NULL,
+    saved_at timestamp(3) with time zone NOT NULL,
+    remind_at timestamp(3) with time zone,
+    PRIMARY KEY (user_id, message_id),
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+CREATE INDEX saved_message_due_idx ON saved_message USING btree (remind_at) WHERE remind_at IS NOT NULL;
+
+-- 00155_scheduled_event.sql
+CREATE TABLE scheduled_event (
+    id uuid NOT NULL,
+    community_id uuid NOT NULL,
+    channel_id uuid,
+    location text NOT NULL DEFAULT ''::text,
+    creator_id uuid,
+    name text NOT NULL,
+    description text NOT NULL DEFAULT ''::text,
+    cover_id uuid,
+    schedule jsonb NOT NULL,
+    status text NOT NULL DEFAULT 'scheduled'::text,
+    original_start timestamp(3) with time zone NOT NULL,
+    starts_at timestamp(3) with time zone NOT NULL,
+    ends_at timestamp(3) with time zone,
+    exceptions jsonb,
+    sequence integer NOT NULL DEFAULT 0,
+    nonce text,
+    created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    updated_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    rescheduled_at timestamp(3) with time zone,
+    call_seen_at timestamp(3) with time zone,
+    PRIMARY KEY (id),
+    FOREIGN KEY (channel_id) REFERENCES channel(id) ON DELETE CASCADE,
+    FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
+    FOREIGN KEY (cover_id) REFERENCES file(id) ON DELETE SET NULL,
+    FOREIGN KEY (creator_id) REFERENCES app_user(id) ON DELETE SET NULL,
+    CHECK (status = ANY (ARRAY['scheduled'::text, 'active'::text, 'completed'::text, 'canceled'::text]))
+);
+CREATE INDEX scheduled_event_channel_id_idx ON scheduled_event USING btree (channel_id) WHERE channel_id IS NOT NULL;
+CREATE INDEX scheduled_event_community_id_idx ON scheduled_event USING btree (community_id);
+CREATE INDEX scheduled_event_cover_id_idx ON scheduled_event USING btree (cover_id) WHERE cover_id IS NOT NULL;
+CREATE INDEX scheduled_event_creator_id_idx ON scheduled_event USING btree (creator_id) WHERE creator_id IS NOT NULL;
+CREATE INDEX scheduled_event_starts_at_idx ON scheduled_event USING btree (starts_at) WHERE status = ANY (ARRAY['scheduled'::text, 'active'::text]);
+CREATE TRIGGER record_event_change AFTER UPDATE OF rescheduled_at ON scheduled_event FOR EACH ROW WHEN (old.rescheduled_at IS DISTINCT FROM new.rescheduled_at) EXECUTE FUNCTION record_event_change();
 
 CREATE TABLE schema_migration (
     id integer NOT NULL GENERATED BY DEFAULT AS IDENTITY,
@@ -2292,6 +2391,17 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+-- 00155_scheduled_event.sql
+CREATE FUNCTION event_interest_member_left()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM event_interest i USING scheduled_event e
+    WHERE i.user_id = OLD.user_id AND e.id = i.event_id AND e.community_id = OLD.community_id;
+    RETURN NULL;
+END $function$;
+
 -- 00021_file.sql
 CREATE FUNCTION file_count()
  RETURNS trigger
@@ -2619,6 +2729,17 @@ BEGIN
     SELECT c.id, u.id, clock_timestamp() FROM community c, app_user u
     WHERE c.id = OLD.community_id AND c.deleted_at IS NULL AND u.id = OLD.user_id AND u.leaving_at IS NULL AND NOT u.placeholder
     ON CONFLICT (community_id, user_id) DO UPDATE SET ended_at = excluded.ended_at;
+    RETURN NULL;
+END $function$;
+
+-- 00156_reminder.sql
+CREATE FUNCTION record_event_change()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    INSERT INTO event_reminder AS p (event_id, former_start, changed_at) VALUES (OLD.id, OLD.starts_at, now())
+    ON CONFLICT (event_id) DO UPDATE SET former_start = coalesce(p.former_start, OLD.starts_at), changed_at = now();
     RETURN NULL;
 END $function$;
 

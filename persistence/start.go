@@ -56,7 +56,8 @@ var (
 	selectOwnState = query(`
 		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending
 			AND ` + isLiveCommunity("community_id") + `),
-			(` + selectPreferences + `), (` + selectFollowedThreads + `)
+			(` + selectPreferences + `), (` + selectFollowedThreads + `),
+			ARRAY (SELECT message_id FROM saved_message WHERE user_id = $1), ARRAY (` + selectUnreadReminders + `)
 		FROM app_user WHERE id = $1`)
 )
 
@@ -93,9 +94,9 @@ func (db *DB) FirstScreen(
 	queueRowOrZero(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)
 	queueList(b, &s.Notifications.UnreadItems, scanStruct[protocol.UnreadNotification], selectUnreadNotifications, user, protocol.MaxNotifications)
 	queueRowOrZero(b, &s.FriendRequests, countFriendRequests, user, protocol.MaxFriends)
-	b.Queue(selectOwnState, user).QueryRow(func(row pgx.Row) error {
+	b.Queue(selectOwnState, user, protocol.MaxListedReminders).QueryRow(func(row pgx.Row) error {
 		var followed []followedThread
-		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed)
+		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed, &s.SavedMessages, &s.UnreadReminders)
 		s.FollowedThreads = withTitles(followed)
 		return replaceNoRows(err, nil)
 	})

@@ -1,9 +1,7 @@
 package service
 
 import (
-	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/service/job"
-	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -20,20 +18,8 @@ func (s *Service) readOriginal(c command[protocol.ForwardMessage]) (err error) {
 	if c.Invalid != nil {
 		return nil // the actor refuses it
 	}
-	id := c.Req.MessageID
-	get := protocol.Input{Path: map[string]string{"id": id.String()}}
-	c.Req.Original, err = cluster.ReplyAs[protocol.Message](s.dispatcher.Do(c, &protocol.MessageGet.Operation, c.Caller, get))
-	if err != nil || !dispatch.MayBeUnstored(id) {
-		return err
-	}
 	// If the forward were stored before its original, Postgres would take the original for deleted.
-	dispatch.RetryWhileUnstored(c, s.storeTimeout, func() (done bool) {
-		_, err = s.cfg.DB.PlaceOfMessage(c, id)
-		return !protocol.HasCode(err, protocol.CodeNotFound)
-	})
-	if protocol.HasCode(err, protocol.CodeNotFound) {
-		return protocol.ErrUnavailable
-	}
+	c.Req.Original, err = s.readStoredMessage(c, c.Caller, c.Req.MessageID)
 	return err
 }
 

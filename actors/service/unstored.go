@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -57,4 +58,21 @@ func (s *Service) awaitUnstored(ctx context.Context, caller protocol.Caller, als
 	}
 	asks.Wait()
 	return waited
+}
+
+// readStoredMessage reads a message with the caller's permissions, and waits until it is stored.
+func (s *Service) readStoredMessage(ctx context.Context, caller protocol.Caller, id protocol.MessageID) (*protocol.Message, error) {
+	get := protocol.Input{Path: map[string]string{"id": id.String()}}
+	message, err := cluster.ReplyAs[protocol.Message](s.dispatcher.Do(ctx, &protocol.MessageGet.Operation, caller, get))
+	if err != nil || !dispatch.MayBeUnstored(id) {
+		return message, err
+	}
+	dispatch.RetryWhileUnstored(ctx, s.storeTimeout, func() (done bool) {
+		_, err = s.cfg.DB.PlaceOfMessage(ctx, id)
+		return !protocol.HasCode(err, protocol.CodeNotFound)
+	})
+	if protocol.HasCode(err, protocol.CodeNotFound) {
+		return nil, protocol.ErrUnavailable
+	}
+	return message, err
 }

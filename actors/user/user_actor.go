@@ -78,6 +78,12 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.On(k, protocol.CommunityMute, (*State).muteCommunity, turn.Structural)
 	turn.On(k, protocol.CommunityUnmute, (*State).unmuteCommunity, turn.Structural)
 
+	turn.On(k, protocol.SavedSet, (*State).saveMessage, turn.Structural)
+	turn.On(k, protocol.SavedRemove, (*State).removeSaved, turn.Structural)
+	turn.On(k, protocol.ReminderRead, (*State).markReminderRead, turn.Structural)
+	turn.On(k, protocol.ReminderReadAll, (*State).markAllRemindersRead, turn.Structural)
+	turn.On(k, protocol.ReminderDismiss, (*State).dismissReminder, turn.Structural)
+
 	turn.OnMessage(k, (*State).raiseTopicsVersion)
 	turn.OnMessage(k, (*State).joinCommunity)
 	turn.OnMessage(k, (*State).leaveCommunity)

@@ -201,6 +201,8 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 		Deliver:    s.push.Deliver, // for the jobs that send web pushes
 		Thumbnails: s.thumbnails(), // for the jobs that make thumbnails of videos
 		SendEmail:  s.mailer.Send,
+
+		DeliverReminders: s.push.DeliverReminders,
 	})
 	if err != nil {
 		return err

@@ -73,9 +73,9 @@ func sweepPushes(db *persistence.DB) StepFunc {
 		tag, err := db.Pool().Exec(ctx, `
 			DELETE FROM `+schema+`.river_job WHERE id IN (
 				SELECT id FROM `+schema+`.river_job
-				WHERE queue = $1 AND state IN ('completed', 'cancelled', 'discarded')
+				WHERE queue = ANY ($1) AND state IN ('completed', 'cancelled', 'discarded')
 					AND finalized_at < now() - interval '10 minutes'
-				LIMIT $2)`, pushQueue, jobsPerStep)
+				LIMIT $2)`, []string{pushQueue, reminderQueue}, jobsPerStep)
 		if err != nil {
 			return false, fmt.Errorf("sweep pushes: %w", err)
 		}

@@ -47,6 +47,9 @@ type Config struct {
 	// Deliver sends a push. Nil: this node sends no pushes.
 	Deliver func(ctx context.Context, p persistence.Push) error
 
+	// DeliverReminders is required if a task calls EnqueueReminderPushes.
+	DeliverReminders DeliverReminders
+
 	// SendEmail makes one attempt at a queued email. Runner.SetEmailEnabled needs it.
 	SendEmail func(ctx context.Context, email protocol.AnyID) error
 }
@@ -87,6 +90,10 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	if cfg.Deliver != nil {
 		river.AddWorker(riverCfg.Workers, &pushWorker{deliver: cfg.Deliver})
 		riverCfg.Queues[pushQueue] = river.QueueConfig{MaxWorkers: pushWorkers}
+	}
+	if cfg.DeliverReminders != nil {
+		river.AddWorker(riverCfg.Workers, &reminderWorker{deliver: cfg.DeliverReminders})
+		riverCfg.Queues[reminderQueue] = river.QueueConfig{MaxWorkers: reminderWorkers}
 	}
 	if cfg.SendEmail != nil {
 		river.AddWorker(riverCfg.Workers, &emailWorker{send: cfg.SendEmail})

@@ -77,6 +77,7 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 		{"report.expire", "5 * * * *", UnlessPaused(db, db.ExpireReports)},
 		{"newcomer.sweep", "20 3 * * *", db.SweepNewcomers},
 		{"interaction.sweep", "*/5 * * * *", db.SweepInteractions},
+		{"reminder.expire", "36 * * * *", UnlessPaused(db, db.SweepReminders)},
 		{"notification.expire", "35 * * * *", UnlessPaused(db, db.SweepOldNotifications)},
 		{"notification.sweep", "45 * * * *", Walk(db.SweepExcessNotifications)}, // all but each user's newest notifications
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                         // push jobs that have ended

@@ -37,6 +37,7 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 		{Name: "poll.expire", Schedule: everyMinute, Do: w.expirePolls},
 		{Name: "report.escalate", Schedule: "*/5 * * * *", Do: jobs.Walk(w.escalateReports)},
 		{Name: "ban.cleanup", Schedule: everyMinute, Do: bans.Continue},
+		{Name: "reminder.fire", Schedule: everyMinute, Do: w.fireReminders},
 		{Name: "thread.clear", Schedule: everyMinute, Do: threads.Continue},
 		{Name: "forward.clear", Schedule: everyMinute, Do: forwards.Continue},
 	}

@@ -30,7 +30,7 @@
 //     that it gives up: a user who was active for an hour must not then be notified of everything written in that hour.
 //   - Deliver does not keep checking for thread replies. Reading a reply does not mark its notification as read, so the
 //     user would be notified of replies that they have already seen.
-//   - Only mentions, direct messages, calls and raids have high urgency, which wakes a sleeping phone and costs battery.
+//   - Only mentions, direct messages, calls, reminders and raids have high urgency, which wakes a sleeping phone and costs battery.
 //   - SherClockHolmes/webpush-go does the cryptography. It is small, widely used, and accepts our HTTP client.
 //   - A job has only the ids of the notification and the subscription. Deliver reads the text just before sending. So
 //     it never sends a deleted message, or a message that the user may no longer read.

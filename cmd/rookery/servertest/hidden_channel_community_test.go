@@ -245,6 +245,7 @@ func (c *watchedCommunity) reply(api load.API, ch *watchedChannel, text string) 
 func (c *watchedCommunity) leaveTraces(m *watchedMember) {
 	for _, ch := range c.textChannels() {
 		c.call(m.api(), "POST", "/api/messages", load.MessageBody(ch.id, fmt.Sprint(m.name, " wrote ", ch.secret())), nil)
+		c.call(m.api(), "PUT", "/api/saved-messages/"+ch.message, map[string]any{}, nil)
 		var link protocol.SignedURL
 		c.call(m.api(), "GET", "/api/file/"+ch.file+"/signed-url", nil, &link)
 		ch.links[m] = link.URL

@@ -46,8 +46,8 @@ type pushBrowser struct {
 // ServeHTTP receives a push, which must be signed by the instance and encrypted for the browser.
 func (b *pushBrowser) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
-	if err != nil || r.Method != http.MethodPost || r.Header.Get("Content-Encoding") != "aes128gcm" || r.Header.Get("TTL") != "86400" {
-		b.t.Errorf("push request: %s %v, %v, want a POST with the encoding aes128gcm and the TTL 86400", r.Method, r.Header, err)
+	if err != nil || r.Method != http.MethodPost || r.Header.Get("Content-Encoding") != "aes128gcm" {
+		b.t.Errorf("push request: %s %v, %v, want a POST with the encoding aes128gcm", r.Method, r.Header, err)
 	}
 	if err := b.verifySignature(r); err != nil {
 		b.t.Errorf("the VAPID signature is not valid: %v", err)
@@ -60,6 +60,9 @@ func (b *pushBrowser) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		b.t.Errorf("decrypt a push: %v", err)
 		return
+	}
+	if data, _ := p["data"].(map[string]any); data["eventId"] == nil && r.Header.Get("TTL") != "86400" { // an event's ends at its start
+		b.t.Errorf("the TTL is %s, want 86400", r.Header.Get("TTL"))
 	}
 	p["urgency"] = r.Header.Get("Urgency")
 	b.mu.Lock()

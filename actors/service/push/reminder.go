@@ -1,0 +1,85 @@
+package push
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	webpush "github.com/SherClockHolmes/webpush-go"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
+)
+
+// DeliverReminders sends a batch of pushes, and returns those that should be tried again. Active users get them too:
+// they have asked for the reminder, and checking would load the actor of every member who is interested in an event.
+func (s *Sender) DeliverReminders(ctx context.Context, pushes []persistence.ReminderPush) (failed []persistence.ReminderPush, err error) {
+	deliveries, err := s.cfg.DB.ReminderDeliveries(ctx, pushes, protocol.InstantOf(time.Now()))
+	if err != nil {
+		return nil, err
+	}
+	byUser := map[protocol.UserID][]persistence.ReminderDelivery{} // sent one by one, to stay within maxConcurrentPerUser
+	for _, d := range deliveries {
+		byUser[d.Subscription.UserID] = append(byUser[d.Subscription.UserID], d)
+	}
+	var mu sync.Mutex
+	var sends errgroup.Group
+	sends.SetLimit(maxSendsPerCall)
+	for _, own := range byUser {
+		sends.Go(func() (lastErr error) {
+			for _, d := range own {
+				if err := s.remind(ctx, &d); err != nil {
+					lastErr = err
+					mu.Lock()
+					failed = append(failed, persistence.ReminderPush{Reminder: d.ID, FiredAt: d.FiredAt, Subscription: d.Subscription.ID})
+					mu.Unlock()
+				}
+			}
+			return lastErr
+		})
+	}
+	if err := sends.Wait(); err != nil {
+		s.cfg.Log.Info("some push notifications about reminders have failed", "count", len(failed), "error", err)
+	}
+	return failed, nil
+}
+
+func (s *Sender) remind(ctx context.Context, d *persistence.ReminderDelivery) error {
+	defer panics.Log(s.cfg.Log, "send the push for a reminder")
+	if doNotDisturb(&d.Recipient, time.Now()) {
+		return nil
+	}
+	release, err := s.limits.start(d.Subscription.UserID, d.Subscription.ID)
+	if err != nil {
+		return err
+	}
+	defer release()
+	_, err = s.send(ctx, &d.Subscription, reminderPayload(d.Reminder))
+	return err
+}
+
+var bodyByReminderKind = map[string]string{
+	protocol.ReminderEventSoon: "Starting soon", protocol.ReminderEventMoved: "Rescheduled", protocol.ReminderEventCanceled: "Canceled",
+}
+
+func reminderPayload(r protocol.Reminder) payload {
+	data := map[string]any{"type": "REMINDER", "kind": r.Kind}
+	p := payload{Tag: fmt.Sprintf("reminder-%s-%d", r.ID, r.FiredAt), Data: data, urgency: webpush.UrgencyHigh}
+	if e := r.Event; e != nil {
+		data["communityId"], data["channelId"] = e.CommunityID, e.ChannelID
+		data["eventId"], data["startsAt"] = r.ID, e.StartsAt
+		p.Title, p.Body = protocol.Shorten(e.Name, maxText), bodyByReminderKind[r.Kind]
+		p.ttl = min(e.StartsAt.Time().Sub(r.FiredAt.Time()), defaultTTL)
+		return p
+	}
+	m := r.Message
+	data["communityId"], data["channelId"] = m.CommunityID, m.ChannelID
+	data["messageId"], data["directMessageGroupId"] = r.ID, m.DirectMessageGroupID
+	author := protocol.ValueOr(m.Author, protocol.Author{})
+	p.Title, p.Body = "Reminder", nameOf(author.Username, author.DisplayName)+": "+cmp.Or(textOf(m.Spans), "Saved message")
+	return p
+}

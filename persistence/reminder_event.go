@@ -1,0 +1,135 @@
+package persistence
+
+import (
+	"context"
+	"slices"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// In milliseconds.
+const (
+	eventReminderLead = 15 * 60 * 1000 // before the start
+	eventChangePause  = 5 * 60 * 1000  // after a change was announced, further ones are collected this long
+)
+
+// startsSoon is an SQL condition: the event e starts between $1, which is now, and $2.
+const startsSoon = isOpenEvent + ` AND e.starts_at > $1 AND e.starts_at <= $2`
+
+var (
+	// dueEvents are the events e that have a round to begin or continue. The table event_reminder explains rounds.
+	dueEvents = `
+		FROM scheduled_event e LEFT JOIN event_reminder p ON p.event_id = e.id
+		WHERE CASE
+			WHEN p.round_kind IS NOT NULL THEN true
+			WHEN p.former_start IS NOT NULL THEN e.status = 'canceled' OR p.paused_until IS NULL OR p.paused_until <= $1
+			ELSE ` + startsSoon + ` AND p.reminded_start IS DISTINCT FROM e.starts_at
+				AND ` + RowExists(`FROM event_interest WHERE event_id = e.id`) + ` END`
+
+	lockDueEvent = query(`
+		SELECT e.id ` + dueEvents + ` AND e.id = ANY (ARRAY (
+			SELECT event_id FROM event_reminder WHERE round_kind IS NOT NULL OR former_start IS NOT NULL
+			UNION ALL SELECT e.id FROM scheduled_event e WHERE ` + startsSoon + `))
+		ORDER BY e.starts_at, e.id LIMIT 1 FOR NO KEY UPDATE OF e`)
+
+	// selectDueEvent checks again, because another node may have made progress while lockDueEvent waited.
+	selectDueEvent = query(`
+		SELECT e.id, e.status, e.starts_at, e.exceptions, p.reminded_start, p.former_start, p.changed_at, p.paused_until,
+			coalesce(p.round_kind, ''), p.round_start, p.round_due_at, p.round_after,
+			ARRAY (
+				SELECT user_id FROM event_interest
+				WHERE event_id = e.id AND user_id > coalesce(p.round_after, '00000000-0000-0000-0000-000000000000') ORDER BY user_id LIMIT $4)
+		` + dueEvents + ` AND e.id = $3`)
+
+	fireEventReminders = query(`
+		WITH due AS (
+			SELECT batch.user_id, e.id AS subject_id, $4::text AS kind, $5::timestamptz AS starts_at, $6::timestamptz AS due_at
+			FROM scheduled_event e, unnest($3::uuid[]) AS batch (user_id) WHERE e.id = $2 AND ` + seesEvent("batch.user_id") + `
+		), ` + insertReminders)
+
+	upsertEventReminder = query(`
+		INSERT INTO event_reminder (event_id, reminded_start, former_start, paused_until, round_kind, round_start, round_due_at, round_after)
+		VALUES ($1, $2, $3, $4, nullif($5, ''), $6, $7, $8)
+		ON CONFLICT (event_id) DO UPDATE SET reminded_start = $2, former_start = $3, paused_until = $4,
+			round_kind = excluded.round_kind, round_start = $6, round_due_at = $7, round_after = $8`)
+)
+
+// dueEvent is an event with its row of event_reminder, in which zero means null.
+type dueEvent struct {
+	ID         protocol.AnyID
+	Status     string
+	StartsAt   protocol.Instant
+	Exceptions []protocol.Occurrence
+
+	RemindedStart, FormerStart, ChangedAt, PausedUntil protocol.Instant
+
+	Round reminderRound
+	Batch []protocol.UserID // the next interested users
+}
+
+type reminderRound struct {
+	Kind         string
+	Start, DueAt protocol.Instant
+	After        protocol.UserID
+}
+
+// beginRound decides what the interested members are told. That is nothing if the changes have undone each other.
+func (e *dueEvent) beginRound(now protocol.Instant) {
+	former, dueAt := e.FormerStart, max(e.ChangedAt, e.PausedUntil)
+	e.FormerStart = 0
+	cancelsFormer := func(o protocol.Occurrence) bool { return o.IsCanceled && o.StartsAt == former }
+	switch {
+	case former == 0:
+		e.Round = reminderRound{Kind: protocol.ReminderEventSoon, Start: e.StartsAt, DueAt: now}
+		e.RemindedStart = e.StartsAt
+	case e.Status == protocol.StatusCanceled || slices.ContainsFunc(e.Exceptions, cancelsFormer):
+		e.Round = reminderRound{Kind: protocol.ReminderEventCanceled, Start: former, DueAt: dueAt}
+		e.PausedUntil = now + eventChangePause
+	case e.StartsAt != former:
+		e.Round = reminderRound{Kind: protocol.ReminderEventMoved, Start: e.StartsAt, DueAt: dueAt}
+		e.PausedUntil, e.RemindedStart = now+eventChangePause, 0
+		if e.StartsAt <= now+eventReminderLead { // this round is also the reminder of the new start
+			e.RemindedStart, e.Round.DueAt = e.StartsAt, now
+		}
+	}
+}
+
+// FireEventReminders tells a batch of the members who are interested in one event that it starts soon, was moved or was canceled.
+func (db *DB) FireEventReminders(
+	ctx context.Context, now protocol.Instant, enqueue EnqueueReminderPushes,
+) (fired []FiredReminder, more bool, err error) {
+	err = db.InTx(ctx, func(tx pgx.Tx) error {
+		id, err := firstRowOrNil(ctx, tx, pgx.RowTo[protocol.AnyID], lockDueEvent, now, now+eventReminderLead)
+		if more = id != nil; !more {
+			return err
+		}
+		e, err := firstRowOrNil(ctx, tx, scanStruct[dueEvent], selectDueEvent, now, now+eventReminderLead, id, reminderBatch)
+		if e != nil {
+			fired, err = e.fireBatch(ctx, tx, now, enqueue)
+		}
+		return err
+	})
+	return fired, more, TranslateError(err, "fire reminders of an event")
+}
+
+func (e *dueEvent) fireBatch(
+	ctx context.Context, tx pgx.Tx, now protocol.Instant, enqueue EnqueueReminderPushes,
+) (fired []FiredReminder, err error) {
+	if e.Round.Kind == "" {
+		e.beginRound(now)
+	}
+	var next reminderRound
+	if r := e.Round; r.Start > now { // a round about a past date is dropped
+		if fired, err = fireReminders(ctx, tx, enqueue, fireEventReminders, now, e.ID, e.Batch, r.Kind, r.Start, r.DueAt); err != nil {
+			return nil, err
+		}
+		if len(e.Batch) == reminderBatch {
+			next = reminderRound{r.Kind, r.Start, r.DueAt, e.Batch[reminderBatch-1]}
+		}
+	}
+	_, err = tx.Exec(ctx, upsertEventReminder, e.ID, e.RemindedStart, e.FormerStart, e.PausedUntil,
+		next.Kind, next.Start, next.DueAt, next.After)
+	return fired, err
+}
