@@ -32,6 +32,7 @@ var layers = []string{
 	"command",    // the commands, components and modals of bots
 	"call",       // calls, replays and clips
 	"people",     // members, profiles, friends and groups
+	"event",      // scheduled events and the calendar feed
 	"notice",     // notifications
 	"find",       // search and the quick switcher
 	"offline",    // the offline copy, and what other apps share

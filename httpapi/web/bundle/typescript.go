@@ -186,6 +186,8 @@ func (w *typeWriter) fieldReference(name string, t reflect.Type, isRequest bool)
 		return w.reference(reflect.TypeFor[[]protocol.Span](), inReply)
 	case t == rawJSONType && (name == "message" || name == "reply"): // a Message that was encoded earlier
 		return w.reference(reflect.TypeFor[protocol.Message](), inReply)
+	case t == reflect.TypeFor[protocol.Schedule](): // like a Span, it has no validation rules
+		return w.reference(t, inReply)
 	case name == "actions": // the Go type of some of these fields is []string
 		return w.reference(actionsType, isRequest)
 	}

@@ -2,6 +2,7 @@ import { useComputed } from "@preact/signals";
 import { CircleCheck, Pin } from "lucide";
 import { Attachments } from "../attachment/attachments";
 import { CallLine } from "../call/message";
+import { EventLinks } from "../event/links";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
@@ -134,6 +135,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
           {follows && message.pinned && <Pinned />}
         </div>
         {message.extra && !message.extra.announces && <Extra message={message} />}
+        <EventLinks message={message} />
         <Attachments files={ownAttachments(message)} />
         {(rowsBelow > 0 || isPrivate(message)) && (
           <div class={css.components} style={{ "--rows": rowsBelow }}>

@@ -36,7 +36,7 @@ export function openSwitcher() {
   open.value = { Dialog: Palette, key: Symbol() };
 }
 
-const inConversation = () => route.peek().at === "group" || route.peek().at === "community";
+const inConversation = () => route.peek().at === "group" || "channelId" in route.peek();
 
 addShortcut("Ctrl+K", () => text.find.jump, openSwitcher, Search);
 const searchField = () => document.querySelector<HTMLInputElement>("aside search input");

@@ -1,7 +1,7 @@
 import { permissionNameOf } from "../role/permissions";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
-import { bytes, moment, number } from "../text/format";
+import { bytes, moment, number, weekdayName } from "../text/format";
 import type { AuditChange, AuditEntry } from "../wire/types";
 import * as css from "./audit.module.css";
 
@@ -85,6 +85,8 @@ function describe(field: string, value: unknown, nameOf: NameOf): string {
 
 function describeNumber(field: string, value: number): string {
   if (field === "port") return `${value}`;
+  if (field === "repeatWeekdays") return weekdayName(value);
+  if (field === "repeatWeek" && value < 0) return text.audit.lastWeek;
   if (field.endsWith("Bytes")) return bytes(value);
   if (field.endsWith("Seconds")) return formatDuration(value);
   if (field.endsWith("Hours")) return formatDuration(value * 3600);
@@ -95,9 +97,11 @@ function describeNumber(field: string, value: number): string {
 const fieldsWithConstants = new Set([
   "channelType",
   "defaultSort",
+  "eventStatus",
   "kind",
   "pageLanguage",
   "registrationMode",
+  "repeat",
   "status",
 ]);
 const fieldsWithIds = /^(category|channel|joinChannel|communities|createdBy|members|roles|roleOrder|userId|\w+Ids)$/;
@@ -105,7 +109,7 @@ const fieldsWithIds = /^(category|channel|joinChannel|communities|createdBy|memb
 function describeText(field: string, value: string, nameOf: NameOf): string {
   if (fieldsWithConstants.has(field)) return labelIn(text.audit.values, value) ?? value;
   if (field.endsWith("File")) return text.audit.image;
-  if (/(At|Since|Until)$/.test(field) && Date.parse(value)) return moment(value);
+  if (/(At|Dates|Since|Until)$/.test(field) && Date.parse(value)) return moment(value);
   if (fieldsWithIds.test(field)) return value === zeroId ? text.audit.hidden : nameOf(value) || text.audit.deleted;
   if (field === "allowed" || field === "denied") return labelIn(text.override.actions, value) ?? permissionName(value);
   return field === "permissions" ? permissionName(value) : value;

@@ -14,6 +14,7 @@ interface Props {
   note: ComponentChildren;
   /** The text of the button. It names the action, such as "Delete". */
   button: string;
+  cancelLabel?: string;
   action: () => Promise<unknown>;
   /** A text that the user must type before the button works. Use it for actions that can't be undone. */
   typed?: string;
@@ -23,7 +24,7 @@ interface Props {
 /** Asks the user to confirm an action. */
 export const openConfirm = (props: Omit<Props, "onClose">) => openDialog(Confirm, props);
 
-function Confirm({ title, note, button, action, typed, onClose }: Props) {
+function Confirm({ title, note, button, cancelLabel, action, typed, onClose }: Props) {
   const [input, setInput] = useState("");
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
@@ -60,6 +61,7 @@ function Confirm({ title, note, button, action, typed, onClose }: Props) {
           label={button}
           kind="danger"
           disabled={busy || (!!typed && input.trim() !== typed.trim())}
+          cancelLabel={cancelLabel}
           onCancel={onClose}
         />
       </form>

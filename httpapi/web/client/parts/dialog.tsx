@@ -91,14 +91,16 @@ interface SubmitProps {
   label: string;
   kind?: "primary" | "danger";
   disabled?: boolean;
+  /** Replaces "Cancel" where the action itself cancels something. */
+  cancelLabel?: string;
   onCancel: () => void;
 }
 
 /** The usual buttons of a dialog with a form: "Cancel", and one that submits it. */
-export const SubmitActions = ({ label, kind = "primary", disabled, onCancel }: SubmitProps) => (
+export const SubmitActions = ({ label, kind = "primary", disabled, cancelLabel, onCancel }: SubmitProps) => (
   <DialogActions>
     <Button kind="quiet" onClick={onCancel}>
-      {text.common.cancel}
+      {cancelLabel ?? text.common.cancel}
     </Button>
     <Button kind={kind} type="submit" disabled={disabled}>
       {label}

@@ -22,11 +22,11 @@ export function usePreview(picture: Picture): string | undefined {
   return picture ? `/api/file/${picture}` : undefined;
 }
 
-/** Uploads a picture for a community, a group or a channel's webhook if it is new, and returns its id. */
+/** Uploads a picture for a community, an event, a group or a channel's webhook if it is new, and returns its id. */
 export async function uploadPicture(
   picture: Picture,
   owner: string,
-  resourceType: "COMMUNITY_AVATAR" | "COMMUNITY_BANNER" | "GROUP_AVATAR" | "MESSAGE_AVATAR",
+  resourceType: "COMMUNITY_AVATAR" | "COMMUNITY_BANNER" | "EVENT_COVER" | "GROUP_AVATAR" | "MESSAGE_AVATAR",
 ): Promise<string | null> {
   if (!(picture instanceof File)) return picture;
   return (await upload(picture, { resourceType, resourceId: owner })).id;

@@ -50,6 +50,8 @@ const actionsByPermission = {
   running: {
     about: ["UPDATE_COMMUNITY"],
     emoji: ["MANAGE_EMOJIS"],
+    createEvents: ["CREATE_EVENTS"],
+    manageEvents: ["MANAGE_EVENTS"],
     addSounds: ["CREATE_SOUNDBOARD_SOUND"],
     deleteSounds: ["DELETE_SOUNDBOARD_SOUND"],
     channels: ["CREATE_CHANNEL", "UPDATE_CHANNEL"],

@@ -50,6 +50,7 @@ const CommunitySettings = onDemand(
 );
 const Inbox = onDemand(async () => (await import("../notice/inbox")).Inbox);
 const Friends = onDemand(async () => (await import("../people/friends")).Friends);
+const Events = onDemand(async () => (await import("../event/events")).Events);
 const Clips = onDemand(async () => (await import("../call/clips")).Clips);
 
 const loadStart = async () => (await import("../login/start")).Start;
@@ -175,6 +176,8 @@ function Main() {
   const currentRoute = route.value;
   const isOutsider = currentRoute.at === "community" && !communityOf(currentRoute.communityId) && communities.isCurrent;
   if (useLeaveForPublicPage(isOutsider && !isServerOwner(me.value))) return null;
+  if (currentRoute.at === "community" && currentRoute.events && !isOutsider)
+    return <Events communityId={currentRoute.communityId} {...currentRoute.events} />;
   if (currentRoute.at === "community" && currentRoute.channelId)
     return (
       <Chat

@@ -15,6 +15,7 @@ import { text } from "../text";
 import type { Channel } from "../wire/types";
 import { ChannelList } from "./channel-list";
 import * as css from "./channels.module.css";
+import { EventRows } from "./event-rows";
 import { MentionPointers } from "./mention-pointers";
 
 interface Props {
@@ -47,6 +48,7 @@ export function Channels({ communityId, openChannel }: Props) {
       </button>
       <MentionPointers>
         <div class={css.list} ref={scroller}>
+          <EventRows communityId={communityId} />
           {!channels && (list.failure ? <LoadError of={list} /> : <Loading />)}
           {channels && <ChannelList communityId={communityId} channels={channels} openChannel={openChannel} />}
           <div class={css.rest} {...contextMenu((anchor) => openCommunityMenu(anchor, communityId))} />
@@ -74,7 +76,8 @@ function useLastChannel(communityId: string, openChannel: string | undefined, ch
     channels.find((c) => !c.archivedAt && !c.isPrivate && !lacks("READ_MESSAGE", c)) ??
     channels[0];
   const currentRoute = route.value;
-  const hasNoChannel = currentRoute.at === "community" && currentRoute.communityId === communityId && !openChannel;
+  const hasNoChannel =
+    currentRoute.at === "community" && currentRoute.communityId === communityId && !openChannel && !currentRoute.events;
   useEffect(() => {
     if (hasNoChannel && next) go(pathOf.channel(communityId, next.id), { replace: true });
     if (openChannel) sessionStorage.setItem(key, openChannel);

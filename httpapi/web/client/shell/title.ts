@@ -23,6 +23,7 @@ export function useTitle() {
 function placeName(): string | undefined {
   const currentRoute = route.value;
   if (currentRoute.at === "community" && currentRoute.channelId) return channelOf(currentRoute.channelId)?.name;
+  if ("events" in currentRoute) return text.event.events;
   if (currentRoute.at === "group") return nameOfGroup(currentRoute.groupId);
   if (currentRoute.at === "page" && currentRoute.page === "inbox") return text.notice.inbox;
   return undefined;

@@ -53,6 +53,9 @@ export function day(time: string): string {
   return format({ weekday: "long", day: "numeric", month: "long", year }).format(date);
 }
 
+/** Names a day of the week. 0 is Monday, on which the year 2024 began. */
+export const weekdayName = (weekday: number) => format({ weekday: "long" }).format(new Date(2024, 0, 1 + weekday, 12));
+
 /** Formats a date as "14 Mar 2026". */
 export const date = (time: string) => format({ dateStyle: "medium" }).format(new Date(time));
 

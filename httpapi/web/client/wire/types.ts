@@ -63,6 +63,9 @@ export interface Operations {
   "bot.remove": { in: RemoveBot; out: unknown };
   "bot.resetToken": { in: ResetBotToken; out: BotWithToken };
   "bot.update": { in: UpdateBot; out: Bot };
+  "calendarFeed.create": { in: Record<string, never>; out: CalendarFeed };
+  "calendarFeed.get": { in: Record<string, never>; out: CalendarFeed };
+  "calendarFeed.revoke": { in: Record<string, never>; out: unknown };
   "category.create": { in: CreateCategory; out: Category };
   "category.delete": { in: DeleteCategory; out: unknown };
   "category.list": { in: ListCategories; out: Category[] };
@@ -158,6 +161,7 @@ export interface Operations {
   "file.delete": { in: DeleteFile; out: File };
   "file.forCommunity": { in: UploadForCommunity; out: unknown };
   "file.forEmoji": { in: UploadForEmoji; out: unknown };
+  "file.forEvent": { in: UploadForEvent; out: unknown };
   "file.forMessage": { in: UploadForMessage; out: unknown };
   "file.forSound": { in: UploadForSound; out: unknown };
   "file.metadata": { in: GetFile; out: FileMetadata };
@@ -352,6 +356,10 @@ export interface Operations {
   "receipt.markUnread": { in: MarkUnread; out: Unread };
   "receipt.peers": { in: ListPeerReads; out: PeerRead[] };
   "receipt.readers": { in: ListReaders; out: Reader[] };
+  "reminder.dismiss": { in: DismissReminder; out: unknown };
+  "reminder.list": { in: Record<string, never>; out: Reminder[] };
+  "reminder.read": { in: ReadReminder; out: unknown };
+  "reminder.readAll": { in: ReadAllReminders; out: unknown };
   "replay.capture": { in: CaptureReplay; out: CapturedReplay };
   "replay.info": { in: Record<string, never>; out: ReplayInfo };
   "replay.start": { in: StartReplay; out: ReplaySession };
@@ -390,6 +398,17 @@ export interface Operations {
   "role.unassign": { in: UnassignRole; out: unknown };
   "role.update": { in: UpdateRole; out: Role };
   "role.users": { in: ListRoleUsers; out: RoleHolder[] };
+  "saved.list": { in: ListSaved; out: SavedMessage[] };
+  "saved.remove": { in: RemoveSaved; out: unknown };
+  "saved.set": { in: SaveMessage; out: SavedMessage };
+  "scheduledEvent.create": { in: CreateEvent; out: ScheduledEvent };
+  "scheduledEvent.delete": { in: DeleteEvent; out: unknown };
+  "scheduledEvent.get": { in: GetEvent; out: ShownEvent };
+  "scheduledEvent.interested": { in: ListInterested; out: InterestedPage };
+  "scheduledEvent.list": { in: ListEvents; out: ShownEvent[] };
+  "scheduledEvent.setInterest": { in: SetInterest; out: Interest };
+  "scheduledEvent.setOccurrence": { in: SetOccurrence; out: ScheduledEvent };
+  "scheduledEvent.update": { in: UpdateEvent; out: ScheduledEvent };
   "search.channel": { in: SearchChannel; out: Message[] };
   "search.community": { in: SearchCommunity; out: FoundMessage[] };
   "search.group": { in: SearchGroup; out: Message[] };
@@ -546,6 +565,7 @@ export interface Events {
   "memberWindow": MemberWindow;
   "messageChanged": MessageChanged;
   "messagePinned": MessagePinned;
+  "messageSaved": SavedMessage;
   "messageUnpinned": MessageUnpinned;
   "messagesDeleted": MessagesDeleted;
   "muteUpdated": MuteUpdated;
@@ -570,6 +590,8 @@ export interface Events {
   "reactionRemoved": ReactionRemoved;
   "reactionsCounted": ReactionsCounted;
   "readReceiptUpdated": ReadReceiptUpdated;
+  "reminderFired": Reminder;
+  "reminderRead": ReminderWasRead;
   "replayBufferFailed": ReplayEnded;
   "replayBufferStopped": ReplayEnded;
   "reportsChanged": ReportsChanged;
@@ -579,6 +601,11 @@ export interface Events {
   "roleMembersChanged": RoleChanged;
   "roleUnassigned": RoleUnassigned;
   "roleUpdated": RoleChanged;
+  "savedMessageRemoved": SavedMessageRemoved;
+  "scheduledEventCreated": ScheduledEvent;
+  "scheduledEventDeleted": ScheduledEvent;
+  "scheduledEventInterest": Interest;
+  "scheduledEventUpdated": ScheduledEvent;
   "soundboardSoundCreated": SoundChanged;
   "soundboardSoundDeleted": SoundChanged;
   "soundboardSoundUpdated": SoundChanged;
@@ -642,7 +669,7 @@ export interface AccountPage {
   continuationToken?: string;
 }
 
-export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | "DELETE_INVITE" | "DELETE_USER" | "DELETE_ROLE" | "DELETE_ALIAS_GROUP" | "DELETE_ALIAS_GROUP_MEMBER" | "DELETE_INSTANCE_INVITE" | "DELETE_MEMBER" | "DELETE_REACTION" | "CREATE_MESSAGE" | "CREATE_CHANNEL" | "CREATE_COMMUNITY" | "CREATE_INVITE" | "CREATE_ROLE" | "CREATE_ALIAS_GROUP" | "CREATE_ALIAS_GROUP_MEMBER" | "CREATE_INSTANCE_INVITE" | "CREATE_MEMBER" | "CREATE_REACTION" | "JOIN_CHANNEL" | "READ_MESSAGE" | "READ_CHANNEL" | "READ_COMMUNITY" | "READ_ALL_COMMUNITIES" | "READ_USER" | "READ_ROLE" | "READ_ALIAS_GROUP" | "READ_ALIAS_GROUP_MEMBER" | "READ_INSTANCE_INVITE" | "READ_MEMBER" | "UPDATE_COMMUNITY" | "UPDATE_CHANNEL" | "UPDATE_USER" | "UPDATE_ROLE" | "UPDATE_ALIAS_GROUP" | "UPDATE_ALIAS_GROUP_MEMBER" | "UPDATE_INSTANCE_INVITE" | "UPDATE_MEMBER" | "CAPTURE_REPLAY" | "READ_INSTANCE_SETTINGS" | "UPDATE_INSTANCE_SETTINGS" | "READ_INSTANCE_STATS" | "MANAGE_USER_STORAGE" | "BAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "UNBAN_USER" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | "DELETE_ANY_MESSAGE" | "VIEW_BAN_LIST" | "VIEW_MODERATION_LOGS" | "MUTE_PARTICIPANT" | "MANAGE_EMOJIS" | "CREATE_SOUNDBOARD_SOUND" | "DELETE_SOUNDBOARD_SOUND" | "READ_SOUNDBOARD_SOUND" | "ATTACH_FILES" | "SPEAK" | "VIDEO" | "SCREEN_SHARE" | "MANAGE_CHANNEL_PERMISSIONS" | "MANAGE_WEBHOOKS" | "MENTION_EVERYONE" | "CHANGE_NICKNAME" | "MANAGE_NICKNAMES" | "EMBED_LINKS" | "CREATE_POLL" | "MANAGE_THREADS" | "MOVE_PARTICIPANT" | "REPLY_IN_THREADS";
+export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | "DELETE_INVITE" | "DELETE_USER" | "DELETE_ROLE" | "DELETE_ALIAS_GROUP" | "DELETE_ALIAS_GROUP_MEMBER" | "DELETE_INSTANCE_INVITE" | "DELETE_MEMBER" | "DELETE_REACTION" | "CREATE_MESSAGE" | "CREATE_CHANNEL" | "CREATE_COMMUNITY" | "CREATE_INVITE" | "CREATE_ROLE" | "CREATE_ALIAS_GROUP" | "CREATE_ALIAS_GROUP_MEMBER" | "CREATE_INSTANCE_INVITE" | "CREATE_MEMBER" | "CREATE_REACTION" | "JOIN_CHANNEL" | "READ_MESSAGE" | "READ_CHANNEL" | "READ_COMMUNITY" | "READ_ALL_COMMUNITIES" | "READ_USER" | "READ_ROLE" | "READ_ALIAS_GROUP" | "READ_ALIAS_GROUP_MEMBER" | "READ_INSTANCE_INVITE" | "READ_MEMBER" | "UPDATE_COMMUNITY" | "UPDATE_CHANNEL" | "UPDATE_USER" | "UPDATE_ROLE" | "UPDATE_ALIAS_GROUP" | "UPDATE_ALIAS_GROUP_MEMBER" | "UPDATE_INSTANCE_INVITE" | "UPDATE_MEMBER" | "CAPTURE_REPLAY" | "READ_INSTANCE_SETTINGS" | "UPDATE_INSTANCE_SETTINGS" | "READ_INSTANCE_STATS" | "MANAGE_USER_STORAGE" | "BAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "UNBAN_USER" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | "DELETE_ANY_MESSAGE" | "VIEW_BAN_LIST" | "VIEW_MODERATION_LOGS" | "MUTE_PARTICIPANT" | "MANAGE_EMOJIS" | "CREATE_SOUNDBOARD_SOUND" | "DELETE_SOUNDBOARD_SOUND" | "READ_SOUNDBOARD_SOUND" | "ATTACH_FILES" | "SPEAK" | "VIDEO" | "SCREEN_SHARE" | "MANAGE_CHANNEL_PERMISSIONS" | "MANAGE_WEBHOOKS" | "MENTION_EVERYONE" | "CHANGE_NICKNAME" | "MANAGE_NICKNAMES" | "EMBED_LINKS" | "CREATE_POLL" | "MANAGE_THREADS" | "MOVE_PARTICIPANT" | "REPLY_IN_THREADS" | "CREATE_EVENTS" | "MANAGE_EVENTS";
 
 export interface ActionRow {
   id?: number;
@@ -859,7 +886,7 @@ export interface AuditEntry {
   changes: AuditChange[];
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 export interface AuditLog {
   entries: AuditEntry[];
@@ -1079,6 +1106,11 @@ export interface BrowseMembers {
   order?: "newest" | "oldest" | "name";
   offset?: number;
   limit?: number;
+}
+
+export interface CalendarFeed {
+  createdAt: string | null;
+  path?: string;
 }
 
 export interface CallDeclined {
@@ -1730,6 +1762,17 @@ export interface CreateEmoji {
   fileId: string;
 }
 
+export interface CreateEvent {
+  communityId: string;
+  name: string;
+  description?: string;
+  channelId?: string | null;
+  location?: string;
+  coverId?: string | null;
+  schedule: Schedule;
+  nonce?: string;
+}
+
 export interface CreateForum {
   isPrivate: boolean;
   name: string;
@@ -1941,6 +1984,11 @@ export interface DeleteEmoji {
   emojiId: string;
 }
 
+export interface DeleteEvent {
+  communityId: string;
+  eventId: string;
+}
+
 export interface DeleteFile {
   id: string;
 }
@@ -2109,6 +2157,10 @@ export interface DismissPrivateAnswer {
   id: string;
 }
 
+export interface DismissReminder {
+  id: string;
+}
+
 export interface DoctorReport {
   findings: Finding[];
   checkedAt: string;
@@ -2252,6 +2304,14 @@ export interface ErrorDetails {
   autoMod?: AutoModBlock;
 }
 
+export interface EventSummary {
+  id: string;
+  channelId: string | null;
+  name: string;
+  status: "scheduled" | "active";
+  startsAt: string;
+}
+
 export interface Evidence {
   at: string;
   name?: string;
@@ -2293,7 +2353,7 @@ export interface File {
   uploadedById: string | null;
   uploadedAt: string;
   deletedAt: string | null;
-  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR" | "LINK_PREVIEW" | "SOUNDBOARD_SOUND";
+  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR" | "LINK_PREVIEW" | "SOUNDBOARD_SOUND" | "EVENT_COVER";
   fileUserId: string | null;
   fileCommunityId: string | null;
   fileMessageId: string | null;
@@ -2579,6 +2639,11 @@ export interface GetDirectRefusal {
 export interface GetDiscordID {
   kind: "user" | "community" | "category" | "channel" | "role" | "message" | "thread" | "webhook";
   id: string;
+}
+
+export interface GetEvent {
+  communityId: string;
+  eventId: string;
 }
 
 export interface GetFile {
@@ -2939,6 +3004,19 @@ export interface InteractionStarted {
   id: string;
 }
 
+export interface Interest {
+  communityId: string;
+  eventId: string;
+  userId: string;
+  isInterested: boolean;
+  interested: number;
+}
+
+export interface InterestedPage {
+  users: Author[];
+  continuationToken?: string;
+}
+
 export interface Invite {
   id: string;
   code: string;
@@ -3193,6 +3271,10 @@ export interface ListEmoji {
   communityId: string;
 }
 
+export interface ListEvents {
+  communityId: string;
+}
+
 export interface ListFeaturedGIFs {
   limit?: number;
   pos?: string;
@@ -3215,6 +3297,13 @@ export interface ListGroupVoice {
 
 export interface ListInstanceRoleUsers {
   roleId: string;
+  continuationToken?: string;
+}
+
+export interface ListInterested {
+  communityId: string;
+  eventId: string;
+  limit?: number;
   continuationToken?: string;
 }
 
@@ -3375,6 +3464,10 @@ export interface ListRoleUsers {
 
 export interface ListRoles {
   communityId: string;
+}
+
+export interface ListSaved {
+  offset?: number;
 }
 
 export interface ListServerAudit {
@@ -4021,6 +4114,13 @@ export interface NumberedMessages {
   lastSeq: number;
 }
 
+export interface Occurrence {
+  originalStart: string;
+  startsAt: string;
+  endsAt: string | null;
+  isCanceled?: boolean;
+}
+
 export interface OnboardingStatus {
   needsSetup: boolean;
   hasUsers: boolean;
@@ -4554,6 +4654,9 @@ export interface ReactionsCounted {
 export interface ReadAllNotifications {
 }
 
+export interface ReadAllReminders {
+}
+
 export interface ReadNotification {
   id: string;
 }
@@ -4569,6 +4672,10 @@ export interface ReadReceiptUpdated {
   lastReadAt: string;
 }
 
+export interface ReadReminder {
+  id: string;
+}
+
 export interface ReadThreadNotifications {
   parentMessageId: string;
 }
@@ -4581,7 +4688,7 @@ export interface Reader {
   readAt: string;
 }
 
-export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "END_BEFORE_START" | "EVENT_IN_PAST" | "EVENT_NEEDS_END" | "EVENT_NOT_FOUND" | "EVENT_PLACE_INVALID" | "EVENT_STATUS_INVALID" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVALID_SCHEDULE" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NONEXISTENT_TIME" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "OCCURRENCE_NOT_FOUND" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REMINDER_TIME_INVALID" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_EVENTS" | "TOO_MANY_EXCEPTIONS" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SAVED_MESSAGES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
 
 export interface Reauthenticate {
   password?: string;
@@ -4629,6 +4736,27 @@ export interface RegisterUser {
 export interface ReleaseMembers {
   communityId: string;
   userIds: string[];
+}
+
+export interface RemindedEvent {
+  communityId: string;
+  channelId: string | null;
+  name: string;
+  startsAt: string;
+}
+
+export interface Reminder {
+  id: string;
+  kind: "message" | "eventSoon" | "eventMoved" | "eventCanceled";
+  firedAt: string;
+  isRead: boolean;
+  message: SavedContent | null;
+  event: RemindedEvent | null;
+}
+
+export interface ReminderWasRead {
+  id: string | null;
+  isDismissed: boolean;
 }
 
 export interface RemoveAliasMember {
@@ -4694,6 +4822,10 @@ export interface RemoveReaction {
   emoji: string;
 }
 
+export interface RemoveSaved {
+  messageId: string;
+}
+
 export interface RemoveThread {
   parentMessageId: string;
   reason?: string | null;
@@ -4747,6 +4879,13 @@ export interface ReopenDirect {
 export interface ReorderRoles {
   communityId: string;
   roleIds: string[];
+}
+
+export interface Repeat {
+  frequency?: "daily" | "weekly" | "monthly" | "yearly";
+  interval?: number;
+  weekdays?: number[];
+  week?: number;
 }
 
 export interface ReplayEnded {
@@ -5101,6 +5240,11 @@ export interface SaveEmailSettings {
   publicUrl?: string;
 }
 
+export interface SaveMessage {
+  messageId: string;
+  remindAt?: string | null;
+}
+
 export interface SaveSSOProvider {
   slug: string;
   name: string;
@@ -5115,8 +5259,57 @@ export interface SaveSSOProvider {
   roleMappings?: RoleMapping[];
 }
 
+export interface SavedContent {
+  communityId: string | null;
+  channelId: string | null;
+  directMessageGroupId: string | null;
+  parentMessageId: string | null;
+  channelName: string | null;
+  threadName: string | null;
+  author: Author | null;
+  sentAt: string;
+  spans: Span[];
+  attachmentCount: number;
+}
+
+export interface SavedMessage {
+  messageId: string;
+  savedAt: string;
+  remindAt: string | null;
+  message: SavedContent | null;
+}
+
+export interface SavedMessageRemoved {
+  messageId: string;
+}
+
+export interface Schedule {
+  timeZone: string;
+  start: string;
+  end?: string;
+  repeat?: Repeat | null;
+}
+
 export interface ScheduleBackups {
   enabled: boolean;
+}
+
+export interface ScheduledEvent {
+  id: string;
+  communityId: string;
+  channelId: string | null;
+  location?: string;
+  creatorId: string | null;
+  name: string;
+  description: string;
+  coverId: string | null;
+  schedule: Schedule;
+  status: "scheduled" | "active" | "completed" | "canceled";
+  current: Occurrence;
+  exceptions?: Occurrence[];
+  interested: number;
+  sequence: number;
+  updatedAt: string;
 }
 
 export interface SearchChannel {
@@ -5342,6 +5535,12 @@ export interface SetIcon {
   image?: string;
 }
 
+export interface SetInterest {
+  communityId: string;
+  eventId: string;
+  isInterested: boolean;
+}
+
 export interface SetLockdown {
   communityId: string;
   pauseSeconds?: number | null;
@@ -5358,6 +5557,15 @@ export interface SetNickname {
   communityId: string;
   userId: string;
   nickname?: string | null;
+}
+
+export interface SetOccurrence {
+  communityId: string;
+  eventId: string;
+  originalStart: string;
+  start?: string;
+  end?: string;
+  isCanceled?: boolean;
 }
 
 export interface SetOverrides {
@@ -5429,6 +5637,26 @@ export interface ShareClip {
 export interface ShowTyping {
   channelId?: string | null;
   directMessageGroupId?: string | null;
+}
+
+export interface ShownEvent {
+  id: string;
+  communityId: string;
+  channelId: string | null;
+  location?: string;
+  creatorId: string | null;
+  name: string;
+  description: string;
+  coverId: string | null;
+  schedule: Schedule;
+  status: "scheduled" | "active" | "completed" | "canceled";
+  current: Occurrence;
+  exceptions?: Occurrence[];
+  interested: number;
+  sequence: number;
+  updatedAt: string;
+  isInterested: boolean;
+  upcoming?: Occurrence[];
 }
 
 export interface ShownNotification {
@@ -5527,6 +5755,8 @@ export interface Start {
   openReports?: ReportCount[];
   preferences?: CommunityPreferences[];
   followedThreads?: FollowedThread[];
+  savedMessages?: string[];
+  unreadReminders?: string[];
 }
 
 export interface StartCall {
@@ -5577,6 +5807,7 @@ export interface StartCommunity {
   mentions: number;
   channels: StartChannel[];
   categories: Category[];
+  events?: EventSummary[];
 }
 
 export interface StartConnectionTest {
@@ -5981,6 +6212,18 @@ export interface UpdateDirect {
   avatar?: string | null;
 }
 
+export interface UpdateEvent {
+  communityId: string;
+  eventId: string;
+  name?: string | null;
+  description?: string | null;
+  channelId?: string | null;
+  location?: string;
+  coverId?: string | null;
+  schedule?: Schedule | null;
+  status?: "scheduled" | "active" | "completed" | "canceled" | null;
+}
+
 export interface UpdateForum {
   id: string;
   guidelines?: string | null;
@@ -6115,6 +6358,10 @@ export interface UploadForCommunity {
 }
 
 export interface UploadForEmoji {
+  communityId: string;
+}
+
+export interface UploadForEvent {
   communityId: string;
 }
 

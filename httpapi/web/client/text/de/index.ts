@@ -16,6 +16,7 @@ import { device } from "./device";
 import { doctor } from "./doctor";
 import { email } from "./email";
 import { emoji } from "./emoji";
+import { event } from "./event";
 import { factor } from "./factor";
 import { find } from "./find";
 import { form } from "./form";
@@ -67,6 +68,7 @@ export const texts: Omit<Texts, "audit" | "imports"> = {
   doctor,
   email,
   emoji,
+  event,
   factor,
   find,
   form,

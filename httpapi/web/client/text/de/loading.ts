@@ -20,6 +20,7 @@ export const loading: Texts["loading"] = {
     directMessages: "Direktnachrichten",
     emoji: "Emojis",
     sounds: "Sounds",
+    events: "Events",
     friends: "Freunde",
     gifs: "GIFs",
     highlighting: "Codefarben",

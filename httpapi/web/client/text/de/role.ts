@@ -76,6 +76,8 @@ export const role: Texts["role"] = {
     seeLog: ["Audit-Log sehen", "Wer was geändert hat und warum."],
     about: ["Community ändern", "Namen, Beschreibung und Bilder."],
     emoji: ["Emojis verwalten", "Eigene Emojis hochladen, umbenennen und löschen."],
+    createEvents: ["Events erstellen", "Eigene Events auch bearbeiten, starten und absagen."],
+    manageEvents: ["Events verwalten", "Alle Events bearbeiten, starten, absagen und löschen."],
     addSounds: ["Sounds hinzufügen", "Sounds für das Soundboard hochladen und bearbeiten."],
     deleteSounds: ["Sounds löschen", "Beliebige Sounds vom Soundboard löschen."],
     channels: ["Kanäle verwalten", "Anlegen, umbenennen, ordnen und privat machen."],

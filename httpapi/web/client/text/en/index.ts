@@ -15,6 +15,7 @@ import { device } from "./device";
 import { doctor } from "./doctor";
 import { email } from "./email";
 import { emoji } from "./emoji";
+import { event } from "./event";
 import { factor } from "./factor";
 import { find } from "./find";
 import { form } from "./form";
@@ -66,6 +67,7 @@ export const texts = {
   doctor,
   email,
   emoji,
+  event,
   factor,
   find,
   form,

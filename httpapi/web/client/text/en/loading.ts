@@ -18,6 +18,7 @@ export const loading = {
     directMessages: "DMs",
     emoji: "emoji",
     sounds: "sounds",
+    events: "events",
     friends: "friends",
     gifs: "GIFs",
     highlighting: "syntax highlighting",

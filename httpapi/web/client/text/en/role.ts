@@ -63,6 +63,8 @@ export const role = {
     seeLog: ["View audit log", "See who changed what, and why."],
     about: ["Manage community", "Edit its name, description, icon and banner."],
     emoji: ["Manage emoji", "Upload, rename and delete custom emoji."],
+    createEvents: ["Create events", "Also edit, start and cancel their own events."],
+    manageEvents: ["Manage events", "Edit, start, cancel and delete everyone's events."],
     addSounds: ["Add sounds", "Upload and edit soundboard sounds."],
     deleteSounds: ["Delete sounds", "Delete any soundboard sound."],
     channels: ["Manage channels", "Create, rename and reorder channels, and make them private."],

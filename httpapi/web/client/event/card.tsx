@@ -1,0 +1,135 @@
+import { Bell, Check, Clock, type IconNode, Link as LinkIcon, MapPin, Repeat, Volume2 } from "lucide";
+import type { ComponentChildren } from "preact";
+import { Link } from "../markdown/link";
+import { fileUrl } from "../parts/avatar";
+import { Button, IconButton } from "../parts/button";
+import { copyAndConfirm } from "../parts/clipboard";
+import { FormActions } from "../parts/form";
+import { Icon } from "../parts/icon";
+import { openDialog } from "../parts/open";
+import { toastFailure } from "../parts/toast";
+import { channelsIn } from "../state/channel";
+import { isOpenEvent } from "../state/event";
+import { eventOf, setInterest } from "../state/event-detail";
+import { pathOf } from "../state/route";
+import { text } from "../text";
+import type { ShownEvent } from "../wire/types";
+import * as css from "./event.module.css";
+import { InterestedDialog } from "./interested";
+import { JoinButton } from "./join-button";
+import { describeRepeat } from "./repeat";
+import { formatOccurrence, ownTimeZone, zoneName } from "./time";
+
+/** In CSS pixels. */
+const coverWidth = 680;
+
+interface Props {
+  event: ShownEvent;
+  /** For the event's own page: with the description, and without a link. */
+  isFull?: boolean;
+  /** Further buttons. */
+  children?: ComponentChildren;
+}
+
+export function EventCard({ event, isFull, children }: Props) {
+  const { name, status, isInterested } = event;
+  const path = pathOf.event(event.communityId, event.id);
+  return (
+    <div class={css.card} role="group" aria-label={name}>
+      {event.coverId && <img class={css.cover} src={fileUrl(event.coverId, coverWidth)} alt="" loading="lazy" />}
+      {status !== "scheduled" && <b class={css[status]}>{text.event.statuses[status]}</b>}
+      {isFull ? (
+        <h2 class={css.name} dir="auto">
+          {name}
+        </h2>
+      ) : (
+        <a class={css.name} href={path} dir="auto">
+          {name}
+        </a>
+      )}
+      <Facts event={event} />
+      {isFull && event.description && (
+        <p class={css.description} dir="auto">
+          {withLinks(event.description)}
+        </p>
+      )}
+      <FormActions>
+        {status === "active" && <JoinButton event={event} />}
+        {isOpenEvent(event) && (
+          <Button
+            icon={isInterested ? Check : Bell}
+            aria-pressed={isInterested}
+            onClick={() => setInterest(event, !isInterested).catch(toastFailure)}
+          >
+            {text.event.interested}
+          </Button>
+        )}
+        <Button kind="quiet" onClick={() => openDialog(InterestedDialog, { event })}>
+          {text.event.interestedCount(event.interested)}
+        </Button>
+        <IconButton
+          icon={LinkIcon}
+          label={text.event.copyLink}
+          onClick={() => copyAndConfirm(location.origin + path)}
+        />
+        {children}
+      </FormActions>
+    </div>
+  );
+}
+
+function Facts({ event }: { event: ShownEvent }) {
+  const { repeat, start, timeZone } = event.schedule;
+  const channel = event.channelId && channelsIn(event.communityId).value?.find(({ id }) => id === event.channelId);
+  return (
+    <>
+      <Fact icon={Clock}>
+        <time dateTime={event.current.startsAt}>{formatOccurrence(event.current)}</time>
+      </Fact>
+      {repeat && (
+        <Fact icon={Repeat}>
+          {describeRepeat(repeat, start)}
+          {/* The organizer's Friday can be the reader's Saturday. */}
+          {timeZone !== ownTimeZone() && ` (${zoneName(timeZone)})`}
+        </Fact>
+      )}
+      {channel && (
+        <Fact icon={Volume2}>
+          <a href={pathOf.channel(channel.communityId, channel.id)}>{channel.name}</a>
+        </Fact>
+      )}
+      {event.location && <Fact icon={MapPin}>{withLinks(event.location)}</Fact>}
+    </>
+  );
+}
+
+/** An event's texts are plain, but the address of a map or a meeting should open with a click. */
+const withLinks = (plain: string) =>
+  plain.split(/(https?:\/\/[^\s<>]*[^\s<>.,;:!?)"'])/).map((part, i) =>
+    i % 2 ? (
+      <Link key={i} to={part}>
+        {part}
+      </Link>
+    ) : (
+      part
+    ),
+  );
+
+const Fact = ({ icon, children }: { icon: IconNode; children: ComponentChildren }) => (
+  <p class={css.fact}>
+    <Icon of={icon} />
+    <bdi>{children}</bdi>
+  </p>
+);
+
+/** The card below a message. */
+export function LinkedCard({ communityId, eventId }: { communityId: string; eventId: string }) {
+  const event = eventOf(communityId, eventId).value;
+  return (
+    event && (
+      <div class={css.linked}>
+        <EventCard event={event} />
+      </div>
+    )
+  );
+}

@@ -1,0 +1,146 @@
+import { useMemo, useState } from "preact/hooks";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { TextArea, TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import * as page from "../parts/page.module.css";
+import { PictureField, uploadPicture, usePreview } from "../parts/picture";
+import { SelectField } from "../parts/select";
+import { channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
+import { eventFields } from "../state/event-detail";
+import { go, pathOf } from "../state/route";
+import { sendOnce } from "../state/send-once";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import { maxEventDescription, maxEventLocation, maxEventName } from "../wire/limits";
+import type { ScheduledEvent } from "../wire/types";
+import { changesOf, type Draft, draftOf, keptRepeat, newDraft, requestOf } from "./draft";
+import * as css from "./event.module.css";
+import { explainPeriod, PeriodFields } from "./period-fields";
+import { mayHostIn } from "./permission";
+import { describeRepeat, repeatChoices } from "./repeat";
+import { asUtc, ownTimeZone, zoneName } from "./time";
+
+interface Props {
+  communityId: string;
+  /** Without it, the dialog creates an event. */
+  event?: ScheduledEvent;
+  onClose: () => void;
+}
+
+export function EditEvent({ communityId, event, onClose }: Props) {
+  const channels = (channelsIn(communityId).value ?? []).filter(
+    (channel) => channel.id === event?.channelId || mayHostIn(channel),
+  );
+  const [initial] = useState(() => (event ? draftOf(event) : newDraft(channels[0]?.id)));
+  const [draft, setDraft] = useState(initial);
+  const change = (fields: Partial<Draft>) => setDraft((before) => ({ ...before, ...fields }));
+  const cover = usePreview(draft.cover);
+  const submit = async () => {
+    const coverId = await uploadPicture(draft.cover, communityId, "EVENT_COVER");
+    change({ cover: coverId }); // another attempt needs no second upload
+    await (event ? update(event, draft, coverId) : create(communityId, draft, coverId));
+    onClose();
+  };
+  const textField = (name: "name" | "description" | "location", errors: Values) => ({
+    name,
+    label: text.event[name],
+    value: draft[name],
+    error: errors[name],
+    onInput: ({ currentTarget }: { currentTarget: { value: string } }) => change({ [name]: currentTarget.value }),
+  });
+  const places = [
+    ...channels.map((channel) => ({ value: channel.id, name: distinctName(channel) })),
+    { value: "", name: text.event.elsewhere },
+  ];
+  return (
+    <Dialog title={event ? text.event.edit : text.event.create} wide onClose={onClose}>
+      <Form submit={submit} explainFields={explainPeriod}>
+        {({ errors, busy }) => (
+          <div class={page.form} data-unsaved={draft !== initial || undefined}>
+            <TextField {...textField("name", errors)} required maxLength={maxEventName} autocomplete="off" />
+            <div class={css.pair}>
+              <SelectField
+                label={text.event.where}
+                options={places}
+                value={draft.channelId}
+                onChange={(channelId) => change({ channelId })}
+              />
+              {!draft.channelId && (
+                <TextField {...textField("location", errors)} required maxLength={maxEventLocation} />
+              )}
+            </div>
+            <PeriodFields
+              period={{ start: draft.start, end: draft.end }}
+              needsEnd={!draft.channelId}
+              errors={errors}
+              onChange={change}
+            />
+            <RepeatFields draft={draft} initial={initial} event={event} onChange={change} />
+            <TextArea {...textField("description", errors)} rows={3} maxLength={maxEventDescription} />
+            <div class={css.pair}>
+              <PictureField
+                label={text.event.cover}
+                hint={text.event.coverHint}
+                picture={draft.cover}
+                onChange={(picture) => change({ cover: picture })}
+              />
+              {cover && <img class={css.cover} src={cover} alt="" />}
+            </div>
+            <SubmitActions label={event ? text.common.save : text.event.create} disabled={busy} onCancel={onClose} />
+          </div>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
+
+async function create(communityId: string, draft: Draft, coverId: string | null) {
+  const request = { communityId, coverId, ...requestOf(draft) };
+  const { id } = await sendOnce(`event:${communityId}`, request, ({ nonce }) =>
+    command("scheduledEvent.create", { ...request, nonce }),
+  );
+  go(pathOf.event(communityId, id));
+}
+
+async function update(event: ScheduledEvent, draft: Draft, coverId: string | null) {
+  const changes = { ...changesOf(draft, event), ...(coverId !== event.coverId && { coverId }) };
+  if (Object.keys(changes).length > 0) await command("scheduledEvent.update", { ...eventFields(event), ...changes });
+}
+
+interface RepeatProps {
+  draft: Draft;
+  initial: Draft;
+  event?: ScheduledEvent;
+  onChange: (fields: Partial<Draft>) => void;
+}
+
+/** The time zone and the rule, which together decide the further dates. */
+function RepeatFields({ draft, initial, event, onChange }: RepeatProps) {
+  // The browser's list has only one name for each zone.
+  const zones = useMemo(
+    () => [...new Set([...Intl.supportedValuesOf("timeZone"), "UTC", ownTimeZone(), initial.timeZone])].sort(),
+    [initial],
+  );
+  const start = Number.isNaN(asUtc(draft.start).getTime()) ? initial.start : draft.start;
+  const rules = repeatChoices(start, draft.repeat);
+  if (initial.repeat === keptRepeat) rules[keptRepeat] = event?.schedule.repeat;
+  return (
+    <div class={css.pair}>
+      <SelectField
+        label={text.event.timeZone}
+        hint={text.event.timeZoneHint}
+        options={zones.map((value) => ({ value, name: zoneName(value) }))}
+        value={draft.timeZone}
+        onChange={(timeZone) => onChange({ timeZone })}
+      />
+      <SelectField
+        label={text.event.repeat}
+        hint={event?.exceptions && text.event.resetsDates}
+        options={Object.entries(rules).map(([value, rule]) => ({ value, name: describeRepeat(rule, start) }))}
+        value={draft.repeat}
+        onChange={(repeat) => onChange({ repeat })}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+import { CalendarX, Ellipsis, Pencil, Play, Square, Trash2 } from "lucide";
+import { IconButton } from "../parts/button";
+import { openConfirm } from "../parts/confirm";
+import { Menu, MenuItem } from "../parts/menu";
+import { type MenuProps, openDialog, openMenu } from "../parts/open";
+import { toastFailure } from "../parts/toast";
+import { isOpenEvent } from "../state/event";
+import { eventFields } from "../state/event-detail";
+import { go, pathOf } from "../state/route";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { ScheduledEvent } from "../wire/types";
+import { EditEvent } from "./edit";
+import { mayManageEvent } from "./permission";
+
+export const ManageButton = ({ event }: { event: ScheduledEvent }) =>
+  mayManageEvent(event) && (
+    <IconButton
+      icon={Ellipsis}
+      label={text.event.manage}
+      aria-haspopup="menu"
+      onClick={({ currentTarget }) => openMenu(ManageMenu, currentTarget, { event })}
+    />
+  );
+
+function ManageMenu({ event, ...menu }: MenuProps & { event: ScheduledEvent }) {
+  const { communityId, status } = event;
+  const setStatus = (next: ScheduledEvent["status"]) =>
+    command("scheduledEvent.update", { ...eventFields(event), status: next });
+  const confirmEnd = () => {
+    const note = event.schedule.repeat ? text.event.endRepeatingNote : text.event.end.note;
+    openConfirm({ ...text.event.end, note, action: () => setStatus("completed") });
+  };
+  const confirmCancel = () =>
+    openConfirm({ ...text.event.cancel, cancelLabel: text.event.keep, action: () => setStatus("canceled") });
+  const remove = async () => {
+    await command("scheduledEvent.delete", eventFields(event));
+    go(pathOf.events(communityId), { replace: true });
+  };
+  return (
+    <Menu label={event.name} titled {...menu}>
+      {isOpenEvent(event) && (
+        <MenuItem icon={Pencil} onClick={() => openDialog(EditEvent, { communityId, event })}>
+          {text.event.edit}
+        </MenuItem>
+      )}
+      {status === "scheduled" && (
+        <>
+          <MenuItem icon={Play} onClick={() => setStatus("active").catch(toastFailure)}>
+            {text.event.start}
+          </MenuItem>
+          <MenuItem icon={CalendarX} danger onClick={confirmCancel}>
+            {text.event.cancel.button}
+          </MenuItem>
+        </>
+      )}
+      {status === "active" && (
+        <MenuItem icon={Square} onClick={confirmEnd}>
+          {text.event.end.button}
+        </MenuItem>
+      )}
+      <MenuItem icon={Trash2} danger onClick={() => openConfirm({ ...text.event.delete, action: remove })}>
+        {text.event.delete.button}
+      </MenuItem>
+    </Menu>
+  );
+}

@@ -1,0 +1,54 @@
+import { text } from "../text";
+import { list, locale, weekdayName } from "../text/format";
+import type { Repeat } from "../wire/types";
+import { asUtc } from "./time";
+
+const workdays = [0, 1, 2, 3, 4];
+const weekMs = 7 * 86_400_000;
+
+/** The protocol counts weekdays from Monday. */
+const weekdayOf = (date: Date) => (date.getUTCDay() + 6) % 7;
+
+/** Puts a rule into words. `start` is the local time of one of its dates. */
+export function describeRepeat(repeat: Repeat | undefined, start: string): string {
+  if (!repeat) return text.event.never;
+  const { frequency, interval = 1, weekdays, week } = repeat;
+  const date = asUtc(start);
+  const days = weekdays?.toSorted() ?? [weekdayOf(date)];
+  const names = list(days.map(weekdayName));
+  if (frequency === "yearly")
+    return text.event.yearly(
+      interval,
+      date.toLocaleDateString(locale(), { month: "long", day: "numeric", timeZone: "UTC" }),
+    );
+  if (frequency === "monthly")
+    return week
+      ? text.event.monthlyByWeek(interval, week, names)
+      : text.event.monthlyByDate(interval, date.getUTCDate());
+  if (interval === 1 && days.join() === workdays.join()) return text.event.workdays;
+  return weekdays || frequency === "weekly" ? text.event.weekly(interval, names) : text.event.daily(interval);
+}
+
+/** The rules that the form offers for a start. A key keeps its meaning when the start changes. */
+export function repeatChoices(start: string, chosen?: string): Record<string, Repeat | undefined> {
+  const date = asUtc(start);
+  const weekdays = [weekdayOf(date)];
+  const isInLastWeek = new Date(date.getTime() + weekMs).getUTCMonth() !== date.getUTCMonth();
+  return {
+    never: undefined,
+    daily: { frequency: "daily" },
+    workdays: { frequency: "daily", weekdays: workdays },
+    weekly: { frequency: "weekly" },
+    biweekly: { frequency: "weekly", interval: 2 },
+    sameDate: { frequency: "monthly" },
+    sameWeek: { frequency: "monthly", weekdays, week: Math.ceil(date.getUTCDate() / 7) },
+    ...((isInLastWeek || chosen === "lastWeek") && { lastWeek: { frequency: "monthly", weekdays, week: -1 } }),
+    yearly: { frequency: "yearly" },
+  };
+}
+
+/** The key of the choice that means the same as a rule. Bots and imports also bring rules that have none. */
+export const choiceOf = (repeat: Repeat | undefined, start: string) =>
+  Object.entries(repeatChoices(start)).find(
+    ([, choice]) => describeRepeat(choice, start) === describeRepeat(repeat, start),
+  )?.[0];

@@ -1,0 +1,88 @@
+import { number } from "../format";
+
+const weeks = ["first", "second", "third", "fourth", "fifth"];
+const every = (interval: number, unit: string) => (interval === 1 ? `Every ${unit}` : `Every ${interval} ${unit}s`);
+
+export const event = {
+  events: "Events",
+  all: "All events",
+  none: "No upcoming events",
+  noneNote: "Planned calls and meetups will appear here.",
+  unavailable: "Event unavailable",
+  unavailableNote: "This event was deleted, or you don't have access to it.",
+  statuses: { active: "Happening now", completed: "Ended", canceled: "Canceled" },
+  join: "Join",
+  joinNamed: (name: string) => `Join ${name}`,
+  openCall: "Open",
+  interested: "Interested",
+  interestedCount: (count: number) => `${number(count)} interested`,
+  interestedMembers: "Interested members",
+  noInterest: "No one is interested yet.",
+  createdBy: (name: string) => `Created by ${name}`,
+  copyLink: "Copy link",
+  manage: "Manage event",
+  create: "Create event",
+  edit: "Edit event",
+  start: "Start event",
+  keep: "Keep event",
+  end: {
+    title: "End event?",
+    note: "The event can't be started again. A call in its channel will continue.",
+    button: "End event",
+  },
+  endRepeatingNote: "The event will move on to its next date. A call in its channel will continue.",
+  cancel: {
+    title: "Cancel event?",
+    note: "All upcoming dates will be canceled, and interested members will be notified. This can't be undone.",
+    button: "Cancel event",
+  },
+  delete: {
+    title: "Delete event?",
+    note: "The event and its list of interested members will be deleted. No one will be notified. This can't be undone.",
+    button: "Delete event",
+  },
+
+  name: "Event name",
+  description: "Description",
+  where: "Where",
+  elsewhere: "Somewhere else",
+  location: "Location",
+  startTime: "Start",
+  endTime: "End",
+  optionalEndTime: "End (optional)",
+  timeZone: "Time zone",
+  timeZoneHint: "Members see the time in their own time zone.",
+  repeat: "Repeat",
+  cover: "Cover image",
+  coverHint: "Best at 1200 × 400 pixels.",
+  resetsDates: "A new start or repeat can reset moved and skipped dates.",
+
+  never: "Doesn't repeat",
+  workdays: "Every weekday (Monday to Friday)",
+  daily: (interval: number) => every(interval, "day"),
+  weekly: (interval: number, days: string) => `${every(interval, "week")} on ${days}`,
+  monthlyByDate: (interval: number, day: number) => `${every(interval, "month")} on day ${day}`,
+  monthlyByWeek: (interval: number, week: number, day: string) =>
+    `${every(interval, "month")} on the ${weeks[week - 1] ?? "last"} ${day}`,
+  yearly: (interval: number, date: string) => `${every(interval, "year")} on ${date}`,
+  zoneNamed: (zone: string) => `Time zone: ${zone}`,
+
+  dates: "Upcoming dates",
+  changeDate: (date: string) => `Change ${date}`,
+  moveDate: "Move date",
+  skipDate: "Skip date",
+  restoreDate: "Restore date",
+  skipped: "Skipped",
+  movedFrom: (date: string) => `Moved from ${date}`,
+
+  feed: "Calendar feed",
+  feedNote: "See the events you're interested in, from all your communities, in your calendar app.",
+  feedLink: "Feed link",
+  feedLinkHint: "This link is shown only once. Anyone who has it can see these events.",
+  feedSince: (date: string) =>
+    `You created a link on ${date}. Replacing or revoking it stops updates in calendars that use it.`,
+  createFeed: "Create link",
+  replaceFeed: "Replace link",
+  revokeFeed: "Revoke link",
+  subscribe: "Subscribe in calendar app",
+};
