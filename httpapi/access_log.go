@@ -3,6 +3,7 @@ package httpapi
 import (
 	"log/slog"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -22,12 +23,14 @@ const (
 // slowRequest is the duration from which a request counts as slow. LogFailures logs it even if it succeeded.
 const slowRequest = time.Second
 
-// loggedPath hides the tokens of webhooks, interactions and attachments, also in a mistyped path that has no route. They are the
-// only segments of those paths that are longer than a UUID.
+var tokenPathParts = []string{"hook", "interaction", "/cdn/attachments/", "calendar", ".ics"}
+
+// loggedPath hides the tokens of webhooks, interactions, attachments and calendar feeds, also in a mistyped path that has no
+// route. They are the only segments of those paths that are longer than a UUID.
 func loggedPath(path string) string {
 	const uuidLength = 36
 	lower := strings.ToLower(path)
-	mayHaveToken := strings.Contains(lower, "hook") || strings.Contains(lower, "interaction") || strings.Contains(lower, "/cdn/attachments/")
+	mayHaveToken := slices.ContainsFunc(tokenPathParts, func(part string) bool { return strings.Contains(lower, part) })
 	if !mayHaveToken && !strings.Contains(path, protocol.WebhookTokenPrefix) {
 		return path
 	}

@@ -113,9 +113,9 @@ func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation,
 		&protocol.SSOStart.Operation, &protocol.SSOStartOwn.Operation, &protocol.SSOSettingsGet.Operation, &protocol.SSOProviderCheck.Operation,
 		&protocol.ArrivalStartErasure.Operation, &protocol.WebhookCreate.Operation, &protocol.WebhookRenew.Operation, &protocol.WebhookGet.Operation,
-		&protocol.WebhookList.Operation, &protocol.WebhookListInCommunity.Operation:
-		// These replies contain the URL for voice and video, a webhook or a redirect. The operation may derive it from Origin, which is this
-		// server's address as the client sees it.
+		&protocol.WebhookList.Operation, &protocol.WebhookListInCommunity.Operation, &protocol.CalendarFeedDownload.Operation:
+		// These replies contain the URL for voice and video, a webhook, an event or a redirect. The operation may derive it from
+		// Origin, which is this server's address as the client sees it.
 		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.Caller.Address, Agent: x.Caller.Agent, Origin: s.origin(x.r)})
 	case &protocol.VoiceCheckAddress.Operation:
 		ctx = protocol.WithPeer(ctx, protocol.Peer{UsesCDN: usesCDN(x.r.Header)})

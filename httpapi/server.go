@@ -209,6 +209,8 @@ func (s *Server) specialHandler(op *protocol.Operation) handler {
 		protocol.SearchInGroup.Name:     s.searchHandler(op),
 		protocol.SearchInCommunity.Name: s.searchHandler(op),
 		protocol.ReplayStream.Name:      s.downloadReplay,
+
+		protocol.CalendarFeedDownload.Name: s.serveCalendar,
 	}[op.Name]
 }
 

@@ -43,6 +43,7 @@ func TestExportIsComplete(t *testing.T) {
 		"password_reset":         "secret",
 		"placeholder_claim":      "secret",
 		"desktop_code":           "secret",
+		"calendar_feed":          "secret",
 		"voice_member":           "who is in a call now",
 		"voice_hand":             "who asks to speak in a call now",
 		"voice_mute":             "moderators' choices for the current call",

@@ -84,7 +84,7 @@ func (db *DB) ChangePassword(ctx context.Context, c PasswordChange) (ok bool, er
 	return ok, TranslateError(err, "change password")
 }
 
-// revokeOldAccess deletes everything that a thief of the old password may have created: links, push subscriptions,
+// revokeOldAccess deletes everything that a thief of the old password may have created: links, push subscriptions, a calendar feed,
 // known networks (exempt from the limit on failed logins), and all sessions. The transaction must have
 // locked the row of the user, so that no login with the old password succeeds at the same time.
 func revokeOldAccess(ctx context.Context, tx pgx.Tx, c PasswordChange) error {
@@ -94,6 +94,7 @@ func revokeOldAccess(ctx context.Context, tx pgx.Tx, c PasswordChange) error {
 	b.Queue(deleteNetworks, c.User)
 	b.Queue(deleteChallenges, c.User)
 	b.Queue(deleteSubscriptions, c.User)
+	b.Queue(deleteCalendarFeed, c.User)
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return err
 	}

@@ -28,10 +28,10 @@ const (
 // CopySendsNoEmail is the result of each email of a test copy.
 const CopySendsNoEmail = "This server is a test copy, so it sends no email"
 
-// loginTables have the sessions, and the links and codes that lead to one.
+// loginTables have the sessions, and the links and codes that lead to one or replace one.
 var loginTables = []string{
 	"refresh_token", "replaced_session", "reauthentication", "push_subscription",
-	"password_reset", "placeholder_claim", "login_challenge", "desktop_code",
+	"password_reset", "placeholder_claim", "login_challenge", "desktop_code", "calendar_feed",
 }
 
 var (

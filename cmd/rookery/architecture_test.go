@@ -40,6 +40,7 @@ var layers = []struct {
 	{"actors/service/gif", []string{"actors/service/outbound", "actors/rules", "protocol"}},
 	{"actors/rules", []string{"protocol"}},
 	{"actors/rules/automod", []string{"actors/rules", "protocol"}},
+	{"actors/rules/calendar", []string{"actors/rules/schedule", "protocol"}},
 	{"actors/turn", []string{"actors/auth", "cluster", "persistence", "protocol"}},
 	{"actors/auth", []string{"cluster", "persistence", "protocol"}},
 	{"actors/dispatch", []string{"actors/dispatch/validate", "cluster", "persistence", "protocol"}},

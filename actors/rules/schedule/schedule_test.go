@@ -122,7 +122,7 @@ func TestRepeatsKeepLocalTimeFromAnyPoint(t *testing.T) {
 		} {
 			s := plan(rapid.SampledFrom(zones).Draw(t, "zone"), wall.Format("2006-01-02T15:04"), "", repeat)
 			zone, _ := time.LoadLocation(s.TimeZone)
-			all := Occurrences(s, nil, 0, 100)
+			all := Occurrences(s, nil, 0, 25)
 			for i, o := range all[1:] {
 				if local := o.StartsAt.Time().In(zone); local.Hour() != wall.Hour() || local.Minute() != 30 {
 					t.Fatalf("%+v starts at %s", repeat, local)

@@ -27,6 +27,8 @@ var restOnlyReasons = map[string]string{
 	"upload.append":   "the body is a part of a file",
 	"upload.finish":   "the HTTP server stores the file",
 	"import.part":     "the body is a part of a file",
+
+	"calendarFeed.download": "the answer is a file for calendar apps",
 }
 
 // nativeShapes lists the operations whose answer has another shape than over REST. An empty shape means

@@ -1,0 +1,92 @@
+package calendar
+
+import (
+	"net/url"
+	"strings"
+	"unicode"
+
+	ics "github.com/arran4/golang-ical"
+
+	"github.com/rookery-chat/rookery/actors/rules/schedule"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Limits of a file. Its events share maxDates equally.
+const (
+	MaxEvents        = 250
+	maxDates         = 500
+	maxDatesPerEvent = 30
+)
+
+// Feed is the content of a file.
+type Feed struct {
+	Name   string
+	Origin string                    // the server's scheme and host, for links
+	Events []protocol.ScheduledEvent // at most MaxEvents
+}
+
+// Encode returns the file.
+func (f Feed) Encode(now protocol.Instant) string {
+	file := ics.NewCalendarFor("Rookery")
+	file.SetXWRCalName(plain(f.Name))
+	file.SetXPublishedTTL("PT1H")
+	for _, e := range f.Events {
+		for _, date := range datesOf(e, now, min(maxDatesPerEvent, maxDates/len(f.Events))) {
+			file.AddVEvent(f.entry(e, date))
+		}
+	}
+	return file.Serialize(ics.WithNewLineWindows)
+}
+
+// datesOf returns the current occurrence and the upcoming ones, including canceled ones that come before it.
+func datesOf(e protocol.ScheduledEvent, now protocol.Instant, limit int) []protocol.Occurrence {
+	dates := []protocol.Occurrence{e.Current}
+	if e.Schedule.Repeat == nil || e.Status == protocol.StatusCompleted {
+		return dates
+	}
+	for _, o := range schedule.Occurrences(e.Schedule, e.Exceptions, min(now, e.Current.StartsAt), limit) {
+		if len(dates) < limit && o.OriginalStart != e.Current.OriginalStart && (o.IsCanceled || o.StartsAt >= e.Current.StartsAt) {
+			dates = append(dates, o)
+		}
+	}
+	return dates
+}
+
+func (f Feed) entry(e protocol.ScheduledEvent, date protocol.Occurrence) *ics.VEvent {
+	uid := e.ID.String() // without the host, which can change
+	if e.Schedule.Repeat != nil {
+		uid += date.OriginalStart.Time().Format("-20060102T150405Z")
+	}
+	entry := ics.NewEvent(uid)
+	entry.SetSequence(e.Sequence)
+	entry.SetDtStampTime(e.UpdatedAt.Time())
+	entry.SetStartAt(date.StartsAt.Time())
+	if date.EndsAt != nil && *date.EndsAt > date.StartsAt {
+		entry.SetEndAt(date.EndsAt.Time())
+	}
+	entry.SetStatus(ics.ObjectStatusConfirmed)
+	if date.IsCanceled || e.Status == protocol.StatusCanceled {
+		entry.SetStatus(ics.ObjectStatusCancelled)
+	}
+	entry.SetSummary(plain(e.Name))
+	entry.SetDescription(plain(e.Description))
+	entry.SetLocation(plain(e.Location))
+	if link, err := url.JoinPath(f.Origin, "c", e.CommunityID.String(), "events", e.ID.String()); err == nil {
+		entry.SetURL(link)
+	}
+	return entry
+}
+
+// plain turns everything that a parser may take for the end of a line into \n, the only one that the library escapes. It drops
+// the control characters that the format forbids.
+func plain(text string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case strings.ContainsRune("\n\r\u0085\u2028\u2029", r):
+			return '\n'
+		case unicode.IsControl(r) && r != '\t':
+			return -1
+		}
+		return r
+	}, strings.ReplaceAll(text, "\r\n", "\n"))
+}
