@@ -10,11 +10,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isSharedFile is an SQL condition: the file f is a sound, or the picture of a community, group or emoji. It ignores pictures of users.
+// isSharedFile is an SQL condition: the file f is a sound, or the picture of a community, group, event or emoji, but not of a user.
 const isSharedFile = `(EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed + ` AND c.avatar_file_id = f.id)
 	OR EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed + ` AND c.banner_file_id = f.id)
 	OR EXISTS (SELECT FROM custom_emoji e WHERE e.file_id = f.id)
 	OR EXISTS (SELECT FROM sound s WHERE s.file_id = f.id)
+	OR EXISTS (SELECT FROM scheduled_event e WHERE e.cover_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
 
 var communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,

@@ -17,7 +17,7 @@ var (
 	lockUploader = query(`SELECT FROM app_user WHERE id = (SELECT uploaded_by FROM file WHERE id = $1) FOR NO KEY UPDATE`)
 )
 
-// lockCommunityFile checks and locks the file of a new emoji or sound. For an image, it returns the longer side in pixels.
+// lockCommunityFile checks and locks the file of a new emoji, sound or cover. For an image, it returns the longer side in pixels.
 func lockCommunityFile(ctx context.Context, tx pgx.Tx, file protocol.FileID, resourceType string,
 	community protocol.CommunityID, creator *protocol.UserID) (side int, err error) {
 	if _, err := tx.Exec(ctx, lockAccount, creator); err != nil { // before the file, to avoid a deadlock

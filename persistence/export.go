@@ -205,6 +205,15 @@ var exportParts = []exportPart{
 		FROM sound s JOIN community c ON c.id = s.community_id AND c.deleted_at IS NULL
 		WHERE s.created_by = $1 AND EXISTS (SELECT FROM membership m WHERE m.user_id = $1 AND m.community_id = c.id)
 		ORDER BY s.created_at, s.id`)},
+	{"events.jsonl", query(`
+		SELECT json_build_object('id', e.id, 'communityId', e.community_id, 'channelId', e.channel_id, 'location', e.location,
+			'name', e.name, 'description', e.description, 'coverId', e.cover_id, 'schedule', e.schedule, 'exceptions', e.exceptions,
+			'status', e.status, 'createdAt', ` + iso("e.created_at") + `)
+		FROM scheduled_event e WHERE e.creator_id = $1 AND ` + seesEvent("$1") + ` ORDER BY e.created_at, e.id`)},
+	{"event-interests.jsonl", query(`
+		SELECT json_build_object('eventId', e.id, 'communityId', e.community_id,
+			'name', CASE WHEN ` + seesEvent("$1") + ` THEN e.name END, 'createdAt', ` + iso("i.created_at") + `)
+		FROM event_interest i JOIN scheduled_event e ON e.id = i.event_id WHERE i.user_id = $1 ORDER BY i.created_at, e.id`)},
 	{"bots.jsonl", query(`
 		SELECT json_build_object('id', u.id, 'username', u.username, 'name', u.display_name, 'description', u.bio,
 			'avatarUrl', u.avatar_file_id, 'isPublic', b.is_public, 'createdAt', ` + iso("u.created_at") + `, 'tokenUsedAt', ` + iso("b.token_used_at") + `,

@@ -35,7 +35,7 @@ type FileAccess struct {
 
 	// Shared is true for a public clip, and for the picture of one of the user's groups. For another clip, or for an
 	// attachment that was uploaded before its message, it is true if the user may read a message that shows the file,
-	// or was given the file in an interaction.
+	// or was given the file in an interaction. For a cover, it is true for the uploader and those who see the event.
 	Shared bool
 }
 
@@ -91,6 +91,8 @@ var (
 			(f.resource_type = 'REPLAY_CLIP' OR (f.resource_type = 'MESSAGE_ATTACHMENT' AND f.message_id IS NULL))
 				AND (EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id AND r.is_public) OR ` + seesAttachment + `
 					OR ` + isInInteraction + `)
+			OR f.resource_type = 'EVENT_COVER' AND (f.uploaded_by IS NOT DISTINCT FROM $1
+				OR ` + RowExists(`FROM scheduled_event e WHERE e.cover_id = f.id AND `+seesEvent("$1")) + `)
 			OR f.resource_type = 'GROUP_AVATAR' AND EXISTS (SELECT FROM direct_message_group g
 				JOIN direct_message_group_member s ON s.group_id = g.id AND s.user_id = $1 WHERE g.avatar_file_id = f.id) AS shared
 		FROM file f
@@ -166,7 +168,7 @@ var markFileDeleted = query(`
 	UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 RETURNING ` + fileColumns)
 
 // DeleteFile marks a file as deleted and returns it. It returns ErrForeignFile if the user has not uploaded the file,
-// and ErrFileInUse while it is a sound, or the picture of a community, group or emoji. Pictures of users can always be deleted.
+// and ErrFileInUse while it is a sound, or the picture of a community, group, event or emoji. Pictures of users can always be deleted.
 func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.UserID,
 	at protocol.Instant) (protocol.File, error) {
 	var f protocol.File

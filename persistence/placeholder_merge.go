@@ -118,6 +118,7 @@ var moveStatements = []string{
 	moveThreadCreator,
 	moveRows("custom_emoji", "created_by"),
 	moveRows("sound", "created_by"),
+	moveRows("scheduled_event", "creator_id"),
 	moveRows("audit_entry", "user_id"),
 	moveRows("webhook", "created_by"),
 	query(`

@@ -177,6 +177,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).queueClosedRaid)
 	turn.OnMessage(k, (*State).storeNextAlerts) // a timer
 	registerAutoMod(k)
+	registerScheduledEvents(k)
 
 	turn.On(k, protocol.AliasList, grant[protocol.ListAliases, protocol.AliasGrant])
 	turn.On(k, protocol.AliasGet, grant[protocol.GetAlias, protocol.AliasGrant])

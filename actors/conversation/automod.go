@@ -20,15 +20,9 @@ func (s *State) screen(t turn.Turn, message protocol.MessageID, content *automod
 	if refusal = hits.Refusal(); refusal != nil {
 		message = protocol.MessageID{}
 	}
-	timeoutSeconds := 0
-	if timeout := hits.Timeout(t.Caller.UserID); timeout != nil && !t.Caller.IsProgram() { // a bridge speaks for many
-		actions, timeoutSeconds = append(actions, s.toCommunity(timeout)), timeout.Seconds
-	}
-	if alert := hits.Alert(content); alert != nil {
-		alert.TimeoutSeconds = timeoutSeconds
-		actions = append(actions, s.toCommunity(&protocol.RaiseAlert{
-			User: authorOf(t.Caller), Channel: s.place.Channel, Message: message, AutoMod: alert,
-		}))
+	about := protocol.RaiseAlert{User: authorOf(t.Caller), Channel: s.place.Channel, Message: message}
+	for _, action := range hits.Actions(t.Caller, content, about) {
+		actions = append(actions, s.toCommunity(action))
 	}
 	return actions, refusal
 }

@@ -49,7 +49,7 @@ func TestOrderOfDefaultRoles(t *testing.T) {
 		}
 	}
 	admin := rules.DefaultCommunityRoles(1)[0].Actions
-	if got := admin[len(admin)-1]; got != "REPLY_IN_THREADS" {
+	if got := admin[len(admin)-1]; got != "MANAGE_EVENTS" {
 		t.Errorf("last action of the admin is %s", got)
 	}
 }

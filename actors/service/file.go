@@ -50,6 +50,9 @@ func (s *Service) authorizeUpload(c command[protocol.UploadFile]) (grant protoco
 	case protocol.FileSound:
 		grant.CommunityID = new(protocol.CommunityID(id))
 		err = check(&protocol.FileForSound.Operation, "communityId")
+	case protocol.FileEventCover:
+		grant.CommunityID = new(protocol.CommunityID(id))
+		err = check(&protocol.FileForEvent.Operation, "communityId")
 	case protocol.FileMessageAvatar: // of a webhook; the resource is its channel
 		var webhooks *protocol.WebhookGrant
 		if webhooks, err = s.authorizeWebhooks(c, c.Caller, protocol.ChannelID(id)); err == nil {
@@ -127,8 +130,7 @@ var (
 	errNotGroupMember = protocol.Forbidden(protocol.ReasonMembershipRequired, "You must be a member of this conversation to access this file")
 )
 
-// checkFileAccess returns an error if the user may not read a file. access.Shared is true if the user may read a
-// message that shows the file, if the file is the avatar of one of the user's groups, or if it is a public clip.
+// checkFileAccess returns an error if the user may not read a file.
 func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error {
 	file := &access.File
 	switch file.ResourceType {
@@ -149,6 +151,10 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 			return errNotGroupMember
 		}
 		return nil
+	case protocol.FileEventCover:
+		if access.Shared {
+			return nil
+		}
 	case protocol.FileClip:
 		isOwn := file.UserID != nil && *file.UserID == user
 		if isOwn || access.Shared {

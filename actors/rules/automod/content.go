@@ -16,7 +16,8 @@ type Content struct {
 	Spans []protocol.Span
 	Extra *protocol.MessageExtra
 	Files []protocol.Attachment
-	Label string // a plain text that is no message: the name of a member, or a reaction
+	Label string   // a plain text that is no message: the name of a member, or a reaction
+	Texts []string // plain texts in which readers may follow links: those of a scheduled event
 
 	RepeatedIn int // channels in which the author has recently sent the message; 0: not counted
 }
@@ -30,7 +31,7 @@ func ContentOf(m *protocol.Message) Content {
 // saysSomething reports false for empty content and for an emoji. Some emoji, such as ℹ, count as one letter.
 func (c *Content) saysSomething() bool {
 	hasWord := strings.IndexFunc(c.Label, unicode.IsLetter) != strings.LastIndexFunc(c.Label, unicode.IsLetter)
-	return len(c.Spans)+len(c.Files) > 0 || c.Extra != nil || hasWord
+	return len(c.Spans)+len(c.Files)+len(c.Texts) > 0 || c.Extra != nil || hasWord
 }
 
 // Text returns what readers see, without formats, for a moderator.
@@ -50,6 +51,10 @@ type shown struct {
 func (s *shown) add(c *Content) {
 	s.addSpans(c.Spans)
 	s.addPlain(c.Label)
+	for _, text := range c.Texts {
+		s.addPlain(text)
+		s.addLinksOf(text)
+	}
 	rules.EachText(c.Extra, c.Files, s.addText)
 }
 
@@ -71,6 +76,15 @@ func (s *shown) addText(text rules.Text) {
 func (s *shown) addPlain(text string) {
 	if text != "" {
 		s.texts = append(s.texts, text)
+	}
+}
+
+// addLinksOf adds the links of a plain text. Backticks and backslashes don't hide them there, as they do in Markdown.
+func (s *shown) addLinksOf(text string) {
+	if s.needsLinks {
+		parsed := shown{needsLinks: true}
+		parsed.addText(rules.Text{Format: rules.TextMarkdown, Value: strings.NewReplacer("`", " ", `\`, " ").Replace(text)})
+		s.targets = append(s.targets, parsed.targets...)
 	}
 }
 

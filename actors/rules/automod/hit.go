@@ -68,3 +68,17 @@ func (hits Hits) Alert(c *Content) *protocol.AutoModAlert {
 	}
 	return nil
 }
+
+// Actions returns the messages with which the community times out the author and raises an alert, as far as the rules
+// ask for that. about is the alert without its AutoMod part.
+func (hits Hits) Actions(author protocol.Caller, c *Content, about protocol.RaiseAlert) (actions []any) {
+	timeoutSeconds := 0
+	if timeout := hits.Timeout(author.UserID); timeout != nil && !author.IsProgram() { // a bridge speaks for many
+		actions, timeoutSeconds = append(actions, timeout), timeout.Seconds
+	}
+	if about.AutoMod = hits.Alert(c); about.AutoMod != nil {
+		about.AutoMod.TimeoutSeconds = timeoutSeconds
+		actions = append(actions, &about)
+	}
+	return actions
+}

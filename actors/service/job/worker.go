@@ -35,6 +35,8 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 		{Name: "message.expire", Schedule: everyHour, Do: jobs.UnlessPaused(w.DB, w.expireMessages)},
 		{Name: "account.erase", Schedule: everyMinute, Do: w.eraseAccounts},
 		{Name: "poll.expire", Schedule: everyMinute, Do: w.expirePolls},
+		{Name: "event.advance", Schedule: everyMinute, Do: jobs.Walk(w.advanceEvents)},
+		{Name: "event.expire", Schedule: everyHour, Do: jobs.UnlessPaused(w.DB, w.DB.ExpireEvents)},
 		{Name: "report.escalate", Schedule: "*/5 * * * *", Do: jobs.Walk(w.escalateReports)},
 		{Name: "ban.cleanup", Schedule: everyMinute, Do: bans.Continue},
 		{Name: "reminder.fire", Schedule: everyMinute, Do: w.fireReminders},

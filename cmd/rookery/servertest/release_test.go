@@ -203,7 +203,7 @@ func addNewerActions(answer any) {
 	}
 }
 
-// dropNewerActions removes what an upgrade adds to an answer: REPLY_IN_THREADS beside CREATE_MESSAGE, from which it was
+// dropNewerActions removes what an upgrade adds to an answer: the newer actions beside those from which they were
 // split, and the decisions on actions that a channel could not override.
 func dropNewerActions(value any) any {
 	switch v := value.(type) {
@@ -212,10 +212,10 @@ func dropNewerActions(value any) any {
 			v[name] = dropNewerActions(field)
 		}
 	case []any:
-		maySend := slices.Contains(v, any("CREATE_MESSAGE"))
+		maySend, managesChannels := slices.Contains(v, any("CREATE_MESSAGE")), slices.Contains(v, any("UPDATE_CHANNEL"))
 		return slices.DeleteFunc(v, func(item any) bool {
 			decision, _ := dropNewerActions(item).(map[string]any)
-			return maySend && item == "REPLY_IN_THREADS" ||
+			return maySend && item == "REPLY_IN_THREADS" || managesChannels && (item == "CREATE_EVENTS" || item == "MANAGE_EVENTS") ||
 				slices.Contains([]any{"REPLY_IN_THREADS", "EMBED_LINKS", "CREATE_POLL"}, decision["action"])
 		})
 	}
