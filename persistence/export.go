@@ -210,7 +210,7 @@ var exportParts = []exportPart{
 			'name', e.name, 'description', e.description, 'coverId', e.cover_id, 'schedule', e.schedule, 'exceptions', e.exceptions,
 			'status', e.status, 'createdAt', ` + iso("e.created_at") + `)
 		FROM scheduled_event e WHERE e.creator_id = $1 AND ` + seesEvent("$1") + ` ORDER BY e.created_at, e.id`)},
-	{"event-interests.jsonl", query(`
+	{"eventInterests.jsonl", query(`
 		SELECT json_build_object('eventId', e.id, 'communityId', e.community_id,
 			'name', CASE WHEN ` + seesEvent("$1") + ` THEN e.name END, 'createdAt', ` + iso("i.created_at") + `)
 		FROM event_interest i JOIN scheduled_event e ON e.id = i.event_id WHERE i.user_id = $1 ORDER BY i.created_at, e.id`)},

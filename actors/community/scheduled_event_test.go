@@ -54,14 +54,18 @@ func TestWhoChangesScheduledEvents(t *testing.T) {
 	mia, ole := w.newOrganizer(admin), w.newMember(admin, "ole")
 	text, hidden := w.newChannel(admin, "text", protocol.ChannelText, public), w.newChannel(admin, "staff", protocol.ChannelVoice, private)
 	closed := w.newChannel(admin, "closed", protocol.ChannelVoice, public)
-	w.mustSucceed(w.setOverrides(admin, closed.ID, protocol.Override{TargetType: "MEMBER", UserID: &mia.UserID, Deny: []string{"JOIN_CHANNEL"}}))
+	noJoining := protocol.Override{TargetType: "MEMBER", UserID: &mia.UserID, Deny: []string{"JOIN_CHANNEL"}}
+	w.mustSucceed(w.setOverrides(admin, closed.ID, noJoining))
 	cover := w.newEmojiFile(admin, protocol.FileEventCover, 8)
 	own, other := w.newEvent(mia, protocol.CreateEvent{}), w.newEvent(admin, protocol.CreateEvent{})
 	secret := w.newEvent(admin, protocol.CreateEvent{ChannelID: &hidden.ID, CoverID: &cover})
+	unprotected := protocol.Caller{UserID: admin.UserID, LacksFactor: true}
 	rename := func(by protocol.Caller, id protocol.AnyID) result {
 		return w.updateEvent(by, protocol.UpdateEvent{EventID: id, Name: new(by.UserID.String())})
 	}
-	moveTo := func(c protocol.Channel) result { return w.updateEvent(mia, protocol.UpdateEvent{EventID: own, ChannelID: &c.ID}) }
+	moveTo := func(c protocol.Channel) result {
+		return w.updateEvent(mia, protocol.UpdateEvent{EventID: own, ChannelID: &c.ID})
+	}
 	w.mustSucceed(rename(mia, own))
 	w.mustSucceed(rename(admin, own))
 	w.mustSucceed(w.updateEvent(admin, protocol.UpdateEvent{EventID: other, Status: new(protocol.StatusCanceled)}))
@@ -72,7 +76,7 @@ func TestWhoChangesScheduledEvents(t *testing.T) {
 	}{
 		"without a permission":    {w.tryEvent(ole, protocol.CreateEvent{}), protocol.ReasonForbidden},
 		"another member's":        {rename(mia, other), protocol.ReasonForbidden},
-		"without a second factor": {rename(protocol.Caller{UserID: admin.UserID, LacksFactor: true}, own), protocol.ReasonFactorSetupRequired},
+		"without a second factor": {rename(unprotected, own), protocol.ReasonFactorSetupRequired},
 		"hidden":                  {rename(mia, secret), protocol.ReasonEventNotFound},
 		"interest in hidden":      {w.setInterest(mia, secret, true), protocol.ReasonEventNotFound},
 		"ended":                   {rename(admin, other), protocol.ReasonEventStatusInvalid},
@@ -142,6 +146,7 @@ func TestMovedScheduledEventKeepsHiddenTextsOutOfAuditLog(t *testing.T) {
 func TestScheduledEventCleanup(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
+	w.now = protocol.InstantOf(time.Now()) // the trash goes by the clock of Postgres
 	mia, stage := w.newOrganizer(admin), w.newChannel(admin, "stage", protocol.ChannelVoice, public)
 	id := w.newEvent(mia, protocol.CreateEvent{ChannelID: &stage.ID, CoverID: new(w.newEmojiFile(mia, protocol.FileEventCover, 8))})
 	w.mustSucceed(w.setInterest(mia, id, true))

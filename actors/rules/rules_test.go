@@ -15,7 +15,7 @@ import (
 // Clients and stored data rely on the permissions of the default roles.
 func TestDefaultRoles(t *testing.T) {
 	want := map[string]int{
-		"Community Admin": 60, "Moderator": 41, "Member": 21,
+		"Community Admin": 62, "Moderator": 43, "Member": 21,
 		"Instance Admin": 12, "Community Creator": 40, "User Manager": 6, "Invite Manager": 4,
 	}
 	all := append(rules.DefaultCommunityRoles(1), rules.DefaultInstanceRoles(1)...)

@@ -68,8 +68,10 @@ func date(original string, req protocol.SetOccurrence) action {
 	return func(e event, now protocol.Instant) (event, error) { return scheduledevent.SetOccurrence(e, req, now) }
 }
 
-func move(original, to string) action { return date(original, protocol.SetOccurrence{Start: "2030-" + to}) }
-func skip(original string) action { return date(original, protocol.SetOccurrence{IsCanceled: true}) }
+func move(original, to string) action {
+	return date(original, protocol.SetOccurrence{Start: "2030-" + to})
+}
+func skip(original string) action    { return date(original, protocol.SetOccurrence{IsCanceled: true}) }
 func restore(original string) action { return date(original, protocol.SetOccurrence{}) }
 
 func describe(e event, err error) string {

@@ -293,6 +293,13 @@ func (s *scene) addGroups() {
 	}
 }
 
+func (s *scene) addScheduledEvent() {
+	start := time.Date(2090, 5, 1, 18, 0, 0, 0, time.UTC)
+	s.setVar("event", s.insertNew("scheduled_event", "name,community_id,channel_id,creator_id,original_start,starts_at,schedule",
+		"Game night", s.id("community"), s.id("voice"), s.id("founder"), start, start,
+		`{"timeZone":"UTC","start":"2090-05-01T18:00","repeat":{"frequency":"daily"}}`))
+}
+
 // addAttachments adds files in a public, a private and a hidden channel, and an emoji and a sound of the community.
 func (s *scene) addAttachments() {
 	attached := func(name, message string) {

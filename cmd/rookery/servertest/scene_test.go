@@ -183,6 +183,7 @@ func (s *stage) prepareScene(t *testing.T, p persona) *scene {
 	scene.addClip("clip", "me", "clipped", false)
 	scene.addClip("foreignClip", "target", "confided", true)
 	scene.addAttachments()
+	scene.addScheduledEvent()
 	scene.addNotifications()
 	scene.addReports()
 	return scene

@@ -73,7 +73,8 @@ func TestScheduledEventGetsAutoModTimeout(t *testing.T) {
 		scene.id("autoModRule"))
 	host := newSocketClient(t, "host", scene.vars["me"], scene.token, stage.nodes[0])
 	body := map[string]any{"name": "Prize", "location": "https://example.com", "schedule": distantEvening}
-	if err := host.api.Call(within(t), "POST", "/api/events/community/"+scene.vars["community"], body, nil); !failedWith(err, 403, "AutoMod") {
+	err := host.api.Call(within(t), "POST", "/api/events/community/"+scene.vars["community"], body, nil)
+	if !failedWith(err, 403, "AutoMod") {
 		t.Fatalf("got %v, want a block", err)
 	}
 	host.awaitEvent("userTimedOut", scene.vars["me"])
