@@ -20,7 +20,6 @@ func init() {
 		"/guilds/{guild}/auto-moderation/rules":    none,
 		"/guilds/{guild}/integrations":             none,
 		"/guilds/{guild}/regions":                  none,
-		"/guilds/{guild}/scheduled-events":         none,
 		"/guilds/{guild}/soundboard-sounds":        translate.Fields{"items": none},
 		"/guilds/{guild}/stickers":                 none,
 		"/guilds/{guild}/templates":                none,

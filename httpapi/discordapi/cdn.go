@@ -17,12 +17,13 @@ import (
 // Libraries build these links themselves, with any extension. A picture always has the format in which it was uploaded.
 func init() {
 	for path, serve := range map[string]func(*request) error{
-		"/avatars/{user}/{name}":      pictureByHash(translate.AvatarTypes...),
-		"/icons/{guild}/{name}":       pictureByHash(protocol.FileCommunityAvatar),
-		"/banners/{guild}/{name}":     pictureByHash(protocol.FileCommunityBanner),
-		"/emojis/{name}":              serveEmoji,
-		"/embed/avatars/{name}":       serveDefaultAvatar,
-		"/attachments/{token}/{name}": serveAttachment,
+		"/avatars/{user}/{name}":       pictureByHash(translate.AvatarTypes...),
+		"/icons/{guild}/{name}":        pictureByHash(protocol.FileCommunityAvatar),
+		"/banners/{guild}/{name}":      pictureByHash(protocol.FileCommunityBanner),
+		"/guild-events/{event}/{name}": pictureByHash(protocol.FileEventCover),
+		"/emojis/{name}":               serveEmoji,
+		"/embed/avatars/{name}":        serveDefaultAvatar,
+		"/attachments/{token}/{name}":  serveAttachment,
 	} {
 		handle := func(r *request) (any, error) {
 			if _, err := r.api.cfg.Limiter.Hit(r.Ctx, "discord cdn|"+r.Caller.Network(), ratelimit.ByClass[protocol.RatePerItem]); err != nil {

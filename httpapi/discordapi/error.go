@@ -31,6 +31,7 @@ var errorsByReason = map[protocol.Reason]*discord.Error{
 	protocol.ReasonWebhookNotFound:   discord.ErrUnknownWebhook,
 	protocol.ReasonNotBanned:         discord.ErrUnknownBan,
 	protocol.ReasonCommandNotFound:   discord.ErrUnknownCommand,
+	protocol.ReasonEventNotFound:     discord.ErrUnknownEvent,
 
 	protocol.ReasonInteractionNotFound: discord.ErrUnknownInteraction,
 	protocol.ReasonAlreadyAnswered:     discord.ErrAlreadyAnswered,
@@ -47,6 +48,7 @@ var errorsByReason = map[protocol.Reason]*discord.Error{
 	protocol.ReasonTooManyRoles:    discord.NewError(http.StatusBadRequest, 30005, "Maximum number of guild roles reached (250)"),
 	protocol.ReasonTooManyEmoji:    discord.NewError(http.StatusBadRequest, 30008, "Maximum number of emojis reached (2000)"),
 	protocol.ReasonTooManyChannels: discord.NewError(http.StatusBadRequest, 30013, "Maximum number of guild channels reached (500)"),
+	protocol.ReasonTooManyEvents:   discord.NewError(http.StatusBadRequest, 30038, "Maximum number of uncompleted events reached (100)"),
 
 	protocol.ReasonParticipantNotFound: discord.NewError(http.StatusBadRequest, 40032, "Target user is not connected to voice."),
 }

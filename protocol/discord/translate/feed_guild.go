@@ -228,6 +228,9 @@ func (s *step) sendGuild(p guildParts) (owner discord.Snowflake, err error) {
 	if data.Threads, err = s.activeThreads(p); err != nil {
 		return 0, err
 	}
+	if data.ScheduledEvents, err = s.OpenEvents(p.Native.Community.ID); err != nil && !IsRefusal(err) {
+		return 0, err
+	}
 	if err := s.addMembers(&data, p); err != nil {
 		return 0, err
 	}

@@ -73,6 +73,12 @@ var eventRules = map[string]eventRule{
 	protocol.EventAuditLogChanged.Name: becomes((*step).auditLogChanged, discord.EventAuditEntryCreate),
 	protocol.EventInvitesChanged.Name:  becomes((*step).invitesChanged, discord.EventInviteCreate, discord.EventInviteDelete),
 
+	protocol.EventScheduledEventCreated.Name: scheduledEventRule(discord.EventScheduledCreate),
+	protocol.EventScheduledEventUpdated.Name: scheduledEventRule(discord.EventScheduledUpdate),
+	protocol.EventScheduledEventDeleted.Name: scheduledEventRule(discord.EventScheduledDelete),
+	protocol.EventScheduledEventInterest.Name: becomes((*step).interestChanged, discord.EventScheduledUserAdd,
+		discord.EventScheduledUserRemove),
+
 	protocol.EventMemberChanged.Name: always(becomes((*step).memberChanged, discord.EventMemberAdd, discord.EventMemberUpdate,
 		discord.EventMemberRemove, discord.EventGuildUpdate)),
 	protocol.EventUserKicked.Name:         always(becomes((*step).membershipEnded, discord.EventGuildDelete)),
@@ -164,6 +170,10 @@ var eventRules = map[string]eventRule{
 	protocol.EventReminderRead.Name:                isForClients,
 	protocol.EventNewNotification.Name:             isForClients,
 	protocol.EventNotificationRead.Name:            isForClients,
+	protocol.EventMessageSaved.Name:                isForClients,
+	protocol.EventSavedMessageRemoved.Name:         isForClients,
+	protocol.EventReminderFired.Name:               isForClients,
+	protocol.EventReminderRead.Name:                isForClients,
 	protocol.EventThreadSubscriptionUpdated.Name:   isForClients,
 	protocol.EventNotificationLevelUpdated.Name:    isForClients,
 	protocol.EventNotificationSettingsUpdated.Name: isForClients,
