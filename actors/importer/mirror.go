@@ -96,6 +96,8 @@ func (w *recordWriter) addRemote(location string, r Record) error {
 		return w.addSound(location, r)
 	case AutoModRule:
 		w.addAutoModRule(location, r)
+	case ScheduledEvent:
+		return w.addScheduledEvent(location, r)
 	}
 	return nil
 }

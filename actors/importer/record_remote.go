@@ -17,6 +17,7 @@ const (
 	KindTimeout            Kind = "timeouts"
 	KindSound              Kind = "soundboard sounds"
 	KindAutoModRule        Kind = "AutoMod rules"
+	KindScheduledEvent     Kind = "events"
 )
 
 // IDs is an origin. It derives the IDs that its records get here, for the values of package protocol in records.
@@ -117,6 +118,17 @@ type AutoModRule struct {
 	Settings       protocol.AutoModSettings
 }
 
+// ScheduledEvent is an event that hasn't ended.
+type ScheduledEvent struct {
+	Key, Community, Creator     Key
+	Channel                     Key // empty: it is at Location
+	Name, Description, Location string
+	Cover                       *File
+	Schedule                    protocol.Schedule
+	Exceptions                  []protocol.Occurrence
+	Interested                  []Key // those who aren't members are ignored
+}
+
 // Vote is one answer of a user in the poll of a Message.
 type Vote struct {
 	User   Key
@@ -126,20 +138,22 @@ type Vote struct {
 // uncounted is the kind of what only completes other records. Reports don't count it.
 const uncounted Kind = ""
 
-func (KnownChannels) kind() Kind { return uncounted }
-func (RoleList) kind() Kind      { return uncounted }
-func (Roster) kind() Kind        { return uncounted }
-func (Readers) kind() Kind       { return uncounted }
-func (BanList) kind() Kind       { return uncounted }
-func (Ban) kind() Kind           { return KindBan }
-func (Sound) kind() Kind         { return KindSound }
-func (AutoModRule) kind() Kind   { return KindAutoModRule }
+func (KnownChannels) kind() Kind  { return uncounted }
+func (RoleList) kind() Kind       { return uncounted }
+func (Roster) kind() Kind         { return uncounted }
+func (Readers) kind() Kind        { return uncounted }
+func (BanList) kind() Kind        { return uncounted }
+func (Ban) kind() Kind            { return KindBan }
+func (Sound) kind() Kind          { return KindSound }
+func (AutoModRule) kind() Kind    { return KindAutoModRule }
+func (ScheduledEvent) kind() Kind { return KindScheduledEvent }
 
-func (KnownChannels) keys() []Key { return nil }
-func (r RoleList) keys() []Key    { return []Key{r.Community} }
-func (r Roster) keys() []Key      { return []Key{r.Community} }
-func (r Readers) keys() []Key     { return []Key{r.Channel} }
-func (r BanList) keys() []Key     { return []Key{r.Community} }
-func (r Ban) keys() []Key         { return []Key{r.Community, r.User} }
-func (r Sound) keys() []Key       { return []Key{r.Key} }
-func (r AutoModRule) keys() []Key { return []Key{r.Key} }
+func (KnownChannels) keys() []Key    { return nil }
+func (r RoleList) keys() []Key       { return []Key{r.Community} }
+func (r Roster) keys() []Key         { return []Key{r.Community} }
+func (r Readers) keys() []Key        { return []Key{r.Channel} }
+func (r BanList) keys() []Key        { return []Key{r.Community} }
+func (r Ban) keys() []Key            { return []Key{r.Community, r.User} }
+func (r Sound) keys() []Key          { return []Key{r.Key} }
+func (r AutoModRule) keys() []Key    { return []Key{r.Key} }
+func (r ScheduledEvent) keys() []Key { return []Key{r.Key} }

@@ -28,6 +28,7 @@ func neededBits(c *fake.Channel) map[string]uint64 {
 			"UPDATE_COMMUNITY": fake.ManageGuild, "VIEW_MODERATION_LOGS": fake.AuditLog, "CHANGE_NICKNAME": fake.Nickname,
 			"MANAGE_NICKNAMES": fake.ManageNicknames, "MANAGE_EMOJIS CREATE_SOUNDBOARD_SOUND DELETE_SOUNDBOARD_SOUND": fake.Expressions,
 			"CREATE_CHANNEL": fake.ManageChannels, "UPDATE_MEMBER READ_ROLE CREATE_ROLE UPDATE_ROLE DELETE_ROLE": fake.ManageRoles,
+			"CREATE_EVENTS": fake.CreateEvents, "MANAGE_EVENTS": fake.ManageEvents,
 		})
 	}
 	read, send, reply, stage := fake.History, fake.Send, fake.SendInThreads|fake.CreateThreads, uint64(0)

@@ -76,7 +76,7 @@ func TestGuildOverRoughConnection(t *testing.T) {
 	s.Edit(func() { s.IsRough = true })
 	report := run(t, to, openGuild(t, s, withHistory))
 	t.Log(report)
-	wantLines(t, report, "Read Message History: 1 (#drop-box)", "(Harvest party)", "(:badge:)", "word lists: 1 (Spam)",
+	wantLines(t, report, "Read Message History: 1 (#drop-box)", "(:badge:)", "word lists: 1 (Spam)",
 		"s n a i l", "it is a bot", "(pia)", "only its name is imported: 1", "can't be read: left out: 1")
 	for sql, want := range map[string][]string{
 		selectMembers:  {"Leo", "Mia.k Queen Bee Staff", "Olga Community Admin", "Tom Muted"},

@@ -20,6 +20,7 @@ import (
 type review struct {
 	held     map[stateKey]bool // values that aren't mirrored
 	withheld map[Key]bool      // channels whose history isn't read
+	exposed  map[Key]bool      // channels that more members see here, so they get no events
 	channels map[Key][]Channel // what is stored in place of each channel
 }
 
@@ -62,7 +63,7 @@ type comparison struct {
 
 // reviewPermissions sets w.review, before w reads the part.
 func (w *recordWriter) reviewPermissions(source Remote, p Part) (protocol.PermissionReview, error) {
-	w.review = review{held: map[stateKey]bool{}, withheld: map[Key]bool{}, channels: map[Key][]Channel{}}
+	w.review = review{held: map[stateKey]bool{}, withheld: map[Key]bool{}, exposed: map[Key]bool{}, channels: map[Key][]Channel{}}
 	c := &comparison{w: w, there: newOutline(IDs(source.Origin()))}
 	c.result.Changes, c.result.Withheld = []protocol.PermissionChange{}, []string{}
 	c.err = p.Read(w.ctx, c.there)
@@ -156,9 +157,11 @@ func (c *comparison) decide(consent protocol.ImportConsent) {
 		isExposed, list := false, review.channels[origin.Key]
 		if len(list) > 1 && c.isChatOpenHere(origin.Key, here) { // a channel of its own would copy the lock
 			isExposed, review.channels[origin.Key], list = true, list[:1], nil
+			review.exposed[origin.Key] = !c.matches(consent.Withheld)
 		}
 		for i := range list { // the last one gets the messages
 			isExposed = c.protect(&list[i], here, there)
+			review.exposed[list[i].Key] = isExposed && !c.matches(consent.Withheld)
 		}
 		if isExposed && !c.matches(consent.Withheld) {
 			review.withheld[origin.Key], c.result.Withheld = true, append(c.result.Withheld, "#"+Printable(origin.Name))

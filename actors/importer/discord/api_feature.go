@@ -17,7 +17,7 @@ type sound struct {
 
 // fetchFeatures reads the sounds and the rules of AutoMod, and reports what else the guild uses.
 func (g *Guild) fetchFeatures(ctx context.Context) error {
-	var events, webhooks []struct{ Name string }
+	var webhooks []struct{ Name string }
 	var onboarding struct{ Enabled bool }
 	for _, wanted := range []struct {
 		route string
@@ -26,16 +26,12 @@ func (g *Guild) fetchFeatures(ctx context.Context) error {
 	}{
 		{"/soundboard-sounds", importer.KindSound, &struct{ Items *[]sound }{&g.sounds}},
 		{"/auto-moderation/rules", importer.KindAutoModRule, &g.autoMod},
-		{"/scheduled-events", kindFeature, &events},
 		{"/webhooks", "webhooks", &webhooks},
 		{"/onboarding", kindFeature, &onboarding},
 	} {
 		if err := g.excuse(g.client.Get(ctx, g.route(wanted.route), wanted.reply), g.guild.Name, wanted.kind); err != nil {
 			return err
 		}
-	}
-	for _, event := range events {
-		g.leaveOut(event.Name, kindFeature, "there are no scheduled events here")
 	}
 	for _, webhook := range webhooks {
 		g.leaveOut(webhook.Name, "webhooks", "its URL leads to Discord: create a new one here")

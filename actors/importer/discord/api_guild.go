@@ -30,6 +30,7 @@ type Guild struct {
 	others   []discord.User    // no members, but overwrites name them
 	sounds   []sound
 	autoMod  []autoModRule
+	events   []scheduledEvent
 
 	hasAllMembers  bool
 	skippedThreads map[discord.Snowflake][]importer.Key // private ones by their parent; an earlier import may have them
@@ -82,7 +83,7 @@ func (r Reader) Open(ctx context.Context, source protocol.DiscordSource, token s
 	if !chosen.IsAdministrator {
 		g.warn(chosen.Name, importer.KindChannel, "Discord doesn't even list the channels that the bot can't see: give it Administrator")
 	}
-	steps := []func(context.Context) error{g.fetchStructure, g.fetchBans, g.fetchFeatures, g.fetchMembers}
+	steps := []func(context.Context) error{g.fetchStructure, g.fetchBans, g.fetchFeatures, g.fetchEvents, g.fetchMembers}
 	if !bot.HasMembersIntent {
 		g.warn(chosen.Name, importer.KindMember, "turn on Server Members Intent on the application's Bot page, or members appear only as they arrive")
 	}
@@ -178,7 +179,7 @@ func (g *Guild) Withhold(channels map[importer.Key]bool) {
 
 // Parts implements importer.Source.
 func (g *Guild) Parts(context.Context) ([]importer.Part, error) {
-	size := len(g.members) + len(g.bans) + len(g.guild.Emojis) + len(g.sounds) + 1
+	size := len(g.members) + len(g.bans) + len(g.guild.Emojis) + len(g.sounds) + len(g.events) + 1
 	return []importer.Part{{Name: "roles, channels and members", Size: int64(size), Read: g.readStructure}}, nil
 }
 

@@ -49,6 +49,7 @@ func (g *Guild) readStructure(_ context.Context, out importer.Output) error {
 	w.addBans()
 	w.addExpressions()
 	w.addAutoMod()
+	w.addEvents()
 	for _, missing := range g.gaps {
 		if missing.isWarning { // of unknown number, so they don't count as records of their kind
 			missing.kind, missing.reason = "warnings", string(missing.kind)+": "+missing.reason
@@ -86,7 +87,7 @@ func (w *structureWriter) addRoles() {
 			ID: w.access.RoleID(r.ID), Actions: actions.Names(), Hoist: r.Hoist || isEveryone, Mentionable: r.Mentionable && !isEveryone,
 		})
 		w.reportIf(isStricter, location, importer.KindRolePermissions,
-			"it manages channels or their permissions, or moves members, only in some channels: here only a role can grant that")
+			"it manages channels, their permissions or events, or moves members, only in some channels: here only a role can grant that")
 		w.reportIf(r.Managed, location, importer.KindRole, "boosts or an integration assign it on Discord: here it is an ordinary role")
 		w.reportIf(r.Icon != nil || r.UnicodeEmoji != nil || r.Colors.Secondary != nil, location, importer.KindRole, "roles have no icons or gradients here")
 	}

@@ -80,6 +80,9 @@ var ofCalls = set(protocol.ActionJoinChannel, protocol.ActionMuteParticipant).Wi
 const guildWide = discord.CreateInstantInvite | discord.KickMembers | discord.BanMembers | discord.ManageGuild | discord.ViewAuditLog |
 	discord.ChangeNickname | discord.ManageNicknames | discord.ManageGuildExpressions | discord.ModerateMembers
 
+// eventBits can be denied in a voice channel on Discord, but not here.
+var eventBits = []discord.Permissions{discord.CreateEvents, discord.ManageEvents}
+
 // partly has what remains of other bits.
 var partly = []grant{
 	{discord.ManageChannels, set(protocol.ActionCreateChannel)},

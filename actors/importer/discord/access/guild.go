@@ -99,6 +99,15 @@ func (g *Guild) Actions(role discord.Snowflake) (actions protocol.ActionSet, isS
 			actions = actions.Union(part.actions)
 		}
 	}
+	for _, bit := range eventBits {
+		switch {
+		case !own.Has(bit):
+		case slices.ContainsFunc(g.channels, func(c *overwrites) bool { return IsVoice(c.channelType) && !c.alwaysGives(role, bit) }):
+			isStricter = true
+		default:
+			actions = actions.Union(bit.Actions())
+		}
+	}
 	for _, m := range managing {
 		if own.Has(m.bits) {
 			actions = actions.Union(m.actions)

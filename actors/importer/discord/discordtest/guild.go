@@ -36,6 +36,8 @@ type Guild struct {
 	Members                []*Member  // by ID, with the bot
 	Banned                 []ID
 	Emoji, Sounds, AutoMod []Object
+	Events                 []Object
+	Interested             []ID // in each event
 }
 
 // Role is a role.

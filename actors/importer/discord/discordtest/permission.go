@@ -30,11 +30,13 @@ const (
 	ManageRoles     uint64 = 1 << 28
 	Webhooks        uint64 = 1 << 29
 	Expressions     uint64 = 1 << 30
+	ManageEvents    uint64 = 1 << 33
 	ManageThreads   uint64 = 1 << 34
 	CreateThreads   uint64 = 1 << 35
 	SendInThreads   uint64 = 1 << 38
 	Moderate        uint64 = 1 << 40
 	Soundboard      uint64 = 1 << 42
+	CreateEvents    uint64 = 1 << 44
 	Polls           uint64 = 1 << 49
 	Pin             uint64 = 1 << 51
 	All             uint64 = 1<<53 - 1

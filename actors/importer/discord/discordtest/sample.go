@@ -33,6 +33,11 @@ func Sample() *Guild {
 		},
 		Emoji:  []Object{{"id": emoji, "name": "sprout", "roles": []ID{}}, {"id": emoji + 1, "name": "badge", "roles": []ID{StaffRole}}},
 		Sounds: []Object{{"sound_id": IDAt(32), "name": "Rain", "volume": 0.5, "emoji_name": "💧"}},
+		Events: []Object{{
+			"id": IDAt(36), "name": "Harvest party", "status": 1, "entity_type": 3, "entity_metadata": Object{"location": "The barn"},
+			"scheduled_start_time": "2080-09-21T16:00:00+00:00", "scheduled_end_time": "2080-09-21T22:00:00+00:00", "creator_id": Olga,
+		}},
+		Interested: []ID{Mia, Leo, Stranger},
 		AutoMod: []Object{{"id": IDAt(33), "name": "Spam", "trigger_type": 3}, {
 			"id": IDAt(34), "name": "Pests", "enabled": true, "trigger_type": 1, "exempt_roles": []ID{StaffRole},
 			"trigger_metadata": Object{"keyword_filter": []string{"slug*"}, "regex_patterns": []string{`(?x) s n a i l`}},

@@ -24,7 +24,7 @@ const (
 )
 
 // dispensable matches the routes whose failure must not hold up an import.
-var dispensable = regexp.MustCompile(`/reactions/|/(onboarding|scheduled-events|webhooks)$`)
+var dispensable = regexp.MustCompile(`/reactions/|/scheduled-events|/(onboarding|webhooks)$`)
 
 // Client reads as one bot.
 type Client struct {

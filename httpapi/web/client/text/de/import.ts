@@ -118,6 +118,7 @@ export const imports: Texts["imports"] = {
   kinds: {
     "permissions of roles": "Berechtigungen von Rollen",
     "AutoMod rules": "AutoMod-Regeln",
+    events: "Events",
     warnings: "Warnungen",
     features: "Funktionen",
     users: "Leute",
