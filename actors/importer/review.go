@@ -156,8 +156,8 @@ func (c *comparison) decide(consent protocol.ImportConsent) {
 	for _, origin := range c.there.channels {
 		isExposed, list := false, review.channels[origin.Key]
 		if len(list) > 1 && c.isChatOpenHere(origin.Key, here) { // a channel of its own would copy the lock
+			review.exposed[origin.Key] = c.protect(&list[0], here, there) && !c.matches(consent.Withheld)
 			isExposed, review.channels[origin.Key], list = true, list[:1], nil
-			review.exposed[origin.Key] = !c.matches(consent.Withheld)
 		}
 		for i := range list { // the last one gets the messages
 			isExposed = c.protect(&list[i], here, there)
