@@ -72,6 +72,12 @@ var discordReplyTypes = []struct{ pattern, name string }{
 	{"POST /guilds/*/roles", "APIRole"},
 	{"* /guilds/*/roles", "APIRole[]"},
 	{"* /guilds/*/roles/*", "APIRole"},
+	{"GET /guilds/*/scheduled-events", "APIGuildScheduledEvent[]"},
+	{"POST /guilds/*/scheduled-events", "APIGuildScheduledEvent"},
+	{"* /guilds/*/scheduled-events/*", "APIGuildScheduledEvent"},
+	{"* /guilds/*/scheduled-events/*/exceptions", ""},
+	{"* /guilds/*/scheduled-events/*/exceptions/*", ""},
+	{"* /guilds/*/scheduled-events/*/users", "APIGuildScheduledEventUser[]"},
 	{"* /guilds/*/soundboard-sounds", "RESTGetAPIGuildSoundboardSoundsResult"},
 	{"* /guilds/*/threads/active", "RESTGetAPIGuildThreadsResult"},
 	{"* /guilds/*/webhooks", "APIWebhook[]"},
@@ -153,7 +159,9 @@ func expectReplyType(t *testing.T, res *http.Response, body string) {
 	}
 	for _, reply := range discordReplyTypes {
 		if matches, _ := path.Match(reply.pattern, res.Request.Method+" "+route); matches {
-			expectType(t, "api."+reply.name, body)
+			if reply.name != "" { // the package has no type for it otherwise
+				expectType(t, "api."+reply.name, body)
+			}
 			return
 		}
 	}

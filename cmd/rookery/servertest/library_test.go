@@ -43,7 +43,7 @@ func runTour(t *testing.T, setup string, command []string) {
 		if last = line; line == "invites" {
 			registerBotUser(t, n, owner)
 		} else {
-			ada.followTour(line)
+			ada.followTour(owner.Community, line)
 		}
 		fmt.Fprintln(bot.input)
 	}
@@ -52,7 +52,7 @@ func runTour(t *testing.T, setup string, command []string) {
 	}
 }
 
-func (u *botUser) followTour(request string) {
+func (u *botUser) followTour(community, request string) {
 	u.t.Helper()
 	switch verb, text, _ := strings.Cut(request, " "); verb {
 	case "says":
@@ -76,6 +76,10 @@ func (u *botUser) followTour(request string) {
 		u.useComponent(u.see("hihi").Message.ID, "more")
 	case "submits":
 		u.submitModal("Tell me", "why", "because")
+	case "attends":
+		var events []struct{ ID string }
+		u.call("GET", "/api/events/community/"+community, nil, &events)
+		u.call("PUT", "/api/events/community/"+community+"/"+events[0].ID+"/interest", map[string]bool{"isInterested": true}, nil)
 	case "votes":
 		u.call("PUT", "/api/polls/"+u.see("Tea?").Message.ID+"/vote", map[string]any{"answers": []int{0}}, nil)
 	default:

@@ -122,6 +122,41 @@ async function interact(guild, ada) {
   await member("sees reason: because");
 }
 
+async function organize(guild, ada) {
+  assert.ok(guild.members.me.permissions.has(["CreateEvents", "ManageEvents"]));
+  const channel = await guild.channels.create({ name: "Porch", type: d.ChannelType.GuildVoice });
+  const start = Date.parse("2080-01-01T19:00:00Z");
+  const [event] = await eventOf("guildScheduledEventCreate", () => guild.scheduledEvents.create({
+    name: "Tea",
+    channel,
+    image: png,
+    entityType: d.GuildScheduledEventEntityType.Voice,
+    privacyLevel: d.GuildScheduledEventPrivacyLevel.GuildOnly,
+    scheduledStartTime: start,
+    recurrenceRule: { startAt: start, frequency: d.GuildScheduledEventRecurrenceRuleFrequency.Weekly, interval: 2, byWeekday: [0] },
+  }));
+  assert.deepEqual([event.channel.id, event.creator.id, event.recurrenceRule.byWeekday], [channel.id, client.user.id, [0]]);
+  await download(event.coverImageURL());
+  await eventOf("guildScheduledEventUserAdd", () => member("attends"), (e, u) => e.id === event.id && u.id === ada.id);
+  assert.equal((await event.fetchSubscribers({ withMember: true })).first().member.id, ada.id);
+  assert.equal((await guild.scheduledEvents.fetch()).first().userCount, 1);
+
+  const setStatus = (name) => eventOf("guildScheduledEventUpdate", () => event.setStatus(d.GuildScheduledEventStatus[name]));
+  await setStatus("Active");
+  await setStatus("Completed");
+  assert.ok(event.isScheduled() && event.scheduledStartTimestamp === start + 14 * 86_400_000);
+  await eventOf("guildScheduledEventUpdate", () => event.edit({ image: null, recurrenceRule: null }));
+  assert.deepEqual([event.image, event.recurrenceRule], [null, null]);
+  await setStatus("Canceled");
+  await assert.rejects(event.setName("Coffee"), { code: 180000 });
+  await eventOf("guildScheduledEventDelete", () => event.delete());
+  await assert.rejects(guild.scheduledEvents.fetch(event.id), { code: 10070 });
+  for (const change of ["Create", "Update", "Delete"]) {
+    const log = await guild.fetchAuditLogs({ type: d.AuditLogEvent[`GuildScheduledEvent${change}`] });
+    assert.equal(log.entries.first().targetId, event.id);
+  }
+}
+
 async function manage(guild, general, ada) {
   const role = await guild.roles.create({ name: "Early Bird", colors: { primaryColor: 0xff8800 }, permissions: [], hoist: true });
   assert.ok(guild.roles.cache.get(role.id).editable);
@@ -185,6 +220,7 @@ async function tour() {
   const general = guild.channels.cache.find((c) => c.name === "general");
   const ada = await talk(guild, general);
   await interact(guild, ada);
+  await organize(guild, ada);
   await manage(guild, general, ada);
   await client.destroy();
   process.exit();

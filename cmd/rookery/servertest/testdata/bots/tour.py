@@ -126,6 +126,22 @@ async def interact(guild, ada):
         await member(request)
 
 
+async def organize(guild, ada):
+    day = datetime.timedelta(days=1)
+    start = discord.utils.utcnow() + day
+    place = {"entity_type": discord.EntityType.external, "location": "Park", "end_time": start + day}
+    event = await event_of("scheduled_event_create", guild.create_scheduled_event(name="Walk", start_time=start, image=PNG, **place))
+    assert (event.location, event.start_time) == ("Park", start.replace(microsecond=0))
+    assert await event.cover_image.read()
+    await event_of("scheduled_event_user_add", member("attends"))
+    assert [user.id async for user in event.users()] == [ada.id]
+    await event_of("scheduled_event_update", event.edit(name="Hike", **place))
+    assert [(e.name, e.user_count) for e in await guild.fetch_scheduled_events()] == [("Hike", 1)]
+    edits = [(e.before.name, e.after.name) async for e in guild.audit_logs(action=discord.AuditLogAction.scheduled_event_update)]
+    assert edits == [("Walk", "Hike")], edits
+    await event_of("scheduled_event_delete", event.delete())
+
+
 async def manage(guild, general, ada):
     role = await event_of("guild_role_create", guild.create_role(name="Early Bird", color=0xFF8800, hoist=True))
     await event_of("member_update", ada.add_roles(role), lambda _, m: role in m.roles)
@@ -179,6 +195,7 @@ async def tour():
     general = discord.utils.get(guild.text_channels, name="general")
     ada = await talk(guild, general)
     await interact(guild, ada)
+    await organize(guild, ada)
     await manage(guild, general, ada)
     await client.close()
 
