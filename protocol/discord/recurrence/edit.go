@@ -29,6 +29,7 @@ func (edit Edit) Apply(e protocol.ScheduledEvent) (s protocol.Schedule, isChange
 	if edit.End.Given {
 		end = edit.End.OrZero()
 	}
+	start, end = start-start%1000, end-end%1000 // schedules have whole seconds
 	hasNewRule := edit.Rule.Given && !haveSameDays(edit.Rule.Value, RuleOf(s.Repeat, e.Current.OriginalStart.Time().In(zone)))
 	if start == oldStart && end == oldEnd && !hasNewRule {
 		return s, false, nil

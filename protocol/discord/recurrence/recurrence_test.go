@@ -27,7 +27,7 @@ func TestEdit(t *testing.T) {
 	}
 	for _, c := range []struct{ fields, want string }{
 		{``, "unchanged"},
-		{`"scheduled_start_time":"2030-01-29T05:00:00Z","scheduled_end_time":null`, "unchanged"},
+		{`"scheduled_start_time":"2030-01-29T05:00:00.2Z","scheduled_end_time":null`, "unchanged"},
 		{`"recurrence_rule":{"frequency":1,"interval":1,"by_n_weekday":[{"n":5,"day":1}]}`, "unchanged"},
 		{`"scheduled_start_time":"2030-07-30T04:00:30.5Z"`, "2030-07-29T21:00:30/ &{monthly 0 [] -1}"},
 		{`"scheduled_start_time":"2030-11-03T08:30:00Z"`, "2030-11-03T01:30/"},
