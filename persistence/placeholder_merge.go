@@ -44,6 +44,7 @@ var (
 
 	// moveMemberships makes the user $2 a member of the communities of the placeholder $1, at the time $3, with the role
 	// Member. It leaves out communities that have banned the user. Where the user is a member already, nothing changes.
+	// It also copies the interest in events, which ends with the placeholder's memberships.
 	moveMemberships = query(`
 		WITH former AS (
 			DELETE FROM membership WHERE user_id = $1 RETURNING community_id, nickname, folded_nickname, pending
@@ -53,6 +54,11 @@ var (
 			WHERE NOT EXISTS (SELECT FROM community_ban b
 				WHERE b.community_id = f.community_id AND b.user_id = $2 AND b.active AND (b.expires_at IS NULL OR b.expires_at > $3))
 			ON CONFLICT (user_id, community_id) DO NOTHING RETURNING community_id
+		), interest AS (
+			INSERT INTO event_interest (event_id, user_id)
+			SELECT i.event_id, $2 FROM event_interest i JOIN scheduled_event e ON e.id = i.event_id WHERE i.user_id = $1
+				AND e.community_id = ANY (ARRAY (SELECT community_id FROM joined UNION SELECT community_id FROM membership WHERE user_id = $2))
+			ON CONFLICT DO NOTHING
 		)
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), $2, j.community_id, r.id FROM joined j JOIN role r ON r.community_id = j.community_id AND ` + hasKind(protocol.RoleMember) + `

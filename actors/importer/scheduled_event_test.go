@@ -4,7 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/importer"
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -53,4 +55,17 @@ func TestGuildEvents(t *testing.T) {
 	wantRows(t, to, selectEvents, tea+"1", party+"1")
 	runAccepting(t, to, s)
 	wantRows(t, to, `SELECT name FROM scheduled_event ORDER BY starts_at`, "Tea", "Staff meeting", "Harvest party")
+}
+
+func TestClaimKeepsInterest(t *testing.T) {
+	t.Parallel()
+	to, now := newTarget(t), protocol.InstantOf(time.Now())
+	run(t, to, openGuild(t, startDiscord(t), protocol.DiscordSource{}))
+	placeholder := importer.IDs(protocol.DiscordOrigin).User(importer.Key(fake.Mia.String()))
+	link := persistence.NewClaim{User: placeholder, Token: "token", At: now, Expires: now + 60_000}
+	if err := to.DB.Pool().QueryRow(t.Context(), `SELECT id FROM app_user WHERE username = 'owner'`).Scan(&link.By); err != nil {
+		t.Fatal(err)
+	}
+	claim(t, to, link, true /* merges */)
+	wantRows(t, to, `SELECT username FROM event_interest JOIN app_user u ON u.id = user_id ORDER BY 1`, "leo", "mia")
 }
