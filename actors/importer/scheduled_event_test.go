@@ -33,11 +33,11 @@ func TestGuildEvents(t *testing.T) {
 		addVoiceEvent(s, "Nowhere", "2080-01-01")["channel_id"] = fake.IDAt(999)
 		addVoiceEvent(s, "Past", "2020-01-01")
 	})
-	const selectEvents = `SELECT concat_ws(' ', e.name, coalesce(c.name, e.location), u.username, f.mime_type,
+	const selectEvents = `SELECT concat_ws(' ', e.name, coalesce(c.name, e.location), u.display_name, f.mime_type,
 			e.starts_at AT TIME ZONE 'UTC', e.schedule #>> '{repeat,frequency}', (SELECT count(*) FROM event_interest WHERE event_id = e.id))
 		FROM scheduled_event e LEFT JOIN channel c ON c.id = e.channel_id LEFT JOIN app_user u ON u.id = e.creator_id
 		LEFT JOIN file f ON f.id = e.cover_id AND f.size > 0 ORDER BY e.starts_at`
-	const tea, party = "Tea Porch image/png 2080-01-15 19:00:00 weekly ", "Harvest party The barn olga 2080-09-21 16:00:00 "
+	const tea, party = "Tea Porch image/png 2080-01-15 19:00:00 weekly ", "Harvest party The barn Olga 2080-09-21 16:00:00 "
 	wantLines(t, run(t, to, openGuild(t, s, protocol.DiscordSource{})),
 		"until you choose one: 1 (Tea)", "next date is imported: 1 (Odd)", "channel does not exist: 1 (Nowhere)", "has passed: 1 (Past)")
 	wantRows(t, to, selectEvents, tea+"2", "Odd Porch 2080-02-01 19:00:00 2", party+"2")
@@ -62,10 +62,8 @@ func TestClaimKeepsInterest(t *testing.T) {
 	to, now := newTarget(t), protocol.InstantOf(time.Now())
 	run(t, to, openGuild(t, startDiscord(t), protocol.DiscordSource{}))
 	placeholder := importer.IDs(protocol.DiscordOrigin).User(importer.Key(fake.Mia.String()))
-	link := persistence.NewClaim{User: placeholder, Token: "token", At: now, Expires: now + 60_000}
-	if err := to.DB.Pool().QueryRow(t.Context(), `SELECT id FROM app_user WHERE username = 'owner'`).Scan(&link.By); err != nil {
-		t.Fatal(err)
-	}
+	link := persistence.NewClaim{User: placeholder, By: protocol.UserID{1}, Token: "token", At: now, Expires: now + 60_000}
+	execSQL(t, to, `INSERT INTO app_user (id, username, password_hash, role) VALUES ($1, 'owner', '', 'OWNER')`, link.By)
 	claim(t, to, link, true /* merges */)
-	wantRows(t, to, `SELECT username FROM event_interest JOIN app_user u ON u.id = user_id ORDER BY 1`, "leo", "mia")
+	wantRows(t, to, `SELECT username FROM event_interest JOIN app_user u ON u.id = user_id ORDER BY 1`, "leo-imported", "mia")
 }
