@@ -4882,7 +4882,7 @@ export interface ReorderRoles {
 }
 
 export interface Repeat {
-  frequency?: "daily" | "weekly" | "monthly" | "yearly";
+  frequency: "daily" | "weekly" | "monthly" | "yearly";
   interval?: number;
   weekdays?: number[];
   week?: number;
@@ -5287,7 +5287,7 @@ export interface Schedule {
   timeZone: string;
   start: string;
   end?: string;
-  repeat?: Repeat | null;
+  repeat?: Repeat;
 }
 
 export interface ScheduleBackups {
