@@ -94,9 +94,12 @@ func (fs *focusState) shows(channel protocol.Topic) bool {
 }
 
 // changesChannelList has the events that go to the topic of a private or hidden channel, and to the community otherwise.
+// Clients show scheduled events with that list, so they too need no focus.
 var changesChannelList = map[string]bool{
 	protocol.EventChannelCreated.Name: true, protocol.EventChannelUpdated.Name: true, protocol.EventChannelDeleted.Name: true,
 	protocol.EventCategoryUpdated.Name: true, protocol.EventCategoryDeleted.Name: true, protocol.EventChannelPermissionsUpdated.Name: true,
+	protocol.EventScheduledEventCreated.Name: true, protocol.EventScheduledEventUpdated.Name: true,
+	protocol.EventScheduledEventDeleted.Name: true,
 }
 
 // receives reports whether the session receives an event. There are only two restrictions. The events in a channel
