@@ -88,6 +88,7 @@ var screens = []screen{
 
 	{"voice channel", clickControls("No one is in the call", "Open chat in voice-chat"), pane},
 	{"inbox", openPath("/inbox", "Quiet hours"), pane},
+	{"saved messages", openPath("/saved", "No saved messages yet"), pane},
 	{"friends", openPath("/friends", "Add friend"), pane},
 	{"clips", openPath("/clips", "No clips yet"), pane},
 

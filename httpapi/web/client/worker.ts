@@ -44,6 +44,7 @@ interface Push {
     channelId?: string | null;
     directMessageGroupId?: string | null;
     messageId?: string | null;
+    eventId?: string | null;
   };
 }
 
@@ -51,7 +52,7 @@ worker.addEventListener("install", () => void worker.skipWaiting());
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()));
 
 /** The paths of the chat. Others may be pages of the server, files, or forms that the user is filling in. */
-const chatPath = /^\/(c|dm|inbox|friends|clips|call|settings|instance|login|)(\/|$)/;
+const chatPath = /^\/(c|dm|inbox|saved|friends|clips|call|settings|instance|login|)(\/|$)/;
 
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
@@ -107,9 +108,9 @@ worker.addEventListener("push", (event) => {
   event.waitUntil(Promise.all([lastPush, worker.navigator.setAppBadge?.().catch(() => undefined)]));
 });
 
-/** Shows one notification for each conversation. It replaces that of an open page (notice/alert.ts). */
+/** Shows one notification for each conversation or reminder. It replaces that of an open page (notice/alert.ts). */
 async function showMessage({ title, body, tag: id, data }: Push) {
-  const conversation = data.messageId && (data.channelId ?? data.directMessageGroupId);
+  const conversation = data.type !== "REMINDER" && data.messageId && (data.channelId ?? data.directMessageGroupId);
   const tag = conversation || id;
   const earlier = await worker.registration.getNotifications({ tag });
   const ids = [...new Set([...earlier.flatMap((one) => one.data?.ids ?? []), id])].slice(-99);
@@ -175,8 +176,9 @@ async function request<T>(method: string, path: string, accessToken?: string, bo
 }
 
 /** The path of what a notification is about. */
-function pathOf({ type, communityId, channelId, directMessageGroupId, messageId }: Push["data"]): string {
+function pathOf({ type, communityId, channelId, directMessageGroupId, messageId, eventId }: Push["data"]): string {
   if (type === "REPORT") return communityId ? `/c/${communityId}/settings/reports` : "/instance/reports";
+  if (eventId) return `/c/${communityId}/events/${eventId}`;
   const message = messageId ? `/${messageId}` : "";
   if (communityId && channelId) return `/c/${communityId}/${channelId}${message}`;
   return directMessageGroupId ? `/dm/${directMessageGroupId}${message}` : "/inbox";

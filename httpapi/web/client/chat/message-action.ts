@@ -1,4 +1,6 @@
 import {
+  AlarmClock,
+  Bookmark,
   CircleCheck,
   CircleDashed,
   Copy,
@@ -24,7 +26,7 @@ import { RemoveReactions } from "../moderation/remove-reactions";
 import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
 import { openDialog, openDialogOnDemand } from "../parts/open";
-import { toastFailure } from "../parts/toast";
+import { toast, toastFailure } from "../parts/toast";
 import { conversationOf } from "../state/conversation";
 import { startEdit } from "../state/editing";
 import { me } from "../state/me";
@@ -34,6 +36,7 @@ import { setPinned } from "../state/pin";
 import { addReaction } from "../state/reaction";
 import { setReplyTarget } from "../state/reply";
 import { pathOf } from "../state/route";
+import { removeSaved, savedIds, saveMessage } from "../state/saved";
 import { listOf, toggleSelected } from "../state/selection";
 import { answerId, thread } from "../state/thread";
 import { changeThread, channelAround, mayChangeThread } from "../state/thread-name";
@@ -121,6 +124,15 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         key: "P",
         run: () => setPinned(message, !message.pinned).catch(toastFailure),
       },
+    saveAction(message),
+    {
+      icon: AlarmClock,
+      label: text.saved.remindMe,
+      run: () =>
+        openDialogOnDemand(async () => (await import("../notice/remind-dialog")).RemindDialog, {
+          messageId: message.id,
+        }),
+    },
     !isInThread && {
       icon: MailOpen,
       label: text.chat.markUnread,
@@ -171,6 +183,13 @@ function answerAction({ id, parentMessageId }: Message): MessageAction | undefin
     inToolbar: true,
     run: () => changeThread(post, isAccepted ? { solved: false } : { answerId: id }).catch(toastFailure),
   };
+}
+
+function saveAction({ id }: Message): MessageAction {
+  const [label, change, confirmation] = savedIds.value?.includes(id)
+    ? [text.saved.remove, removeSaved, text.saved.wasRemoved]
+    : [text.saved.save, saveMessage, text.saved.wasSaved];
+  return { icon: Bookmark, label, run: () => change(id).then(() => toast(confirmation), toastFailure) };
 }
 
 const canForward = ({ extra }: Message) =>

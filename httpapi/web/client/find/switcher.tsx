@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
+import { Bookmark, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
 import { OverlayBoundary } from "../parts/boundary";
 import { requestLogout } from "../settings/logout";
@@ -85,6 +85,11 @@ addAction(
   () => text.notice.inbox,
   () => go("/inbox"),
   Inbox,
+);
+addAction(
+  () => text.saved.title,
+  () => go("/saved"),
+  Bookmark,
 );
 addAction(
   () => text.find.members,

@@ -2,6 +2,7 @@ import { excerpt } from "../markdown/excerpt";
 import { channelOf } from "../state/channel";
 import { conversationOf } from "../state/conversation";
 import { unreadItems } from "../state/notification";
+import { unreadReminders } from "../state/saved";
 import { isSilenced } from "../state/silence";
 import { nameOf } from "../state/user";
 import { text } from "../text";
@@ -70,10 +71,14 @@ export async function showOnDesktop(title: string, body: string, tag: string, pa
   });
 }
 
-/** Closes the device's notifications about conversations that have been read, here or elsewhere. */
+/** Closes the device's notifications about conversations and reminders that have been read, here or elsewhere. */
 export async function closeRead() {
   if (desktopNotifications?.permission !== "granted") return;
   const open = (await (await serviceWorker?.getRegistration())?.getNotifications()) ?? [];
   const unread = new Set(unreadItems.peek()?.map((item) => conversationOf(item).id));
-  for (const one of open) if (one.data?.conversation && !unread.has(one.data.conversation)) one.close();
+  const isRead = ({ tag, data }: (typeof open)[number]) =>
+    tag.startsWith("reminder-")
+      ? unreadReminders.peek()?.every((id) => !tag.includes(id))
+      : data?.conversation && !unread.has(data.conversation);
+  for (const one of open) if (isRead(one)) one.close();
 }

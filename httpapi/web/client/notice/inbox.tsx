@@ -9,8 +9,8 @@ import { Icon } from "../parts/icon";
 import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { toastFailure } from "../parts/toast";
-import { unreadNotifications } from "../state/notification";
 import { go } from "../state/route";
+import { unreadInInbox } from "../state/saved";
 import { text } from "../text";
 import { day, startOfDay } from "../text/format";
 import type { ShownNotification } from "../wire/types";
@@ -20,6 +20,8 @@ import { inboxRows } from "./inbox-row";
 import { complete, failure, followInbox, loadMore, loadNewest, markAllRead, notifications } from "./list";
 import { NoticeRow } from "./notice-row";
 import { QuietHours } from "./quiet-hours";
+import { Reminders } from "./reminders";
+import { reminders } from "./saved-list";
 
 type Filter = "forYou" | "threads" | "all";
 
@@ -34,6 +36,7 @@ const filters: Record<Filter, (notice: ShownNotification) => boolean> = {
 export function Inbox() {
   const [chosenFilter, setChosenFilter] = useState<Filter>();
   const filter = chosenFilter ?? firstFilter();
+  const hasReminders = filter !== "threads";
   useEffect(followInbox, []);
   return (
     <>
@@ -42,7 +45,7 @@ export function Inbox() {
           <Icon of={InboxIcon} />
           {text.notice.inbox}
         </h1>
-        {unreadNotifications.value > 0 && (
+        {unreadInInbox.value > 0 && (
           <Button kind="quiet" size="small" icon={CheckCheck} onClick={() => markAllRead().catch(toastFailure)}>
             {text.notice.allRead}
           </Button>
@@ -58,7 +61,11 @@ export function Inbox() {
               options={(Object.keys(filters) as Filter[]).map((value) => ({ value, name: text.notice.kinds[value] }))}
               onChange={setChosenFilter}
             />
-            <List of={notifications.value?.filter(filters[filter])} />
+            <Reminders isHidden={!hasReminders} />
+            <List
+              of={notifications.value?.filter(filters[filter])}
+              isAlone={!hasReminders || !reminders.value?.length}
+            />
           </div>
         </div>
         <QuietHours />
@@ -74,10 +81,10 @@ function firstFilter(): Filter {
 }
 
 /** The list of notifications, or why there is none. */
-function List({ of: notifications }: { of: ShownNotification[] | undefined }) {
+function List({ of: notifications, isAlone }: { of: ShownNotification[] | undefined; isAlone: boolean }) {
   if (failure.value) return <LoadError of={{ subject: "notifications", failure: failure.value, retry: loadNewest }} />;
   if (!notifications) return null;
-  if (notifications.length === 0 && complete.value)
+  if (notifications.length === 0 && complete.value && isAlone)
     return (
       <div class={css.empty}>
         <Nest />

@@ -1,6 +1,7 @@
 import { batch, signal } from "@preact/signals";
 import { me } from "../state/me";
 import { removeUnread } from "../state/notification";
+import { unreadReminders } from "../state/saved";
 import { throttled } from "../state/throttle";
 import { keepUsers } from "../state/user";
 import { command, on, onResync, read } from "../wire/connection";
@@ -75,6 +76,7 @@ export async function markNoticeRead(id: string) {
 export async function markAllRead() {
   await command("notification.readAll", {});
   markAsRead(() => true);
+  if (unreadReminders.peek()?.length) await command("reminder.readAll", {});
 }
 
 /** Removes a notification from the inbox, on all devices. */

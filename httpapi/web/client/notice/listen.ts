@@ -1,11 +1,13 @@
 import { phase } from "../state/me";
 import { isBeingRead, unreadItems } from "../state/notification";
 import { go } from "../state/route";
+import { unreadReminders } from "../state/saved";
 import { on, onResync } from "../wire/connection";
 import { desktopNotifications, serviceWorker } from "../wire/secure";
 import { alertUser, closeRead } from "./alert";
 import { listenForCalls } from "./call";
 import { renewPush, unregister } from "./device";
+import { alertOfReminder } from "./reminder-alert";
 import { alertReviewer } from "./report";
 
 /** Alerts the user of new notifications, and keeps push notifications working. */
@@ -14,6 +16,8 @@ export function listenForNotifications() {
     if (!notice.read && !isBeingRead(notice)) void alertUser(notice);
   });
   unreadItems.follow(() => void closeRead());
+  on("reminderFired", (reminder) => void alertOfReminder(reminder));
+  unreadReminders.follow(() => void closeRead());
   listenForCalls();
   on("reportsChanged", (change) => void alertReviewer(change));
   onResync(() => {

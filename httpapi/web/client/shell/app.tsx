@@ -25,11 +25,11 @@ import { communities, communityOf } from "../state/community";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
 import { me, needsFactor, phase } from "../state/me";
-import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
 import { isServerOwner } from "../state/permission";
 import { useLeaveForPublicPage } from "../state/public-page";
 import { isSettings, lastCommunity, route } from "../state/route";
+import { unreadInInbox } from "../state/saved";
 import { loadAuditTexts, text } from "../text";
 import * as css from "./app.module.css";
 import { Drawer } from "./drawer";
@@ -49,6 +49,7 @@ const CommunitySettings = onDemand(
   async () => (await Promise.all([import("../community/settings"), loadAuditTexts()]))[0].CommunitySettings,
 );
 const Inbox = onDemand(async () => (await import("../notice/inbox")).Inbox);
+const Saved = onDemand(async () => (await import("../notice/saved")).Saved);
 const Friends = onDemand(async () => (await import("../people/friends")).Friends);
 const Events = onDemand(async () => (await import("../event/events")).Events);
 const Clips = onDemand(async () => (await import("../call/clips")).Clips);
@@ -156,7 +157,7 @@ function Navigation() {
 
 /** The button that opens the drawer on phones. The styles of all pages leave room for it at the left of their head. */
 function MenuButton() {
-  const waiting = unreadNotifications.value + openRequestCount.value;
+  const waiting = unreadInInbox.value + openRequestCount.value;
   return (
     <IconButton
       class={waiting > 0 ? css.menuWaiting : css.menu}
@@ -169,7 +170,7 @@ function MenuButton() {
   );
 }
 
-const pages = { inbox: Inbox, friends: Friends, clips: Clips, call: Stage };
+const pages = { inbox: Inbox, saved: Saved, friends: Friends, clips: Clips, call: Stage };
 
 /** The main part of the page: the open conversation, or another page. */
 function Main() {

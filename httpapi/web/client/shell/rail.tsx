@@ -1,14 +1,15 @@
-import { Inbox } from "lucide";
+import type { ReadonlySignal } from "@preact/signals";
+import { Bookmark, type IconNode, Inbox } from "lucide";
 import { followArrowKeys } from "../parts/arrow-keys";
 import { Badge } from "../parts/badge";
 import { Mark } from "../parts/bird";
 import { Icon } from "../parts/icon";
 import { communityHere } from "../state/community";
 import { badgeOfDirectMessages } from "../state/marks";
-import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
 import { reportCounts } from "../state/report";
 import { go, route } from "../state/route";
+import { unreadInInbox } from "../state/saved";
 import { text } from "../text";
 import { CommunityList, labelOf } from "./community-list";
 import { MentionPointers } from "./mention-pointers";
@@ -20,7 +21,8 @@ export function Rail() {
   return (
     <nav ref={followArrowKeys} class={css.rail} aria-label={text.chat.communities}>
       <DirectMessagesLink />
-      <InboxLink />
+      <PageLink page="inbox" icon={Inbox} name={text.notice.inbox} unread={unreadInInbox} />
+      <PageLink page="saved" icon={Bookmark} name={text.saved.title} />
       {!!reportCounts.value?.length && <ReportsLink />}
       <hr />
       <MentionPointers compact>
@@ -30,19 +32,20 @@ export function Rail() {
   );
 }
 
-function InboxLink() {
-  const isOpen = route.value.at === "page" && route.value.page === "inbox";
-  const unread = unreadNotifications.value;
+function PageLink(props: { page: string; icon: IconNode; name: string; unread?: ReadonlySignal<number> }) {
+  const { page, icon, name } = props;
+  const isOpen = route.value.at === "page" && route.value.page === page;
+  const unread = props.unread?.value ?? 0;
   return (
     <a
       class={css.entry}
-      href="/inbox"
-      title={text.notice.inbox}
-      aria-label={labelOf(text.notice.inbox, unread > 0 && text.notice.unread(unread))}
+      href={`/${page}`}
+      title={name}
+      aria-label={labelOf(name, unread > 0 && text.notice.unread(unread))}
       aria-current={isOpen && "page"}
     >
       <span class={isOpen ? css.homeHere : css.home}>
-        <Icon of={Inbox} />
+        <Icon of={icon} />
       </span>
       <Badge class={css.badge} count={unread} />
     </a>

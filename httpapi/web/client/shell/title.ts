@@ -2,8 +2,8 @@ import { useEffect } from "preact/hooks";
 import { channelOf } from "../state/channel";
 import { nameOfGroup } from "../state/group";
 import { instance } from "../state/me";
-import { unreadNotifications } from "../state/notification";
 import { route } from "../state/route";
+import { unreadInInbox } from "../state/saved";
 import { text } from "../text";
 import { setAppBadge } from "../wire/secure";
 
@@ -12,7 +12,7 @@ import { setAppBadge } from "../wire/secure";
  * notifications.
  */
 export function useTitle() {
-  const unread = unreadNotifications.value;
+  const unread = unreadInInbox.value;
   const title = [placeName(), instance.value?.name].filter(Boolean).join(" · ");
   useEffect(() => {
     if (title) document.title = unread > 0 ? `(${unread}) ${title}` : title;
@@ -26,5 +26,6 @@ function placeName(): string | undefined {
   if ("events" in currentRoute) return text.event.events;
   if (currentRoute.at === "group") return nameOfGroup(currentRoute.groupId);
   if (currentRoute.at === "page" && currentRoute.page === "inbox") return text.notice.inbox;
+  if (currentRoute.at === "page" && currentRoute.page === "saved") return text.saved.title;
   return undefined;
 }

@@ -17,7 +17,7 @@ export type Route =
   | { at: "settings"; page: string }
   | { at: "instance"; page: string }
   | { at: "manage"; communityId: string; page: string; userId?: string }
-  | { at: "page"; page: "inbox" | "friends" | "clips" | "call" };
+  | { at: "page"; page: "inbox" | "saved" | "friends" | "clips" | "call" };
 
 export const route = signal<Route>(parse(location.pathname + location.hash));
 
@@ -74,6 +74,7 @@ export function parse(address: string): Route {
     case "instance":
       return { at: "instance", page: second || "overview" };
     case "inbox":
+    case "saved":
     case "friends":
     case "clips":
     case "call":

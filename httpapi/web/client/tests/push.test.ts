@@ -141,3 +141,13 @@ test("a click on a notification goes to a tab with the chat, or else to a new on
     assert.deepEqual(opened, [`/dm/1/2 in ${chat ?? "a new tab"}`]);
   }
 });
+
+test("each reminder has its own notification, which opens its message or event", async () => {
+  showing.clear();
+  for (const [i, about] of [{ messageId: "m1" }, { messageId: "m2" }, { eventId: "e" }].entries()) {
+    const push = { tag: `reminder-${i}`, data: { type: "REMINDER", communityId: "c", channelId: "h", ...about } };
+    await new Promise((waitUntil) => workerHandlers.get("push")?.({ data: { json: () => push }, waitUntil }));
+  }
+  const paths = [...showing].map(({ data }) => data?.path);
+  assert.deepEqual(paths, ["/c/c/h/m1", "/c/c/h/m2", "/c/c/events/e"]);
+});

@@ -6,6 +6,7 @@ import { memberRoleIds } from "../state/member-role";
 import { muteOf } from "../state/mute";
 import { nameIn } from "../state/nickname";
 import { addReaction, isMine } from "../state/reaction";
+import { unreadInInbox } from "../state/saved";
 import { followVisibility, openTimeline, timelineOf } from "../state/timeline";
 import { endInView, isAttentive, markRead, peekUnread } from "../state/unread";
 import { userOf } from "../state/user";
@@ -295,4 +296,17 @@ test("a reaction to a popular message stays the user's own", async () => {
     timeline.rows.value[0]?.reactions.map((one) => [one.count, isMine(one)]),
     [[950, true]],
   );
+});
+
+test("a reminder counts once, also if it fires during a resync, and not after it was read during sleep", async () => {
+  const fire = (id: string) => emit("reminderFired", { id });
+  await start("hut", () => fire("m1"));
+  for (const id of ["m2", "m2", "e1"]) fire(id);
+  assert.equal(unreadInInbox.value, 3);
+  emit("messageSaved", { messageId: "m2" });
+  emit("reminderRead", { id: "e1" });
+  assert.equal(unreadInInbox.value, 1);
+  await start("hut");
+  assert.equal(unreadInInbox.value, 0);
+  assert.equal(socket.requests("start.get").length, 1);
 });

@@ -44,6 +44,7 @@ import { reply } from "./reply";
 import { report } from "./report";
 import { retention } from "./retention";
 import { role } from "./role";
+import { saved } from "./saved";
 import { sound } from "./sound";
 import { sso } from "./sso";
 import { trash } from "./trash";
@@ -96,6 +97,7 @@ export const texts: Omit<Texts, "audit" | "imports"> = {
   report,
   retention,
   role,
+  saved,
   sound,
   sso,
   trash,

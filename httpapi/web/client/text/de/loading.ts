@@ -40,6 +40,8 @@ export const loading: Texts["loading"] = {
     profiles: "Profile",
     roles: "Rollen",
     reports: "Meldungen",
+    reminders: "Erinnerungen",
+    saved: "gespeicherte Nachrichten",
     sessions: "deine Geräte",
     settings: "Einstellungen",
     statistics: "Statistiken",

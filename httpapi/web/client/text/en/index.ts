@@ -43,6 +43,7 @@ import { reply } from "./reply";
 import { report } from "./report";
 import { retention } from "./retention";
 import { role } from "./role";
+import { saved } from "./saved";
 import { sound } from "./sound";
 import { sso } from "./sso";
 import { trash } from "./trash";
@@ -95,6 +96,7 @@ export const texts = {
   report,
   retention,
   role,
+  saved,
   sound,
   sso,
   trash,

@@ -38,6 +38,8 @@ export const loading = {
     profiles: "profiles",
     roles: "roles",
     reports: "reports",
+    reminders: "reminders",
+    saved: "saved messages",
     sessions: "your devices",
     settings: "settings",
     statistics: "statistics",

@@ -1,0 +1,21 @@
+import { excerpt } from "../markdown/excerpt";
+import { toastUntilSeen } from "../parts/toast";
+import { pathOf } from "../state/route";
+import { isSilenced } from "../state/silence";
+import { text } from "../text";
+import type { Reminder } from "../wire/types";
+import { showOnDesktop, soundAlert } from "./alert";
+import { pathOfNotification } from "./place";
+
+export const pathOfReminder = ({ id, event, message }: Reminder) =>
+  event ? pathOf.event(event.communityId, id) : pathOfNotification({ ...message, messageId: id });
+
+/** Alerts the user even if the place is muted, because they have asked for it. */
+export async function alertOfReminder(reminder: Reminder) {
+  const { id, kind, firedAt, event, message } = reminder;
+  const title = text.saved.kinds[kind];
+  const body = event?.name ?? [...excerpt(message?.spans ?? [], message?.communityId)].slice(0, 100).join("");
+  const tag = `reminder-${id}-${Date.parse(firedAt)}`; // as in its push notification, so that only one of them stays
+  if (!isSilenced()) toastUntilSeen(body ? `${title}: ${body}` : title, "reminder");
+  if (await soundAlert(tag)) await showOnDesktop(title, body, tag, pathOfReminder(reminder));
+}

@@ -1,0 +1,29 @@
+import { computed } from "@preact/signals";
+import { command, on } from "../wire/connection";
+import { partOfInitialData } from "./initial-data";
+import { unreadNotifications } from "./notification";
+import type { Loadable } from "./resource";
+
+export const savedIds = partOfInitialData("saved", (data) => data.savedMessages ?? []);
+/** The IDs of the messages and events whose reminders are unread. */
+export const unreadReminders = partOfInitialData("reminders", (data) => data.unreadReminders ?? []);
+
+export const unreadInInbox = computed(() => unreadNotifications.value + (unreadReminders.value?.length ?? 0));
+
+export const saveMessage = (messageId: string, remindAt?: Date) =>
+  command("saved.set", { messageId, remindAt: remindAt?.toISOString() });
+export const removeSaved = (messageId: string) => command("saved.remove", { messageId });
+
+const add = (list: Loadable<string[]>, id: string) => list.change((ids) => [...new Set([...ids, id])]);
+const remove = (list: Loadable<string[]>, id: string) => list.change((ids) => ids.filter((other) => other !== id));
+
+on("messageSaved", ({ messageId }) => {
+  add(savedIds, messageId);
+  remove(unreadReminders, messageId);
+});
+on("savedMessageRemoved", ({ messageId }) => {
+  remove(savedIds, messageId);
+  remove(unreadReminders, messageId);
+});
+on("reminderFired", ({ id }) => add(unreadReminders, id));
+on("reminderRead", ({ id }) => (id ? remove(unreadReminders, id) : unreadReminders.change(() => [])));
