@@ -32,12 +32,15 @@ func mayList(s sight) bool { return s.lists }
 func mayView(s sight) bool { return s.views }
 func mayRead(s sight) bool { return s.reads }
 
+func mayViewOrRead(s sight) bool { return s.views || s.reads }
+
 // storedSurfaces must be right as soon as a change is answered.
 var storedSurfaces = []surface{
 	{path: "/api/channels/community/$community", text: "$channel", allowed: mayList, in: anyChannel},
 	{path: "/api/channels/community/$community/permissions/me", text: "$channel", allowed: mayList, in: anyChannel},
 	{path: "/api/channels/community/$community/mentionable", text: "$channel", allowed: mayView, in: anyChannel},
-	{path: "/api/start", text: "$name", allowed: mayList, in: anyChannel},
+	{path: "/api/start", text: "$name", allowed: mayList},
+	{path: "/api/start", text: `"$name"`, allowed: mayList, in: voiceChannel}, // its event's name contains the channel's
 	{path: "/api/channels/$channel", text: "$name", allowed: mayView, in: anyChannel},
 
 	{path: "/api/messages/channel/$channel", text: "$secret", allowed: mayRead},
@@ -57,10 +60,10 @@ var storedSurfaces = []surface{
 	{path: "/api/search/messages?communityId=$community&q=treasure", text: "$secret", allowed: mayRead},
 	{path: "/api/search/messages?communityId=$community&channelIds=$channel&q=treasure", text: "$secret", allowed: mayRead},
 
-	{path: "/api/file/$file", text: "PNG", allowed: mayRead},
-	{path: "/api/file/$file?w=96", allowed: mayRead},
-	{path: "/api/file/$file/metadata", text: "$secret", allowed: mayRead},
-	{path: "/api/file/$file/signed-url", text: "$file", allowed: mayRead},
+	{path: "/api/file/$file", text: "PNG", allowed: mayRead, in: anyChannel},
+	{path: "/api/file/$file?w=96", allowed: mayRead, in: anyChannel},
+	{path: "/api/file/$file/metadata", text: "$secret", allowed: mayRead, in: anyChannel},
+	{path: "/api/file/$file/signed-url", text: "$file", allowed: mayRead, in: anyChannel},
 
 	{path: "/api/audit-log/community/$community?limit=100", text: "$channel", allowed: mayList, in: anyChannel, onlyLeaks: true},
 	{path: "/api/audit-log/community/$community?limit=100", text: "$name", allowed: mayList, in: anyChannel, onlyLeaks: true},
@@ -70,11 +73,23 @@ var storedSurfaces = []surface{
 	{path: "/api/read-receipts/unread-counts", text: "$channel", allowed: mayRead, onlyLeaks: true},
 
 	{path: "/api/channels/$channel/voice-presence", text: "$author", allowed: mayView, in: voiceChannel},
-	{path: "/api/start", text: `"channelId":"$channel"`, allowed: mayView, in: voiceChannel, onlyLeaks: true},
+	{path: "/api/start", text: `"channelId":"$channel"`, allowed: mayViewOrRead, in: voiceChannel, onlyLeaks: true},
+
+	{path: "/api/start", text: "$secret", allowed: mayRead, in: voiceChannel},
+	{path: "/api/start", text: "$event", allowed: mayRead, in: voiceChannel},
+	{path: "/api/events/community/$community", text: "$event", allowed: mayRead, in: voiceChannel},
+	{path: "/api/events/community/$community/$event", text: "$secret", allowed: mayRead, in: voiceChannel},
+	{path: "/api/events/community/$community/$event/interested", text: "cleo", allowed: mayRead, in: voiceChannel},
+	{path: "/api/audit-log/community/$community?limit=100", text: "$secret", allowed: mayRead, in: voiceChannel, onlyLeaks: true},
+
+	{path: "/api/saved-messages", text: "$name", allowed: mayRead, onlyLeaks: true},
+	{path: "/api/reminders", text: "$name", allowed: mayRead, in: anyChannel, onlyLeaks: true},
 }
 
 // newsSurfaces must be right about what causeEvents has sent after the change.
 var newsSurfaces = []surface{
+	{path: "/api/saved-messages", text: "$secret", allowed: mayRead},
+	{path: "/api/reminders", text: "$secret", allowed: mayRead, in: anyChannel},
 	{path: "/api/notifications?limit=100", text: "$news", allowed: mayRead},
 	{path: "/api/read-receipts/unread-counts", text: "$channel", allowed: mayRead},
 	{path: "/api/read-receipts/unread-count?channelId=$channel", text: "$channel", allowed: mayRead},
@@ -82,7 +97,7 @@ var newsSurfaces = []surface{
 
 func (c *watchedCommunity) variables(ch *watchedChannel) *strings.Replacer {
 	return strings.NewReplacer("$community", c.id, "$channel", ch.id, "$name", ch.name, "$secret", ch.secret(), "$news", c.news(ch),
-		"$message", ch.message, "$poll", ch.poll, "$file", ch.file, "$author", c.authorID)
+		"$message", ch.message, "$poll", ch.poll, "$file", ch.file, "$author", c.authorID, "$event", ch.event)
 }
 
 // checkAnswers sends the requests as a member, each once.
@@ -132,9 +147,9 @@ func (c *watchedCommunity) checkFiles(m *watchedMember, now sights) {
 // checkExport checks that the member's export has their messages, and the names of channels, only where they may read.
 func (c *watchedCommunity) checkExport(m *watchedMember, now sights) {
 	export := strings.Join(slices.Collect(maps.Values(downloadExport(c.t, m.node, m.token))), "\n")
-	for _, ch := range c.textChannels() {
+	for _, ch := range c.channels {
 		_, hasWritten := ch.links[m]
-		if got := strings.Contains(export, ch.name); got || hasWritten {
+		if got := strings.Contains(export, ch.name); got || hasWritten || ch.isVoice {
 			c.expect(m, ch, "the export", got, now[memberAndChannel{m, ch}].reads)
 		}
 	}

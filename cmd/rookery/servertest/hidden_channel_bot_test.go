@@ -78,6 +78,7 @@ var discordSurfaces = []surface{
 	{path: "/channels/$Message", text: "$Channel", allowed: mayRead},
 	{path: "/channels/$Message/messages", text: "$secret", allowed: mayRead},
 	{path: "/guilds/$Guild/threads/active", text: "$Channel", allowed: mayRead, onlyLeaks: true},
+	{path: "/guilds/$Guild/scheduled-events", text: "$secret", allowed: mayRead, in: voiceChannel},
 }
 
 // checkBotAnswers checks Discord's routes, and the GUILD_CREATE of a new session.
@@ -89,10 +90,13 @@ func (c *watchedCommunity) checkBotAnswers(now sights) {
 	for _, ch := range c.channels {
 		is := now[memberAndChannel{b.watchedMember, ch}]
 		channel, message := c.snowflakesOf(ch)
-		c.expect(b.watchedMember, ch, "GUILD_CREATE", strings.Contains(guild, channel), is.lists)
+		c.expect(b.watchedMember, ch, "GUILD_CREATE", strings.Contains(guild, channel), is.lists || ch.isVoice && is.reads)
+		if ch.isVoice {
+			c.expect(b.watchedMember, ch, "the event in GUILD_CREATE", strings.Contains(guild, ch.secret()), is.reads)
+		}
 		variables := strings.NewReplacer("$Guild", b.guild, "$Channel", channel, "$Message", message, "$name", ch.name, "$secret", ch.secret())
 		for _, s := range discordSurfaces {
-			if s.in != anyChannel && ch.isVoice {
+			if s.in != anyChannel && ch.isVoice != (s.in == voiceChannel) {
 				continue
 			}
 			res := c.get(b.watchedMember, "/api/v10"+variables.Replace(s.path), b.token)
@@ -119,7 +123,7 @@ func (c *watchedCommunity) checkBotEvents(before, now sights) {
 		c.expect(b.watchedMember, ch, "the list that follows from the gateway's events", b.listed[id], is.lists)
 		expected := []channelEvent{{discord.EventMessageCreate, c.news(ch)}, {discord.EventReactionAdd, id}}
 		if ch.isVoice {
-			expected = []channelEvent{{discord.EventVoiceStateUpdate, id}}
+			expected = []channelEvent{{discord.EventVoiceStateUpdate, id}, {"GUILD_SCHEDULED_EVENT_UPDATE", c.news(ch)}}
 		}
 		for _, e := range expected {
 			c.expect(b.watchedMember, ch, e.name, e.isIn(events), is.reads && is.lists)

@@ -43,6 +43,7 @@ type watchedMember struct {
 	node            *node
 	roles           map[*watchedRole]bool
 	sockets         *memberSockets // nil for the member who gets pushes
+	feed            protocol.CalendarFeed
 }
 
 type watchedCategory struct {
@@ -59,8 +60,11 @@ type watchedChannel struct {
 	isSynced  bool
 	overrides []protocol.Override
 
+	event string // scheduled in a voice channel
+	file  string // the event's cover, or the picture of message
+
 	// Only text channels have these.
-	message, file    string                    // a pinned message with a thread, and its picture
+	message          string                    // a pinned message with a thread
 	poll             string                    // in which the author has voted
 	forward, pointer string                    // messages in the showcase
 	restrictedNews   []string                  // written while the channel was hidden from someone
@@ -68,7 +72,7 @@ type watchedChannel struct {
 	position         streamPosition
 }
 
-// secret is the word that every message of the channel contains, and nothing else does.
+// secret is the word that every message and event of the channel contains, and nothing else does.
 func (ch *watchedChannel) secret() string { return "secret" + ch.name }
 
 // sight is what the rule allows a member to learn of a channel.
@@ -202,6 +206,7 @@ func (c *watchedCommunity) addMember(name string, n *node) {
 	if len(c.members) > 0 {
 		c.toggleRole(m, c.roles[1+len(c.members)%2])
 	}
+	c.call(m.api(), "POST", "/api/calendar-feed", nil, &m.feed)
 	c.members = append(c.members, m)
 }
 
@@ -218,6 +223,7 @@ func (c *watchedCommunity) createChannel(name, channelType string, category *wat
 	c.manage("POST", "/api/channels", body, &created)
 	ch.id, c.channels = created.ID, append(c.channels, ch)
 	if ch.isVoice {
+		c.scheduleEvent(ch)
 		return
 	}
 	c.call(c.author, "POST", "/api/messages", load.MessageBody(ch.id, "treasure "+ch.secret()), &created)

@@ -26,7 +26,7 @@ type channelEvent struct{ name, text string }
 
 func (c *watchedCommunity) eventsIn(ch *watchedChannel) []channelEvent {
 	if ch.isVoice {
-		return []channelEvent{{"voiceChannelUserJoined", ch.id}}
+		return []channelEvent{{"voiceChannelUserJoined", ch.id}, {"scheduledEventUpdated", c.news(ch)}}
 	}
 	news := c.news(ch)
 	return []channelEvent{{"newMessage", news}, {"newNotification", news}, {"newThreadReply", news}, {"reactionAdded", ch.id}}
@@ -41,11 +41,13 @@ func (e channelEvent) isIn(events []receivedEvent) bool {
 // causeEvents makes something happen in every channel, and then sends the marker. The events of different actors have no
 // order. So the marker waits until the witnesses have them all: by then the relays of both nodes have passed them on.
 func (c *watchedCommunity) causeEvents() {
+	c.fireReminders()
 	var expected []channelEvent
 	for _, ch := range c.channels {
 		c.manage("PATCH", "/api/channels/"+ch.id, map[string]any{"topic": fmt.Sprint("topic ", c.step)}, nil)
 		if ch.isVoice {
 			c.rejoinCall(ch)
+			c.manage("PATCH", c.eventsPath()+"/"+ch.event, map[string]any{"description": c.news(ch)}, nil)
 		} else {
 			c.write(ch)
 		}
@@ -286,7 +288,9 @@ func (c *watchedCommunity) checkPushes(now sights) {
 	pushes := fmt.Sprint(c.browser.pushes)
 	c.browser.pushes = nil
 	c.browser.mu.Unlock()
-	for _, ch := range c.textChannels() {
-		c.expect(c.members[0], ch, "a push", strings.Contains(pushes, ch.name), now[memberAndChannel{c.members[0], ch}].reads)
+	for _, ch := range c.channels {
+		reads := now[memberAndChannel{c.members[0], ch}].reads
+		c.expect(c.members[0], ch, "a push", strings.Contains(pushes, ch.name), reads)
+		c.expect(c.members[0], ch, "the push of a message", strings.Contains(pushes, c.news(ch)), reads && !ch.isVoice)
 	}
 }

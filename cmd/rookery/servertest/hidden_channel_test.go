@@ -53,6 +53,7 @@ func (c *watchedCommunity) checkChange(change accessChange) {
 		c.checkFiles(m, now)
 		c.checkCategories(m, now)
 		c.checkExport(m, now)
+		c.checkCalendarFeed(m, now)
 	}
 	c.checkBotAnswers(now)
 	c.checkVisitor()
