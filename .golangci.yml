@@ -65,6 +65,9 @@ linters:
         source: 'fmt\.Fprint' # a terminal that is gone can't be told
       - linters: [errcheck]
         source: 'fmt\.Fprintf?\((hash|sum),' # writing to a hash never fails
+      - path: ^protocol/file\.go$
+        linters: [lll]
+        source: 'json:"resourceType"' # a struct tag can't be wrapped
       - path: ^protocol/id\.go$
         linters: [revive]
         text: exported type \w+ID should be of the form # one comment says what all the ids are

@@ -146,7 +146,7 @@ func TestMovedScheduledEventKeepsHiddenTextsOutOfAuditLog(t *testing.T) {
 func TestScheduledEventCleanup(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
-	w.now = protocol.InstantOf(time.Now()) // the trash goes by the clock of Postgres
+	w.exec(`INSERT INTO instance_settings (id) VALUES (gen_random_uuid())`) // turns the trash on
 	mia, stage := w.newOrganizer(admin), w.newChannel(admin, "stage", protocol.ChannelVoice, public)
 	id := w.newEvent(mia, protocol.CreateEvent{ChannelID: &stage.ID, CoverID: new(w.newEmojiFile(mia, protocol.FileEventCover, 8))})
 	w.mustSucceed(w.setInterest(mia, id, true))

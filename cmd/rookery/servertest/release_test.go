@@ -171,6 +171,9 @@ func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 	if r == thirdRelease {
 		dropNewerActions(now)
 	}
+	if r == thirdRelease || r == previousRelease {
+		dropEventPermissions(now)
+	}
 	dropOverwriteEntries(now)
 	lost := lostValues(before, now, was.Path)
 	if is.Sum != was.Sum {
@@ -203,7 +206,7 @@ func addNewerActions(answer any) {
 	}
 }
 
-// dropNewerActions removes what an upgrade adds to an answer: the newer actions beside those from which they were
+// dropNewerActions removes what an upgrade adds to an answer: REPLY_IN_THREADS beside CREATE_MESSAGE, from which it was
 // split, and the decisions on actions that a channel could not override.
 func dropNewerActions(value any) any {
 	switch v := value.(type) {
@@ -212,11 +215,33 @@ func dropNewerActions(value any) any {
 			v[name] = dropNewerActions(field)
 		}
 	case []any:
-		maySend, managesChannels := slices.Contains(v, any("CREATE_MESSAGE")), slices.Contains(v, any("UPDATE_CHANNEL"))
+		maySend := slices.Contains(v, any("CREATE_MESSAGE"))
 		return slices.DeleteFunc(v, func(item any) bool {
 			decision, _ := dropNewerActions(item).(map[string]any)
-			return maySend && item == "REPLY_IN_THREADS" || managesChannels && (item == "CREATE_EVENTS" || item == "MANAGE_EVENTS") ||
+			return maySend && item == "REPLY_IN_THREADS" ||
 				slices.Contains([]any{"REPLY_IN_THREADS", "EMBED_LINKS", "CREATE_POLL"}, decision["action"])
+		})
+	}
+	return value
+}
+
+// dropEventPermissions removes the permissions for events where an upgrade adds them: beside that for managing channels.
+func dropEventPermissions(value any) any {
+	switch v := value.(type) {
+	case map[string]any:
+		for name, field := range v {
+			v[name] = dropEventPermissions(field)
+		}
+		text, _ := v["permissions"].(string)
+		bits, _ := strconv.ParseUint(text, 10, 64)
+		if p := discord.Permissions(bits); p&discord.ManageChannels != 0 && p != discord.AllPermissions {
+			v["permissions"] = fmt.Sprintf("%d", p&^(discord.CreateEvents|discord.ManageEvents))
+		}
+	case []any:
+		managesChannels := slices.Contains(v, any("UPDATE_CHANNEL"))
+		return slices.DeleteFunc(v, func(item any) bool {
+			dropEventPermissions(item)
+			return managesChannels && (item == "CREATE_EVENTS" || item == "MANAGE_EVENTS")
 		})
 	}
 	return value

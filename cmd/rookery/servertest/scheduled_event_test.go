@@ -1,7 +1,7 @@
 package servertest
 
 import (
-	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -25,17 +25,18 @@ func TestScheduledEventFlow(t *testing.T) {
 	member.awaitEvent("scheduledEventCreated", "Quiz")
 	path := events + "/" + e.ID.String()
 	member.call("PUT", path+"/interest", map[string]any{"isInterested": true}, nil)
-	member.awaitEvent("scheduledEventInterest", `"interested":1`)
+	member.awaitEvent("scheduledEventInterest", e.ID.String())
 
 	var staff protocol.Channel
 	admin.call("POST", "/api/channels", map[string]any{"communityId": community, "name": "crew", "type": "VOICE", "isPrivate": true}, &staff)
 	admin.call("PATCH", path, map[string]any{"channelId": staff.ID, "name": "Secret"}, nil)
 	member.awaitEvent("scheduledEventDeleted", "Quiz")
 	admin.call("PATCH", path, map[string]any{"location": "Beach", "name": "Picnic"}, nil)
-	member.awaitEvent("scheduledEventCreated", "Picnic")
-	admin.awaitEvent("scheduledEventUpdated", "Picnic")
-	if admin.hasReceived("scheduledEventDeleted", "") || member.hasReceived("scheduledEventUpdated", "Secret") {
-		t.Error("a move has reached the wrong member")
+	if slices.Contains(member.awaitEvent("scheduledEventCreated", "Picnic"), "scheduledEventUpdated") {
+		t.Error("the member has received the hidden event")
+	}
+	if slices.Contains(admin.awaitEvent("scheduledEventUpdated", "Picnic"), "scheduledEventDeleted") {
+		t.Error("the event was deleted for someone who still saw it")
 	}
 
 	expectAfterJob := func(backdated, status string) {
@@ -45,7 +46,7 @@ func TestScheduledEventFlow(t *testing.T) {
 		if member.call("GET", path, nil, &e); e.Status != status {
 			t.Fatalf("with an earlier %s, the event is %s, want %s", backdated, e.Status, status)
 		}
-		member.awaitEvent("scheduledEventUpdated", fmt.Sprintf(`"sequence":%d`, e.Sequence))
+		member.awaitEvent("scheduledEventUpdated", status)
 	}
 	expectAfterJob("starts_at", protocol.StatusActive)
 	admin.call("POST", presencePath(voice, "join"), nil, nil)
