@@ -109,7 +109,8 @@ func TestReminderFlow(t *testing.T) {
 	s.call("GET", skipped, nil, &event)
 	s.call("PUT", skipped+"/occurrence", map[string]any{"originalStart": event.Current.OriginalStart, "isCanceled": true}, nil)
 	runJob(t, s.db, "reminder.fire")
-	for title, body := range map[string]string{"Reminder": "owner: buy •••", "Moved": "Rescheduled", "Ended": "Canceled", "Skipped": "Canceled"} {
+	bodies := map[string]string{"Reminder": "owner: buy •••", "Moved": "Rescheduled", "Ended": "Canceled", "Skipped": "Canceled"}
+	for title, body := range bodies {
 		if p := browser.awaitPush(title); p["body"] != body {
 			t.Errorf("push %v, want the body %q", p, body)
 		}
