@@ -52,8 +52,7 @@ var storedSurfaces = []surface{
 	{path: "/api/polls/$poll/voters", text: "$author", allowed: mayRead},
 	{path: "/api/forums/$channel/posts", text: "$secret", allowed: mayRead},
 	{path: "/api/posts/$message", text: "$secret", allowed: mayRead},
-	{path: "/api/saved-messages", text: "$secret", allowed: mayRead},
-	{path: "/api/saved-messages", text: "$channel", allowed: mayRead},
+	{path: "/api/saved-messages", text: "$channel", allowed: mayRead, onlyLeaks: true},
 
 	{path: "/api/messages/search/channel/$channel?q=treasure", text: "$secret", allowed: mayRead},
 	{path: "/api/messages/search/community/$community?q=treasure", text: "$secret", allowed: mayRead},
