@@ -58,7 +58,7 @@ func TestSavedMessages(t *testing.T) {
 		INSERT INTO river.river_job (kind, args, max_attempts) VALUES ('reminder.fire', jsonb_build_object('due', now()), 10);
 		SELECT pg_notify('river.river_insert', '{"queue":"default"}')`)
 	bea.Until(`document.title.startsWith("(2)") && find("control", "Remind me") && !find("control", "Change reminder")`)
-	bea.Go("/inbox")
+	bea.Open("/inbox") // without the toasts, which would cover a row
 	bea.See("Event starting ·")
 	checkAccessibility(t, bea, screen{name: "reminders", part: pane})
 	bea.Screenshot("saved-inbox")
@@ -73,8 +73,12 @@ func TestSavedMessages(t *testing.T) {
 
 	menu(bea, "regatta")
 	bea.Click("Delete")
-	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
-	bea.Until(`document.querySelectorAll("[data-message]").length === 1`)
+	bea.See("Delete message?")
+	bea.Click("Delete")
+	webtest.Eval[bool](bea, `(async () => { // the deletion is stored after its reply
+		while ((await ask("GET", "/api/saved-messages"))[0].message) await new Promise((next) => setTimeout(next, 200));
+		return true;
+	})()`)
 	phone.Go("/saved")
 	phone.See("This message was deleted")
 	phone.Screenshot("saved-unavailable")

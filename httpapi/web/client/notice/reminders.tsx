@@ -1,5 +1,5 @@
 import { AlarmClock, CalendarDays, Check, X } from "lucide";
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { Badge } from "../parts/badge";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
@@ -7,7 +7,7 @@ import { Icon } from "../parts/icon";
 import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
-import { toastFailure } from "../parts/toast";
+import { closeToastAbout, toastFailure } from "../parts/toast";
 import { communityOf } from "../state/community";
 import { unreadReminders } from "../state/saved";
 import { text } from "../text";
@@ -30,9 +30,15 @@ const unreadIdsOf = (all: Reminder[]) => all.flatMap(({ id, isRead }) => (isRead
 export function Reminders({ isHidden }: { isHidden: boolean }) {
   const [showsAll, setShowsAll] = useState(false);
   const keptFocus = useKeptFocus<HTMLUListElement>();
-  useLayoutEffect(() => () => reminders.clear(), []);
-  // The server drops the reminders of a deleted or hidden event silently, so the list corrects the badge.
-  useEffect(() => reminders.follow((all) => reminders.isCurrent && unreadReminders.change(() => unreadIdsOf(all))), []);
+  useLayoutEffect(() => {
+    closeToastAbout("reminder");
+    // The server drops the reminders of a deleted or hidden event silently, so the list corrects the badge.
+    const stop = reminders.follow((all) => reminders.isCurrent && unreadReminders.change(() => unreadIdsOf(all)));
+    return () => {
+      stop(); // or it would load the cleared list again
+      reminders.clear();
+    };
+  }, []);
   const all = reminders.value;
   if (isHidden) return null;
   if (!all?.length) return reminders.failure ? <LoadError of={reminders} /> : null;
