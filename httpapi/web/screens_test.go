@@ -91,6 +91,15 @@ var screens = []screen{
 	{"saved messages", openPath("/saved", "No saved messages yet"), pane},
 	{"friends", openPath("/friends", "Add friend"), pane},
 	{"clips", openPath("/clips", "No clips yet"), pane},
+	{"events", openPath("C/events", "No upcoming events"), pane},
+	{"calendar feed", clickControls("Feed link", "Calendar feed", "Create link"), dialog},
+	{"new event", clickControls("Event name", "Create event"), dialog},
+	{"running event", func(p *webtest.Person) {
+		choose(p, "Repeat", "Every day")
+		fillAndSubmit(p, "Event name", "Knot night")
+		p.See("Upcoming dates")
+		clickControls("Happening now", "Interested", "Manage event", "Start event")(p)
+	}, ""},
 
 	{"profile", openPath("/settings/profile", "Display name"), ""},
 	{"voice-settings", openPath("/settings/voice", "Input mode"), pane},
@@ -164,6 +173,7 @@ var screens = []screen{
 var phoneScreens = []screen{
 	{"phone", openPath("/", "Message #general"), ""},
 	{"drawer", func(p *webtest.Person) { p.Click("Show channels"); p.See("Jump to") }, ""},
+	{"events on a phone", openPath("C/events", "Knot night"), pane},
 	{"settings on a phone", openPath("/settings/profile", "Display name"), ""},
 	{"members on a phone", openPath("C/settings/members", "oskar"), ""},
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/performance"
 	"github.com/chromedp/chromedp"
@@ -30,6 +31,12 @@ func (p *Person) CPUSeconds() float64 {
 	}
 	p.t.Fatal("the browser reports no CPU time")
 	return 0
+}
+
+// SetTimeZone moves the tab to a time zone, such as Asia/Tokyo.
+func (p *Person) SetTimeZone(name string) {
+	p.t.Helper()
+	callDevTools(p, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: name})
 }
 
 // Offline disconnects the user's browser from the network, or connects it again. WebSockets that were opened
