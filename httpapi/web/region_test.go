@@ -37,7 +37,7 @@ func TestWithoutMouseOrEyes(t *testing.T) {
 		{"F6", "[data-community]"}, {"Shift+Tab", "#app > button"}, {"Enter", "textarea"},
 		{"Shift+F6", "[data-message]"}, {"Shift+F6", "main > header button"}, {"Shift+F6", "a[title=announcements]"},
 		{"Tab", "[data-channel] [aria-haspopup]"}, {"Tab", "footer button"}, {"Shift+Tab", "[data-channel] button"},
-		{"Home", "h3 button"}, {"ArrowDown", "a[title=general]"},
+		{"Home", "a[href$=events]"}, {"ArrowDown", "h3 button"}, {"ArrowDown", "a[title=general]"},
 	} {
 		oskar.Press(step[0])
 		hasFocus(step[1])

@@ -1,9 +1,8 @@
-import { Bell, Check, Clock, type IconNode, Link as LinkIcon, MapPin, Repeat, Volume2 } from "lucide";
+import { Bell, Check, Clock, type IconNode, MapPin, Repeat, Volume2 } from "lucide";
 import type { ComponentChildren } from "preact";
 import { Link } from "../markdown/link";
 import { fileUrl } from "../parts/avatar";
-import { Button, IconButton } from "../parts/button";
-import { copyAndConfirm } from "../parts/clipboard";
+import { Button } from "../parts/button";
 import { FormActions } from "../parts/form";
 import { Icon } from "../parts/icon";
 import { openDialog } from "../parts/open";
@@ -67,11 +66,6 @@ export function EventCard({ event, isFull, children }: Props) {
         <Button kind="quiet" onClick={() => openDialog(InterestedDialog, { event })}>
           {text.event.interestedCount(event.interested)}
         </Button>
-        <IconButton
-          icon={LinkIcon}
-          label={text.event.copyLink}
-          onClick={() => copyAndConfirm(location.origin + path)}
-        />
         {children}
       </FormActions>
     </div>

@@ -1,7 +1,8 @@
-import { ArrowLeft, Calendar, Plus, Rss } from "lucide";
+import { ArrowLeft, Calendar, Link, Plus, Rss } from "lucide";
 import { useEffect, useMemo } from "preact/hooks";
 import { Nest } from "../parts/bird";
-import { Button } from "../parts/button";
+import { Button, IconButton } from "../parts/button";
+import { copyAndConfirm } from "../parts/clipboard";
 import { FormActions } from "../parts/form";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
@@ -16,6 +17,7 @@ import { isRefusal } from "../state/resource";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
+import type { ScheduledEvent } from "../wire/types";
 import { EventCard } from "./card";
 import { Dates } from "./dates";
 import { EditEvent } from "./edit";
@@ -63,7 +65,7 @@ function List({ communityId }: { communityId: string }) {
   if (events.length === 0) return <Empty title={text.event.none} note={text.event.noneNote} />;
   return events.map((event) => (
     <EventCard key={event.id} event={event}>
-      <ManageButton event={event} />
+      <Tools event={event} />
     </EventCard>
   ));
 }
@@ -79,10 +81,20 @@ function Details({ communityId, eventId }: { communityId: string; eventId: strin
   return (
     <>
       <EventCard event={event} isFull>
-        <ManageButton event={event} />
+        <Tools event={event} />
       </EventCard>
       {creator && <p class={page.note}>{text.event.createdBy(creator)}</p>}
       {event.schedule.repeat && isOpenEvent(event) && <Dates event={event} />}
+    </>
+  );
+}
+
+function Tools({ event }: { event: ScheduledEvent }) {
+  const link = location.origin + pathOf.event(event.communityId, event.id);
+  return (
+    <>
+      <IconButton icon={Link} label={text.event.copyLink} onClick={() => copyAndConfirm(link)} />
+      <ManageButton event={event} />
     </>
   );
 }

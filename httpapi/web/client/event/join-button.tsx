@@ -5,7 +5,7 @@ import { channelOf } from "../state/channel";
 import { text } from "../text";
 import type { EventSummary } from "../wire/types";
 
-/** Joins the call of an event in a voice channel, and then opens it. */
+/** Joins the call of an event in a voice channel, or opens it if the user has joined. */
 export function JoinButton({ event, size }: { event: Pick<EventSummary, "name" | "channelId">; size?: "small" }) {
   const channel = channelOf(event.channelId ?? "");
   if (!channel) return null;
