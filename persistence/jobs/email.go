@@ -40,7 +40,7 @@ func (r *Runner) SetEmailEnabled(isEnabled bool) error {
 		return nil
 	}
 	if !r.hasEmailQueue {
-		if err := r.client.Queues().Add(emailQueue, river.QueueConfig{MaxWorkers: emailWorkers}); err != nil {
+		if err := r.client.Queues().Add(emailQueue, queueWith(emailWorkers)); err != nil {
 			return fmt.Errorf("start the email queue: %w", err)
 		}
 		r.hasEmailQueue = true

@@ -84,16 +84,16 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 		// Register the worker even without ffmpeg: river refuses to insert jobs for which the node has no worker.
 		river.AddWorker(riverCfg.Workers, &thumbnailWorker{Thumbnails: *t, db: cfg.DB, log: cfg.Log})
 		if t.FFmpeg != "" {
-			riverCfg.Queues[thumbnailQueue] = river.QueueConfig{MaxWorkers: 1}
+			riverCfg.Queues[thumbnailQueue] = queueWith(1)
 		}
 	}
 	if cfg.Deliver != nil {
 		river.AddWorker(riverCfg.Workers, &pushWorker{deliver: cfg.Deliver})
-		riverCfg.Queues[pushQueue] = river.QueueConfig{MaxWorkers: pushWorkers}
+		riverCfg.Queues[pushQueue] = queueWith(pushWorkers)
 	}
 	if cfg.DeliverReminders != nil {
 		river.AddWorker(riverCfg.Workers, &reminderWorker{deliver: cfg.DeliverReminders})
-		riverCfg.Queues[reminderQueue] = river.QueueConfig{MaxWorkers: reminderWorkers}
+		riverCfg.Queues[reminderQueue] = queueWith(reminderWorkers)
 	}
 	if cfg.SendEmail != nil {
 		river.AddWorker(riverCfg.Workers, &emailWorker{send: cfg.SendEmail})
@@ -118,21 +118,28 @@ const (
 	taskQueueOf2671042  = river.QueueDefault
 )
 
+// queueWith gives each queue its own cooldown, so that the client's can be minimal. Within the client's cooldown, river
+// announces only one new job, and a push that closely follows another would wait for the next poll.
+func queueWith(workers int) river.QueueConfig {
+	return river.QueueConfig{MaxWorkers: workers, FetchCooldown: river.FetchCooldownDefault}
+}
+
 func riverConfig(cfg Config) *river.Config {
 	rescueAfter := cmp.Or(cfg.RescueAfter, 6*time.Minute)
 	return &river.Config{
 		CompletedJobRetentionPeriod: keepCompleted,
 		ErrorHandler:                errorLogger{cfg.Log},
+		FetchCooldown:               river.FetchCooldownMin,
 		FetchPollInterval:           pollInterval,
 		JobTimeout:                  rescueAfter * 5 / 6,           // a job must end before another node takes it
 		Logger:                      slog.New(slog.DiscardHandler), // the server logs the same problems itself
 		MaxAttempts:                 taskAttempts,
 		Queues: map[string]river.QueueConfig{
-			taskQueue:           {MaxWorkers: taskWorkers},
-			taskQueueOfd4d70ccd: {MaxWorkers: taskWorkers},
-			taskQueueOf1ae122e4: {MaxWorkers: taskWorkers},
-			taskQueueOf1fa4d355: {MaxWorkers: taskWorkers},
-			taskQueueOf2671042:  {MaxWorkers: taskWorkers},
+			taskQueue:           queueWith(taskWorkers),
+			taskQueueOfd4d70ccd: queueWith(taskWorkers),
+			taskQueueOf1ae122e4: queueWith(taskWorkers),
+			taskQueueOf1fa4d355: queueWith(taskWorkers),
+			taskQueueOf2671042:  queueWith(taskWorkers),
 		},
 		RescueStuckJobsAfter: rescueAfter,
 		Schema:               schema,

@@ -39,7 +39,7 @@ func (*statementCounter) TraceBatchEnd(context.Context, *pgx.Conn, pgx.TraceBatc
 // saves the test their encryption but no statement. One push fails.
 func TestRemindCrowd(t *testing.T) {
 	t.Parallel()
-	const interested, awake, maxPerThousand = 10_000, 100, 22
+	const interested, awake, maxPerThousand = 10_000, 100, 25
 	var requests atomic.Int64
 	p := newTestSender(t, func(w http.ResponseWriter, r *http.Request) {
 		if requests.Add(1); strings.HasSuffix(r.URL.Path, "/1") {

@@ -34,8 +34,6 @@ func (c *watchedCommunity) fireReminders() {
 	}
 	c.stage.exec(c.t, `UPDATE scheduled_event SET starts_at = now() + interval '14 minutes'`)
 	runJob(c.t, c.stage.db, "reminder.fire")
-	// River announces only the first of two quick inserts, so the second would wait for the next poll.
-	c.stage.exec(c.t, `SELECT pg_notify('river.river_insert', '{"queue":"reminder"}')`)
 	await(c.t, "the reminders are pushed", func() bool {
 		var isBusy bool
 		err := c.stage.db.QueryRow(within(c.t), `SELECT EXISTS (SELECT FROM saved_message WHERE remind_at IS NOT NULL)

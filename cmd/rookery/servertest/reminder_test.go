@@ -68,13 +68,6 @@ func dailyScheduleIn(d time.Duration) protocol.Schedule {
 	}
 }
 
-// fire runs the job, and wakes the queue of pushes: river leaves a job that closely follows another to its next poll.
-func (s *reminderStage) fire() {
-	s.t.Helper()
-	runJob(s.t, s.db, "reminder.fire")
-	s.exec(`SELECT pg_notify('river.river_insert', '{"queue":"reminder"}')`)
-}
-
 // expectTotals waits until no push is queued, and then counts the unread reminders and the pushes so far.
 func (s *reminderStage) expectTotals(unread, pushes int) {
 	s.t.Helper()
@@ -115,7 +108,7 @@ func TestReminderFlow(t *testing.T) {
 	skipped := s.planEvent("Skipped")
 	s.call("GET", skipped, nil, &event)
 	s.call("PUT", skipped+"/occurrence", map[string]any{"originalStart": event.Current.OriginalStart, "isCanceled": true}, nil)
-	s.fire()
+	runJob(t, s.db, "reminder.fire")
 	bodies := map[string]string{"Reminder": "owner: buy •••", "Moved": "Rescheduled", "Ended": "Canceled", "Skipped": "Canceled"}
 	for title, body := range bodies {
 		if p := browser.awaitPush(title); p["body"] != body {
@@ -171,13 +164,13 @@ func TestReminderFiresOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.exec(`SELECT FROM saved_message FOR UPDATE`) // waits until Postgres has rolled back the killed node's transaction
-	s.fire()
+	runJob(t, s.db, "reminder.fire")
 	browser.awaitPush("water the plants")
 	browser.awaitPush("Picnic")
 	await(t, "the socket has both reminders", func() bool {
 		return s.hasReceived("reminderFired", "water the plants") && s.hasReceived("reminderFired", "Picnic")
 	})
-	s.fire()
+	runJob(t, s.db, "reminder.fire")
 	s.expectTotals(2, 2)
 	s.awaitEvent("reminderFired", "")
 	s.awaitEvent("reminderFired", "")
@@ -209,7 +202,7 @@ func TestRestoredRemindersSendNoFlood(t *testing.T) {
 	n = startNode(t, "--data", data, "--database-url", restored, "--push-private", trust)
 	await(t, "the restored server is ready", func() bool { return getStatus(within(t), t, n.url()+"/readyz") == http.StatusOK })
 	s.api, s.db = n.api().WithToken(s.setup.Token), connectPool(t, restored)
-	s.fire()
+	runJob(t, s.db, "reminder.fire")
 	browser.awaitPush("punctual")
 	s.expectTotals(overdue+1, 1)
 }
