@@ -27,3 +27,4 @@ on("savedMessageRemoved", ({ messageId }) => {
 });
 on("reminderFired", ({ id }) => add(unreadReminders, id));
 on("reminderRead", ({ id }) => (id ? remove(unreadReminders, id) : unreadReminders.change(() => [])));
+on("scheduledEventDeleted", ({ id }) => remove(unreadReminders, id));
