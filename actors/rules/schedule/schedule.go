@@ -91,6 +91,20 @@ func Occurrences(s protocol.Schedule, exceptions []protocol.Occurrence, after pr
 	return found[:min(limit, len(found))]
 }
 
+// OnDayOf returns the occurrence that is planned for the day of an instant, in the schedule's zone.
+func OnDayOf(s protocol.Schedule, at protocol.Instant) (protocol.Occurrence, bool) {
+	zone, err := loadZone(s.TimeZone)
+	if err != nil {
+		return protocol.Occurrence{}, false
+	}
+	midnight := wallTime(at.Time().In(zone)).Truncate(day)
+	found := Occurrences(s, nil, protocol.InstantOf(resolve(midnight, zone))-1, 1)
+	if len(found) == 1 && found[0].StartsAt < protocol.InstantOf(resolve(midnight.Add(day), zone)) {
+		return found[0], true
+	}
+	return protocol.Occurrence{}, false
+}
+
 // after yields the planned occurrences that start after previous.
 func (s series) after(previous time.Time) iter.Seq[protocol.Occurrence] {
 	return func(yield func(protocol.Occurrence) bool) {

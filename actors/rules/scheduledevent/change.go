@@ -83,17 +83,33 @@ func setStatus(e *protocol.ScheduledEvent, status string, now protocol.Instant) 
 	return nil
 }
 
-// setSchedule keeps the exceptions of the dates that the new schedule has too.
 func setSchedule(e *protocol.ScheduledEvent, s protocol.Schedule, now protocol.Instant) error {
 	if err := schedule.Check(s); err != nil {
 		return err
 	}
-	e.Schedule = s
-	e.Exceptions = exceptionsWithout(e, func(o protocol.Occurrence) bool {
-		_, isPlanned := planned(s, o.OriginalStart)
-		return !isPlanned || s.Repeat == nil
-	})
+	e.Schedule, e.Exceptions = s, keptExceptions(e, s)
 	return updateCurrent(e, now)
+}
+
+// keptExceptions returns the exceptions of the days that a new schedule has too. A new time of day applies to the current
+// occurrence even if that was moved, because it's the one that the editor sees.
+func keptExceptions(e *protocol.ScheduledEvent, s protocol.Schedule) (kept []protocol.Occurrence) {
+	for _, o := range e.Exceptions {
+		date, ok := schedule.OnDayOf(s, o.OriginalStart)
+		isTaken := slices.ContainsFunc(kept, func(k protocol.Occurrence) bool { return k.OriginalStart == date.OriginalStart })
+		switch {
+		case !ok || isTaken || s.Repeat == nil:
+		case date.OriginalStart == o.OriginalStart:
+			kept = append(kept, o)
+		case o.IsCanceled:
+			date.IsCanceled = true
+			kept = append(kept, date)
+		case o.OriginalStart != e.Current.OriginalStart:
+			o.OriginalStart = date.OriginalStart
+			kept = append(kept, o)
+		}
+	}
+	return kept
 }
 
 // updateCurrent follows a change of the dates. An occurrence that is running or overdue stays, if it keeps its start.

@@ -12,6 +12,7 @@ import (
 const (
 	emptyCallTimeout = protocol.Instant(5 * time.Minute / time.Millisecond)
 	startTimeout     = protocol.Instant(3 * time.Hour / time.Millisecond)
+	setupTime        = protocol.Instant(time.Hour / time.Millisecond) // before the start, in which an empty call ends nothing
 )
 
 // Advance starts or ends an event if that is due. callSeenAt is when its call last had someone in it.
@@ -20,7 +21,11 @@ func Advance(e protocol.ScheduledEvent, callSeenAt, now protocol.Instant) (advan
 	switch inChannel := e.ChannelID != nil; {
 	case !e.IsOpen():
 	case inChannel && e.Status == protocol.StatusActive:
-		if now >= max(callSeenAt, e.UpdatedAt)+emptyCallTimeout {
+		emptySince := max(callSeenAt, e.UpdatedAt)
+		if emptySince >= e.Current.StartsAt-setupTime {
+			emptySince = max(emptySince, e.Current.StartsAt)
+		}
+		if now >= emptySince+emptyCallTimeout {
 			finish(&e, protocol.StatusCompleted, now)
 		}
 	case !isOver(&e, e.Current, now):
@@ -38,7 +43,7 @@ func Advance(e protocol.ScheduledEvent, callSeenAt, now protocol.Instant) (advan
 // isOver reports whether it's too late for an occurrence to start.
 func isOver(e *protocol.ScheduledEvent, o protocol.Occurrence, now protocol.Instant) bool {
 	if e.ChannelID != nil || o.EndsAt == nil {
-		return now >= o.StartsAt+startTimeout
+		return now >= max(o.StartsAt+startTimeout, protocol.ValueOr(o.EndsAt, 0))
 	}
 	return now >= *o.EndsAt
 }

@@ -166,6 +166,31 @@ func TestLifecycle(t *testing.T) {
 			{"03-29T19:00", status("completed"), "scheduled 03-30T20:00"},
 			{"03-29T19:10", skip("04-05T20:00"), "scheduled 03-30T20:00"},
 		}},
+		"the host sets up early and steps out": {channel, nil, []step{
+			{"03-29T19:30", status("active"), "active 03-29T20:00"},
+			{"03-29T20:04", callSeen("03-29T19:35"), "active 03-29T20:00"},
+			{"03-29T20:05", callSeen("03-29T19:35"), "completed 03-29T20:00"},
+		}},
+		"the call ends long before the planned start": {channel, nil, []step{
+			{"03-29T12:00", status("active"), "active 03-29T20:00"},
+			{"03-29T13:05", callSeen("03-29T13:00"), "completed 03-29T20:00"},
+		}},
+		"a long event can start until its end": {channel, nil, []step{
+			{"03-28T12:00", reschedule("03-29T10:00", "03-29T22:00", nil), "scheduled 03-29T10:00"},
+			{"03-29T21:59", tick, "scheduled 03-29T10:00"},
+			{"03-29T22:00", tick, "canceled 03-29T10:00"},
+		}},
+		"a new time of day keeps skipped and moved dates": {nil, daily, []step{
+			{"03-28T12:00", skip("03-30T20:00"), "scheduled 03-29T20:00"},
+			{"03-28T12:00", move("03-31T20:00", "03-31T10:00"), "scheduled 03-29T20:00"},
+			{"03-28T12:00", reschedule("03-29T00:00", "03-29T01:00", daily), "scheduled 03-29T00:00"},
+			{"03-29T01:00", tick, "scheduled 03-31T10:00"},
+			{"03-29T12:00", restore("03-30T00:00"), "scheduled 03-30T00:00"},
+		}},
+		"a skipped date doesn't pass to another day": {nil, daily, []step{
+			{"03-28T12:00", skip("03-30T20:00"), "scheduled 03-29T20:00"},
+			{"03-28T12:00", reschedule("03-31T00:00", "03-31T01:00", daily), "scheduled 03-31T00:00"},
+		}},
 		"single dates": {nil, daily, []step{
 			{"03-28T12:00", skip("03-29T20:01"), "OCCURRENCE_NOT_FOUND"},
 			{"03-28T12:00", move("03-29T20:00", "03-27T20:00"), "EVENT_IN_PAST"},
