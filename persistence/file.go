@@ -91,7 +91,7 @@ var (
 			(f.resource_type = 'REPLAY_CLIP' OR (f.resource_type = 'MESSAGE_ATTACHMENT' AND f.message_id IS NULL))
 				AND (EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id AND r.is_public) OR ` + seesAttachment + `
 					OR ` + isInInteraction + `)
-			OR f.resource_type = 'EVENT_COVER' AND (f.uploaded_by IS NOT DISTINCT FROM $1
+			OR f.resource_type = 'EVENT_COVER' AND (coalesce(f.uploaded_by = $1, false)
 				OR ` + RowExists(`FROM scheduled_event e WHERE e.cover_id = f.id AND `+seesEvent("$1")) + `)
 			OR f.resource_type = 'GROUP_AVATAR' AND EXISTS (SELECT FROM direct_message_group g
 				JOIN direct_message_group_member s ON s.group_id = g.id AND s.user_id = $1 WHERE g.avatar_file_id = f.id) AS shared

@@ -262,3 +262,17 @@ func TestSweepUploads(t *testing.T) {
 		t.Errorf("an old file that a message already shows: %+v, %v", list, err)
 	}
 }
+
+// An imported cover has no uploader, and the zero user becomes null too.
+func TestCoverWithoutUploader(t *testing.T) {
+	t.Parallel()
+	m := newMessages(t)
+	cover := upload(t, m.db, m.user, protocol.FileEventCover, protocol.InstantOf(time.Now()))
+	if !m.access(cover, m.user).Shared {
+		t.Error("the uploader can't read the cover")
+	}
+	m.exec(`UPDATE file SET uploaded_by = NULL`)
+	if m.access(cover, m.user).Shared || m.access(cover, protocol.UserID{}).Shared {
+		t.Error("a cover without an uploader or an event is readable")
+	}
+}

@@ -1863,6 +1863,7 @@ CREATE INDEX scheduled_event_channel_id_idx ON scheduled_event USING btree (chan
 CREATE INDEX scheduled_event_community_id_idx ON scheduled_event USING btree (community_id);
 CREATE INDEX scheduled_event_cover_id_idx ON scheduled_event USING btree (cover_id) WHERE cover_id IS NOT NULL;
 CREATE INDEX scheduled_event_creator_id_idx ON scheduled_event USING btree (creator_id) WHERE creator_id IS NOT NULL;
+CREATE INDEX scheduled_event_open_idx ON scheduled_event USING btree (community_id) WHERE status = ANY (ARRAY['scheduled'::text, 'active'::text]);
 CREATE INDEX scheduled_event_starts_at_idx ON scheduled_event USING btree (starts_at) WHERE status = ANY (ARRAY['scheduled'::text, 'active'::text]);
 CREATE TRIGGER record_event_change AFTER UPDATE OF rescheduled_at ON scheduled_event FOR EACH ROW WHEN (old.rescheduled_at IS DISTINCT FROM new.rescheduled_at) EXECUTE FUNCTION record_event_change();
 

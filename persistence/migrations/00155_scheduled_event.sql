@@ -34,6 +34,7 @@ CREATE INDEX scheduled_event_community_id_idx ON scheduled_event (community_id);
 CREATE INDEX scheduled_event_channel_id_idx ON scheduled_event (channel_id) WHERE channel_id IS NOT NULL;
 CREATE INDEX scheduled_event_creator_id_idx ON scheduled_event (creator_id) WHERE creator_id IS NOT NULL;
 CREATE INDEX scheduled_event_cover_id_idx ON scheduled_event (cover_id) WHERE cover_id IS NOT NULL;
+CREATE INDEX scheduled_event_open_idx ON scheduled_event (community_id) WHERE status IN ('scheduled', 'active'); -- ended ones have no limit
 CREATE INDEX scheduled_event_starts_at_idx ON scheduled_event (starts_at) WHERE status IN ('scheduled', 'active');
 
 CREATE TABLE event_interest (
