@@ -12,7 +12,7 @@ import (
 // In milliseconds.
 const (
 	eventReminderLead = 15 * 60 * 1000 // before the start
-	eventChangePause  = 5 * 60 * 1000  // after a change was announced, further ones are collected this long
+	eventChangePause  = 5 * 60 * 1000  // after a change was announced, further ones are collected this long, unless the start is near
 )
 
 // startsSoon is an SQL condition: the event e starts between $1, which is now, and $2.
@@ -25,7 +25,9 @@ var (
 		WHERE CASE
 			WHEN p.round_kind IS NOT NULL THEN true
 			WHEN p.former_start IS NOT NULL THEN e.status = 'canceled' OR p.paused_until IS NULL OR p.paused_until <= $1
+				OR least(e.starts_at, p.former_start) <= $2
 			ELSE ` + startsSoon + ` AND p.reminded_start IS DISTINCT FROM e.starts_at
+				AND NOT ` + RowExists(`FROM channel WHERE id = e.channel_id AND archived_at IS NOT NULL`) + `
 				AND ` + RowExists(`FROM event_interest WHERE event_id = e.id`) + ` END`
 
 	lockDueEvent = query(`
@@ -75,6 +77,11 @@ type reminderRound struct {
 	After        protocol.UserID
 }
 
+// isRelevant is false for a past date, unless that has just been canceled: members may still be waiting for it to start.
+func (r reminderRound) isRelevant(now protocol.Instant) bool {
+	return r.Start > now || r.Kind == protocol.ReminderEventCanceled && now-r.DueAt <= maxPushDelay
+}
+
 // beginRound decides what the interested members are told. That is nothing if the changes have undone each other.
 func (e *dueEvent) beginRound(now protocol.Instant) {
 	former, dueAt := e.FormerStart, max(e.ChangedAt, e.PausedUntil)
@@ -121,7 +128,7 @@ func (e *dueEvent) fireBatch(
 		e.beginRound(now)
 	}
 	var next reminderRound
-	if r := e.Round; r.Start > now { // a round about a past date is dropped
+	if r := e.Round; r.isRelevant(now) {
 		if fired, err = fireReminders(ctx, tx, enqueue, fireEventReminders, now, e.ID, e.Batch, r.Kind, r.Start, r.DueAt); err != nil {
 			return nil, err
 		}

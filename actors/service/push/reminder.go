@@ -73,7 +73,7 @@ func reminderPayload(r protocol.Reminder) payload {
 		data["communityId"], data["channelId"] = e.CommunityID, e.ChannelID
 		data["eventId"], data["startsAt"] = r.ID, e.StartsAt
 		p.Title, p.Body = protocol.Shorten(e.Name, maxText), bodyByReminderKind[r.Kind]
-		p.ttl = min(e.StartsAt.Time().Sub(r.FiredAt.Time()), defaultTTL)
+		p.ttl = min(max(0, e.StartsAt.Time().Sub(r.FiredAt.Time())), defaultTTL)
 		return p
 	}
 	m := r.Message
