@@ -9,13 +9,15 @@ import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { channelsIn } from "../state/channel";
 import { isOpenEvent } from "../state/event";
-import { eventOf, setInterest } from "../state/event-detail";
+import { eventOf, reloadEvent, setInterest, setStatus } from "../state/event-detail";
 import { pathOf } from "../state/route";
 import { text } from "../text";
 import type { ShownEvent } from "../wire/types";
+import { useIsDue } from "./due";
 import * as css from "./event.module.css";
 import { InterestedDialog } from "./interested";
 import { JoinButton } from "./join-button";
+import { mayManageEvent } from "./permission";
 import { describeRepeat } from "./repeat";
 import { formatOccurrence, ownTimeZone, zoneName } from "./time";
 
@@ -33,6 +35,11 @@ interface Props {
 export function EventCard({ event, isFull, children }: Props) {
   const { name, status, isInterested } = event;
   const path = pathOf.event(event.communityId, event.id);
+  const isDue = useIsDue(event);
+  const showInterested = () => {
+    reloadEvent(event); // so that the count agrees with the list
+    openDialog(InterestedDialog, { event });
+  };
   return (
     <div class={css.card} role="group" aria-label={name}>
       {event.coverId && <img class={css.cover} src={fileUrl(event.coverId, coverWidth)} alt="" loading="lazy" />}
@@ -53,7 +60,10 @@ export function EventCard({ event, isFull, children }: Props) {
         </p>
       )}
       <FormActions>
-        {status === "active" && <JoinButton event={event} />}
+        {(status === "active" || isDue) && <JoinButton event={event} />}
+        {isDue && mayManageEvent(event) && (
+          <Button onClick={() => setStatus(event, "active").catch(toastFailure)}>{text.event.start}</Button>
+        )}
         {isOpenEvent(event) && (
           <Button
             icon={isInterested ? Check : Bell}
@@ -63,7 +73,7 @@ export function EventCard({ event, isFull, children }: Props) {
             {text.event.interested}
           </Button>
         )}
-        <Button kind="quiet" onClick={() => openDialog(InterestedDialog, { event })}>
+        <Button kind="quiet" onClick={showInterested}>
           {text.event.interestedCount(event.interested)}
         </Button>
         {children}

@@ -5,7 +5,7 @@ import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog, openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { isOpenEvent } from "../state/event";
-import { eventFields } from "../state/event-detail";
+import { eventFields, setStatus } from "../state/event-detail";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -25,14 +25,12 @@ export const ManageButton = ({ event }: { event: ScheduledEvent }) =>
 
 function ManageMenu({ event, ...menu }: MenuProps & { event: ScheduledEvent }) {
   const { communityId, status } = event;
-  const setStatus = (next: ScheduledEvent["status"]) =>
-    command("scheduledEvent.update", { ...eventFields(event), status: next });
   const confirmEnd = () => {
     const note = event.schedule.repeat ? text.event.endRepeatingNote : text.event.end.note;
-    openConfirm({ ...text.event.end, note, action: () => setStatus("completed") });
+    openConfirm({ ...text.event.end, note, action: () => setStatus(event, "completed") });
   };
   const confirmCancel = () =>
-    openConfirm({ ...text.event.cancel, cancelLabel: text.event.keep, action: () => setStatus("canceled") });
+    openConfirm({ ...text.event.cancel, cancelLabel: text.event.keep, action: () => setStatus(event, "canceled") });
   const remove = async () => {
     await command("scheduledEvent.delete", eventFields(event));
     go(pathOf.events(communityId), { replace: true });
@@ -46,7 +44,7 @@ function ManageMenu({ event, ...menu }: MenuProps & { event: ScheduledEvent }) {
       )}
       {status === "scheduled" && (
         <>
-          <MenuItem icon={Play} onClick={() => setStatus("active").catch(toastFailure)}>
+          <MenuItem icon={Play} onClick={() => setStatus(event, "active").catch(toastFailure)}>
             {text.event.start}
           </MenuItem>
           <MenuItem icon={CalendarX} danger onClick={confirmCancel}>

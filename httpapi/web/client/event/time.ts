@@ -40,5 +40,9 @@ export function formatOccurrence({ startsAt, endsAt }: Occurrence): string {
     minute: "2-digit",
     timeZoneName: "short",
   });
-  return endsAt ? format.formatRange(start, new Date(endsAt)) : format.format(start);
+  if (!endsAt) return format.format(start);
+  const end = new Date(endsAt);
+  // A range within one day names only one offset, even if the clocks change during it.
+  if (start.getTimezoneOffset() !== end.getTimezoneOffset()) return `${format.format(start)} – ${format.format(end)}`;
+  return format.formatRange(start, end);
 }

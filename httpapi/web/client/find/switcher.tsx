@@ -1,10 +1,11 @@
 import { signal } from "@preact/signals";
-import { Bookmark, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
+import { Bookmark, Calendar, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
 import { OverlayBoundary } from "../parts/boundary";
 import { requestLogout } from "../settings/logout";
+import { communities, communityOf } from "../state/community";
 import { panel, togglePanel } from "../state/panel";
-import { go, route } from "../state/route";
+import { go, lastCommunity, pathOf, route } from "../state/route";
 import { actions, addAction, addShortcut } from "../state/shortcut";
 import { text } from "../text";
 import { Palette } from "./palette";
@@ -90,6 +91,14 @@ addAction(
   () => text.saved.title,
   () => go("/saved"),
   Bookmark,
+);
+addAction(
+  () => text.event.events,
+  () => {
+    const community = communityOf(lastCommunity() ?? "") ?? communities.peek()?.[0];
+    if (community) go(pathOf.events(community.id));
+  },
+  Calendar,
 );
 addAction(
   () => text.find.members,

@@ -16,6 +16,7 @@ export async function alertOfReminder(reminder: Reminder) {
   const title = text.saved.kinds[kind];
   const body = event?.name ?? [...excerpt(message?.spans ?? [], message?.communityId)].slice(0, 100).join("");
   const tag = `reminder-${id}-${Date.parse(firedAt)}`; // as in its push notification, so that only one of them stays
-  if (!isSilenced()) toastUntilSeen(body ? `${title}: ${body}` : title, "reminder");
-  if (await soundAlert(tag)) await showOnDesktop(title, body, tag, pathOfReminder(reminder));
+  const path = event || message ? pathOfReminder(reminder) : "/inbox";
+  if (!isSilenced()) toastUntilSeen(body ? `${title}: ${body}` : title, "reminder", path);
+  if (await soundAlert(tag)) await showOnDesktop(title, body, tag, path);
 }

@@ -1,5 +1,5 @@
 import { AlarmClock, Bookmark, X } from "lucide";
-import { useLayoutEffect } from "preact/hooks";
+import { useEffect, useLayoutEffect } from "preact/hooks";
 import { Nest } from "../parts/bird";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
@@ -7,6 +7,7 @@ import { Icon } from "../parts/icon";
 import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
+import { focusNewScreen } from "../parts/page-focus";
 import { toastFailure } from "../parts/toast";
 import { paged } from "../parts/use-pages";
 import { removeSaved } from "../state/saved";
@@ -23,6 +24,8 @@ import { loadSavedPage, savedList } from "./saved-list";
 export function Saved() {
   const { rows, more } = paged(savedList, loadSavedPage);
   const keptFocus = useKeptFocus<HTMLUListElement>();
+  const isEmpty = rows?.length === 0 && !more;
+  useEffect(focusNewScreen, [isEmpty]); // the last row takes the focus with it
   useLayoutEffect(() => () => savedList.clear(), []);
   return (
     <>
@@ -35,7 +38,7 @@ export function Saved() {
       <div class={inbox.scroller}>
         <div class={inbox.inside}>
           <LoadError of={savedList} />
-          {rows?.length === 0 && !more && (
+          {isEmpty && (
             <div class={inbox.empty}>
               <Nest />
               <h2>{text.saved.emptyTitle}</h2>

@@ -12,6 +12,8 @@ interface Toast {
   message: string;
   isError: boolean;
   topic?: string;
+  /** Makes the message a link. */
+  path?: string;
 }
 
 const toasts = signal<readonly Toast[]>([]);
@@ -22,8 +24,8 @@ const close = (id: number) => {
   toasts.value = toasts.value.filter((toast) => toast.id !== id);
 };
 
-function open(message: string, isError: boolean, topic?: string) {
-  toasts.value = [...toasts.value, { id: ++lastId, message, isError, topic }];
+function open(message: string, isError: boolean, topic?: string, path?: string) {
+  toasts.value = [...toasts.value, { id: ++lastId, message, isError, topic, path }];
   return lastId;
 }
 
@@ -37,9 +39,9 @@ export function closeToastAbout(topic: string) {
 }
 
 /** Like `toast`, but it waits for a user who is in another app. It replaces an earlier message on the same topic. */
-export function toastUntilSeen(message: string, topic = message) {
+export function toastUntilSeen(message: string, topic = message, path?: string) {
   closeToastAbout(topic);
-  const id = open(message, false, topic);
+  const id = open(message, false, topic, path);
   const closeSoon = () => setTimeout(close, durationMs, id);
   if (document.hasFocus()) closeSoon();
   else addEventListener("focus", closeSoon, { once: true });
@@ -62,9 +64,15 @@ export function Toasts() {
   return (
     <>
       <div ref={list} popover="manual" class={css.toasts}>
-        {shown.map(({ id, message, isError }) => (
+        {shown.map(({ id, message, isError, path }) => (
           <p key={id} class={isError ? css.error : css.info}>
-            <span>{message}</span>
+            {path ? (
+              <a href={path} onClick={() => close(id)}>
+                {message}
+              </a>
+            ) : (
+              <span>{message}</span>
+            )}
             <IconButton icon={X} label={text.common.close} onClick={() => close(id)} />
           </p>
         ))}

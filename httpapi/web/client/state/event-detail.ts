@@ -36,6 +36,14 @@ export async function setInterest(event: ScheduledEvent, isInterested: boolean) 
   applyInterest(await command("scheduledEvent.setInterest", { ...eventFields(event), isInterested }));
 }
 
+export const setStatus = (event: ScheduledEvent, status: ScheduledEvent["status"]) =>
+  command("scheduledEvent.update", { ...eventFields(event), status });
+
+export function reloadEvent({ communityId, id }: ScheduledEvent) {
+  lists.find(communityId)?.invalidate();
+  details.find(`${communityId} ${id}`)?.invalidate();
+}
+
 const sortKey = ({ status, current }: ShownEvent) => (status === "active" ? 0 : Date.parse(current.startsAt));
 const inOrder = (events: ShownEvent[]) => events.filter(isOpenEvent).sort((a, b) => sortKey(a) - sortKey(b));
 
