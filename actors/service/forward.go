@@ -15,11 +15,10 @@ func init() {
 
 // readOriginal adds the message that the caller wants to forward to the command. It fails unless the caller can read it.
 func (s *Service) readOriginal(c command[protocol.ForwardMessage]) (err error) {
-	if c.Invalid != nil {
-		return nil // the actor refuses it
+	if c.Invalid == nil { // otherwise the actor refuses it
+		// If the forward were stored before its original, Postgres would take the original for deleted.
+		c.Req.Original, err = s.readStoredMessage(c, c.Caller, c.Req.MessageID)
 	}
-	// If the forward were stored before its original, Postgres would take the original for deleted.
-	c.Req.Original, err = s.readStoredMessage(c, c.Caller, c.Req.MessageID)
 	return err
 }
 

@@ -12,11 +12,10 @@ func (s *Service) listSaved(c command[protocol.ListSaved]) ([]protocol.SavedMess
 	return s.cfg.DB.SavedMessages(c, c.Caller.UserID, c.Req.Offset)
 }
 
-func (s *Service) checkMessageToSave(c command[protocol.SaveMessage]) error {
-	if c.Invalid != nil {
-		return nil // the actor refuses it
+func (s *Service) checkMessageToSave(c command[protocol.SaveMessage]) (err error) {
+	if c.Invalid == nil { // otherwise the actor refuses it
+		_, err = s.readStoredMessage(c, c.Caller, c.Req.MessageID)
 	}
-	_, err := s.readStoredMessage(c, c.Caller, c.Req.MessageID)
 	return err
 }
 
