@@ -38,7 +38,7 @@ func TestScheduledEvent(t *testing.T) {
 	seeTime(oskar, "Sat, Mar 27, 2060, 4:00 AM")
 	oskar.See("Every week on Friday (Europe/Berlin)")
 	oskar.Click("Interested")
-	oskar.See("1 interested")
+	oskar.See("2 interested")
 	oskar.Screenshot("event-card")
 	oskar.Click("Knot night")
 	oskar.See("Bring <b>rope</b>")
@@ -46,7 +46,7 @@ func TestScheduledEvent(t *testing.T) {
 	oskar.Until(`!find("control", "Manage event")`)
 
 	changeEventDates(bea, oskar)
-	bea.Click("1 interested")
+	bea.Click("2 interested")
 	bea.Until(`document.querySelector("dialog[open]")?.textContent.includes("oskar")`)
 	bea.Press("Escape")
 	bea.Until(focusHasReturned)

@@ -5,9 +5,10 @@ import { Form, type Values } from "../parts/form";
 import * as page from "../parts/page.module.css";
 import { PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { SelectField } from "../parts/select";
+import { toastFailure } from "../parts/toast";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
-import { eventFields } from "../state/event-detail";
+import { eventFields, setInterest } from "../state/event-detail";
 import { go, pathOf } from "../state/route";
 import { sendOnce } from "../state/send-once";
 import { text } from "../text";
@@ -97,10 +98,11 @@ export function EditEvent({ communityId, event, onClose }: Props) {
 
 async function create(communityId: string, draft: Draft, coverId: string | null) {
   const request = { communityId, coverId, ...requestOf(draft) };
-  const { id } = await sendOnce(`event:${communityId}`, request, ({ nonce }) =>
+  const event = await sendOnce(`event:${communityId}`, request, ({ nonce }) =>
     command("scheduledEvent.create", { ...request, nonce }),
   );
-  go(pathOf.event(communityId, id));
+  await setInterest(event, true).catch(toastFailure); // the organizer needs the reminder most
+  go(pathOf.event(communityId, event.id));
 }
 
 async function update(event: ScheduledEvent, draft: Draft, coverId: string | null) {
