@@ -12,7 +12,7 @@ var (
 	selectCalendarFeed = query(`SELECT created_at FROM calendar_feed WHERE user_id = $1`)
 	deleteCalendarFeed = query(`DELETE FROM calendar_feed WHERE user_id = $1`)
 	upsertCalendarFeed = query(`
-		INSERT INTO calendar_feed (user_id, secret_hash) VALUES ($1, $2)
+		INSERT INTO calendar_feed (user_id, secret_hash) SELECT id, $2 FROM app_user WHERE id = $1
 		ON CONFLICT (user_id) DO UPDATE SET secret_hash = excluded.secret_hash, created_at = excluded.created_at RETURNING created_at`)
 
 	selectCalendarOwner = query(`
@@ -34,7 +34,8 @@ func (db *DB) CalendarFeedCreatedAt(ctx context.Context, user protocol.UserID) (
 
 // CreateCalendarFeed replaces the user's feed, and returns when. It stores only a hash of the secret.
 func (db *DB) CreateCalendarFeed(ctx context.Context, user protocol.UserID, secret string) (protocol.Instant, error) {
-	return readValueOrZero[protocol.Instant](ctx, db, "create calendar feed", upsertCalendarFeed, user, hashToken(secret))
+	return readRowOrError(ctx, db, "create calendar feed", protocol.ErrUserNotFound, pgx.RowTo[protocol.Instant],
+		upsertCalendarFeed, user, hashToken(secret))
 }
 
 // RevokeCalendarFeed deletes the user's feed, if there is one.

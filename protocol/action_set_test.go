@@ -6,8 +6,8 @@ import (
 )
 
 func TestActionNames(t *testing.T) {
-	if n := len(AllActions()); n != 73 || EveryAction().Len() != n {
-		t.Errorf("%d actions, and %d in their set, want 73", n, EveryAction().Len())
+	if n := len(AllActions()); n != 75 || EveryAction().Len() != n {
+		t.Errorf("%d actions, and %d in their set, want 75", n, EveryAction().Len())
 	}
 	for _, a := range AllActions() {
 		if parsed, _ := ParseAction(a.String()); a.String() == "" || parsed != a {

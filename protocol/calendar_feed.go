@@ -13,11 +13,6 @@ type DownloadCalendar struct {
 	Secret string `path:"secret" json:"secret" rule:"atMost=100,string"`
 }
 
-// CalendarFile has the iCalendar text that the HTTP server sends instead of a JSON reply.
-type CalendarFile struct {
-	Text string `json:"text"`
-}
-
 // Operations on calendar feeds.
 var (
 	CalendarFeedGet = Define[None, CalendarFeed](Operation{

@@ -32,8 +32,8 @@ func TestCreateCommunity(t *testing.T) {
 	if !slices.Equal(names, []string{"Community Admin", "Moderator", "Member"}) {
 		t.Errorf("roles = %v", names)
 	}
-	if n := w.s.roster.actions(admin.UserID).Len(); n != 60 {
-		t.Errorf("the creator has %d actions, want the 60 of Community Admin", n)
+	if n := w.s.roster.actions(admin.UserID).Len(); n != 62 {
+		t.Errorf("the creator has %d actions, want the 62 of Community Admin", n)
 	}
 
 	t.Run("repeated request", func(t *testing.T) {
