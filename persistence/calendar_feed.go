@@ -34,7 +34,7 @@ func (db *DB) CalendarFeedCreatedAt(ctx context.Context, user protocol.UserID) (
 
 // CreateCalendarFeed replaces the user's feed, and returns when. It stores only a hash of the secret.
 func (db *DB) CreateCalendarFeed(ctx context.Context, user protocol.UserID, secret string) (protocol.Instant, error) {
-	return readRowOrError(ctx, db, "create calendar feed", protocol.ErrUserNotFound, pgx.RowTo[protocol.Instant],
+	return readRowOrError(ctx, db, "create calendar feed", protocol.ErrUnauthorized, pgx.RowTo[protocol.Instant],
 		upsertCalendarFeed, user, hashToken(secret))
 }
 
