@@ -60,6 +60,9 @@ async function deviceOf({ token }: Account): Promise<Device> {
     const frame = JSON.parse(data as string);
     if (frame.id) waiting[frame.id - 1]?.(frame);
   };
+  socket.onclose = ({ code, reason }) => {
+    throw new Error(`a device was disconnected: ${code} ${reason}`);
+  };
   await new Promise((opened) => socket.addEventListener("open", opened));
   socket.send(JSON.stringify({ op: "hello", d: { token } }));
   return (op, d) =>
@@ -311,8 +314,12 @@ for (let step = 1; step <= steps; step++) {
   const name = anyOf(weightedNames);
   const place = anyOf(places());
   played.push(`${step}. ${name} (${place.name})`);
+  const watchdog = realSetTimeout(() => {
+    throw new Error(`seed ${scene.seed}, the last step hangs:\n${played.slice(-30).join("\n")}`);
+  }, 2 * timeout);
   await actions[name]?.[1](place);
   await awaitAgreement();
+  clearTimeout(watchdog);
 }
 disconnect();
 process.exit(0);
