@@ -20,7 +20,7 @@ import (
 // events. After each one, the unread marks must become those of a fresh load. ROOKERY_TEST_SEED chooses other events.
 func TestMarksEqualFreshLoad(t *testing.T) {
 	t.Parallel()
-	ctx, server := t.Context(), webtest.Start(t)
+	ctx, server := t.Context(), webtest.Start(t, "--rate-limits", "off") // on an idle machine, the model polls too fast for them
 	rest := load.API{Base: server.URL}
 	owner, err := rest.Setup(ctx)
 	if err != nil {
