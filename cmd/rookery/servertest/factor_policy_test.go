@@ -127,7 +127,8 @@ func checkBotsWithoutFactor(t *testing.T, stage *stage) {
 
 // harmlessWithoutFactor matches the rows of the matrix that members can't perform, but that need no second factor.
 var harmlessWithoutFactor = regexp.MustCompile(
-	`^(message\.(pin|unpin)|role\.(list|users)|permission\.mineInChannel|thread\.followers)\b|^communityInvite\.(create|list|delete)$`)
+	`^(message\.(pin|unpin)|role\.(list|users)|permission\.mineInChannel|thread\.followers)\b|^communityInvite\.(create|list|delete)$|` +
+		`^(scheduledEvent\.create|file\.forEvent)$`)
 
 // checkMatrixWithoutFactors checks that the policy takes nothing from members, and leaves others only what members have.
 func checkMatrixWithoutFactors(t *testing.T, stage *stage) {
