@@ -57,7 +57,8 @@ var (
 		), interest AS (
 			INSERT INTO event_interest (event_id, user_id)
 			SELECT i.event_id, $2 FROM event_interest i JOIN scheduled_event e ON e.id = i.event_id WHERE i.user_id = $1
-				AND e.community_id = ANY (ARRAY (SELECT community_id FROM joined UNION SELECT community_id FROM membership WHERE user_id = $2))
+				AND e.community_id = ANY (ARRAY (SELECT community_id FROM joined
+					UNION SELECT community_id FROM membership WHERE user_id = $2))
 			ON CONFLICT DO NOTHING
 		)
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)

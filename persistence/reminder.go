@@ -11,7 +11,8 @@ const reminderRetention = notificationRetention
 var (
 	// remindedEvent is an SQL expression: the protocol.RemindedEvent of the reminder r as JSON, or null unless its user sees it now.
 	remindedEvent = `(
-		SELECT json_build_object('communityId', e.community_id, 'channelId', e.channel_id, 'name', e.name, 'startsAt', ` + iso("r.starts_at") + `)
+		SELECT json_build_object('communityId', e.community_id, 'channelId', e.channel_id, 'name', e.name,
+			'startsAt', ` + iso("r.starts_at") + `)
 		FROM scheduled_event e WHERE e.id = r.subject_id AND ` + seesEvent("r.user_id") + `)`
 
 	// reminderColumns are those of a protocol.Reminder, from the reminder r.

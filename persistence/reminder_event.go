@@ -42,7 +42,8 @@ var (
 			coalesce(p.round_kind, ''), p.round_start, p.round_due_at, p.round_after,
 			ARRAY (
 				SELECT user_id FROM event_interest
-				WHERE event_id = e.id AND user_id > coalesce(p.round_after, '00000000-0000-0000-0000-000000000000') ORDER BY user_id LIMIT $4)
+				WHERE event_id = e.id AND user_id > coalesce(p.round_after, '00000000-0000-0000-0000-000000000000')
+				ORDER BY user_id LIMIT $4)
 		` + dueEvents + ` AND e.id = $3`)
 
 	fireEventReminders = query(`
@@ -52,7 +53,8 @@ var (
 		), ` + insertReminders)
 
 	upsertEventReminder = query(`
-		INSERT INTO event_reminder (event_id, reminded_start, former_start, paused_until, round_kind, round_start, round_due_at, round_after)
+		INSERT INTO event_reminder
+			(event_id, reminded_start, former_start, paused_until, round_kind, round_start, round_due_at, round_after)
 		VALUES ($1, $2, $3, $4, nullif($5, ''), $6, $7, $8)
 		ON CONFLICT (event_id) DO UPDATE SET reminded_start = $2, former_start = $3, paused_until = $4,
 			round_kind = excluded.round_kind, round_start = $6, round_due_at = $7, round_after = $8`)

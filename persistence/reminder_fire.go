@@ -27,8 +27,10 @@ var insertReminders = `
 			SELECT *, $1::timestamptz AS fired_at, false AS read FROM due
 			WHERE ` + RowExists(`FROM app_user u WHERE u.id = due.user_id AND NOT u.banned AND NOT u.bot`) + `
 		), stored AS (
-			INSERT INTO reminder (user_id, subject_id, kind, starts_at, fired_at) SELECT user_id, subject_id, kind, starts_at, fired_at FROM r
-			ON CONFLICT (user_id, subject_id) DO UPDATE SET kind = excluded.kind, starts_at = excluded.starts_at, fired_at = $1, read = false
+			INSERT INTO reminder (user_id, subject_id, kind, starts_at, fired_at)
+			SELECT user_id, subject_id, kind, starts_at, fired_at FROM r
+			ON CONFLICT (user_id, subject_id)
+			DO UPDATE SET kind = excluded.kind, starts_at = excluded.starts_at, fired_at = $1, read = false
 		)
 		SELECT ` + reminderColumns + `, r.user_id, r.due_at, ARRAY (SELECT id FROM push_subscription WHERE user_id = r.user_id) FROM r`
 
@@ -38,7 +40,8 @@ var (
 			UPDATE saved_message s SET remind_at = NULL
 			FROM (SELECT * FROM saved_message WHERE remind_at <= $1 ORDER BY remind_at LIMIT $2 FOR UPDATE SKIP LOCKED) AS locked
 			WHERE s.user_id = locked.user_id AND s.message_id = locked.message_id
-			RETURNING s.user_id, s.message_id AS subject_id, 'message'::text AS kind, NULL::timestamptz AS starts_at, locked.remind_at AS due_at
+			RETURNING s.user_id, s.message_id AS subject_id, 'message'::text AS kind,
+				NULL::timestamptz AS starts_at, locked.remind_at AS due_at
 		), ` + insertReminders)
 
 	// selectReminderDeliveries ignores mutes, because the user has asked for the reminder.

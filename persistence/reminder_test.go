@@ -241,20 +241,22 @@ func TestEventReminderTiming(t *testing.T) {
 	soon := step{45, keep, 60, "Soon 60"}
 	r := newReminded(t)
 	for name, steps := range map[string][]step{
-		"once":                {{44, keep, 60, ""}, soon, {46, keep + `, name = 'renamed'`, 60, ""}},
-		"repeats":             {soon, {90, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
-		"moved afterward":     {soon, {46, move, 120, "Moved 120"}, {105, keep, 120, "Soon 120"}},
-		"moved a little":      {soon, {50, move, 62, "Moved 62"}, {56, keep, 62, ""}},
-		"edited repeatedly":   {{1, move, 70, "Moved 70"}, {2, move, 30, ""}, {3, move, 90, ""}, {6, keep, 90, "Moved 90"}},
-		"edit undone":         {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {3, move, 70, ""}, {6, keep, 70, ""}, {55, keep, 70, "Soon 70"}},
-		"canceled":            {{1, move, 70, "Moved 70"}, {2, cancel, 70, "Canceled 70"}, {55, keep, 70, ""}},
-		"one date canceled":   {{1, skip, 200, "Canceled 60"}, {45, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
-		"moved to now":        {{1, move, 70, "Moved 70"}, {2, move, 4, "Moved 4"}},
-		"skipped last minute": {{50, move, 62, "Moved 62"}, {51, skip, 200, "Canceled 62"}},
-		"canceled overdue":    {soon, {70, cancel, 60, "Canceled 60"}},
-		"down until started":  {{61, keep, 60, ""}},
-		"stale change":        {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {81, keep, 80, ""}},
-		"late change":         {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {30, keep, 80, "Moved 80 without push"}},
+		"once":               {{44, keep, 60, ""}, soon, {46, keep + `, name = 'renamed'`, 60, ""}},
+		"repeats":            {soon, {90, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
+		"moved afterward":    {soon, {46, move, 120, "Moved 120"}, {105, keep, 120, "Soon 120"}},
+		"moved a little":     {soon, {50, move, 62, "Moved 62"}, {56, keep, 62, ""}},
+		"edited repeatedly":  {{1, move, 70, "Moved 70"}, {2, move, 30, ""}, {3, move, 90, ""}, {6, keep, 90, "Moved 90"}},
+		"canceled":           {{1, move, 70, "Moved 70"}, {2, cancel, 70, "Canceled 70"}, {55, keep, 70, ""}},
+		"one date canceled":  {{1, skip, 200, "Canceled 60"}, {45, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
+		"moved to now":       {{1, move, 70, "Moved 70"}, {2, move, 4, "Moved 4"}},
+		"skipped late":       {{50, move, 62, "Moved 62"}, {51, skip, 200, "Canceled 62"}},
+		"canceled overdue":   {soon, {70, cancel, 60, "Canceled 60"}},
+		"down until started": {{61, keep, 60, ""}},
+		"stale change":       {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {81, keep, 80, ""}},
+		"late change":        {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {30, keep, 80, "Moved 80 without push"}},
+		"edit undone": {
+			{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {3, move, 70, ""}, {6, keep, 70, ""}, {55, keep, 70, "Soon 70"},
+		},
 	} {
 		r.replaceEvent(60)
 		for _, s := range steps {

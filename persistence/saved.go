@@ -23,7 +23,8 @@ func savedContent(user, message string) string {
 		FROM message m LEFT JOIN channel c ON c.id = m.channel_id
 		WHERE m.id = ` + message + ` AND m.deleted_at IS NULL AND ` + threadVisible + ` AND CASE
 			WHEN m.channel_id IS NULL
-				THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.group_id = m.direct_message_group_id AND g.user_id = `+user) + `
+				THEN ` + RowExists(`FROM direct_message_group_member g
+					WHERE g.group_id = m.direct_message_group_id AND g.user_id = `+user) + `
 			WHEN ` + RowExists(`FROM app_user u WHERE u.role = 'OWNER' AND u.id = `+user) + ` AND NOT ` + lacksFactor(user) + `
 				THEN c.deleted_at IS NULL AND ` + isLiveCommunity("c.community_id") + `
 			ELSE ` + readsChannel(user, "m.channel_id") + ` END)`

@@ -162,7 +162,9 @@ func (s *State) setInterest(t turn.Turn, req protocol.SetInterest) (turn.Outcome
 		return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 			return s.db.SetInterest(ctx, e.ID, user, req.IsInterested)
 		}, func(_ turn.Turn, isChanged bool) (turn.Outcome, error) {
-			i := &protocol.Interest{CommunityID: s.id, EventID: e.ID, UserID: user, IsInterested: req.IsInterested, Interested: e.Interested}
+			i := &protocol.Interest{
+				CommunityID: s.id, EventID: e.ID, UserID: user, IsInterested: req.IsInterested, Interested: e.Interested,
+			}
 			switch {
 			case !isChanged:
 				return turn.Outcome{Reply: i}, nil

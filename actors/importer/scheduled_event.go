@@ -22,7 +22,8 @@ func (w *recordWriter) addScheduledEvent(location string, e ScheduledEvent) erro
 	id, community := w.idOf("scheduled_event", e.Key), w.optionalID("community", e.Community)
 	var cover, end *string
 	if e.Cover != nil {
-		file, hasContent, err := w.addAvatar(location, *e.Cover, e.Key, fileMetadata{resource: protocol.FileEventCover, community: community})
+		file, hasContent, err := w.addAvatar(location, *e.Cover, e.Key,
+			fileMetadata{resource: protocol.FileEventCover, community: community})
 		if err != nil {
 			return err
 		}

@@ -34,7 +34,8 @@ func TestGuildEvents(t *testing.T) {
 		addVoiceEvent(s, "Past", "2020-01-01")
 	})
 	const selectEvents = `SELECT concat_ws(' ', e.name, coalesce(c.name, e.location), u.display_name, f.mime_type,
-			e.starts_at AT TIME ZONE 'UTC', e.schedule #>> '{repeat,frequency}', (SELECT count(*) FROM event_interest WHERE event_id = e.id))
+			e.starts_at AT TIME ZONE 'UTC', e.schedule #>> '{repeat,frequency}',
+			(SELECT count(*) FROM event_interest WHERE event_id = e.id))
 		FROM scheduled_event e LEFT JOIN channel c ON c.id = e.channel_id LEFT JOIN app_user u ON u.id = e.creator_id
 		LEFT JOIN file f ON f.id = e.cover_id AND f.size > 0 ORDER BY e.starts_at`
 	const tea, party = "Tea Porch image/png 2080-01-15 19:00:00 weekly ", "Harvest party The barn Olga 2080-09-21 16:00:00 "

@@ -22,7 +22,8 @@ var ScheduledEvents = newCheckedTable("scheduled_event", nil,
 var insertInterest = query(`
 	WITH given AS (
 		SELECT n.id, n.user_id FROM unnest($3::uuid[], $4::uuid[]) AS n (id, user_id) WHERE EXISTS (
-			SELECT FROM membership m WHERE m.user_id = n.user_id AND m.community_id = (SELECT community_id FROM scheduled_event WHERE id = $2))
+			SELECT FROM membership m
+			WHERE m.user_id = n.user_id AND m.community_id = (SELECT community_id FROM scheduled_event WHERE id = $2))
 	), recorded AS (
 		INSERT INTO import_row (kind, id, run_id) SELECT 'event_interest', id, $1::integer FROM given ON CONFLICT DO NOTHING RETURNING id
 	)

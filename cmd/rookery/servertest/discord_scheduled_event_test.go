@@ -31,7 +31,8 @@ func TestDiscordEventEdits(t *testing.T) {
 	c := newObservedCommunity(t, discord.IntentGuilds)
 	b := c.withOrganizerBot("MANAGE_EVENTS")
 	c.do(`event=POST /api/events/community/$community {"name":"Walk","location":"Park",`+mondayEvenings+`}`,
-		"GUILD_SCHEDULED_EVENT_CREATE id>Event entity_type=3 entity_metadata.location=Park creator_id=$Owner recurrence_rule.by_weekday=[1]")
+		"GUILD_SCHEDULED_EVENT_CREATE id>Event entity_type=3 entity_metadata.location=Park creator_id=$Owner "+
+			"recurrence_rule.by_weekday=[1]")
 	path := discordEvents + "/" + c.vars["Event"]
 	expectStored := func(want string) {
 		t.Helper()

@@ -64,7 +64,8 @@ func dailyScheduleIn(d time.Duration) protocol.Schedule {
 	const layout = "2006-01-02T15:04"
 	start := time.Now().UTC().Add(d)
 	return protocol.Schedule{
-		TimeZone: "UTC", Start: start.Format(layout), End: start.Add(time.Hour).Format(layout), Repeat: &protocol.Repeat{Frequency: "daily"},
+		TimeZone: "UTC", Start: start.Format(layout), End: start.Add(time.Hour).Format(layout),
+		Repeat: &protocol.Repeat{Frequency: "daily"},
 	}
 }
 

@@ -28,7 +28,8 @@ func TestScheduledEventFlow(t *testing.T) {
 	member.awaitEvent("scheduledEventInterest", e.ID.String())
 
 	var staff protocol.Channel
-	admin.call("POST", "/api/channels", map[string]any{"communityId": community, "name": "crew", "type": "VOICE", "isPrivate": true}, &staff)
+	admin.call("POST", "/api/channels",
+		map[string]any{"communityId": community, "name": "crew", "type": "VOICE", "isPrivate": true}, &staff)
 	admin.call("PATCH", path, map[string]any{"channelId": staff.ID, "name": "Secret"}, nil)
 	member.awaitEvent("scheduledEventDeleted", "Quiz")
 	admin.call("PATCH", path, map[string]any{"location": "Beach", "name": "Picnic"}, nil)

@@ -77,7 +77,9 @@ func (s *Server) addAPI(routes *http.ServeMux) {
 	plain(guild+"/auto-moderation/rules", ManageGuild, func() any { return s.AutoMod })
 	plain(guild+"/scheduled-events", 0, func() any { return s.Events })
 	add(guild+"/scheduled-events/{event}/users", 0, func(r *http.Request, _ *Channel) any {
-		return page(r, s.Interested, 100, func(id ID) any { return Object{"guild_scheduled_event_id": r.PathValue("event"), "user": s.user(id)} })
+		return page(r, s.Interested, 100, func(id ID) any {
+			return Object{"guild_scheduled_event_id": r.PathValue("event"), "user": s.user(id)}
+		})
 	})
 	plain(guild+"/webhooks", Webhooks, func() any { return []Object{} })
 	plain(guild+"/onboarding", 0, func() any { return Object{"enabled": false} })
