@@ -88,7 +88,7 @@ func TestRemindCrowd(t *testing.T) {
 // runEventReminders runs the job queue until it has tried the given number of different pushes.
 func (p *testSender) runEventReminders(counter *statementCounter, pushes int) (failures int64) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.t.Context(), timeout)
+	ctx, cancel := context.WithTimeout(p.t.Context(), 5*timeout) // also enough under the race detector
 	defer cancel()
 	var failed atomic.Int64
 	batches := make(chan []persistence.ReminderPush, pushes)
