@@ -84,7 +84,7 @@ func (r reminderRound) isRelevant(now protocol.Instant) bool {
 	return r.Start > now || r.Kind == protocol.ReminderEventCanceled && now-r.DueAt <= maxPushDelay
 }
 
-// beginRound decides what the interested members are told. That is nothing if the changes have undone each other.
+// beginRound chooses the reminder to send. There is none if the changes have undone each other.
 func (e *dueEvent) beginRound(now protocol.Instant) {
 	former, dueAt := e.FormerStart, max(e.ChangedAt, e.PausedUntil)
 	e.FormerStart = 0

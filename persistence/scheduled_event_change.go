@@ -51,7 +51,7 @@ func scanStoredEvent(row pgx.CollectableRow) (e StoredEvent, err error) {
 	return e, err
 }
 
-// StoredEvent returns an event whoever sees it, or protocol.ErrEventNotFound.
+// StoredEvent returns an event without checking access, or protocol.ErrEventNotFound.
 func (db *DB) StoredEvent(ctx context.Context, community protocol.CommunityID, id protocol.AnyID) (StoredEvent, error) {
 	return readRowOrError(ctx, db, "read event", protocol.ErrEventNotFound, scanStoredEvent, selectStoredEvent, community, id)
 }

@@ -25,7 +25,7 @@ CREATE TABLE reminder (
 );
 CREATE INDEX reminder_fired_idx ON reminder (fired_at);
 
--- What the members who are interested in an event have been told. Writers lock the event's row.
+-- Which reminders of an event have been sent. Writers lock the event's row.
 CREATE TABLE event_reminder (
     event_id       uuid PRIMARY KEY REFERENCES scheduled_event ON DELETE CASCADE,
     reminded_start timestamptz(3), -- the occurrence with this start needs no further reminder
