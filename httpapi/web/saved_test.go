@@ -65,7 +65,7 @@ func TestSavedMessages(t *testing.T) {
 	phone.Open("/inbox")
 	phone.Until(`document.title.startsWith("(2)") && sees("regatta")`)
 	phone.Screenshot("saved-inbox-phone")
-	phone.ClickOn(`document.querySelector("main a[href*='/events/']")`)
+	phone.Open(webtest.Eval[string](phone, `document.querySelector("main a[href*='/events/']").pathname`)) // as a push does
 	phone.See("North jetty")
 	bea.Until(`document.title.startsWith("(1)")`)
 	bea.ClickOn(`document.querySelector("main a[href^='` + general + `/']")`)

@@ -1,7 +1,7 @@
 import { phase } from "../state/me";
 import { isBeingRead, unreadItems } from "../state/notification";
-import { go } from "../state/route";
-import { unreadReminders } from "../state/saved";
+import { go, route } from "../state/route";
+import { readReminderAt, unreadReminders } from "../state/saved";
 import { on, onResync } from "../wire/connection";
 import { desktopNotifications, serviceWorker } from "../wire/secure";
 import { alertUser, closeRead } from "./alert";
@@ -18,6 +18,7 @@ export function listenForNotifications() {
   unreadItems.follow(() => void closeRead());
   on("reminderFired", (reminder) => void alertOfReminder(reminder));
   unreadReminders.follow(() => void closeRead());
+  route.subscribe((opened) => void readReminderAt(opened));
   listenForCalls();
   on("reportsChanged", (change) => void alertReviewer(change));
   onResync(() => {

@@ -1,8 +1,9 @@
 import { computed } from "@preact/signals";
-import { command, on } from "../wire/connection";
-import { partOfInitialData } from "./initial-data";
+import { command, notify, on } from "../wire/connection";
+import { partOfInitialData, untilInSync } from "./initial-data";
 import { unreadNotifications } from "./notification";
 import type { Loadable } from "./resource";
+import type { Route } from "./route";
 
 export const savedIds = partOfInitialData("saved", (data) => data.savedMessages ?? []);
 /** The IDs of the messages and events whose reminders are unread. */
@@ -13,6 +14,14 @@ export const unreadInInbox = computed(() => unreadNotifications.value + (unreadR
 export const saveMessage = (messageId: string, remindAt?: Date) =>
   command("saved.set", { messageId, remindAt: remindAt?.toISOString() });
 export const removeSaved = (messageId: string) => command("saved.remove", { messageId });
+
+/** Marks the reminder of an opened message or event as read, so that following a push or a toast clears the badge. */
+export async function readReminderAt(opened: Route) {
+  const id = ("messageId" in opened && opened.messageId) || ("events" in opened && opened.events?.openId);
+  if (!id) return;
+  await untilInSync();
+  if (unreadReminders.peek()?.includes(id)) notify("reminder.read", { id });
+}
 
 const add = (list: Loadable<string[]>, id: string) => list.change((ids) => [...new Set([...ids, id])]);
 const remove = (list: Loadable<string[]>, id: string) => list.change((ids) => ids.filter((other) => other !== id));
