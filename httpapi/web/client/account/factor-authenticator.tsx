@@ -10,6 +10,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { CodeField, explainCode } from "../settings/code-field";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
+import { asciiDigits } from "../text/digits";
 import { date } from "../text/format";
 import { command } from "../wire/connection";
 import type { AuthenticatorSetup, BackupCodes } from "../wire/types";
@@ -44,7 +45,8 @@ export function Authenticator(props: FactorProps) {
 }
 
 function Setup({ secret, uri, onDone, onClose }: AuthenticatorSetup & PromptProps<BackupCodes>) {
-  const submit = ({ code = "" }: Values) => confirmed(() => command("account.addAuthenticator", { code })).then(onDone);
+  const submit = ({ code = "" }: Values) =>
+    confirmed(() => command("account.addAuthenticator", { code: asciiDigits(code) })).then(onDone);
   const copy = async () => (await copyText(secret)) && toast(text.common.copied);
   return (
     <Dialog title={text.factor.addAppTitle} onClose={onClose} sticky>

@@ -14,7 +14,7 @@ import { SwitchRow } from "../parts/switch";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { sendOnce } from "../state/send-once";
 import { text } from "../text";
-import { locale } from "../text/format";
+import { quantity } from "../text/format";
 import { command } from "../wire/connection";
 import { maxPollAnswer, maxPollAnswers, maxPollQuestion } from "../wire/limits";
 import { newUuid } from "../wire/uuid";
@@ -24,10 +24,7 @@ import * as css from "./new-poll.module.css";
 const minAnswers = 2;
 const durationsInHours = [1, 4, 8, 24, 72, 168, 336, 768];
 
-function durationName(hours: number): string {
-  const [count, unit] = hours > 24 ? [hours / 24, "day"] : [hours, "hour"];
-  return new Intl.NumberFormat(locale(), { style: "unit", unit, unitDisplay: "long" }).format(count);
-}
+const durationName = (hours: number) => (hours > 24 ? quantity(hours / 24, "day") : quantity(hours, "hour"));
 
 /** The field of an answer. `name` is its name in the form. */
 interface Slot {

@@ -2,6 +2,8 @@ import type { DraftSpan } from "../state/draft-span";
 import { bareName, fold } from "../state/match";
 import type { Upload } from "../state/upload";
 import { text } from "../text";
+import { asciiDigits } from "../text/digits";
+import { decimalSeparator } from "../text/format";
 import { maxOptionText } from "../wire/limits";
 import type { Choice, CommandOption, OptionValue } from "../wire/types";
 import { isCalled } from "./catalog";
@@ -64,7 +66,7 @@ function sourceOf({ userId, roleId, communityId, text }: DraftSpan): string {
 }
 
 function numberValue({ type, minValue, maxValue }: CommandOption, typed: string): Checked {
-  const source = typed.replace(text.language.decimalSeparator, ".");
+  const source = asciiDigits(typed).replace(decimalSeparator(), ".");
   if (type === "INTEGER" && !/^[+-]?\d+$/.test(source)) return { message: text.form.wholeNumber };
   if (!/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(source)) return { message: text.form.number };
   const value = Number(source);
@@ -74,7 +76,7 @@ function numberValue({ type, minValue, maxValue }: CommandOption, typed: string)
 }
 
 /** A number as the user has to type it: without separators of thousands. */
-const typedNumber = (value: number) => `${value}`.replace(".", text.language.decimalSeparator);
+const typedNumber = (value: number) => `${value}`.replace(".", decimalSeparator());
 
 /** Says which numbers an option takes; undefined if it has no limits. */
 export function rangeOf({ minValue, maxValue }: CommandOption): string | undefined {

@@ -9,7 +9,7 @@ import { instance } from "../state/me";
 import { go } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { number } from "../text/format";
+import { dateTime, number } from "../text/format";
 import type { Console } from "../wire/types";
 import { Busiest } from "./channel";
 import * as css from "./console.module.css";
@@ -18,7 +18,6 @@ import { Events, LastEvent } from "./event";
 import { NodeMap } from "./map";
 import { MailboxWait, Queues } from "./queue";
 import { Rate } from "./rate";
-import { clock } from "./time";
 
 const overview = "/instance/overview";
 
@@ -69,7 +68,7 @@ function Head({ shown }: { shown?: Snapshot }) {
       <Mark />
       <h1>{instance.value?.name}</h1>
       {shown && <Health snapshot={shown} />}
-      {now && <time dateTime={now.at}>{clock(now.at)}</time>}
+      {now && <time dateTime={now.at}>{dateTime(now.at, { timeStyle: "medium" })}</time>}
       <IconButton
         icon={isPaused ? Play : Pause}
         label={isPaused ? text.console.resume : text.console.pause}

@@ -1,8 +1,7 @@
 import { X } from "lucide";
 import { IconButton } from "../parts/button";
 import { text } from "../text";
-import { bytes, number, percent } from "../text/format";
-import { when } from "../text/when";
+import { bytes, number, percent, when } from "../text/format";
 import type { ConsoleFigures, ConsoleNode } from "../wire/types";
 import * as css from "./detail.module.css";
 

@@ -1,7 +1,7 @@
 import { useMemo } from "preact/hooks";
 import { messageRate } from "../state/console";
 import { text } from "../text";
-import { locale } from "../text/format";
+import { decimal } from "../text/format";
 import type { Console, ConsoleEvent } from "../wire/types";
 import * as css from "./rate.module.css";
 
@@ -10,13 +10,13 @@ const height = 40;
 /** How many messages were written in the last quarter of an hour, and which nodes came and went. */
 export function Rate({ now }: { now: Console }) {
   const rate = messageRate(now);
-  const format = new Intl.NumberFormat(locale(), { maximumFractionDigits: rate < 10 ? 1 : 0 });
+  const rounded = decimal(rate, { maximumFractionDigits: rate < 10 ? 1 : 0 });
   const line = useMemo(() => lineOf(now.messages), [now.messages.join()]);
   return (
     <footer class={css.rate}>
       <div class={css.head}>
         <h2>{text.console.rate}</h2>
-        <b>{format.format(rate)}</b>
+        <b>{rounded}</b>
         <small>{text.console.lastQuarter}</small>
       </div>
       <div class={css.flow} aria-hidden="true">

@@ -1,5 +1,5 @@
 import { text } from "../text";
-import { list, locale, weekdayName } from "../text/format";
+import { dateTime, list, weekdayName } from "../text/format";
 import type { Repeat } from "../wire/types";
 import { asUtc } from "./time";
 
@@ -17,10 +17,7 @@ export function describeRepeat(repeat: Repeat | undefined, start: string): strin
   const days = weekdays?.toSorted() ?? [weekdayOf(date)];
   const names = list(days.map(weekdayName));
   if (frequency === "yearly")
-    return text.event.yearly(
-      interval,
-      date.toLocaleDateString(locale(), { month: "long", day: "numeric", timeZone: "UTC" }),
-    );
+    return text.event.yearly(interval, dateTime(date, { month: "long", day: "numeric", timeZone: "UTC" }));
   if (frequency === "monthly")
     return week
       ? text.event.monthlyByWeek(interval, week, names)

@@ -1,4 +1,4 @@
-import { locale } from "../text/format";
+import { timeRange } from "../text/format";
 import type { Occurrence } from "../wire/types";
 
 // A local time, such as "2027-03-28T20:00", is what the clocks of a time zone show. Only the server turns one into an
@@ -28,21 +28,4 @@ export function startingAt({ start, end }: Period, newStart: string): Period {
   return { start: newStart, end: Number.isNaN(newEnd) ? end : new Date(newEnd).toISOString().slice(0, 16) };
 }
 
-/** Formats a date of an event in the reader's time zone, as "Fri, Mar 26, 8:00 – 10:00 PM GMT+1". */
-export function formatOccurrence({ startsAt, endsAt }: Occurrence): string {
-  const start = new Date(startsAt);
-  const format = new Intl.DateTimeFormat(locale(), {
-    weekday: "short",
-    year: start.getFullYear() === new Date().getFullYear() ? undefined : "numeric",
-    month: "short",
-    day: "numeric",
-    hour: "numeric",
-    minute: "2-digit",
-    timeZoneName: "short",
-  });
-  if (!endsAt) return format.format(start);
-  const end = new Date(endsAt);
-  // A range within one day names only one offset, even if the clocks change during it.
-  if (start.getTimezoneOffset() !== end.getTimezoneOffset()) return `${format.format(start)} – ${format.format(end)}`;
-  return format.formatRange(start, end);
-}
+export const formatOccurrence = ({ startsAt, endsAt }: Occurrence) => timeRange(startsAt, endsAt);

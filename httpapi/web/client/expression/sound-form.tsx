@@ -9,8 +9,9 @@ import { Form, type Values } from "../parts/form";
 import * as page from "../parts/page.module.css";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
-import { language, text } from "../text";
+import { text } from "../text";
 import { explain } from "../text/failure";
+import { decimal } from "../text/format";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { maxSoundName, maxSoundSeconds } from "../wire/limits";
@@ -35,7 +36,7 @@ interface NewProps {
 
 const step = 0.1; // seconds
 const formatSeconds = (seconds: number) =>
-  text.sound.seconds(seconds.toLocaleString(language, { minimumFractionDigits: 1, maximumFractionDigits: 1 }));
+  text.sound.seconds(decimal(seconds, { minimumFractionDigits: 1, maximumFractionDigits: 1 }));
 
 /** The dialog in which the user names, trims and previews a file before it is uploaded. */
 export function NewSound({ communityId, filename, audio, hasNext, onNext, onCancel }: NewProps) {

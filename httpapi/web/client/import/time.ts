@@ -1,7 +1,6 @@
-import { language } from "../text";
+import { quantity, unitList } from "../text/format";
 
-const format = (value: number, unit: "second" | "minute" | "hour") =>
-  new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "short" }).format(value);
+const format = (value: number, unit: "second" | "minute" | "hour") => quantity(value, unit, { unitDisplay: "short" });
 
 /** Formats an estimate in seconds: "40 sec", "12 min", "2 hr, 10 min". */
 export function roughly(seconds: number): string {
@@ -9,5 +8,5 @@ export function roughly(seconds: number): string {
   const minutes = Math.ceil(seconds / 60);
   if (minutes < 60) return format(minutes, "minute");
   const hours = format(Math.floor(minutes / 60), "hour");
-  return minutes % 60 ? `${hours}, ${format(minutes % 60, "minute")}` : hours;
+  return minutes % 60 ? unitList([hours, format(minutes % 60, "minute")]) : hours;
 }

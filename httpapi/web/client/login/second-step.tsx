@@ -6,6 +6,7 @@ import { CodeField, explainCode } from "../settings/code-field";
 import { answerLoginChallenge } from "../settings/passkey";
 import { PasskeyButton } from "../settings/passkey-button";
 import { text } from "../text";
+import { asciiDigits } from "../text/digits";
 import { rest } from "../wire/rest";
 import type { ProveSecondFactor, SecondStep, Tokens } from "../wire/types";
 import { Alternative } from "./card";
@@ -26,7 +27,7 @@ function SecondStepDialog({ ticket, hasAuthenticator, hasPasskey, onDone, onClos
       {hasPasskey && (
         <PasskeyButton label={text.factor.usePasskey} action={withPasskey} autofocus={!hasAuthenticator} />
       )}
-      <Form submit={prove} explainFields={explainCode}>
+      <Form submit={({ code = "" }) => prove({ code: asciiDigits(code) })} explainFields={explainCode}>
         {({ errors, busy }) => (
           <>
             <CodeField isBackup={isBackup} error={errors.code} />

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Node } from "../grammar/tree";
-import { ago, locale, moment } from "../text/format";
+import { ago, dateTime, moment } from "../text/format";
 import * as css from "./markdown.module.css";
 
 /** The styles of <t:1700000000:d>, apart from the relative "R". */
@@ -20,7 +20,7 @@ const dateOf = ({ text }: Node) => new Date(Number(text) * 1000);
 /** A time in the reader's time zone. */
 export function timeText(node: Node): string {
   const style = styles[node.detail ?? ""];
-  return style ? dateOf(node).toLocaleString(locale(), style) : ago(dateOf(node).toISOString());
+  return style ? dateTime(dateOf(node), style) : ago(dateOf(node).toISOString());
 }
 
 export function Time({ node }: { node: Node }) {

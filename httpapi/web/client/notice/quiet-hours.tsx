@@ -4,6 +4,7 @@ import { LoadError } from "../parts/load-error";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { text } from "../text";
+import { wallClock } from "../text/format";
 import { changePreference, defaultQuietHours, isQuiet, preference } from "./preference";
 import * as css from "./quiet-hours.module.css";
 
@@ -26,7 +27,7 @@ export function QuietHours() {
         <Icon of={Moon} />
         <span>
           <b>{text.notice.quietHours}</b>
-          <small>{text.notice.hours(hours.dndStartTime, hours.dndEndTime)}</small>
+          <small>{text.notice.hours(wallClock(hours.dndStartTime), wallClock(hours.dndEndTime))}</small>
         </span>
         <Switch
           label={text.notice.quietHours}

@@ -11,6 +11,7 @@ import { Heading } from "../settings/heading";
 import { allLevels } from "../state/level";
 import { instance } from "../state/me";
 import { text } from "../text";
+import { wallClock } from "../text/format";
 import { command } from "../wire/connection";
 import { desktopNotifications } from "../wire/secure";
 import type { UpdateNotificationSettings } from "../wire/types";
@@ -82,7 +83,7 @@ export function NotificationSettings() {
           }
         />
         {settings.doNotDisturb && (
-          <Row title={text.notice.hours(settings.dndStartTime ?? "", settings.dndEndTime ?? "")}>
+          <Row title={text.notice.hours(wallClock(settings.dndStartTime), wallClock(settings.dndEndTime))}>
             <TimeInput
               label={text.notice.from}
               value={settings.dndStartTime}

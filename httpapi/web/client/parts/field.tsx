@@ -1,4 +1,5 @@
 import type { ComponentChildren, InputHTMLAttributes, TextareaHTMLAttributes } from "preact";
+import { asciiDigits } from "../text/digits";
 import * as css from "./field.module.css";
 import { useId } from "./use-id";
 
@@ -47,6 +48,7 @@ export function TextField({ label, hint, error, end, ...input }: TextProps) {
   const element = (
     <input
       class={css.input}
+      onBeforeInput={input.type === "number" ? insertAsciiDigits : undefined}
       id={id}
       {...noteAttributes(id, error, hint)}
       {...(input as InputHTMLAttributes<HTMLInputElement>)}
@@ -64,6 +66,14 @@ export function TextField({ label, hint, error, end, ...input }: TextProps) {
       )}
     </Field>
   );
+}
+
+/** Browsers drop the digits of other languages than their own from a number field. */
+function insertAsciiDigits(event: InputEvent) {
+  const typed = event.data ?? "";
+  if (!event.cancelable || asciiDigits(typed) === typed) return;
+  event.preventDefault();
+  document.execCommand("insertText", false, asciiDigits(typed)); // a number field has no setRangeText
 }
 
 interface AreaProps extends CommonProps {

@@ -1,4 +1,4 @@
-import { language } from "../text";
+import { quantity } from "../text/format";
 import { SelectField } from "./select";
 
 /** The periods to choose from, in days. The server accepts any number up to 36,500. */
@@ -7,7 +7,7 @@ const periods = [7, 30, 90, 180, 365, 730, 1825, 3650];
 /** Returns "30 days" or "2 years" in the user's language. */
 export function formatDays(count: number): string {
   const [unit, amount] = count % 365 === 0 ? (["year", count / 365] as const) : (["day", count] as const);
-  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(amount);
+  return quantity(amount, unit);
 }
 
 interface Props {

@@ -4,7 +4,9 @@ import { test } from "node:test";
 import { sizeStyles } from "../attachment/size";
 import { isLocalLink } from "../parts/local-link";
 import { language, languageKey, loadTexts } from "../text";
-import { clock, date, number, startOfDay } from "../text/format";
+import { asciiDigits } from "../text/digits";
+import { clock, date, decimalSeparator, moment, number, startOfDay, timeRange, wallClock, when } from "../text/format";
+import { dateFormat, numberFormat } from "../text/locale";
 import { remember } from "../wire/memory";
 
 const { env } = (globalThis as unknown as { process: { env: { TZ?: string } } }).process;
@@ -17,24 +19,85 @@ async function useBrowser(languages: string[], setting?: string) {
   await loadTexts();
 }
 
-test("formats follow the browser's region, and words the client's language", async () => {
+test("the clock follows the browser's region, and words and separators the client's language", async () => {
   env.TZ = "UTC";
   const cases: [string[], string | undefined, string[]][] = [
-    [["en-US"], undefined, ["en", "08:45 PM", "Mar 14, 2025", "20,001"]],
+    [["en-US"], undefined, ["en", "8:45 PM", "Mar 14, 2025", "20,001"]],
     [["en-GB"], undefined, ["en", "20:45", "14 Mar 2025", "20,001"]],
-    [["fr-FR", "en-US"], undefined, ["en", "20:45", "14 Mar 2025", "20 001"]],
-    [["pl"], undefined, ["en", "20:45", "14 Mar 2025", "20 001"]],
-    [["ja"], undefined, ["en", "20:45", "Mar 14, 2025", "20,001"]],
+    [["fr-FR", "en-US"], "en", ["en", "20:45", "14 Mar 2025", "20,001"]],
+    [["pl"], undefined, ["en", "20:45", "14 Mar 2025", "20,001"]],
+    [["ja"], "en", ["en", "20:45", "Mar 14, 2025", "20,001"]],
     [["de-DE"], undefined, ["de", "20:45", "14.03.2025", "20.001"]],
-    [["de-DE"], "en", ["en", "20:45", "14 Mar 2025", "20.001"]],
-    [["en-GB"], "de", ["de", "20:45", "14.03.2025", "20,001"]],
-    [["en-US@posix"], "no such language", ["en", "08:45 PM", "Mar 14, 2025", "20,001"]],
+    [["de-DE"], "en", ["en", "20:45", "14 Mar 2025", "20,001"]],
+    [["en-GB"], "de", ["de", "20:45", "14.03.2025", "20.001"]],
+    [["en-US@posix"], "no such language", ["en", "8:45 PM", "Mar 14, 2025", "20,001"]],
   ];
   for (const [languages, setting, want] of cases) {
     await useBrowser(languages, setting);
     const got = [language, clock(evening), date(evening), number(20_001)].map(plainSpaces);
     assert.deepEqual(got, want, `${languages} ${setting}`);
   }
+});
+
+test("every language has the digits 0 to 9, the Gregorian calendar and its own script", async () => {
+  env.TZ = "UTC";
+  for (const [tag, browser, ...want] of [
+    ["zh-Hans", "zh-CN", "20:45", "2025年3月", "周五", "20,001.5"],
+    ["zh-Hans", "zh-TW", "下午8:45", "2025年3月", "周五", "20,001.5"],
+    ["zh-Hant", "zh-CN", "20:45", "2025年3月", "週五", "20,001.5"],
+    ["pt-BR", "pt", "20:45", "março de 2025", "sex.", "20.001,5"],
+    ["pt-BR", "en-US", "8:45 PM", "março de 2025", "sex.", "20.001,5"],
+    ["ar", "ar-EG", "8:45 م", "مارس 2025", "الجمعة", "20,001.5"],
+    ["ar", "ar-SA", "8:45 م", "مارس 2025", "الجمعة", "20,001.5"],
+    ["ar", "de", "20:45", "مارس 2025", "الجمعة", "20,001.5"],
+    ["en", "th-TH", "20:45", "March 2025", "Fri", "20,001.5"],
+    ["en", "en-US-u-ca-hebrew-hc-h23", "20:45", "March 2025", "Fri", "20,001.5"],
+    ["fi", "fil", "8.45 ip.", "maaliskuu 2025", "pe", "20 001,5"],
+  ] as const) {
+    await useBrowser([browser], "en");
+    const styles = [{ timeStyle: "short" }, { year: "numeric", month: "long" }, { weekday: "short" }] as const;
+    const got = styles.map((style) => dateFormat(tag, style).format(new Date(evening)));
+    assert.deepEqual([...got, numberFormat(tag).format(20_001.5)].map(plainSpaces), want);
+  }
+});
+
+test("a time of day has one format wherever it stands", async () => {
+  env.TZ = "Asia/Tokyo";
+  const morning = new Date(startOfDay(2).setHours(6, 35)).toISOString();
+  for (const [tag, browser, want] of [
+    ["en", "en-US", "6:35 AM"],
+    ["en", "en-GB", "06:35"],
+    ["en", "ja", "06:35"],
+    ["de", "de-AT", "06:35"],
+    ["de", "en-US", "6:35 AM"],
+  ] as const) {
+    await useBrowser([browser], tag);
+    for (const got of [clock(morning), moment(morning), when(morning), timeRange(morning), wallClock("06:35")])
+      assert.equal(/\d+:\d+( AM)?/.exec(plainSpaces(got))?.[0], want, `${tag} in ${browser}: ${got}`);
+  }
+});
+
+test("the decimal separator is that of the numbers on the screen", async () => {
+  for (const [tag, browser, want] of [
+    ["en", "de-DE", "."],
+    ["de", "en-US", ","],
+    ["de", "de-CH", "."],
+  ] as const) {
+    await useBrowser([browser], tag);
+    assert.equal(decimalSeparator(), want, `${tag} in ${browser}`);
+  }
+});
+
+test("the digits of other keyboards become ASCII", () => {
+  for (const [typed, want] of [
+    ["٠١٢٣٤٥٦٧٨٩", "0123456789"],
+    ["۰۱۲۳۴۵۶۷۸۹", "0123456789"],
+    ["١٢٫٥", "12.5"],
+    ["－１２．５", "-12.5"],
+    ["ａｂ１\u3000２", "ab1 2"],
+    ["10²", "10²"],
+  ] as const)
+    assert.equal(asciiDigits(typed), want);
 });
 
 test("times follow a change of the time zone", async () => {

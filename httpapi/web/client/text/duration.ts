@@ -1,4 +1,4 @@
-import { language } from ".";
+import { quantity } from "./format";
 
 const units = [
   ["week", 604_800],
@@ -10,5 +10,5 @@ const units = [
 /** Formats seconds in the largest unit that needs no fraction: "10 minutes", "1 hour", "30 days". */
 export function formatDuration(seconds: number): string {
   const [unit, size] = units.find(([, size]) => seconds >= size && seconds % size === 0) ?? ["second", 1];
-  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(seconds / size);
+  return quantity(seconds / size, unit);
 }

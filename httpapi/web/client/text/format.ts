@@ -1,56 +1,30 @@
 import { signal } from "@preact/signals";
 import { language } from ".";
+import { type DateOptions, dateFormat, localeOf, numberFormat } from "./locale";
 
-/** The browser's first locale, such as "fr-FR". It decides how times and numbers are written. */
-function region(): string {
-  try {
-    return new Intl.Locale(navigator.languages[0] ?? language, { numberingSystem: "latn" }).toString();
-  } catch {
-    return language; // some systems report names such as "en-US@posix"
-  }
-}
+const locale = () => localeOf(language);
+const format = (options: DateOptions) => dateFormat(language, options);
 
-/** Finds a locale with the words of the client's language, and the clock and the order of dates of the region. */
-function localeFor(name: string): string {
-  if (name.startsWith(language)) return name;
-  const regional = new Intl.DateTimeFormat(name, { day: "numeric", month: "numeric", hour: "numeric" });
-  const isDayFirst = regional.formatToParts().find(({ type }) => type === "day" || type === "month")?.type === "day";
-  const clock = regional.resolvedOptions().hour12 ? "h12" : "h23";
-  return `${language === "en" && isDayFirst ? "en-GB" : language}-u-hc-${clock}`;
-}
-
-const locales = new Map<string, string>();
-
-/** The locale for everything that contains words, such as the names of months and units. */
-export function locale(): string {
-  const key = `${language} ${navigator.languages[0]}`;
-  const known = locales.get(key) ?? localeFor(region());
-  locales.set(key, known);
-  return known;
-}
-
-const formats = new Map<string, Intl.DateTimeFormat>();
-
-function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  // A format keeps the time zone in which it was created, but a laptop travels with the page open.
-  const key = JSON.stringify([options, locale(), new Date().getTimezoneOffset()]);
-  const known = formats.get(key) ?? new Intl.DateTimeFormat(locale(), options);
-  formats.set(key, known);
-  return known;
-}
+const yearIfOther = (date: Date) => (date.getFullYear() === new Date().getFullYear() ? undefined : "numeric");
 
 /** Midnight of an earlier day in the user's time zone: 1 is yesterday. */
 export const startOfDay = (daysAgo: number, now = new Date()) =>
   new Date(now.getFullYear(), now.getMonth(), now.getDate() - daysAgo);
 
-/** Formats a time as "08:05". */
-export const clock = (time: string) => format({ hour: "2-digit", minute: "2-digit" }).format(new Date(time));
+/** Formats a date or a time in a style that has no function of its own here. */
+export const dateTime = (time: string | Date, options: DateOptions) => format(options).format(new Date(time));
+
+/** Formats a time as "08:05" or "8:05 AM". */
+export const clock = (time: string) => dateTime(time, { timeStyle: "short" });
+
+/** Formats a time of day without a date, such as "22:00", like `clock`. */
+export const wallClock = (time: string | null) =>
+  time ? dateTime(`2024-01-01T${time}Z`, { timeStyle: "short", timeZone: "UTC" }) : "";
 
 /** Formats a date as "Saturday, 14 March", with the year if it is not the current one. */
 export function day(time: string): string {
   const date = new Date(time);
-  const year = date.getFullYear() === new Date().getFullYear() ? undefined : "numeric";
-  return format({ weekday: "long", day: "numeric", month: "long", year }).format(date);
+  return format({ weekday: "long", day: "numeric", month: "long", year: yearIfOther(date) }).format(date);
 }
 
 /** Names a day of the week. 0 is Monday, on which the year 2024 began. */
@@ -59,13 +33,36 @@ export const weekdayName = (weekday: number) => format({ weekday: "long" }).form
 /** Formats a date as "14 Mar 2026". */
 export const date = (time: string) => format({ dateStyle: "medium" }).format(new Date(time));
 
-/** Formats a time as short as possible: "08:05" today, "Fri" in the last days, else "2 Mar" or "2 Mar 2024". */
-export function brief(time: string): string {
+function recent(time: string, inLastDays: DateOptions): string {
   const [date, now] = [new Date(time), new Date()];
   if (date.toDateString() === now.toDateString()) return clock(time);
-  if (now.getTime() - date.getTime() < 6 * 86_400_000) return format({ weekday: "short" }).format(date);
-  const year = date.getFullYear() === now.getFullYear() ? undefined : "numeric";
-  return format({ day: "numeric", month: "short", year }).format(date);
+  if (now.getTime() - date.getTime() < 6 * 86_400_000) return format(inLastDays).format(date);
+  return format({ day: "numeric", month: "short", year: yearIfOther(date) }).format(date);
+}
+
+/** Formats a time as short as possible: "08:05" today, "Fri" in the last days, else "2 Mar" or "2 Mar 2024". */
+export const brief = (time: string) => recent(time, { weekday: "short" });
+
+/** Like `brief`, but "Fri 08:05" in the last days. */
+export const when = (time: string) => recent(time, { weekday: "short", hasClock: true });
+
+/** Formats a start and an end in the reader's time zone, as "Fri, Mar 26, 8:00 – 10:00 PM GMT+1". */
+export function timeRange(startsAt: string, endsAt?: string | null): string {
+  const start = new Date(startsAt);
+  const year = yearIfOther(start);
+  const full = format({
+    weekday: "short",
+    year,
+    month: "short",
+    day: "numeric",
+    hasClock: true,
+    timeZoneName: "short",
+  });
+  if (!endsAt) return full.format(start);
+  const end = new Date(endsAt);
+  // A range within one day names only one offset, even if the clocks change during it.
+  if (start.getTimezoneOffset() !== end.getTimezoneOffset()) return `${full.format(start)} – ${full.format(end)}`;
+  return full.formatRange(start, end);
 }
 
 /** Formats a time as "14 Mar 2026, 08:05". */
@@ -100,7 +97,17 @@ export function ago(time: string): string {
   );
 }
 
-export const number = (value: number) => new Intl.NumberFormat(region()).format(value);
+export const number = (value: number) => numberFormat(language).format(value);
+
+/** Formats a number with options, such as how to round it. */
+export const decimal = (value: number, options: Intl.NumberFormatOptions) =>
+  numberFormat(language, options).format(value);
+
+export const decimalSeparator = () => number(0.5).charAt(1);
+
+/** Formats a number with one of Intl's units, as "3 days". */
+export const quantity = (value: number, unit: string, options?: Intl.NumberFormatOptions) =>
+  decimal(value, { style: "unit", unit, unitDisplay: "long", ...options });
 
 // Sizes count in steps of 1024, like the server's limits and errors.
 export const megabyte = 1024 ** 2;
@@ -112,19 +119,23 @@ export function bytes(size: number): string {
   let step = 0;
   for (; size >= 1024 && step < names.length - 1; step++) size /= 1024;
   const digits = step > 0 && size < 10 ? 1 : 0;
-  return new Intl.NumberFormat(locale(), {
+  return decimal(size, {
     style: "unit",
     unit: names[step],
     unitDisplay: step > 0 ? "short" : "long",
     maximumFractionDigits: digits,
-  }).format(size);
+  });
 }
 
 /** Formats a share from 0 to 1 as "38 %". */
-export const percent = (share: number) => new Intl.NumberFormat(region(), { style: "percent" }).format(share);
+export const percent = (share: number) => decimal(share, { style: "percent" });
 
 /** Joins names as "Bea, Oskar and Wes". */
 export const list = (names: string[]) => new Intl.ListFormat(locale()).format(names);
+
+/** Joins the parts of one quantity as "2 hr, 10 min". */
+export const unitList = (parts: string[]) =>
+  new Intl.ListFormat(locale(), { type: "unit", style: "short" }).format(parts);
 
 /** Formats 23 seconds as "0:23". */
 export const formatSeconds = (seconds: number) =>

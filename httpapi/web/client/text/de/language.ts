@@ -3,6 +3,5 @@ import type { Texts } from "..";
 export const language: Texts["language"] = {
   ofServer: "de",
   botLocales: ["de"],
-  decimalSeparator: ",",
   loadEmoji: () => import("emojibase-data/de/compact.json"),
 };

@@ -6,7 +6,6 @@ export const language = {
   ofServer: "en" as AccountEmail["language"],
   /** Discord's names for the variants of the language, by which bots translate their commands. The first is the default. */
   botLocales: ["en-US", "en-GB"] as [string, ...string[]],
-  decimalSeparator: ".",
   /** Loads the names and search words of all emoji. */
   loadEmoji: (): Promise<{ default: unknown }> => import("emojibase-data/en/compact.json"),
 };
