@@ -44,6 +44,6 @@ export function CheckMember({ channel }: { channel: Channel }) {
 
 function describe({ decidedBy, allowed, roleIds }: PermissionDecision, roles: readonly RoleSummary[]): string {
   const names = list(roles.filter(({ id }) => roleIds.includes(id)).map(roleName));
-  if (decidedBy === "roles" && allowed) return text.override.grantedBy(names || text.override.role);
+  if (decidedBy === "roles" && allowed) return names ? text.override.grantedBy(names) : text.override.grantedByRole;
   return decidedBy === "role" && names ? text.override.overrideFor(names) : text.override.decidedBy[decidedBy];
 }

@@ -17,7 +17,11 @@ export async function move(item: Movable, place: Place, announce?: Announce) {
   const { id, communityId } = item;
   const done = () => {
     const { list, index } = locate(item, channelGroupsIn(communityId));
-    announce?.(text.channel.moved(item.name, index + 1, list.items.length, list.category?.name));
+    announce?.(
+      list.category
+        ? text.channel.movedInCategory(item.name, index + 1, list.items.length, list.category.name)
+        : text.channel.moved(item.name, index + 1, list.items.length),
+    );
   };
   if (!isChannel(item)) {
     categoriesIn(communityId).set(await command("category.move", { communityId, id, beforeId: place.beforeId }));

@@ -13,6 +13,7 @@ import { mayInCommunity } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
+import { plain } from "../text/rich";
 import { command } from "../wire/connection";
 import { maxChannelName } from "../wire/limits";
 import type { Channel } from "../wire/types";
@@ -102,7 +103,7 @@ export function NewChannel({ communityId, categoryId: firstCategory = "", origin
           name="name"
           label={text.channel.channelName}
           error={error}
-          defaultValue={original && text.channel.copyName(original.name)}
+          defaultValue={original && plain(text.channel.copyName(original.name))}
           autofocus
           required
           maxLength={maxChannelName}

@@ -116,7 +116,11 @@ export function OverrideEditor({ communityId, type, overrides, isPrivate, onChan
         />
       </div>
       <section class={css.override}>
-        <h4>{text.override.overrideFor(titleOf(selected))}</h4>
+        <h4>
+          {selected.targetType === "EVERYONE"
+            ? text.override.decidedBy.everyone
+            : text.override.overrideFor(titleOf(selected))}
+        </h4>
         <Rows>
           {[...overridableIn(type), ...managing].map((action) => (
             <Row

@@ -45,7 +45,7 @@ export const Presets = ({ type, value, onChoose }: Props) => (
   <fieldset class={css.presets}>
     <legend>{text.override.access}</legend>
     {presetsFor(type).map((preset) => {
-      const [name, hint] = text.override.presets[preset];
+      const { name, hint } = text.override.presets[preset];
       return (
         <button key={preset} type="button" aria-pressed={preset === value} onClick={() => onChoose(preset)}>
           <Icon of={icons[preset]} />

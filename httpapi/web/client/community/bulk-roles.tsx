@@ -9,7 +9,6 @@ import { reloadMemberRoles, roleName, roleSummaries } from "../state/member-role
 import { mayManageRole } from "../state/rank";
 import { isMemberRole } from "../state/role";
 import { text } from "../text";
-import { number } from "../text/format";
 import { command, read } from "../wire/connection";
 import { maxAssigned } from "../wire/limits";
 import { patiently } from "../wire/patiently";
@@ -65,7 +64,7 @@ export function BulkRoles({ wanted, selection, count, ...dialog }: Props) {
   }
   return (
     <BulkDialog
-      title={text.member.selected(number(count))}
+      title={text.member.selected(count)}
       button={text.member[change]}
       total={count}
       work={roleId ? work : undefined}

@@ -22,7 +22,7 @@ import { mayInCommunity } from "../state/permission";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { moment, number } from "../text/format";
+import { moment } from "../text/format";
 import { on, read } from "../wire/connection";
 import type { BrowseMembers, Membership } from "../wire/types";
 import type { MemberSelection } from "./bulk-roles";
@@ -109,6 +109,7 @@ export function Members({ communityId }: { communityId: string }) {
           value={filter}
           onChange={setFilter}
           options={[
+            { value: "", name: text.member.allMembers },
             ...optionsOf(text.member.statuses),
             ...roles.map((role) => ({ value: role.id, name: `@${roleName(role)}` })),
           ]}
@@ -128,9 +129,7 @@ export function Members({ communityId }: { communityId: string }) {
             onChange={() => select({ isAll: !selection.isAll, toggled: [] })}
           />
         )}
-        <span role="status">
-          {count > 0 ? text.member.selected(number(count)) : members && text.member.total(number(total))}
-        </span>
+        <span role="status">{count > 0 ? text.member.selected(count) : members && text.member.memberCount(total)}</span>
         {count > 0 && (
           <Button onClick={() => openDialog(BulkRoles, { wanted, selection, count, onDone })}>
             {text.member.bulkRoles}

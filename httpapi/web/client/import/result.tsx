@@ -1,5 +1,5 @@
 import { text } from "../text";
-import { list, number } from "../text/format";
+import { number } from "../text/format";
 import type { Import, ImportExpiry, ImportReason, ImportResult } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import { kindName } from "./kind";
@@ -16,13 +16,13 @@ interface Props {
 
 /** Warns if retention will delete a part of an import. */
 export function ExpiryWarning({ of }: { of?: ImportExpiry }) {
-  const amounts = (["messages", "losingFiles"] as const).flatMap((kind) =>
-    of?.[kind] ? text.retention.amounts[kind](of[kind]) : [],
+  const losses = (["messages", "losingFiles"] as const).flatMap((kind) =>
+    of?.[kind] ? text.retention.importExpires[kind](of[kind]) : [],
   );
-  if (amounts.length === 0) return null;
+  if (losses.length === 0) return null;
   return (
     <p class={entryCss.error} role="alert">
-      {text.retention.importExpires(list(amounts))}
+      {losses.join(" ")} {text.retention.importExpiresNote}
     </p>
   );
 }

@@ -1,5 +1,5 @@
 import { permissionNameOf } from "../role/permissions";
-import { text } from "../text";
+import { language, text } from "../text";
 import { formatDuration } from "../text/duration";
 import { bytes, moment, number, weekdayName } from "../text/format";
 import type { AuditChange, AuditEntry } from "../wire/types";
@@ -39,14 +39,12 @@ const labelIn = (labels: Record<string, string>, key: string) => (Object.hasOwn(
 
 function Change({ change, nameOf }: { change: AuditChange; nameOf: NameOf }) {
   const { field, of, before, after, omitted } = change;
+  const label = labelIn(text.audit.fields, field) ?? field;
   const whose = of && (of === zeroId ? text.audit.everyone : nameOf(of) || text.audit.deleted);
   const isSet = Array.isArray(before ?? after) && !field.endsWith("Order");
   return (
     <div>
-      <dt>
-        {labelIn(text.audit.fields, field) ?? field}
-        {whose && ` (${whose})`}:
-      </dt>{" "}
+      <dt>{whose ? text.audit.fieldLabelFor(label, whose) : text.audit.fieldLabel(label)}</dt>{" "}
       <dd>
         {before !== undefined && (
           <del>
@@ -69,7 +67,10 @@ function Change({ change, nameOf }: { change: AuditChange; nameOf: NameOf }) {
 
 /** Writes a value for people. The end of the field's name says its unit. */
 function describe(field: string, value: unknown, nameOf: NameOf): string {
-  if (Array.isArray(value)) return [...new Set(value.map((item) => describe(field, item, nameOf)))].join(", ");
+  if (Array.isArray(value)) {
+    const items = new Set(value.map((item) => describe(field, item, nameOf)));
+    return new Intl.ListFormat(language, { style: "narrow" }).format(items);
+  }
   if (typeof value === "boolean") return value ? text.audit.yes : text.audit.no;
   if (typeof value === "number") return describeNumber(field, value);
   if (!value) return text.audit.empty;

@@ -11,10 +11,12 @@ import { nameHere } from "../state/nickname";
 import { keepUsers } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
+import { rich } from "../text/rich";
 import { read } from "../wire/connection";
 import type { AuditEntry, AuditKind, AuditLog } from "../wire/types";
 import * as css from "./audit.module.css";
 import { Changes } from "./audit-changes";
+import { labelsByKind } from "./audit-kinds";
 import { useReloadWhenModerated } from "./moderated";
 
 interface Props {
@@ -68,7 +70,10 @@ const sourceIcons = {
 };
 
 /** Its type makes the compiler demand a label for each kind. */
-const kindLabels = (): Record<AuditKind, string> => ({ ...text.audit.serverKinds, ...text.audit.communityKinds });
+const kindLabels = (): Record<AuditKind, string> => ({
+  ...labelsByKind(text.audit.serverKinds),
+  ...labelsByKind(text.audit.communityKinds),
+});
 
 function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog; communityId?: string }) {
   const { source, channelId, targetId } = entry;
@@ -78,7 +83,9 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
     return role ? roleName(role) : page.names[id] || nameHere(userWith(id));
   };
   const actor = userWith(entry.actorId);
-  const actorName = source === "USER" ? nameHere(actor) || text.chat.deletedUser : text.audit.sources[source];
+  const by =
+    source === "USER" ? text.moderation.by(nameHere(actor) || text.chat.deletedUser) : text.audit.bySource[source];
+  const action = kindLabels()[entry.kind as AuditKind] ?? entry.kind;
   const user = entry.userDeleted ? text.chat.deletedUser : nameHere(userWith(entry.userId));
   const target = entry.targetName ?? (user || (targetId && nameOf(targetId)));
   const channel = channelId && (nameOf(channelId) ? `#${nameOf(channelId)}` : text.audit.deletedChannel);
@@ -87,16 +94,9 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
     <li>
       {actor ? <Avatar user={actor} size="small" /> : <Icon of={sourceIcons[source]} />}
       <div>
-        <b>
-          {kindLabels()[entry.kind as AuditKind] ?? entry.kind}
-          {target && (
-            <>
-              : <bdi>{target}</bdi>
-            </>
-          )}
-        </b>
+        <b>{target ? rich((slot) => text.audit.entryTitle(action, slot(<bdi>{target}</bdi>))) : action}</b>
         <small>
-          <bdi title={actor?.username}>{text.moderation.by(actorName)}</bdi> <BotTag of={actor} />
+          <bdi title={actor?.username}>{by}</bdi> <BotTag of={actor} />
           {place && <bdi> · {place}</bdi>} · <time dateTime={entry.createdAt}>{moment(entry.createdAt)}</time>
         </small>
         {entry.reason && <q>{entry.reason}</q>}

@@ -12,13 +12,14 @@ import { userOf } from "../state/user";
 import { language, text } from "../text";
 import * as css from "./audit.module.css";
 import { AuditEntries } from "./audit-entries";
+import { labelsByKind } from "./audit-kinds";
 
 /** The page with the audit log of a community, or without one, of the server. */
 export function AuditLog({ communityId }: { communityId?: string }) {
   const [kinds, setKinds] = useState("");
   const [actorId, setActorId] = useState<string>();
   const [userId, setUserId] = useState<string>();
-  const options = kindOptions(communityId ? text.audit.communityKinds : text.audit.serverKinds);
+  const options = kindOptions(labelsByKind(communityId ? text.audit.communityKinds : text.audit.serverKinds));
   return (
     <>
       <div class={css.filters}>

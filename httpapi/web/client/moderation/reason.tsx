@@ -23,7 +23,7 @@ export const ReasonField = ({ label, value, onChange, error }: Props) => (
       onInput={(event) => onChange(event.currentTarget.value)}
     />
     <div class={css.usual}>
-      {text.moderation.reasons.map((reason) => (
+      {Object.values(text.moderation.reasons).map((reason) => (
         <button key={reason} type="button" aria-pressed={value === reason} onClick={() => onChange(reason)}>
           {reason}
         </button>

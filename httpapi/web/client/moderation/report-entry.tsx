@@ -10,6 +10,7 @@ import { communityOf } from "../state/community";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { ago, moment } from "../text/format";
+import { rich } from "../text/rich";
 import type { AutoModAlert, Evidence } from "../wire/types";
 import { type EntryProps, ReportActions } from "./report-actions";
 import * as css from "./reports.module.css";
@@ -100,8 +101,10 @@ const Complaints = ({ report: { complaints, count }, communityId }: EntryProps) 
     {complaints.map(({ reporterId, category, comment }, index) => (
       <li key={index}>
         <b>{text.report.categories[category]}</b>
-        {` · ${reporterId ? text.report.reportedBy : text.report.anonymous} `}
-        {reporterId && <MemberLink communityId={communityId} userId={reporterId} />}
+        {" · "}
+        {reporterId
+          ? rich((slot) => text.report.reportedBy(slot(<MemberLink communityId={communityId} userId={reporterId} />)))
+          : text.report.anonymous}
         {comment && <PlainText>{comment}</PlainText>}
       </li>
     ))}

@@ -161,10 +161,7 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
         <div class={css.actions}>
           {current && (
             <p class={shortens ? css.error : css.current} role="status">
-              {text.moderation[kind === "ban" ? "alreadyBanned" : "alreadyTimedOut"](
-                name,
-                current.expiresAt ? moment(current.expiresAt) : "",
-              )}{" "}
+              {describeCurrent(kind, name, current.expiresAt)}{" "}
               {shortens && (isRefused ? text.moderation.mayNotShorten : text.moderation.shortens[kind])}{" "}
               {current.reason && text.moderation.keptReason(current.reason)}
             </p>
@@ -182,7 +179,7 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
               <span class={css.button}>
                 {shortens
                   ? text.moderation.shorten[kind]
-                  : text.moderation.sanctions[kind].button(name, formatDuration(seconds))}
+                  : text.moderation.sanctions[kind].button(kind === "timeout" ? formatDuration(seconds) : name)}
               </span>
             </Button>
           </DialogActions>
@@ -205,6 +202,12 @@ function useCurrentSanctions(communityId: string, userId: string) {
   });
   useReloadWhenModerated(communityId, source);
   return source;
+}
+
+function describeCurrent(kind: Sanction, name: string, expiresAt?: string | null) {
+  if (!expiresAt) return text.moderation.alreadyBanned(name); // timeouts always expire
+  const time = moment(expiresAt);
+  return kind === "ban" ? text.moderation.alreadyBannedUntil(name, time) : text.moderation.alreadyTimedOut(name, time);
 }
 
 /** Whether a sanction ends later than one that begins now. 0 seconds are forever. */
@@ -251,11 +254,7 @@ function MemberSummary({ userId, summary }: { userId: string; summary: Loadable<
   );
 }
 
-const effectIcons: Record<Sanction, IconNode[]> = {
-  timeout: [MessageSquareOff, MicOff, Bell, ScrollText],
-  kick: [LogOut, MessageSquare, Ticket, ScrollText],
-  ban: [LogOut, MessageSquare, Ban, ScrollText],
-};
+type Effect = [icon: IconNode, title: string, hint: string];
 
 interface EffectsProps {
   kind: Sanction;
@@ -265,25 +264,44 @@ interface EffectsProps {
   isMember: boolean;
 }
 
+function effectsOf({ kind, name, seconds, historySeconds }: EffectsProps): Effect[] {
+  const words = text.moderation.effects;
+  const until = moment(new Date(Date.now() + 1000 * seconds).toISOString());
+  const logged: Effect = [ScrollText, words.logged, words.loggedHint];
+  if (kind === "timeout")
+    return [
+      [MessageSquareOff, words.readOnly(name), words.readOnlyHint(until)],
+      [MicOff, words.muted, words.mutedHint],
+      [Bell, words.seesReason(name), words.seesReasonHint],
+      logged,
+    ];
+  return [
+    [LogOut, words.removed(name), words.removedHint],
+    kind === "ban" && historySeconds
+      ? [MessageSquareOff, words.messagesDeleted, words.messagesDeletedHint(formatDuration(historySeconds))]
+      : [MessageSquare, words.messagesStay, words.messagesStayHint],
+    kind === "ban"
+      ? [Ban, words.cannotRejoin, seconds ? text.moderation.until(until) : words.untilUnbanned]
+      : [Ticket, words.canRejoin, words.canRejoinHint],
+    logged,
+  ];
+}
+
 /** The effects of a sanction on the member. */
-function Effects({ kind, name, seconds, historySeconds, isMember }: EffectsProps) {
-  const until = seconds ? moment(new Date(Date.now() + 1000 * seconds).toISOString()) : "";
-  const effects = text.moderation.sanctions[kind]
-    .effects(name, until)
-    .map((lines, i) => ({ lines, icon: effectIcons[kind][i] ?? Bell }));
-  if (kind === "ban" && historySeconds)
-    effects[1] = { lines: text.moderation.messagesDeleted(formatDuration(historySeconds)), icon: MessageSquareOff };
+function Effects(props: EffectsProps) {
+  const { kind, isMember } = props;
+  const effects = effectsOf(props);
   if (!isMember) effects.shift(); // the first one is the removal
   return (
     <aside class={`${css.effects} ${kind === "timeout" ? "" : css.severe}`}>
       <h3>{text.moderation.whatHappens}</h3>
       <ul>
-        {effects.map(({ lines: [what, more], icon }) => (
-          <li key={what}>
+        {effects.map(([icon, title, hint]) => (
+          <li key={title}>
             <Icon of={icon} />
             <span>
-              <b>{what}</b>
-              <small>{more}</small>
+              <b>{title}</b>
+              <small>{hint}</small>
             </span>
           </li>
         ))}

@@ -2,7 +2,6 @@ import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
 import * as page from "../parts/page.module.css";
 import { text } from "../text";
-import { number } from "../text/format";
 import { Dialog, SubmitActions } from "./dialog";
 import { Form } from "./form";
 import { refocus } from "./kept-focus";
@@ -38,7 +37,7 @@ export function BulkDialog({ title, button, kind, total, work, onDone, onClose, 
     onClose();
     onDone();
     refocus("main");
-    toast(step.done ? text.member.changed(number(step.value), number(total)) : text.member.stopped);
+    toast(step.done ? text.member.changed(step.value, total) : text.member.stopped);
   };
   return (
     <Dialog title={title} sticky onClose={onClose}>
@@ -47,7 +46,7 @@ export function BulkDialog({ title, button, kind, total, work, onDone, onClose, 
           <>
             {!busy && children}
             <p ref={status} class={page.lead} role="status" hidden={handled === undefined}>
-              {text.member.progress(number(handled ?? 0), number(total))}
+              {text.member.progress(handled ?? 0, total)}
             </p>
             <SubmitActions label={button} kind={kind} disabled={busy || !work} onCancel={onClose} />
           </>

@@ -101,7 +101,7 @@ const everyday = new Set<Permission>([
 export interface PermissionEntry {
   key: Permission;
   name: string;
-  hint: string | undefined;
+  hint: string;
   actions: Action[];
   powerful: boolean;
   everyday: boolean;
@@ -112,7 +112,7 @@ export const permissions = (): { name: string; entries: PermissionEntry[] }[] =>
   (Object.keys(actionsByPermission) as PermissionGroup[]).map((group) => ({
     name: text.role.permissionGroups[group],
     entries: (Object.entries(actionsByPermission[group]) as [Permission, Action[]][]).map(([key, actions]) => {
-      const [name = "", hint] = text.role.permissions[key];
+      const { name, hint } = text.role.permissions[key];
       return { key, name, hint, actions, powerful: powerful.has(key), everyday: everyday.has(key) };
     }),
   }));

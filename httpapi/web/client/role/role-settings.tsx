@@ -22,8 +22,16 @@ interface Props {
   onChange: (change: Partial<Settings>) => void;
 }
 
-/** In the order of `roleTexts.colors`. */
-const palette = ["#e5484d", "#f07b1d", "#e2a400", "#30a46c", "#12a594", "#3e7bfa", "#8e4ec6", "#d6409f"];
+const palette = [
+  ["red", "#e5484d"],
+  ["orange", "#f07b1d"],
+  ["yellow", "#e2a400"],
+  ["green", "#30a46c"],
+  ["teal", "#12a594"],
+  ["blue", "#3e7bfa"],
+  ["purple", "#8e4ec6"],
+  ["pink", "#d6409f"],
+] as const;
 
 /** The color and the switches of a role. */
 export function RoleSettings({ name, role, others, settings, disabled, notSelfAssignable, onChange }: Props) {
@@ -99,13 +107,13 @@ function ColorField({ name, color, disabled, onChange }: ColorProps) {
       onChange={() => onChange(value)}
     />
   );
-  const isCustom = !!color && !palette.includes(color);
+  const isCustom = !!color && !palette.some(([, value]) => value === color);
   return (
     <fieldset class={css.field} disabled={disabled}>
       <legend>{text.role.color}</legend>
       <div class={css.swatches}>
         {swatch(null, text.role.noColor)}
-        {palette.map((value, i) => swatch(value, text.role.colors[i]))}
+        {palette.map(([key, value]) => swatch(value, text.role.colors[key]))}
         <input
           type="color"
           class={`${css.custom} ${isCustom ? css.chosen : ""}`}

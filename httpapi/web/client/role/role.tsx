@@ -12,6 +12,8 @@ import { mayGrant, mayInCommunity } from "../state/permission";
 import { isAboveRole, mayManageRole } from "../state/rank";
 import { createRole, holderCounts, isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
+import { list } from "../text/format";
+import { plain } from "../text/rich";
 import { command } from "../wire/connection";
 import { maxRoleName } from "../wire/limits";
 import type { Action, Role } from "../wire/types";
@@ -55,7 +57,9 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
   const savedActions = new Set(role?.actions);
   const savedName = role?.name ?? "";
   const saved = role ? settingsOf(role) : newSettings;
-  const [name, setName] = useState(original ? text.role.copyName(roleName(original)).slice(0, maxRoleName) : savedName);
+  const [name, setName] = useState(
+    original ? plain(text.role.copyName(roleName(original))).slice(0, maxRoleName) : savedName,
+  );
   const [actions, setActions] = useState<ReadonlySet<Action>>(new Set((original ?? role)?.actions));
   const [edited, setEdited] = useState<Partial<Settings>>(original ? settingsOf(original) : {});
   const settings = { ...saved, ...edited };
@@ -122,7 +126,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
         others={rolesIn(communityId).value ?? []}
         settings={settings}
         disabled={!!whyLocked}
-        notSelfAssignable={moderating.length > 0 ? text.role.turnOffFirst(moderating.join(", ")) : undefined}
+        notSelfAssignable={moderating.length > 0 ? text.role.turnOffFirst(list(moderating)) : undefined}
         onChange={(change) => setEdited({ ...edited, ...change })}
       />
       {permissions().map((group) => (

@@ -31,7 +31,7 @@ export function LockdownBar({ communityId, onLeave }: { communityId: string; onL
     <div class={`${css.bar} ${css.permanent}`}>
       <Icon of={Siren} />
       <p role="status">
-        <b>{text.raid.lockdown}:</b> {effects.join(" ")}
+        <b>{text.raid.lockdownLabel}</b> {effects.join(" ")}
       </p>
       {mayInCommunity("KICK_USER", communityId) && (
         <Button size="small" onClick={review}>

@@ -17,7 +17,7 @@ import { mayInCommunity } from "../state/permission";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
-import { brief, number } from "../text/format";
+import { brief } from "../text/format";
 import { command, read } from "../wire/connection";
 import type { Newcomer, RaidProtection } from "../wire/types";
 import { BanRaiders } from "./raid-ban";
@@ -104,7 +104,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
         <IconButton icon={RefreshCw} label={text.raid.refresh} onClick={() => source.retry()} />
       </div>
       <LoadError of={source} />
-      {rows && more && <p class={page.note}>{text.member.firstOnly(number(rows.length))}</p>}
+      {rows && more && <p class={page.note}>{text.member.firstOnly(rows.length)}</p>}
       {rows && shown.length === 0 && <p class={page.note}>{text.raid.noJoins}</p>}
       {shown.length > 0 && (
         <>

@@ -107,10 +107,9 @@ const targetName = ({ channelName, communityName }: PendingRetention) =>
 
 function describe({ field, days, currentDays, effectiveAt, changedBy }: PendingRetention) {
   const words = text.retention;
-  const change = words.change(
-    formatDays(days),
-    currentDays ? formatDays(currentDays) : words.unlimited,
-    moment(effectiveAt),
-  );
-  return `${words.fields[field]}: ${change} ${changedBy ? words.changedBy(changedBy) : ""}`;
+  const [setting, duration, time] = [words.fields[field], formatDays(days), moment(effectiveAt)];
+  const change = currentDays
+    ? text.retention.change(setting, duration, formatDays(currentDays), time)
+    : text.retention.changeFromUnlimited(setting, duration, time);
+  return `${change} ${changedBy ? words.changedBy(changedBy) : ""}`;
 }

@@ -45,7 +45,7 @@ function RetentionWarning({ target, shorter, action, onClose }: Props) {
     if (!preview) return failure ? words.notCounted : words.counting;
     const { count, isMinimum } = preview[kinds[field]];
     if (count === 0) return isMinimum ? words.notCounted : words.noneFound;
-    return (isMinimum ? words.deletesAtLeast : words.deletesAbout)(words.amounts[kinds[field]](count));
+    return (isMinimum ? words.deletesAtLeast : words.deletesAbout)[kinds[field]](count);
   };
   return (
     <Dialog title={words.shortenTitle} onClose={onClose}>
@@ -55,7 +55,11 @@ function RetentionWarning({ target, shorter, action, onClose }: Props) {
             <div role="status">
               <Rows>
                 {shorter.map(([field, days]) => (
-                  <Row key={field} title={`${words.fields[field]}: ${formatDays(days)}`} hint={lossOf(field)} />
+                  <Row
+                    key={field}
+                    title={words.newPeriod(words.fields[field], formatDays(days))}
+                    hint={lossOf(field)}
+                  />
                 ))}
               </Rows>
             </div>

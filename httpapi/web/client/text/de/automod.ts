@@ -41,7 +41,7 @@ export const autoMod: Texts["autoMod"] = {
   repeatLimitHint: "Die Regel greift, wenn ein Mitglied dieselbe Nachricht in mehr Kanälen sendet.",
   accountAge: "Geprüfte Konten",
   allAccounts: "Alle Konten",
-  youngerThan: (age) => `Jünger als ${age}`,
+  youngerThan: (duration) => `Jünger als ${duration}`,
   actions: "Aktionen",
   block: "Blockieren",
   blockHint: "Niemand sonst sieht die Nachricht. Sie lässt sich bearbeiten und erneut senden.",
@@ -69,8 +69,10 @@ export const autoMod: Texts["autoMod"] = {
     "Zeigt, welche der letzten Nachrichten die Regel getroffen hätte, in Kanälen, die du lesen kannst. Nichts wird geändert.",
   startDryRun: "Probelauf starten",
   running: "Wird geprüft …",
-  caught: (caught, checked) =>
-    `Hätte ${number(caught)} von ${number(checked)} ${checked === 1 ? "Nachricht" : "Nachrichten"} getroffen.`,
+  caught: (caught, count) =>
+    count === 1
+      ? `Hätte ${number(caught)} von ${number(count)} Nachricht getroffen.`
+      : `Hätte ${number(caught)} von ${number(count)} Nachrichten getroffen.`,
   exempt: (count) => `Treffer bei Ausgenommenen, etwa bei dir: ${number(count)}.`,
   newestOnly: "Nur die neuesten sind aufgeführt.",
   outdated: "Die Regel wurde seit diesem Probelauf geändert.",
@@ -78,8 +80,8 @@ export const autoMod: Texts["autoMod"] = {
   memberName: "Name eines Mitglieds",
   needsAction: "Wähle mindestens eine Aktion.",
   needsWords: "Gib mindestens ein Wort oder Muster ein.",
-  tooMany: (limit) => `Eine Liste kann bis zu ${number(limit)} Einträge haben. Nimm für den Rest eine weitere Regel.`,
-  entryTooLong: (entry, limit) => `„${entry}“ ist länger als ${limit} Zeichen.`,
+  tooMany: (count) => `Eine Liste kann bis zu ${number(count)} Einträge haben. Nimm für den Rest eine weitere Regel.`,
+  entryTooLong: (entry, count) => `„${entry}“ ist länger als ${count} Zeichen.`,
   badEntry: {
     isWord: (entry) => `„${entry}“ enthält nichts, wonach sich suchen lässt.`,
     isSite: (entry) => `„${entry}“ ist keine Website wie example.com.`,

@@ -25,15 +25,16 @@ export const channel: Texts["channel"] = {
   userLimitHint: "Moderatoren kommen auch in einen vollen Kanal.",
   noUserLimit: "Kein Limit",
   slowModeHint: "Wie lange alle zwischen zwei Nachrichten warten.",
-  slow: (time) => `Langsamer Modus: ${time}`,
+  slow: (duration) => `Langsamer Modus: ${duration}`,
   letIn: "Jemanden hereinlassen",
   showOut: (name) => `${name} entfernen`,
   settingsOf: (name) => `Einstellungen von ${name}`,
 
   orderLead:
     "Zieh Kanäle und Kategorien in die Reihenfolge, die alle sehen, oder nimm die Pfeiltasten auf einem Griff.",
-  moved: (name, at, of, category) =>
-    `${name} steht jetzt auf Platz ${at} von ${of}${category ? ` in ${category}` : ""}`,
+  moved: (name, position, total) => `${name} steht jetzt auf Platz ${position} von ${total}`,
+  movedInCategory: (name, position, total, category) =>
+    `${name} steht jetzt auf Platz ${position} von ${total} in ${category}`,
 
   category: "Kategorie",
   noCategory: "Ohne Kategorie",

@@ -38,7 +38,7 @@ export const community: Texts["community"] = {
   keepMessages: "Nachrichten und ihre Dateien aufbewahren",
   keepMessagesHint:
     "Ältere werden gelöscht, außer angehefteten. Von den Fristen von Server, Community und Kanal gilt die kürzeste.",
-  serverKeeps: (time) => `Dieser Server bewahrt sie ${time} auf.`,
+  serverKeeps: (duration) => `Dieser Server bewahrt sie ${duration} auf.`,
   keepFiles: "Dateien aufbewahren",
   withMessages: "So lange wie ihre Nachrichten",
   keepFilesHint: "Ältere Dateien werden gelöscht, ihre Nachrichten bleiben.",

@@ -3,7 +3,7 @@ import type { Texts } from "..";
 export const invite: Texts["invite"] = {
   invite: "Leute einladen",
 
-  inviteTo: (name) => `Leute zu ${name} einladen`,
+  inviteTo: (community) => `Leute zu ${community} einladen`,
   link: "Link",
   scan: "Halte ein Handy davor",
   qr: "QR-Code mit dem Einladungslink",
@@ -11,7 +11,7 @@ export const invite: Texts["invite"] = {
   people: (n) => (n === 0 ? "Alle" : n === 1 ? "1 Person" : `${n} Personen`),
   validFor: "Gültig",
   days: (n) => (n === 0 ? "Unbegrenzt" : n === 1 ? "1 Tag" : `${n} Tage`),
-  validUntil: (at) => `Gültig bis ${at}`,
+  validUntil: (time) => `Gültig bis ${time}`,
   validAlways: "Gültig, bis du sie löschst",
   allInvites: "Alle Einladungen",
   invitesLead: "Links, die du gemacht hast. Ein gelöschter gilt sofort nicht mehr.",
@@ -23,7 +23,8 @@ export const invite: Texts["invite"] = {
   inviteCreator: (name) => `Erstellt von ${name}`,
   accountsOnly: "Er ist für Leute, die schon ein Konto auf diesem Server haben.",
   noInvites: "Du hast noch niemanden eingeladen.",
-  uses: (n, most) => (most ? `${n} von ${most} benutzt` : n === 0 ? "Noch nicht benutzt" : `${n} Mal benutzt`),
+  uses: (n) => (n === 0 ? "Noch nicht benutzt" : `${n} Mal benutzt`),
+  usesOfLimit: (n, limit) => `${n} von ${limit} benutzt`,
   invalid: "Nicht mehr gültig",
   copyInvite: (code) => `Link von ${code} kopieren`,
 };

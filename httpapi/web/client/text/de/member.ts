@@ -1,4 +1,5 @@
 import type { Texts } from "..";
+import { number } from "../format";
 
 export const member: Texts["member"] = {
   changeNickname: "Spitznamen ändern",
@@ -9,8 +10,8 @@ export const member: Texts["member"] = {
   add: (name) => `${name} hinzufügen`,
   showMore: "Mehr zeigen",
   firstOnly: (n) =>
-    `Nur die ersten ${n} sind zu sehen. Lass dir mehr zeigen, um auch die übrigen zu durchsuchen und auszuwählen.`,
-  since: (at) => `Hier seit ${at}`,
+    `Nur die ersten ${number(n)} sind zu sehen. Lass dir mehr zeigen, um auch die übrigen zu durchsuchen und auszuwählen.`,
+  since: (time) => `Hier seit ${time}`,
   member: "Mitglied",
   noMember: "Kein Mitglied",
   actionsFor: (name) => `Aktionen für ${name}`,
@@ -19,13 +20,13 @@ export const member: Texts["member"] = {
   groupName: "Name der Gruppe",
   groupHint: "Buchstaben ohne Umlaute, Ziffern, _ und -, bis zu 50.",
   noGroups: "Es gibt noch keine Gruppe.",
-  memberCount: (n) => (n === 1 ? "1 Mitglied" : `${n} Mitglieder`),
+  memberCount: (count) => (count === 1 ? `${number(count)} Mitglied` : `${number(count)} Mitglieder`),
   addToGroup: "Jemanden hinzufügen",
   deleteGroup: "Gruppe löschen",
   deleteGroupNote: "Damit lässt sich niemand mehr erwähnen. Die Mitglieder bleiben in der Community.",
   filter: "Anzeigen",
+  allMembers: "Alle Mitglieder",
   statuses: {
-    "": "Alle Mitglieder",
     new: "Neu in den letzten 7 Tagen",
     noRole: "Ohne Rolle",
     pending: "Regeln nicht akzeptiert",
@@ -34,15 +35,14 @@ export const member: Texts["member"] = {
   },
   order: "Sortierung",
   orders: { newest: "Neueste zuerst", oldest: "Älteste zuerst", name: "Benutzername" },
-  total: (n) => (n === "1" ? "1 Mitglied" : `${n} Mitglieder`),
-  selected: (n) => `${n} ausgewählt`,
+  selected: (n) => `${number(n)} ausgewählt`,
   bulkRoles: "Rolle geben oder nehmen",
   give: "Geben",
   take: "Nehmen",
   addRole: "Rolle geben",
   removeRole: "Rolle nehmen",
   bulkNote: "Mitglieder, die nicht unter dir stehen, werden übersprungen.",
-  progress: (n, of) => `${n} von ${of} erledigt. Lass dieses Fenster offen.`,
-  changed: (n, of) => `Auf ${n} von ${of} angewendet.`,
+  progress: (n, total) => `${number(n)} von ${number(total)} erledigt. Lass dieses Fenster offen.`,
+  changed: (n, total) => `Auf ${number(n)} von ${number(total)} angewendet.`,
   stopped: "Angehalten. Bisherige Änderungen bleiben.",
 };

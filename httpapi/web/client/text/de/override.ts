@@ -14,10 +14,10 @@ export const override: Texts["override"] = {
   checkMember: "Mitglied prüfen",
 
   presets: {
-    NORMAL: ["Standard", "Die Rollen entscheiden"],
-    READ_ONLY: ["Nur lesen", "Mitglieder lesen nur"],
-    ANNOUNCEMENT: ["Ankündigungen", "Mitglieder lesen und reagieren"],
-    STAGE: ["Bühne", "Mitglieder melden sich zu Wort"],
+    NORMAL: { name: "Standard", hint: "Die Rollen entscheiden" },
+    READ_ONLY: { name: "Nur lesen", hint: "Mitglieder lesen nur" },
+    ANNOUNCEMENT: { name: "Ankündigungen", hint: "Mitglieder lesen und reagieren" },
+    STAGE: { name: "Bühne", hint: "Mitglieder melden sich zu Wort" },
   },
   replaceTitle: "Ausnahmen ersetzen?",
   replace: "Ausnahmen ersetzen",
@@ -87,6 +87,7 @@ export const override: Texts["override"] = {
   allowed: "Erlaubt",
   denied: "Verboten",
   grantedBy: (roles) => `Erlaubt durch ${roles}`,
+  grantedByRole: "Erlaubt durch eine Rolle",
   decidedBy: {
     roles: "Keine Rolle des Mitglieds hat dieses Recht",
     everyone: "Ausnahme für alle",

@@ -1,4 +1,5 @@
 import type { Texts } from "..";
+import { number } from "../format";
 
 export const publication: Texts["publication"] = {
   note: "Alle im Web können diesen Kanal lesen.",
@@ -27,7 +28,10 @@ export const publication: Texts["publication"] = {
   bots: "Bots und Webhooks einschließen",
   botsHint: "Lass das aus, wenn einer davon Nachrichten aus einem anderen Chat überträgt.",
   guidelines: "Richtlinien zeigen",
-  publicPosts: (count, all) => `${count} von ${all} ${all === 1 ? "Beitrag" : "Beiträgen"} veröffentlicht.`,
+  publicPosts: (published, count) =>
+    count === 1
+      ? `${published} von ${number(count)} Beitrag veröffentlicht.`
+      : `${published} von ${number(count)} Beiträgen veröffentlicht.`,
   earlierPosts: (count) => `${count} ${count === 1 ? "braucht" : "brauchen"} „Frühere Nachrichten einschließen“.`,
   awaitingArrival: (count) => `${count} ${count === 1 ? "wartet" : "warten"} auf den Umzug des Verfassers.`,
   awaitingConsent: (count) =>
@@ -35,8 +39,8 @@ export const publication: Texts["publication"] = {
   visitorsPerDay: "Beitritte von Besuchern pro Tag",
   visitorsPerDayHint:
     "Neue Konten über die öffentlichen Seiten je Community-Admin, insgesamt zehnmal so viele. Gilt nicht, wenn jemand auf den Server einladen darf.",
-  visitorsToday: (count, limit) =>
-    `Neue Konten in den letzten 24 Stunden: ${count} von ${limit}. Das Limit steht in den Servereinstellungen.`,
+  visitorsToday: (accounts, limit) =>
+    `Neue Konten in den letzten 24 Stunden: ${accounts} von ${limit}. Das Limit steht in den Servereinstellungen.`,
   noVisitorLimit: "Diese Einladung hat kein Tageslimit.",
   admitsNoOne: "Sie kann gerade keine Konten anlegen. Die Seiten zeigen daher „Anmelden und antworten“.",
   consentTitle: "Deine importierten Nachrichten veröffentlichen?",

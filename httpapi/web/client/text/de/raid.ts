@@ -1,9 +1,10 @@
 import type { Texts } from "..";
+import { number } from "../format";
 
 const accounts = (n: number) => (n === 1 ? "1 Konto" : `${n} Konten`);
 
 export const raid: Texts["raid"] = {
-  heldTitle: (until) => `Bis ${until} kannst du hier nur lesen.`,
+  heldTitle: (time) => `Bis ${time} kannst du hier nur lesen.`,
   heldBecause: {
     lockdown:
       "Zum Schutz der Community müssen neue Mitglieder gerade warten. Die Moderation kann dich früher freigeben.",
@@ -11,12 +12,13 @@ export const raid: Texts["raid"] = {
     memberAge: "In dieser Community gilt eine Wartezeit für neue Mitglieder.",
   },
 
-  detected: (when) => `Möglicher Raid: ${when}.`,
+  detected: (time) => `Möglicher Raid: ${time}.`,
   causes: {
     joins: "Viele Konten sind in kurzer Zeit beigetreten.",
     messages: "Neue Mitglieder haben ähnliche Nachrichten gesendet.",
   },
   lockdown: "Schutzmodus",
+  lockdownLabel: "Schutzmodus:",
   duration: "Dauer des Schutzmodus",
   pauseInvites: "Einladungen pausieren",
   pauseHint: "Niemand kann mit einer Einladung beitreten.",
@@ -32,22 +34,23 @@ export const raid: Texts["raid"] = {
   noJoins: "Keine Beitritte gefunden.",
   selectAll: "Alle auswählen",
   select: (name) => `${name} auswählen`,
-  selected: (n, of) => `${n} von ${of} ausgewählt`,
-  joined: (when) => `Beigetreten: ${when}`,
-  created: (when) => `Konto erstellt: ${when}`,
+  selected: (n, total) => `${n} von ${total} ausgewählt`,
+  joined: (time) => `Beigetreten: ${time}`,
+  created: (time) => `Konto erstellt: ${time}`,
   messages: (n) => (n === 1 ? "1 Nachricht" : `${n} Nachrichten`),
   held: "Wartet",
   left: "Ausgetreten",
   trusted: "Freigegeben",
   release: "Mitglieder freigeben",
-  releaseTitle: (n) => `${n} Mitglieder freigeben?`,
+  releaseTitle: (count) =>
+    count === 1 ? `${number(count)} Mitglied freigeben?` : `${number(count)} Mitglieder freigeben?`,
   releaseNote: "Sie dürfen dann auch im Schutzmodus schreiben. Prüfe vorher, dass niemand davon zu einem Raid gehört.",
   released: "Mitglieder freigegeben",
   ban: "Konten sperren",
   banCount: (n) => `${accounts(n)} sperren`,
   banNote: "Sie werden sofort entfernt und können nicht wieder beitreten. Du kannst die Sperren einzeln aufheben.",
   deleteMessages: "Ihre Nachrichten löschen",
-  deleteHint: (since) => `Alles, was sie seit ${since} in dieser Community gesendet haben. Das ist endgültig.`,
+  deleteHint: (time) => `Alles, was sie seit ${time} in dieser Community gesendet haben. Das ist endgültig.`,
   banReason: "Raid",
   banned: (n) => `${accounts(n)} gesperrt.`,
   skipped: (n) => `${accounts(n)} kannst du nicht sperren.`,

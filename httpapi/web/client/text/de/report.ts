@@ -1,4 +1,5 @@
 import type { Texts } from "..";
+import { number } from "../format";
 
 export const report: Texts["report"] = {
   reportUser: (name) => `${name} melden`,
@@ -23,7 +24,7 @@ export const report: Texts["report"] = {
   send: "Meldung senden",
   sent: "Meldung gesendet",
 
-  openCount: (count) => (count === 1 ? "1 offene Meldung" : `${count > 99 ? "99+" : count} offene Meldungen`),
+  openCount: (count, shownCount) => (count === 1 ? `${shownCount} offene Meldung` : `${shownCount} offene Meldungen`),
   serverQueue: "Meldungen des Servers",
   serverNote:
     "Meldungen zu Direktnachrichten und Personen sowie solche, die kein Moderator einer Community prüfen kann.",
@@ -45,15 +46,15 @@ export const report: Texts["report"] = {
   nameGone: "Der Name wurde entfernt oder ersetzt.",
   removeName: "Namen des Threads entfernen",
   nameRemoved: "Name entfernt",
-  reportedBy: "Gemeldet von",
+  reportedBy: (name) => `Gemeldet von ${name}`,
   anonymous: "Anonym gemeldet",
   moreComplaints: (count) => `und ${count} weitere`,
   rule: (name) => `Regel: ${name}`,
   matched: (text) => `Treffer: „${text}“`,
-  hits: (count) => `${count}-mal`,
+  hits: (count) => `${number(count)}-mal`,
   blocked: "Blockiert",
   notBlocked: "Nicht blockiert",
-  timedOutFor: (time) => `Auszeit für ${time}`,
+  timedOutFor: (duration) => `Auszeit für ${duration}`,
   onlyCounted: "Weil zu viele Warnungen offen sind, werden diese nur gezählt.",
   raidAccounts: (count) => (count === 1 ? "1 Konto ist beteiligt." : `${count} Konten sind beteiligt.`),
   reviewRaid: "Raid prüfen",
@@ -67,7 +68,8 @@ export const report: Texts["report"] = {
   resolve: "Erledigen",
   dismiss: "Verwerfen",
   dismissAll: "Alle angezeigten verwerfen",
-  dismissTitle: (count) => `${count} Meldungen verwerfen?`,
+  dismissTitle: (count) =>
+    count === 1 ? `${number(count)} Meldung verwerfen?` : `${number(count)} Meldungen verwerfen?`,
   dismissNote: "Sie werden für alle geschlossen. Du findest sie weiterhin unter „Verworfen“.",
 
   member: "Mitglied",

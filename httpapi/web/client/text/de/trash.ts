@@ -20,12 +20,12 @@ export const trash: Texts["trash"] = {
   purgeNote: "Alle Nachrichten und Dateien darin werden gelöscht. Das lässt sich nicht rückgängig machen.",
   permanent: "Das lässt sich nicht rückgängig machen.",
   undo: {
-    channel: (period) =>
-      `Admins können den Kanal ${period} lang in den Einstellungen der Community unter „Zuletzt gelöscht“ wiederherstellen.`,
-    owner: (period) =>
-      `Ihr Eigentümer kann die Community ${period} lang unter „Community hinzufügen“ wiederherstellen.`,
-    server: (period) =>
-      `Ein Eigentümer des Servers kann die Community ${period} lang unter Dieser Server → Communitys wiederherstellen.`,
+    channel: (duration) =>
+      `Admins können den Kanal ${duration} lang in den Einstellungen der Community unter „Zuletzt gelöscht“ wiederherstellen.`,
+    owner: (duration) =>
+      `Ihr Eigentümer kann die Community ${duration} lang unter „Community hinzufügen“ wiederherstellen.`,
+    server: (duration) =>
+      `Ein Eigentümer des Servers kann die Community ${duration} lang unter Dieser Server → Communitys wiederherstellen.`,
   },
   period: "Gelöschte Kanäle und Communitys aufbewahren",
   periodHint: "So lange lassen sie sich wiederherstellen. Eine Änderung gilt nur für das, was danach gelöscht wird.",

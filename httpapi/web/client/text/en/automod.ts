@@ -40,7 +40,7 @@ export const autoMod = {
   repeatLimitHint: "The rule catches a member who sends the same message in more channels than this.",
   accountAge: "Accounts to check",
   allAccounts: "All accounts",
-  youngerThan: (age: string) => `Younger than ${age}`,
+  youngerThan: (duration: string) => `Younger than ${duration}`,
   actions: "Actions",
   block: "Block",
   blockHint: "No one else sees the message. The sender can edit it and try again.",
@@ -66,8 +66,10 @@ export const autoMod = {
   dryRunLead: "See what this rule would have caught in recent messages, in channels you can read. Nothing changes.",
   startDryRun: "Start dry run",
   running: "Checking…",
-  caught: (caught: number, checked: number) =>
-    `Would have caught ${number(caught)} of ${number(checked)} ${checked === 1 ? "message" : "messages"}.`,
+  caught: (caught: number, count: number) =>
+    count === 1
+      ? `Would have caught ${number(caught)} of ${number(count)} message.`
+      : `Would have caught ${number(caught)} of ${number(count)} messages.`,
   exempt: (count: number) => `Matches from exempt senders, such as you: ${number(count)}.`,
   newestOnly: "Only the newest are listed.",
   outdated: "The rule has changed since this dry run.",
@@ -75,8 +77,8 @@ export const autoMod = {
   memberName: "Member name",
   needsAction: "Choose at least one action.",
   needsWords: "Enter at least one word or pattern.",
-  tooMany: (limit: number) => `A list can have up to ${number(limit)} entries. Move the rest to another rule.`,
-  entryTooLong: (entry: string, limit: number) => `“${entry}” is longer than ${limit} characters.`,
+  tooMany: (count: number) => `A list can have up to ${number(count)} entries. Move the rest to another rule.`,
+  entryTooLong: (entry: string, count: number) => `“${entry}” is longer than ${count} characters.`,
   badEntry: {
     isWord: (entry: string) => `“${entry}” has nothing to match.`,
     isSite: (entry: string) => `“${entry}” isn't a site such as example.com.`,

@@ -25,14 +25,15 @@ export const channel = {
   userLimitHint: "Moderators can join a full channel.",
   noUserLimit: "No limit",
   slowModeHint: "How long members must wait between messages.",
-  slow: (time: string) => `Slow mode: ${time}`,
+  slow: (duration: string) => `Slow mode: ${duration}`,
   letIn: "Add members",
   showOut: (name: string) => `Remove ${name}`,
   settingsOf: (name: string) => `Settings for ${name}`,
 
   orderLead: "Drag channels and categories to reorder them for everyone, or use the arrow keys on a handle.",
-  moved: (name: string, at: number, of: number, category?: string) =>
-    `Moved ${name} to position ${at} of ${of}${category ? ` in ${category}` : ""}`,
+  moved: (name: string, position: number, total: number) => `Moved ${name} to position ${position} of ${total}`,
+  movedInCategory: (name: string, position: number, total: number, category: string) =>
+    `Moved ${name} to position ${position} of ${total} in ${category}`,
 
   category: "Category",
   noCategory: "No category",

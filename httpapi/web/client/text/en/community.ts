@@ -40,7 +40,7 @@ export const community = {
   keepMessages: "Message retention",
   keepMessagesHint:
     "Deletes older messages and their files, except pinned ones. The shortest period (server, community or channel) applies.",
-  serverKeeps: (time: string) => `This server keeps them for ${time}.`,
+  serverKeeps: (duration: string) => `This server keeps them for ${duration}.`,
   keepFiles: "File retention",
   withMessages: "Same as messages",
   keepFilesHint: "Deletes older files but keeps their messages.",

@@ -1,7 +1,7 @@
 export const invite = {
   invite: "Invite people",
 
-  inviteTo: (name: string) => `Invite people to ${name}`,
+  inviteTo: (community: string) => `Invite people to ${community}`,
   link: "Link",
   scan: "Scan with a phone",
   qr: "QR code with the invite link",
@@ -9,7 +9,7 @@ export const invite = {
   people: (n: number) => (n === 0 ? "No limit" : n === 1 ? "1 use" : `${n} uses`),
   validFor: "Expires after",
   days: (n: number) => (n === 0 ? "Never" : n === 1 ? "1 day" : `${n} days`),
-  validUntil: (at: string) => `Expires ${at}`,
+  validUntil: (time: string) => `Expires ${time}`,
   validAlways: "Never expires",
   allInvites: "All invites",
   invitesLead: "Invite links you've created. Deleted links stop working immediately.",
@@ -21,8 +21,8 @@ export const invite = {
   inviteCreator: (name: string) => `Created by ${name}`,
   accountsOnly: "This link only works for people who already have an account on this server.",
   noInvites: "No invites yet.",
-  uses: (n: number, most: number | null) =>
-    most ? `${n} of ${most} used` : n === 0 ? "Not used yet" : n === 1 ? "Used once" : `Used ${n} times`,
+  uses: (n: number) => (n === 0 ? "Not used yet" : n === 1 ? "Used once" : `Used ${n} times`),
+  usesOfLimit: (n: number, limit: number) => `${n} of ${limit} used`,
   invalid: "No longer valid",
   copyInvite: (code: string) => `Copy invite link ${code}`,
 };

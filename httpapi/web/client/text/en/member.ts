@@ -1,3 +1,5 @@
+import { number } from "../format";
+
 /** The settings for a community's members and mention groups. */
 export const member = {
   changeNickname: "Change nickname",
@@ -8,8 +10,8 @@ export const member = {
   nobodyFound: "No members found.",
   add: (name: string) => `Add ${name}`,
   showMore: "Show more",
-  firstOnly: (n: string) => `Showing the first ${n}. Show more to search and select the rest.`,
-  since: (at: string) => `Joined ${at}`,
+  firstOnly: (n: number) => `Showing the first ${number(n)}. Show more to search and select the rest.`,
+  since: (time: string) => `Joined ${time}`,
   member: "Member",
   noMember: "Not a member",
   actionsFor: (name: string) => `Actions for ${name}`,
@@ -18,13 +20,13 @@ export const member = {
   groupName: "Group name",
   groupHint: "Up to 50 letters, numbers, _ or -.",
   noGroups: "No mention groups yet.",
-  memberCount: (n: number) => (n === 1 ? "1 member" : `${n} members`),
+  memberCount: (count: number) => (count === 1 ? `${number(count)} member` : `${number(count)} members`),
   addToGroup: "Add members",
   deleteGroup: "Delete group",
   deleteGroupNote: "It can no longer be mentioned. Its members stay in the community.",
   filter: "Show",
+  allMembers: "All members",
   statuses: {
-    "": "All members",
     new: "Joined in the last 7 days",
     noRole: "Without a role",
     pending: "Rules not accepted",
@@ -33,15 +35,14 @@ export const member = {
   },
   order: "Sort by",
   orders: { newest: "Newest first", oldest: "Oldest first", name: "Username" },
-  total: (n: string) => (n === "1" ? "1 member" : `${n} members`),
-  selected: (n: string) => `${n} selected`,
+  selected: (n: number) => `${number(n)} selected`,
   bulkRoles: "Add or remove role",
   give: "Add",
   take: "Remove",
   addRole: "Add role",
   removeRole: "Remove role",
   bulkNote: "Members whose rank isn't below yours are skipped.",
-  progress: (n: string, of: string) => `${n} of ${of} done. Keep this open.`,
-  changed: (n: string, of: string) => `Applied to ${n} of ${of}.`,
+  progress: (n: number, total: number) => `${number(n)} of ${number(total)} done. Keep this open.`,
+  changed: (n: number, total: number) => `Applied to ${number(n)} of ${number(total)}.`,
   stopped: "Stopped. Changes so far remain.",
 };

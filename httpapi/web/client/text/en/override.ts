@@ -13,10 +13,10 @@ export const override = {
   checkMember: "Check member",
 
   presets: {
-    NORMAL: ["Default", "Roles decide"],
-    READ_ONLY: ["Read-only", "Members only read"],
-    ANNOUNCEMENT: ["Announcements", "Members read and react"],
-    STAGE: ["Stage", "Members raise a hand to speak"],
+    NORMAL: { name: "Default", hint: "Roles decide" },
+    READ_ONLY: { name: "Read-only", hint: "Members only read" },
+    ANNOUNCEMENT: { name: "Announcements", hint: "Members read and react" },
+    STAGE: { name: "Stage", hint: "Members raise a hand to speak" },
   },
   replaceTitle: "Replace overrides?",
   replace: "Replace overrides",
@@ -85,6 +85,7 @@ export const override = {
   allowed: "Allowed",
   denied: "Denied",
   grantedBy: (roles: string) => `Granted by ${roles}`,
+  grantedByRole: "Granted by a role",
   decidedBy: {
     roles: "None of their roles has this permission",
     everyone: "Override for everyone",

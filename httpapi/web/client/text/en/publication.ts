@@ -1,3 +1,5 @@
+import { number } from "../format";
+
 export const publication = {
   note: "Anyone on the web can read this channel.",
   privacyLink: "Hide your name or messages",
@@ -25,7 +27,10 @@ export const publication = {
   bots: "Include bots and webhooks",
   botsHint: "Leave this off if one bridges messages from another chat.",
   guidelines: "Show guidelines",
-  publicPosts: (count: number, all: number) => `${count} of ${all} ${all === 1 ? "post" : "posts"} published.`,
+  publicPosts: (published: number, count: number) =>
+    count === 1
+      ? `${published} of ${number(count)} post published.`
+      : `${published} of ${number(count)} posts published.`,
   earlierPosts: (count: number) => `${count} ${count === 1 ? "needs" : "need"} “Include earlier messages”.`,
   awaitingArrival: (count: number) => `${count} ${count === 1 ? "is" : "are"} waiting for the author to move here.`,
   awaitingConsent: (count: number) =>
@@ -33,8 +38,8 @@ export const publication = {
   visitorsPerDay: "Visitors who can join per day",
   visitorsPerDayHint:
     "New accounts from the public pages of each community admin, and ten times as many in total. Doesn't apply to those who can invite to the server.",
-  visitorsToday: (count: number, limit: number) =>
-    `New accounts in the last 24 hours: ${count} of ${limit}. The limit is in the server's settings.`,
+  visitorsToday: (accounts: number, limit: number) =>
+    `New accounts in the last 24 hours: ${accounts} of ${limit}. The limit is in the server's settings.`,
   noVisitorLimit: "This invite has no daily limit.",
   admitsNoOne: "It can't create accounts right now, so pages offer “Log in to reply”.",
   consentTitle: "Publish your imported messages?",

@@ -1,16 +1,19 @@
+import { number } from "../format";
+
 const accounts = (n: number) => (n === 1 ? "1 account" : `${n} accounts`);
 
 export const raid = {
-  heldTitle: (until: string) => `You can only read here until ${until}.`,
+  heldTitle: (time: string) => `You can only read here until ${time}.`,
   heldBecause: {
     lockdown: "New members are on hold to protect this community. A moderator can release you sooner.",
     accountAge: "This community has a waiting period for new accounts.",
     memberAge: "This community has a waiting period for new members.",
   },
 
-  detected: (when: string) => `Possible raid: ${when}.`,
+  detected: (time: string) => `Possible raid: ${time}.`,
   causes: { joins: "Many accounts joined in a short time.", messages: "New members sent similar messages." },
   lockdown: "Lockdown",
+  lockdownLabel: "Lockdown:",
   duration: "Lockdown duration",
   pauseInvites: "Pause invites",
   pauseHint: "No one can join with an invite.",
@@ -26,22 +29,23 @@ export const raid = {
   noJoins: "No recent joins found.",
   selectAll: "Select all",
   select: (name: string) => `Select ${name}`,
-  selected: (n: number, of: number) => `${n} of ${of} selected`,
-  joined: (when: string) => `Joined ${when}`,
-  created: (when: string) => `Account created ${when}`,
+  selected: (n: number, total: number) => `${n} of ${total} selected`,
+  joined: (time: string) => `Joined ${time}`,
+  created: (time: string) => `Account created ${time}`,
   messages: (n: number) => (n === 1 ? "1 message" : `${n} messages`),
   held: "On hold",
   left: "Left",
   trusted: "Trusted",
   release: "Release members",
-  releaseTitle: (n: number) => `Release ${n} members?`,
+  releaseTitle: (count: number) =>
+    count === 1 ? `Release ${number(count)} member?` : `Release ${number(count)} members?`,
   releaseNote: "They'll be trusted to write, even during a lockdown. Make sure that none of them is part of a raid.",
   released: "Members released",
   ban: "Ban accounts",
   banCount: (n: number) => `Ban ${accounts(n)}`,
   banNote: "They'll be removed immediately and can't rejoin. You can unban them one by one.",
   deleteMessages: "Delete their messages",
-  deleteHint: (since: string) => `Everything they've sent in this community since ${since}. This can't be undone.`,
+  deleteHint: (time: string) => `Everything they've sent in this community since ${time}. This can't be undone.`,
   banReason: "Raid",
   banned: (n: number) => `Banned ${accounts(n)}.`,
   skipped: (n: number) => `Skipped ${accounts(n)} you can't ban.`,

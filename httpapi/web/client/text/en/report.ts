@@ -1,3 +1,5 @@
+import { number } from "../format";
+
 export const report = {
   reportUser: (name: string) => `Report ${name}`,
   toModerators: "Moderators get a copy, along with your name. If none of them can review it, the server's admins do.",
@@ -19,7 +21,8 @@ export const report = {
   send: "Send report",
   sent: "Report sent",
 
-  openCount: (count: number) => (count === 1 ? "1 open report" : `${count > 99 ? "99+" : count} open reports`),
+  openCount: (count: number, shownCount: string) =>
+    count === 1 ? `${shownCount} open report` : `${shownCount} open reports`,
   serverQueue: "Server reports",
   serverNote: "Reports about DMs and users, and those that no moderator of a community can review.",
   otherQueues: "Also waiting:",
@@ -35,15 +38,15 @@ export const report = {
   nameGone: "The name was removed or replaced.",
   removeName: "Remove thread name",
   nameRemoved: "Name removed",
-  reportedBy: "Reported by",
+  reportedBy: (name: string) => `Reported by ${name}`,
   anonymous: "Reported anonymously",
   moreComplaints: (count: number) => `and ${count} more`,
   rule: (name: string) => `Rule: ${name}`,
   matched: (text: string) => `Matched “${text}”`,
-  hits: (count: number) => `${count} times`,
+  hits: (count: number) => (count === 1 ? `${number(count)} time` : `${number(count)} times`),
   blocked: "Blocked",
   notBlocked: "Not blocked",
-  timedOutFor: (time: string) => `Timed out for ${time}`,
+  timedOutFor: (duration: string) => `Timed out for ${duration}`,
   onlyCounted: "Too many alerts are open, so these are only counted.",
   raidAccounts: (count: number) => (count === 1 ? "1 account is involved." : `${count} accounts are involved.`),
   reviewRaid: "Review raid",
@@ -57,7 +60,8 @@ export const report = {
   resolve: "Resolve",
   dismiss: "Dismiss",
   dismissAll: "Dismiss all shown",
-  dismissTitle: (count: number) => `Dismiss ${count} reports?`,
+  dismissTitle: (count: number) =>
+    count === 1 ? `Dismiss ${number(count)} report?` : `Dismiss ${number(count)} reports?`,
   dismissNote: "They will leave the queue for everyone. You can still find them under Dismissed.",
 
   member: "Member",

@@ -6,20 +6,39 @@ export const retention = {
     fileRetentionDays: "File retention",
     logRetentionDays: "Audit log retention",
   },
-  amounts: {
-    messages: (n: number) => (n === 1 ? "1 message" : `${number(n)} messages`),
-    files: (n: number) => (n === 1 ? "1 file" : `${number(n)} files`),
-    losingFiles: (n: number) => `any files of ${n === 1 ? "1 message" : `${number(n)} messages`}`,
-    logEntries: (n: number) => (n === 1 ? "1 log entry" : `${number(n)} log entries`),
-  },
+  newPeriod: (setting: string, duration: string) => `${setting}: ${duration}`,
 
   shortenTitle: "Shorten retention period?",
   shorten: "Shorten period",
   counting: "Counting…",
   notCounted: "Couldn't count how much will be deleted.",
   noneFound: "Found nothing that old yet.",
-  deletesAbout: (amount: string) => `About ${amount} will be deleted.`,
-  deletesAtLeast: (amount: string) => `At least ${amount} will be deleted.`,
+  deletesAbout: {
+    messages: (count: number) =>
+      count === 1
+        ? `About ${number(count)} message will be deleted.`
+        : `About ${number(count)} messages will be deleted.`,
+    files: (count: number) =>
+      count === 1 ? `About ${number(count)} file will be deleted.` : `About ${number(count)} files will be deleted.`,
+    logEntries: (count: number) =>
+      count === 1
+        ? `About ${number(count)} log entry will be deleted.`
+        : `About ${number(count)} log entries will be deleted.`,
+  },
+  deletesAtLeast: {
+    messages: (count: number) =>
+      count === 1
+        ? `At least ${number(count)} message will be deleted.`
+        : `At least ${number(count)} messages will be deleted.`,
+    files: (count: number) =>
+      count === 1
+        ? `At least ${number(count)} file will be deleted.`
+        : `At least ${number(count)} files will be deleted.`,
+    logEntries: (count: number) =>
+      count === 1
+        ? `At least ${number(count)} log entry will be deleted.`
+        : `At least ${number(count)} log entries will be deleted.`,
+  },
   onlyReadable: "Conversations you can't read aren't counted, so more may be deleted.",
   publicPages: "Deleted content will also disappear from public pages.",
   delay:
@@ -29,14 +48,16 @@ export const retention = {
   review: "Review",
   title: "Automatic deletion",
   wholeServer: "Entire server",
-  unlimited: "unlimited",
-  change: (next: string, current: string, when: string) => `${next} instead of ${current}, starting ${when}.`,
+  change: (setting: string, duration: string, oldDuration: string, time: string) =>
+    `${setting}: ${duration} instead of ${oldDuration}, starting ${time}.`,
+  changeFromUnlimited: (setting: string, duration: string, time: string) =>
+    `${setting}: ${duration} instead of unlimited, starting ${time}.`,
   changedBy: (name: string) => `Changed by ${name}.`,
   cancel: "Cancel change",
   cancelAll: "Cancel all changes",
   canceled: "Change canceled",
 
-  paused: (until: string) => `Automatic deletion is paused until ${until}.`,
+  paused: (time: string) => `Automatic deletion is paused until ${time}.`,
   pauseReasons: {
     RESTORE:
       "The server was restored from a backup. To keep older content, choose longer retention periods and restore recently deleted channels and communities before then.",
@@ -46,6 +67,16 @@ export const retention = {
       "The server's clock was more than a day ahead of its database's. The pause ends 48 hours after they agree again.",
   },
 
-  importExpires: (amount: string) =>
-    `Retention will delete ${amount} from this import, usually within an hour of importing. To prevent this, choose longer retention periods now.`,
+  importExpires: {
+    messages: (count: number) =>
+      count === 1
+        ? `Retention will delete ${number(count)} message from this import.`
+        : `Retention will delete ${number(count)} messages from this import.`,
+    losingFiles: (count: number) =>
+      count === 1
+        ? `Retention will delete any files of ${number(count)} message from this import.`
+        : `Retention will delete any files of ${number(count)} messages from this import.`,
+  },
+  importExpiresNote:
+    "This usually happens within an hour of importing. To prevent it, choose longer retention periods now.",
 };

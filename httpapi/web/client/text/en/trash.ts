@@ -17,9 +17,10 @@ export const trash = {
   purgeNote: "All its messages and files will be deleted. This can't be undone.",
   permanent: "This can't be undone.",
   undo: {
-    channel: (period: string) => `For ${period}, admins can restore it under Community settings → Recently deleted.`,
-    owner: (period: string) => `For ${period}, its owner can restore it under Add community.`,
-    server: (period: string) => `For ${period}, a server owner can restore it under This server → Communities.`,
+    channel: (duration: string) =>
+      `For ${duration}, admins can restore it under Community settings → Recently deleted.`,
+    owner: (duration: string) => `For ${duration}, its owner can restore it under Add community.`,
+    server: (duration: string) => `For ${duration}, a server owner can restore it under This server → Communities.`,
   },
   period: "Keep deleted channels and communities",
   periodHint: "They can be restored during this time. A change applies only to later deletions.",
