@@ -114,7 +114,7 @@ func TestCommands(t *testing.T) {
 	expect(booking.Command.Options[:2], "[{to holm STRING} {seats 2 INTEGER}]")
 	expect(guest.Username+" "+booking.Resolved.Attachments[0].Filename, "oskar pass.png")
 	oskar.See("Ferryman is thinking…")
-	oskar.See("used /ferry book")
+	oskar.See("used\n/ferry book")
 	bot.Call("interaction.followUp", json.RawMessage(fmt.Sprintf(`{"id": "%s", "content": `+ferryTicket+`}`, booking.ID, guest.ID)))
 	bea.See("For @oskar")
 	bea.See("<b>Later</b>")
@@ -201,7 +201,7 @@ func TestCommands(t *testing.T) {
 	translation := bot.Next(protocol.InteractionCommand)
 	answer(translation, `"type": "MESSAGE", "content": `+plain("Translated"))
 	expect(protocol.ValueOr(translation.Message.Spans[0].Text, ""), "/tmp is full")
-	bea.See("used Translate")
+	bea.See("used\nTranslate")
 	bea.Click("Dismiss")
 	bea.SeeNot("Dismiss")
 }

@@ -32,7 +32,7 @@ func TestCustomEmoji(t *testing.T) {
 	bea.Go(settings)
 	bea.See("No custom emoji yet")
 	webtest.Eval[bool](bea, dropEmojiFiles)
-	bea.See("2 emoji added, 3 files skipped.")
+	bea.See("2 emoji added. 3 files skipped.")
 	bea.See("An emoji named :party_rook: already exists.")
 	bea.See("This animation is too large.")
 	bea.See("Couldn't read this file as an image.")

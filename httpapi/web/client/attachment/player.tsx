@@ -4,7 +4,7 @@ import { Icon } from "../parts/icon";
 import { onKeys } from "../state/key";
 import { onReconnect } from "../state/reconnect";
 import { text } from "../text";
-import { formatSeconds } from "../text/format";
+import { formatSeconds, number } from "../text/format";
 import type { Memo } from "../wire/types";
 import { isMemo } from "./file-type";
 import * as css from "./player.module.css";
@@ -117,7 +117,7 @@ export function Player({ source, file, name, size, memo }: Props) {
       </span>
       {seconds + position > 0 && <time>{formatSeconds(position || Math.max(1, seconds))}</time>}
       <button type="button" class={css.speed} aria-label={text.message.speed(speed)} onClick={nextSpeed}>
-        {speed}×
+        {number(speed)}×
       </button>
     </div>
   );

@@ -81,7 +81,7 @@ export function CallBar() {
             />
             <KeyButton
               icon={History}
-              label={sharing && !isRecordable() ? text.call.notRecordable : text.call.replayKey(replay.value, sharing)}
+              label={sharing ? replayLabel() : text.call.replayNeedsShare}
               pressed={replay.value !== "off"}
               disabled={!sharing || !isRecordable() || lacksInCall("CAPTURE_REPLAY")}
               onClick={() => startOrShowReplay().catch(toastFailure)}
@@ -151,4 +151,9 @@ export function CallStrip() {
       <MuteButton />
     </section>
   );
+}
+
+function replayLabel() {
+  if (!isRecordable()) return text.call.notRecordable;
+  return replay.value === "off" ? text.call.keepReplay : text.call.makeClip;
 }

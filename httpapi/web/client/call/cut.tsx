@@ -5,6 +5,7 @@ import { Icon } from "../parts/icon";
 import { call } from "../state/call";
 import { onPageKeys, textFields } from "../state/key";
 import { text } from "../text";
+import { rich } from "../text/rich";
 import * as css from "./cut.module.css";
 import { formatDuration } from "./duration";
 import { placeName } from "./place";
@@ -88,10 +89,8 @@ export function Cut() {
               <Icon of={playing ? Pause : Play} />
             </button>
             <b>{formatDuration(position - part.start)}</b>
-            <span>{text.call.ofLength(formatDuration(part.end - part.start))}</span>
-            <small>
-              <kbd>I</kbd> <kbd>O</kbd> {text.call.setEnds}
-            </small>
+            <span>/ {formatDuration(part.end - part.start)}</span>
+            <small>{rich((slot) => text.call.setEnds(slot(<kbd>I</kbd>), slot(<kbd>O</kbd>)))}</small>
           </div>
           {length > 0 && <Trim length={length} part={part} playerTime={position} onChange={change} onSeek={seek} />}
         </section>

@@ -43,7 +43,7 @@ function RaisedHand({ channel, person }: { channel: ChannelRef; person: VoiceUse
       <bdi>{name}</bdi>
       {may("MUTE_PARTICIPANT", channel) && (
         <>
-          <Button size="small" aria-label={`${text.call.invite}: ${name}`} onClick={() => setSpeaker(true)}>
+          <Button size="small" aria-label={text.call.inviteNamed(name)} onClick={() => setSpeaker(true)}>
             {text.call.invite}
           </Button>
           <IconButton icon={X} label={text.call.lowerHandOf(name)} onClick={() => setSpeaker(false)} />

@@ -166,7 +166,7 @@ const PushToTalk = () => (
         max={2000}
         step={50}
         value={preference.value.releaseDelayMs}
-        format={(ms) => `${ms}\u00a0ms`}
+        format={text.call.milliseconds}
         onInput={(releaseDelayMs) => changePreference({ releaseDelayMs })}
       />
     </Row>
@@ -179,7 +179,7 @@ function KeyPicker() {
   useLayoutEffect(() => (isWaiting ? pickKey(() => setWaiting(false)) : undefined), [isWaiting]);
   const name = isWaiting ? text.device.pressKey : keyName(preference.value.key);
   return (
-    <Button aria-label={`${text.device.key}: ${name}`} onClick={() => setWaiting(true)}>
+    <Button aria-label={text.device.keyNamed(name)} onClick={() => setWaiting(true)}>
       {name}
     </Button>
   );

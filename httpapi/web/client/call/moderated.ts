@@ -38,7 +38,8 @@ on("voiceMoved", ({ communityId, channelId, toChannelId }) => {
   }
   if (silenced.value) muted.value = true; // the other channel may allow speaking
   playCue("moved");
-  toastUntilSeen(text.call.moved(channelOf(toChannelId)?.name ?? text.call.anotherChannel), "move");
+  const target = channelOf(toChannelId);
+  toastUntilSeen(target ? text.call.moved(target.name) : text.call.movedElsewhere, "move");
   join({ kind: "channel", id: toChannelId }, { communityId }).catch(toastFailure);
   if (route.value.at === "community" && route.value.channelId === channelId)
     go(pathOf.channel(communityId, toChannelId));

@@ -11,11 +11,11 @@ const icons = { good: Wifi, fair: WifiHigh, poor: WifiLow };
 export function Ping() {
   if (!health.value || call.value?.state !== "connected") return null;
   const { grade, pingMs } = health.value;
-  const label = text.call.ping(text.call.grades[grade], pingMs);
+  const label = text.call.ping[grade](pingMs);
   return (
     <span class={css.ping} data-grade={grade} role="img" aria-label={label} title={label}>
       <Icon of={icons[grade]} />
-      {pingMs} ms
+      {text.call.milliseconds(pingMs)}
     </span>
   );
 }

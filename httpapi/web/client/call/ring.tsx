@@ -9,6 +9,7 @@ import { go, pathOf } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { clock } from "../text/format";
+import { rich } from "../text/rich";
 import "./answer"; // follows a call from its start, in case the user joins it
 import { Clock } from "./clock";
 import { decline, type Ring, removeRing, rings } from "./incoming";
@@ -30,7 +31,7 @@ function IncomingCall({ ring }: { ring: Ring }) {
     decline(groupId);
   };
   return (
-    <section class={css.ring} role="alertdialog" aria-label={`${nameOf(starter)} ${text.call.callsYou}`}>
+    <section class={css.ring} role="alertdialog" aria-label={text.call.callFrom(nameOf(starter))}>
       <header class={css.who}>
         <span class={css.waves}>
           <Avatar user={starter} size="message" />
@@ -87,7 +88,7 @@ function MissedCall({ ring }: { ring: Ring }) {
         <span class={css.names}>
           <b>{nameOf(starter)}</b>
           <small>
-            {text.call.missed}, <time>{clock(new Date(ring.since).toISOString())}</time>
+            {rich((slot) => text.call.missed(slot(<time>{clock(new Date(ring.since).toISOString())}</time>)))}
           </small>
         </span>
         <Button size="small" icon={Phone} onClick={() => joinAndOpen(groupId)}>

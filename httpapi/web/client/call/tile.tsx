@@ -40,7 +40,8 @@ export function CallTile({ id, caller, screen, large, onChoose }: Props) {
   const isWatched = isOwn || watched.value.includes(caller.id);
   const video = screen ? isWatched && caller.screen : caller.camera;
   const userName = nameIn(call.value?.community, user);
-  const name = screen ? text.call.screenOf(userName, isOwn) : isOwn ? text.call.you(userName) : userName;
+  const screenName = isOwn ? text.call.yourScreen : text.call.screenOf(userName);
+  const name = screen ? screenName : isOwn ? text.call.you(userName) : userName;
   const person = call.value && !screen ? peopleInCall(call.value.where).find(({ id }) => id === caller.id) : undefined;
   const isSilenced = person?.isServerMuted;
   const deafenedText = person?.isServerDeafened

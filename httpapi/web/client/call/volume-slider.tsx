@@ -1,4 +1,5 @@
 import { Range } from "../parts/range";
+import { percent } from "../text/format";
 
 interface Props {
   label: string;
@@ -16,7 +17,7 @@ export const VolumeSlider = ({ label, min = 0, max, value, onInput }: Props) => 
     max={max * 100}
     step={5}
     value={Math.round(value * 100)}
-    format={(percent) => `${percent}%`}
-    onInput={(percent) => onInput(percent / 100)}
+    format={(shown) => percent(shown / 100)}
+    onInput={(shown) => onInput(shown / 100)}
   />
 );

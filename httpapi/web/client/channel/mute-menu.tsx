@@ -3,7 +3,6 @@ import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { type MuteTarget, mute } from "../state/mute";
 import { text } from "../text";
-import { formatDuration } from "../text/duration";
 
 /** In minutes. */
 const durations = [15, 60, 3 * 60, 8 * 60, 24 * 60];
@@ -14,7 +13,7 @@ export function MuteMenu({ target, ...menu }: MenuProps & { target: MuteTarget }
     <Menu label={text.notice.mute} titled {...menu}>
       {durations.map((minutes) => (
         <MenuItem key={minutes} onClick={() => mute(target, minutes).catch(toastFailure)}>
-          {text.notice.muteFor(formatDuration(minutes * 60))}
+          {minutes < 60 ? text.notice.muteForMinutes(minutes) : text.notice.muteForHours(minutes / 60)}
         </MenuItem>
       ))}
       <MenuItem onClick={() => mute(target).catch(toastFailure)}>{text.notice.muteForever}</MenuItem>

@@ -20,6 +20,7 @@ import { nameHere } from "../state/nickname";
 import { isRefusal } from "../state/resource";
 import { authorOf, userOf } from "../state/user";
 import { language, text } from "../text";
+import { rich } from "../text/rich";
 import { command, on } from "../wire/connection";
 import type { Message } from "../wire/types";
 import * as css from "./bot-parts.module.css";
@@ -39,13 +40,16 @@ export function UsedCommand({ message }: { message: Message }) {
 
 function Used({ userId, label }: { userId: string | null; label: string }) {
   const user = authorOf({ authorId: userId });
+  const name = <b data-hue={hueOf(userId ?? "")}>{nameHere(user)}</b>;
+  const command = (
+    <span dir="auto">
+      <span class={css.command}>{label}</span>
+    </span>
+  );
   return (
     <p class={quote.quote}>
       <Avatar user={user ?? { id: userId ?? "", avatarUrl: null }} size="tiny" />
-      <b data-hue={hueOf(userId ?? "")}>{nameHere(user)}</b>{" "}
-      <span dir="auto">
-        {text.command.used} <bdi class={css.command}>{label}</bdi>
-      </span>
+      {rich((slot) => text.command.used(slot(name), slot(command)))}
     </p>
   );
 }

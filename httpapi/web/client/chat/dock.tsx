@@ -29,8 +29,8 @@ import { reactToNewest } from "./typed-reaction";
 interface Props {
   messages: MessageWindow;
   communityId?: string;
-  /** The name of the conversation: "#general". */
-  name: string;
+  /** The name of the conversation: "#general". Not set in a thread. */
+  name?: string;
 }
 
 /** What stands below the messages of a conversation or thread: the text box, or why the user can't write. */

@@ -61,11 +61,11 @@ export function EditMessage({ message }: { message: Message }) {
         </p>
       )}
       <p class={css.note}>
-        <kbd>Enter</kbd>
+        <kbd>{text.find.key.Enter}</kbd>
         <Button kind="quiet" size="small" onClick={() => editor.current?.send()}>
           {text.common.save}
         </Button>
-        <kbd>Esc</kbd>
+        <kbd>{text.find.key.Escape}</kbd>
         <Button kind="quiet" size="small" onClick={stopEdit}>
           {text.common.cancel}
         </Button>

@@ -20,7 +20,7 @@ export function Forward({ message, onClose }: { message: Message; onClose: () =>
   return (
     <DestinationDialog
       title={text.reply.forwardMessage}
-      preview={excerpt(message.spans) || message.attachments.map(shownNameOf).join(", ")}
+      preview={excerpt(message.spans) || message.attachments.map(shownNameOf).join(" · ")}
       action={text.chat.forward}
       onChoose={forward}
       onClose={onClose}

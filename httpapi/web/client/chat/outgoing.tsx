@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { CircleAlert, Clock } from "lucide";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { ComposerFiles, secondsLeft } from "../composer/files";
+import { ComposerFiles, describeProgress } from "../composer/files";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
@@ -17,7 +17,7 @@ import { canSend } from "../state/storage-owner";
 import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import { explainFacts } from "../text/failure";
-import { bytes, clock } from "../text/format";
+import { clock } from "../text/format";
 import type { FailureFacts } from "../wire/failure";
 import * as css from "./message.module.css";
 import * as own from "./outgoing.module.css";
@@ -178,11 +178,7 @@ function UploadProgress({ message, files }: { message: Outgoing; files: readonly
         </svg>
         <span>
           <b>{onlyPictures ? text.message.sendingPictures(files.length) : text.message.sendingFiles(files.length)}</b>
-          <small>
-            {isWaiting
-              ? text.message.waitsForConnection
-              : text.message.sending(bytes(sent), bytes(size), secondsLeft(size, sent, since))}
-          </small>
+          <small>{isWaiting ? text.message.waitsForConnection : describeProgress(size, sent, since)}</small>
         </span>
         {message.state === "waiting" && (
           <Button size="small" onClick={() => editAgain(message.nonce)}>

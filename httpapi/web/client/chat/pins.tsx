@@ -63,7 +63,7 @@ function PinnedRow({ message, channel }: { message: PinnedMessage; channel?: Cha
       </header>
       <div class={css.text}>
         <Markdown spans={message.spans} />
-        {message.attachments.length > 0 && <small>{message.attachments.map(shownNameOf).join(", ")}</small>}
+        {message.attachments.length > 0 && <small>{message.attachments.map(shownNameOf).join(" · ")}</small>}
       </div>
       <footer>
         <Button size="small" onClick={show}>

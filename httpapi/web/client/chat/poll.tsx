@@ -16,7 +16,8 @@ import { endPoll, pollOf, toggled, vote } from "../state/poll";
 import { pathOf } from "../state/route";
 import { timeoutIn } from "../state/timeout";
 import { text } from "../text";
-import { ago, moment, number, percent } from "../text/format";
+import { ago, list, moment, number, percent } from "../text/format";
+import { rich } from "../text/rich";
 import type { EndedPoll, Message, Poll } from "../wire/types";
 import * as css from "./poll.module.css";
 import { AnswerText } from "./poll-answer";
@@ -153,14 +154,20 @@ function Outcome({ message, ended: { messageId, poll, results } }: { message: Me
         {withEmoji(poll.question)}
       </p>
       <p class={css.outcome}>
-        {winners.length === 0 ? text.poll.noVotes : `${winners.length > 1 ? text.poll.tie : text.poll.winner}: `}
-        {winners.map((answer, i) => (
-          <b key={i}>
-            {i > 0 && ", "}
-            <AnswerText answer={answer} />
-          </b>
-        ))}
-        {winners.length > 0 && ` (${text.poll.votes(most)})`}
+        {winners.length === 0
+          ? text.poll.noVotes
+          : rich((slot) => {
+              const answers = list(
+                winners.map((answer) =>
+                  slot(
+                    <b>
+                      <AnswerText answer={answer} />
+                    </b>,
+                  ),
+                ),
+              );
+              return winners.length > 1 ? text.poll.tie(answers, most) : text.poll.winner(answers, most);
+            })}
       </p>
       <p class={css.foot}>
         <span>{text.chat.pollEnded}</span>

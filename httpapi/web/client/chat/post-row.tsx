@@ -69,7 +69,9 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
             {text.chat.replyCount(message.replyCount)}
           </span>
           {unread > 0 && !isNew && (
-            <b class={css.newReplies}>{text.forum.newReplies(unread, unread >= maxPostUnread)}</b>
+            <b class={css.newReplies}>
+              {unread < maxPostUnread ? text.forum.newReplies(unread) : text.forum.newRepliesAtLeast(unread)}
+            </b>
           )}
           <time dateTime={activeAt(message)} title={moment(activeAt(message))}>
             {lastName ? text.forum.repliedBy(lastName, ago(activeAt(message))) : ago(activeAt(message))}
@@ -93,4 +95,4 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
 const summaryOf = (message: Message) =>
   message.extra?.thread?.emptied
     ? text.chat.firstMessageDeleted
-    : excerptWithEmoji(ownSpans(message)) || message.attachments.map(shownNameOf).join(", ");
+    : excerptWithEmoji(ownSpans(message)) || message.attachments.map(shownNameOf).join(" · ");

@@ -15,7 +15,7 @@ export function ReadOnlyNote({ channel }: { channel: ChannelRef }) {
   const ids = permissionsOf(channel)?.postingRoleIds ?? [];
   const posters = (roleSummaries(channel.communityId).value ?? []).filter(({ id }) => ids.includes(id)).map(roleName);
   const named = posters.slice(0, maxNamedRoles);
-  if (posters.length > named.length) named.push(text.chat.others(posters.length - named.length));
+  if (posters.length > named.length) named.push(text.people.moreNames(posters.length - named.length));
   const isReadOnly = preset === "READ_ONLY" || preset === "ANNOUNCEMENT";
   const reason = isReadOnly ? text.override.isReadOnly : text.trouble.noPermissionToWrite;
   return (

@@ -22,7 +22,7 @@ export function StrangerNote({ messages }: { messages: MessageWindow }) {
   const places = stranger.communityIds.flatMap((id) => communityOf(id)?.name ?? []);
   const friends = stranger.friendIds.map((id) => nameOf(userOf(id)));
   const some = (names: string[]) =>
-    names.length > 3 ? `${names.slice(0, 3).join(", ")} +${names.length - 3}` : list(names);
+    list(names.length > 3 ? [...names.slice(0, 3), text.people.moreNames(names.length - 3)] : names);
   return (
     <section class={css.stranger}>
       <p>

@@ -72,7 +72,7 @@ function ThreadRow({ message }: { message: Message }) {
         <span class={css.excerpt} dir="auto">
           {message.extra?.thread?.emptied && text.chat.firstMessageDeleted}
           {excerptWithEmoji(message.extra?.thread ? ownSpans(message) : shownSpans(message)) ||
-            message.attachments.map(shownNameOf).join(", ")}
+            message.attachments.map(shownNameOf).join(" · ")}
         </span>
         <small class={css.line}>
           <b>{text.chat.replyCount(message.replyCount)}</b>

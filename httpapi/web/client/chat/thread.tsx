@@ -122,7 +122,7 @@ export function Thread({ parentId, replyId, communityId }: Props) {
                 {text.forum.lockedNote}
               </p>
             ) : (
-              <Dock messages={open.replies} communityId={communityId} name={text.forum.inThread} />
+              <Dock messages={open.replies} communityId={communityId} />
             )}
           </div>
         </>

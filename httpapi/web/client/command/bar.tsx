@@ -38,7 +38,7 @@ export function CommandBar({ noteId, typed, current, mistake, status, onOption }
               key={option.name}
               type="button"
               class={option === wrong ? css.wrong : option.required ? css.required : css.optional}
-              aria-label={option.required ? undefined : `${labelOf(option)}, ${text.command.optional}`}
+              aria-label={option.required ? undefined : text.command.optionalField(labelOf(option))}
               aria-current={option === current}
               title={descriptionOf(option)}
               onMouseDown={(event) => event.preventDefault()}

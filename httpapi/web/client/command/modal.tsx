@@ -116,7 +116,7 @@ function Entry({ where, field, name, values, error, onChange }: EntryProps) {
   const id = useId();
   const { component, description: hint } = field;
   if (!component) return <BotText source={field.text ?? ""} />;
-  const label = component.optional ? `${field.label} (${text.command.optional})` : (field.label ?? "");
+  const label = component.optional ? text.command.optionalField(field.label ?? "") : (field.label ?? "");
   if (!isText(component)) {
     const attributes = {
       label,

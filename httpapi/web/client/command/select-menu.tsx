@@ -214,7 +214,7 @@ function Choices({ where, select, values, onChange, label, anchor, onClose }: Ch
       </p>
       {most > 1 && (
         <div class={css.foot}>
-          <span role="status">{`${text.command.selectCount(least, most)} · ${selected.length}/${most}`}</span>
+          <span role="status">{`${describeLimits(least, most)} · ${selected.length}/${most}`}</span>
           <Button kind="primary" size="small" disabled={selected.length < least} onClick={() => finish(selected)}>
             {text.command.done}
           </Button>
@@ -222,4 +222,9 @@ function Choices({ where, select, values, onChange, label, anchor, onClose }: Ch
       )}
     </div>
   );
+}
+
+function describeLimits(least: number, most: number) {
+  if (least === most) return text.command.selectExactly(most);
+  return least <= 1 ? text.command.selectUpTo(most) : text.command.selectBetween(least, most);
 }

@@ -43,8 +43,8 @@ export function CommunityNotifications({ communityId, onClose }: { communityId: 
           hint={text.notice.communityHint}
           value={own?.level ?? ""}
           options={[
-            { value: "", name: text.notice.levelDefault(fallback) },
-            ...allLevels.map((value) => ({ value, name: text.notice.levelOf(value) })),
+            { value: "", name: text.notice.defaultLevels[fallback as Level] },
+            ...allLevels.map((value) => ({ value, name: text.notice.levels[value] })),
           ]}
           onChange={(level) => change({ level: level || null })}
         />

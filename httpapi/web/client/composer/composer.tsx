@@ -33,8 +33,8 @@ import { expandShorthand, typedReaction } from "./shorthand";
 
 interface Props {
   where: Conversation;
-  /** The name of the conversation: "#general". */
-  name: string;
+  /** The name of the conversation: "#general". Not set in a thread. */
+  name?: string;
   /** In a thread, the id of its first message. */
   parentId?: string;
   mayAttach: boolean;
@@ -64,6 +64,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
   const editor = useRef<EditorControl>(null);
   const form = useRef<HTMLFormElement>(null);
   const fileInput = useRef<HTMLInputElement>(null);
+  const label = name === undefined ? text.chat.writeInThread : text.chat.write(name);
   const draftId = parentId ?? where.id;
   const [draft, setDraft] = useState(() => draftOf(draftId));
   const oversize = explainOversize(draft);
@@ -150,8 +151,8 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
         control={editor}
         assistant={assistant}
         where={where}
-        name={text.chat.write(name)}
-        placeholder={text.chat.write(name)}
+        name={label}
+        placeholder={label}
         initial={draft}
         focus={matchMedia("(pointer: fine)").matches}
         mayBeEmpty={files.length > 0}
@@ -208,7 +209,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
         </div>
         <span class={css.hint}>
           <span>
-            {text.chat.newLine} <kbd>Shift</kbd> <kbd>Enter</kbd>
+            {text.chat.newLine} <kbd>{text.find.key.Shift}</kbd> <kbd>{text.find.key.Enter}</kbd>
           </span>
         </span>
         <Button

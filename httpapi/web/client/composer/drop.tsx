@@ -3,6 +3,7 @@ import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { text } from "../text";
+import { rich } from "../text/rich";
 import * as css from "./drop.module.css";
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files");
@@ -14,8 +15,8 @@ for (const name of ["dragover", "drop"] as const)
 interface Props {
   /** The form of the text box. The user can drop files anywhere on its conversation. */
   form: RefObject<HTMLElement | null>;
-  /** The name of the conversation. */
-  name: string;
+  /** The name of the conversation. Not set in a thread. */
+  name?: string;
   /** `sendNow` is true if the user holds Shift while dropping the files. */
   onFiles: (files: File[], sendNow: boolean) => void;
 }
@@ -62,8 +63,8 @@ function filesIn(transfer: DataTransfer | null): File[] {
 
 interface CoverProps {
   form: RefObject<HTMLElement | null>;
-  /** The name of the conversation. */
-  name: string;
+  /** The name of the conversation. Not set in a thread. */
+  name?: string;
   /** The number of files. */
   count: number;
 }
@@ -80,7 +81,6 @@ function DropCover({ form, name, count }: CoverProps) {
     ) as [string, string, string, string];
   }, [count]);
 
-  const [hold, toSend] = text.message.dropSend;
   return (
     <div ref={cover} class={css.cover} role="status">
       <div class={css.inside}>
@@ -92,11 +92,9 @@ function DropCover({ form, name, count }: CoverProps) {
             <Icon of={FileText} />
           </i>
         </span>
-        <h2>{text.message.dropTitle(name)}</h2>
+        <h2>{name === undefined ? text.message.dropInThread : text.message.dropTitle(name)}</h2>
         <p>{text.message.dropText(count)}</p>
-        <small>
-          {hold} <kbd>Shift</kbd> {toSend}
-        </small>
+        <small>{rich((slot) => text.message.dropSend(slot(<kbd>{text.find.key.Shift}</kbd>)))}</small>
       </div>
     </div>
   );

@@ -81,7 +81,7 @@ export function progressOf({ state, size, sent, since, reason }: Upload): string
     case "done":
       return text.message.ready(bytes(size));
     case "sending":
-      return text.message.sending(bytes(sent), bytes(size), secondsLeft(size, sent, since));
+      return describeProgress(size, sent, since);
   }
   switch (reason?.code) {
     case "size":
@@ -99,4 +99,11 @@ export function progressOf({ state, size, sent, since, reason }: Upload): string
 export function secondsLeft(size: number, sent: number, since: number): number | undefined {
   const passed = (Date.now() - since) / 1000;
   return passed > 1 && sent > 0 ? Math.ceil((passed * (size - sent)) / sent) : undefined;
+}
+
+export function describeProgress(size: number, sent: number, since: number): string {
+  const amount = text.message.sending(bytes(sent), bytes(size));
+  const left = secondsLeft(size, sent, since);
+  if (left === undefined) return amount;
+  return `${amount} · ${left < 90 ? text.message.secondsLeft(left) : text.message.minutesLeft(Math.round(left / 60))}`;
 }

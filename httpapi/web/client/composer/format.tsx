@@ -47,7 +47,7 @@ export function FormatButton({ editor }: { editor: RefObject<EditorControl | nul
               {name}
               {keys && (
                 <span class={css.keys}>
-                  <kbd>Ctrl</kbd> <kbd>{keys}</kbd>
+                  <kbd>{text.find.key.Ctrl}</kbd> <kbd>{keys}</kbd>
                 </span>
               )}
             </MenuItem>

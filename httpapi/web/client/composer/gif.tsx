@@ -55,8 +55,8 @@ function GifSearch({ onPick }: { onPick: (url: string) => void }) {
       <TextField
         type="search"
         name="gif"
-        label={text.preview.searchGifs(text.preview.gifs)}
-        placeholder={provider && text.preview.searchGifs(provider)} // KLIPY asks for this attribution
+        label={text.preview.searchGifs}
+        placeholder={provider && text.preview.searchProvider(provider)} // KLIPY asks for this attribution
         maxLength={maxGIFQuery}
         autocomplete="off"
         value={typed}

@@ -1,6 +1,5 @@
 import { plainText } from "../state/draft";
 import { text } from "../text";
-import { number } from "../text/format";
 import { maxMessageText, maxSpans } from "../wire/limits";
 import type { SpanInput } from "../wire/types";
 
@@ -8,6 +7,6 @@ import type { SpanInput } from "../wire/types";
 export function explainOversize(spans: SpanInput[]): string | undefined {
   // Like the server, this counts code points, but no variation selectors.
   const characters = [...plainText(spans).replace(/\uFE0E|\uFE0F/g, "")].length;
-  if (characters > maxMessageText) return text.message.tooLong(number(characters), number(maxMessageText));
+  if (characters > maxMessageText) return text.message.tooLong(characters, maxMessageText);
   return spans.length > maxSpans ? text.message.tooManyMentions : undefined;
 }

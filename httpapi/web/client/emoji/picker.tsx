@@ -33,16 +33,16 @@ import * as css from "./picker.module.css";
 import { addRecent, habits, storeTone } from "./recent";
 
 /** The icons of the Unicode groups by their numbers. Group 2 has only parts of emoji. */
-const groupIcons: Record<number, IconNode> = {
-  0: Smile,
-  1: Hand,
-  3: Bird,
-  4: Apple,
-  5: Plane,
-  6: Trophy,
-  7: Lightbulb,
-  8: Heart,
-  9: Flag,
+const unicodeGroups: Record<number, [icon: IconNode, title: string]> = {
+  0: [Smile, text.emoji.groups.smileys],
+  1: [Hand, text.emoji.groups.people],
+  3: [Bird, text.emoji.groups.nature],
+  4: [Apple, text.emoji.groups.food],
+  5: [Plane, text.emoji.groups.travel],
+  6: [Trophy, text.emoji.groups.activities],
+  7: [Lightbulb, text.emoji.groups.objects],
+  8: [Heart, text.emoji.groups.symbols],
+  9: [Flag, text.emoji.groups.flags],
 };
 const columns = 8;
 
@@ -236,14 +236,14 @@ function sectionsFor(query: string, communityId?: string): Section[] {
   const recent = habits()
     .recent.filter((char) => !isCustomReaction(char) || named.has(char))
     .map((char) => ({ char, name: named.get(char) ?? "", tones: [] }));
-  const groups = all.length === 0 ? [] : Object.entries(groupIcons);
+  const groups = all.length === 0 ? [] : Object.entries(unicodeGroups);
   return [
     { key: "recent", title: text.emoji.recentEmoji, list: recent },
     { key: "custom", icon: Star, title: communityOf(communityId ?? "")?.name ?? "", list: custom },
-    ...groups.map(([key, icon]) => ({
+    ...groups.map(([key, [icon, title]]) => ({
       key,
       icon,
-      title: text.emoji.emojiGroups[Number(key)] ?? "",
+      title,
       list: all.filter(({ group }) => group === Number(key)),
     })),
   ].filter(({ list }) => list.length > 0);

@@ -4,6 +4,7 @@ import type { Repeat } from "../wire/types";
 import { asUtc } from "./time";
 
 const workdays = [0, 1, 2, 3, 4];
+const weeks = ["first", "second", "third", "fourth", "fifth"] as const;
 const weekMs = 7 * 86_400_000;
 
 /** The protocol counts weekdays from Monday. */
@@ -16,14 +17,22 @@ export function describeRepeat(repeat: Repeat | undefined, start: string): strin
   const date = asUtc(start);
   const days = weekdays?.toSorted() ?? [weekdayOf(date)];
   const names = list(days.map(weekdayName));
-  if (frequency === "yearly")
-    return text.event.yearly(interval, dateTime(date, { month: "long", day: "numeric", timeZone: "UTC" }));
-  if (frequency === "monthly")
-    return week
-      ? text.event.monthlyByWeek(interval, week, names)
-      : text.event.monthlyByDate(interval, date.getUTCDate());
+  if (frequency === "yearly") {
+    const day = dateTime(date, { month: "long", day: "numeric", timeZone: "UTC" });
+    return interval === 1 ? text.event.every.yearly(day) : text.event.everyFew.yearly(interval, day);
+  }
+  if (frequency === "monthly" && week) {
+    const day = text.event.nthWeekday[weeks[week - 1] ?? "last"](names);
+    return interval === 1 ? text.event.every.monthlyByWeek(day) : text.event.everyFew.monthlyByWeek(interval, day);
+  }
+  if (frequency === "monthly") {
+    const day = date.getUTCDate();
+    return interval === 1 ? text.event.every.monthlyByDate(day) : text.event.everyFew.monthlyByDate(interval, day);
+  }
   if (interval === 1 && days.join() === workdays.join()) return text.event.workdays;
-  return weekdays || frequency === "weekly" ? text.event.weekly(interval, names) : text.event.daily(interval);
+  if (weekdays || frequency === "weekly")
+    return interval === 1 ? text.event.every.weekly(names) : text.event.everyFew.weekly(interval, names);
+  return interval === 1 ? text.event.every.daily : text.event.everyFew.daily(interval);
 }
 
 /** The rules that the form offers for a start. A key keeps its meaning when the start changes. */

@@ -66,7 +66,8 @@ async function add({ communityId, file, mayBeNumbered }: EmojiUpload): Promise<R
   if (existing.length >= maxEmoji) return { state: "failed", problem: text.emoji.full };
   const picture = await emojiPicture(file);
   if (typeof picture === "string") return { state: "refused", problem: text.emoji.problems[picture] };
-  if (wanted && isTaken(wanted) && !mayBeNumbered) return { state: "duplicate", problem: text.emoji.duplicate(wanted) };
+  if (wanted && isTaken(wanted) && !mayBeNumbered)
+    return { state: "duplicate", problem: text.emoji.duplicate(`:${wanted}:`) };
 
   const name = freeName(wanted ?? "emoji", isTaken);
   const create = (fileId: string) =>

@@ -15,7 +15,6 @@ import { customEmojiIn, typedAs } from "../state/emoji";
 import { nameHere } from "../state/nickname";
 import { isDeleted, userOf } from "../state/user";
 import { text } from "../text";
-import { number } from "../text/format";
 import { command } from "../wire/connection";
 import { maxEmoji } from "../wire/limits";
 import type { CustomEmoji } from "../wire/types";
@@ -49,7 +48,7 @@ export function EmojiSettings({ communityId }: { communityId: string }) {
       <section class={css.section}>
         <LoadError of={list} />
         {count === 0 && <p class={css.none}>{text.emoji.none}</p>}
-        {!!count && <h2>{text.emoji.count(number(count), number(maxEmoji))}</h2>}
+        {!!count && <h2>{text.emoji.count(count, maxEmoji)}</h2>}
         {!!count && (count > 10 || query) && (
           <TextField
             name="query"
@@ -77,10 +76,11 @@ function UploadResults({ communityId }: { communityId: string }) {
   const uploads = emojiUploads.value.filter((upload) => upload.communityId === communityId);
   const waiting = uploads.filter(({ state }) => state === "waiting").length;
   const notAdded = uploads.filter(({ problem }) => problem);
+  const skipped = notAdded.length > 0 ? ` ${text.emoji.skipped(notAdded.length)}` : "";
   const summary =
     waiting > 0
       ? text.emoji.uploading(uploads.length - waiting + 1, uploads.length)
-      : text.emoji.uploaded(uploads.length - notAdded.length, notAdded.length);
+      : text.emoji.added(uploads.length - notAdded.length) + skipped;
   return (
     <>
       <p role="status" class={own.summary}>

@@ -7,6 +7,7 @@ import { channelsIn } from "../state/channel";
 import { distinctName, distinctNameOf } from "../state/channel-name";
 import { nameHere } from "../state/nickname";
 import { text } from "../text";
+import { rich } from "../text/rich";
 import type { Files } from "./conditions";
 import { PersonChooser } from "./person-chooser";
 import { type Age, ages, type Filters, filters } from "./query";
@@ -28,7 +29,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
       {communityId && (
         <FilterButton
           icon={Hash}
-          name={text.find.inChannel}
+          filter="inChannel"
           value={distinctNameOf(channel?.id)}
           onClear={() => setFilter({ channel: undefined })}
         >
@@ -41,14 +42,14 @@ export function FilterChips({ communityId }: { communityId?: string }) {
       )}
       <FilterButton
         icon={UserRound}
-        name={text.find.from}
+        filter="from"
         value={author && nameHere(author)}
         onClear={() => setFilter({ author: undefined })}
         onOpen={() => setIsChoosingPerson(true)}
       />
       <FilterButton
         icon={Paperclip}
-        name={text.find.has}
+        filter="has"
         value={files && text.find.files[files]}
         onClear={() => setFilter({ files: undefined })}
       >
@@ -60,7 +61,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
       </FilterButton>
       <FilterButton
         icon={CalendarDays}
-        name={text.find.time}
+        filter="time"
         value={age && text.find.ages[age]}
         onClear={() => setFilter({ age: undefined })}
       >
@@ -83,7 +84,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
 
 interface Props {
   icon: IconNode;
-  name: string;
+  filter: keyof typeof text.find.chosen;
   /** The chosen value, if the filter is set. */
   value: string | undefined;
   onClear: () => void;
@@ -94,12 +95,12 @@ interface Props {
 }
 
 /** A filter. A click sets it or, if it is set, removes it. */
-function FilterButton({ icon, name, value, onClear, onOpen, children }: Props) {
+function FilterButton({ icon, filter, value, onClear, onOpen, children }: Props) {
   const [anchor, setAnchor] = useState<Element>();
   if (value)
     return (
       <button type="button" class={css.set} title={text.find.removeFilter} onClick={onClear}>
-        {name} <b>{value}</b>
+        {rich((slot) => text.find.chosen[filter](slot(<b>{value}</b>)))}
         <Icon of={X} />
       </button>
     );
@@ -112,10 +113,10 @@ function FilterButton({ icon, name, value, onClear, onOpen, children }: Props) {
         onClick={(event) => (onOpen ? onOpen() : setAnchor(event.currentTarget))}
       >
         <Icon of={icon} />
-        {name}
+        {text.find[filter]}
       </button>
       {anchor && (
-        <Menu anchor={anchor} label={name} titled onClose={() => setAnchor(undefined)}>
+        <Menu anchor={anchor} label={text.find[filter]} titled onClose={() => setAnchor(undefined)}>
           {children}
         </Menu>
       )}

@@ -17,6 +17,7 @@ import { explain } from "../text/failure";
 import { moment } from "../text/format";
 import { maxSearchQuery } from "../wire/limits";
 import { pendingWork } from "../wire/pending-work";
+import type { RefusedFilter } from "./conditions";
 import { FilterChips } from "./filter-chips";
 import { useFilterSuggestions } from "./filter-suggestions";
 import {
@@ -181,16 +182,14 @@ function SearchStatus() {
   if (refused)
     return (
       <p class={css.hint} role="status">
-        {refused.reason === "unknown"
-          ? text.find.unknown[refused.filter === "mentions" ? "from" : refused.filter](refused.value)
-          : text.find[refused.reason](`${refused.filter}:${refused.value}`)}
+        {explainRefusal(refused)}
       </p>
     );
   if (!found) return busy.value ? null : <p class={css.hint}>{text.find.searchHint}</p>;
   if (found.length > 0)
     return (
       <p class={css.sum} role="status">
-        {text.find.found(found.length, complete.value)}
+        {complete.value ? text.find.found(found.length) : text.find.foundAtLeast(found.length)}
       </p>
     );
   if (searchedBackTo.value) return <p class={css.sum}>{text.find.noneYet}</p>;
@@ -205,4 +204,11 @@ function SearchStatus() {
       )}
     </div>
   );
+}
+
+function explainRefusal({ reason, filter, value }: RefusedFilter) {
+  if (reason !== "unknown") return text.find[reason](`${filter}:${value}`);
+  if (filter === "from" || filter === "mentions") return text.find.unknown.from(value);
+  if (filter === "in") return text.find.unknown.in(value);
+  return filter === "has" || filter === "pinned" ? text.find.unknown[filter] : text.find.unknown.date(`${filter}:`);
 }

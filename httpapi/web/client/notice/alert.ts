@@ -13,13 +13,14 @@ import { newUuid } from "../wire/uuid";
 import { pathOfNotification } from "./place";
 import { isQuiet, preference, timeOfDay } from "./preference";
 import { playSound } from "./sound";
+import { notificationTitle } from "./title";
 
 /** Plays a sound and shows a notification on the desktop, if the user wants that. */
 export async function alertUser(notice: NewNotification) {
   const { id } = conversationOf(notice);
   if (!(await soundAlert(notice.notificationId, id, channelOf(id)?.categoryId ?? null, notice.communityId))) return;
   const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
-  const title = `${author} ${text.notice.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
+  const title = `${notificationTitle(notice.type, author)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
   const body = excerpt(notice.message?.spans ?? [], notice.communityId);
   // A push notification for the same conversation has the same tag, and replaces this one.
   await showOnDesktop(title, body, id || notice.notificationId, pathOfNotification(notice), id);

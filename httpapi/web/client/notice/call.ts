@@ -53,7 +53,7 @@ async function showCall({ dmGroupId, starter, since }: Ring) {
   const tag = `call-${dmGroupId}`;
   const worker = await registration();
   if (!worker || (await worker.getNotifications({ tag })).length > 0) return;
-  await worker.showNotification(`${nameOf(starter)} ${text.call.callsYou}`, {
+  await worker.showNotification(text.call.callFrom(nameOf(starter)), {
     body: text.call.openToAnswer,
     tag,
     icon: "/icon-192.png",

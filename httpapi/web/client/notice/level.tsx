@@ -22,7 +22,7 @@ export function NotificationLevel({ channel }: { channel: Channel }) {
   return (
     <IconButton
       icon={isMuted(channel) ? BellOff : icons[level ?? preferencesIn(channel.communityId)?.level ?? "mentions"]}
-      label={level ? `${text.notice.level}: ${text.notice.levelOf(level)}` : text.notice.level}
+      label={level ? text.notice.currentLevel(text.notice.levels[level]) : text.notice.level}
       aria-haspopup="menu"
       onClick={(event) => openLevelMenu(event.currentTarget, channel)}
     />
@@ -39,7 +39,7 @@ function LevelMenu({ channel: { id, communityId }, ...menu }: MenuProps & { chan
     <Menu label={text.notice.level} titled {...menu}>
       {[null, ...allLevels].map((option) => (
         <MenuItem key={option} checked={option === level} onClick={() => setLevel(id, option).catch(toastFailure)}>
-          {option ? text.notice.levelOf(option) : text.notice.levelDefault(levelIn(communityId))}
+          {option ? text.notice.levels[option] : text.notice.defaultLevels[levelIn(communityId)]}
         </MenuItem>
       ))}
       <MuteItem target={{ kind: "channel", id, communityId }} anchor={menu.anchor} />

@@ -14,6 +14,7 @@ import { markThreadRead } from "../state/unread";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { clock, moment } from "../text/format";
+import { rich } from "../text/rich";
 import { patiently } from "../wire/patiently";
 import type { ShownNotification, Span } from "../wire/types";
 import { followedIn } from "./followed";
@@ -21,6 +22,7 @@ import * as css from "./inbox.module.css";
 import type { InboxRow } from "./inbox-row";
 import { dismiss, markNoticeRead } from "./list";
 import { pathOfNotification } from "./place";
+import { notificationTitle } from "./title";
 
 const icons: Record<ShownNotification["type"], IconNode> = {
   USER_MENTION: AtSign,
@@ -61,9 +63,9 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
       <a href={pathOfNotification(notice)} onClick={open}>
         <span class={css.what}>
           <span>
-            <b>{nameIn(notice.communityId, author)}</b> {text.notice.did(notice.type)}
+            {rich((slot) => notificationTitle(notice.type, slot(<b>{nameIn(notice.communityId, author)}</b>)))}
           </span>
-          {all.length > 1 && <small>{text.notice.inThread(all.length)}</small>}
+          {all.length > 1 && <small>{text.chat.replyCount(all.length)}</small>}
         </span>
         {where && <small class={css.where}>{where}</small>}
         {notice.message && (

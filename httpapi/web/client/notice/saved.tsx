@@ -67,7 +67,7 @@ const SavedRow = ({ messageId, message, remindAt }: SavedMessage) => (
       {remindAt && (
         <small class={css.due}>
           <Icon of={AlarmClock} />
-          {text.saved.kinds.message}: {moment(remindAt)}
+          {text.saved.reminderAt(moment(remindAt))}
         </small>
       )}
     </SavedCells>

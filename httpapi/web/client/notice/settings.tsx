@@ -39,7 +39,7 @@ export function NotificationSettings() {
             value={settings.defaultChannelLevel as "all" | "mentions" | "none"}
             options={allLevels.map((value) => ({
               value,
-              name: text.notice.levelOf(value),
+              name: text.notice.levels[value],
             }))}
             onChange={(defaultChannelLevel) => change({ defaultChannelLevel })}
           />
@@ -108,7 +108,7 @@ function PushSwitch() {
     <>
       <SwitchRow
         label={text.notice.device}
-        hint={text.notice.deviceHint[state]}
+        hint={state === "unknown" ? undefined : text.notice.deviceHint[state]}
         checked={on}
         disabled={state !== "on" && state !== "off"}
         onChange={(isOn) => (isOn ? enablePush() : disablePush()).catch(toastFailure)}
@@ -153,7 +153,7 @@ function SoundChoice({ type }: { type: "default" | "mention" | "dm" }) {
         value={type}
         options={(["default", "mention", "dm"] as const).map((value) => ({
           value,
-          name: text.notice.sounds[value] ?? value,
+          name: text.notice.sounds[value],
         }))}
         onChange={(soundType) => {
           playSound(soundType);

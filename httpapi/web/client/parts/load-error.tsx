@@ -4,7 +4,6 @@ import { isDisconnected, loader } from "../state/loader";
 import { isRefusal, Loadable } from "../state/resource";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { list } from "../text/format";
 import { Button } from "./button";
 import * as css from "./load-error.module.css";
 
@@ -40,7 +39,7 @@ export function LoadErrorBar() {
 }
 
 const couldNotLoad = (failed: Failing[]) =>
-  text.loading.failed(list([...new Set(failed.map(({ subject }) => text.loading.subjects[subject]))]));
+  [...new Set(failed.map(({ subject }) => text.loading.failed[subject]))].join(" ");
 
 const WaitingNote = () => (
   <div class={css.note} role="status">

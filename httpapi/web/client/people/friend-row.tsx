@@ -23,7 +23,7 @@ export function FriendRow({ user }: Props) {
     <PersonRow user={user} note={user.status || lastSeen}>
       <IconButton
         icon={MessageCircle}
-        label={`${text.people.write}: ${nameOf(user)}`}
+        label={text.people.writeTo(nameOf(user))}
         onClick={() => writeTo([user.id]).catch(toastFailure)}
       />
       <ProfileMenu user={user} />

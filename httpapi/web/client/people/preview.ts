@@ -10,7 +10,7 @@ import type { DirectGroup } from "../wire/types";
 export function Preview({ group: { lastMessage, isGroup } }: { group: DirectGroup }): string {
   if (!lastMessage) return text.people.noMessages;
   const { authorId, spans } = lastMessage;
-  if (authorId && isBlocked(authorId)) return text.people.blocked;
+  if (authorId && isBlocked(authorId)) return text.reply.originalBlocked;
   const message = lastMessage.call
     ? describeCall(lastMessage.call, lastMessage)
     : excerpt(spans, null) || text.people.file;

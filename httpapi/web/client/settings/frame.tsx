@@ -72,7 +72,7 @@ export function Frame({ here, wide, children, ...group }: Props) {
         <header>
           <IconButton icon={ArrowLeft} label={text.common.back} onClick={leave} />
           <b>{text.account.settings}</b>
-          <kbd>Esc</kbd>
+          <kbd>{text.find.key.Escape}</kbd>
           <button
             type="button"
             class={css.toggle}

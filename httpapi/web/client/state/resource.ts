@@ -7,7 +7,7 @@ import type { Failure } from "../wire/failure";
 // the page shows it, and retries after temporary failures. A Resource has one Loadable for each key.
 
 /** The X in "Couldn't load X". */
-export type Subject = keyof Texts["loading"]["subjects"];
+export type Subject = keyof Texts["loading"]["failed"];
 
 export interface Source<T> {
   subject: Subject;

@@ -33,8 +33,10 @@ const keyNames: Record<string, string> = { ArrowUp: "↑", ArrowDown: "↓", Tab
 const macKeyNames: Record<string, string> = { Ctrl: "⌘", Alt: "⌥", Shift: "⇧", Enter: "↩" };
 
 /** The names of the keys in a combination, as they are printed on the user's keyboard. */
-export const keyNamesOf = (keys: string): string[] =>
-  keys.split("+").map((key) => (isMac && macKeyNames[key]) || keyNames[key] || text.find.key[key] || key);
+export function keyNamesOf(keys: string): string[] {
+  const translated: Partial<Record<string, string>> = text.find.key;
+  return keys.split("+").map((key) => (isMac && macKeyNames[key]) || keyNames[key] || translated[key] || key);
+}
 
 addEventListener("keydown", (event) => {
   if (event.defaultPrevented || (event.target as Element).closest?.("select")) return;

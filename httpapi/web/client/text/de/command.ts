@@ -6,6 +6,7 @@ export const command: Texts["command"] = {
   moreCommands: "Tippe weiter, um mehr Befehle zu sehen.",
   options: "Optionen",
   optional: "optional",
+  optionalField: (label) => `${label} (optional)`,
   suggestions: "Vorschläge",
   noSuggestions: "Keine Vorschläge",
   noSuggestionsFrom: (bot) => `${bot} hat keine Vorschläge geschickt.`,
@@ -14,9 +15,9 @@ export const command: Texts["command"] = {
   uploadFile: "Datei hochladen …",
   waitingForUpload: "Der Befehl wird gesendet, sobald die Datei hochgeladen ist.",
   sendAsText: "Als Nachricht senden",
-  between: (least, most) => `${least} bis ${most}`,
-  atLeast: (least) => `mindestens ${least}`,
-  atMost: (most) => `höchstens ${most}`,
+  between: (min, max) => `${min} bis ${max}`,
+  atLeast: (min) => `mindestens ${min}`,
+  atMost: (max) => `höchstens ${max}`,
 
   chooseCommand: "Wähle einen Befehl aus der Liste.",
   unavailable:
@@ -29,7 +30,7 @@ export const command: Texts["command"] = {
   noFile: "Hänge eine Datei mit diesem Namen an oder wähle eine aus der Liste.",
   brokenFile: "Diese Datei konnte nicht hochgeladen werden.",
 
-  used: "verwendete",
+  used: (name, command) => `${name} verwendete ${command}`,
   sending: "Befehl wird gesendet …",
   thinking: (bot) => `${bot} denkt nach …`,
   noAnswer: (bot) => `${bot} hat nicht geantwortet.`,
@@ -43,8 +44,9 @@ export const command: Texts["command"] = {
   search: "Suchen",
   noResults: "Keine Treffer",
   done: "Fertig",
-  selectCount: (least, most) =>
-    least === most ? `Wähle ${most}` : least <= 1 ? `Wähle bis zu ${most}` : `Wähle ${least} bis ${most}`,
+  selectExactly: (count) => `Wähle ${count}`,
+  selectUpTo: (count) => `Wähle bis zu ${count}`,
+  selectBetween: (min, count) => `Wähle ${min} bis ${count}`,
 
   submit: "Absenden",
   goesTo: (bot) => `Dieses Formular geht an ${bot}. Gib keine Passwörter oder andere vertrauliche Daten ein.`,

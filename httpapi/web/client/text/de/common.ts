@@ -26,7 +26,7 @@ export const common: Texts["common"] = {
   done: "Fertig",
   off: "Aus",
   move: (name) => `${name} verschieben`,
-  position: (at, of) => `Platz ${at} von ${of}`,
+  position: (position, total) => `Platz ${position} von ${total}`,
   deleteNamed: (name) => `${name} löschen`,
   help: "Hilfe (Englisch)",
   learnMore: "Mehr dazu (Englisch)",

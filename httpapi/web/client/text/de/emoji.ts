@@ -1,4 +1,5 @@
 import type { Texts } from "..";
+import { number } from "../format";
 
 export const emoji: Texts["emoji"] = {
   lead: "Alle Mitglieder können diese Emojis in den Nachrichten und Reaktionen dieser Community verwenden.",
@@ -6,20 +7,20 @@ export const emoji: Texts["emoji"] = {
   orDrop: "oder Bilder hierher ziehen",
   hint: "Jedes Emoji heißt wie seine Datei. Unbewegte Bilder werden automatisch verkleinert. Animierte GIF-, PNG- und WebP-Dateien dürfen bis zu 256 KB groß sein.",
 
-  uploading: (current, all) => `${current} von ${all} wird hochgeladen…`,
-  uploaded: (added, skipped) =>
-    `${added} ${added === 1 ? "Emoji" : "Emojis"} hinzugefügt${skipped ? `, ${skipped} ${skipped === 1 ? "Datei" : "Dateien"} übersprungen` : ""}.`,
+  uploading: (position, total) => `${position} von ${total} wird hochgeladen…`,
+  added: (count) => (count === 1 ? "1 Emoji hinzugefügt." : `${count} Emojis hinzugefügt.`),
+  skipped: (count) => (count === 1 ? "1 Datei übersprungen." : `${count} Dateien übersprungen.`),
   problems: {
     noPicture: "Diese Datei lässt sich nicht als Bild lesen. Nimm PNG, JPEG, GIF oder WebP.",
     tooLarge: "Diese Datei ist größer als 50 MB.",
     animationTooLarge: "Diese Animation ist zu groß. Verkleinere sie auf 256 KB und 1.024 Pixel pro Seite.",
   },
-  duplicate: (name) => `Es gibt schon ein Emoji namens :${name}:.`,
+  duplicate: (emoji) => `Es gibt schon ein Emoji namens ${emoji}.`,
   full: "Diese Community kann keine weiteren Emojis haben. Lösche zuerst einige.",
   keepBoth: "Beide behalten",
   retry: "Erneut versuchen",
 
-  count: (count, limit) => `${count} von ${limit} Emojis`,
+  count: (used, count) => `${number(used)} von ${number(count)} Emojis`,
   none: "Noch keine eigenen Emojis. Lade ein paar Bilder hoch.",
   search: "Emojis suchen",
   noneFound: "Keine Emojis gefunden.",
@@ -39,5 +40,15 @@ export const emoji: Texts["emoji"] = {
   noEmoji: "Zu diesem Wort gibt es kein Emoji.",
   recentEmoji: "Zuletzt benutzt",
   skinTone: "Hautfarbe",
-  emojiGroups: ["Gesichter", "Menschen", "", "Natur", "Essen", "Reisen", "Aktivitäten", "Dinge", "Symbole", "Flaggen"],
+  groups: {
+    smileys: "Gesichter",
+    people: "Menschen",
+    nature: "Natur",
+    food: "Essen",
+    travel: "Reisen",
+    activities: "Aktivitäten",
+    objects: "Dinge",
+    symbols: "Symbole",
+    flags: "Flaggen",
+  },
 };

@@ -1,10 +1,6 @@
 import type { Texts } from "..";
 import { number } from "../format";
 
-const weeks = ["ersten", "zweiten", "dritten", "vierten", "fünften"];
-const daily = (interval: number) => (interval === 1 ? "Jeden Tag" : `Alle ${interval} Tage`);
-const monthly = (interval: number) => (interval === 1 ? "Jeden Monat" : `Alle ${interval} Monate`);
-
 export const event: Texts["event"] = {
   events: "Events",
   all: "Alle Events",
@@ -14,7 +10,7 @@ export const event: Texts["event"] = {
   unavailableNote: "Dieses Event wurde gelöscht, oder du hast keinen Zugriff darauf.",
   statuses: { active: "Läuft gerade", completed: "Beendet", canceled: "Abgesagt" },
   join: "Beitreten",
-  joinNamed: (name) => `${name} beitreten`,
+  joinNamed: (event) => `${event} beitreten`,
   openCall: "Öffnen",
   interested: "Interessiert",
   interestedCount: (count) => `${number(count)} interessiert`,
@@ -61,11 +57,28 @@ export const event: Texts["event"] = {
 
   never: "Keine Wiederholung",
   workdays: "Montag bis Freitag",
-  daily,
-  weekly: (interval, days) => (interval === 1 ? `Jeden ${days}` : `Alle ${interval} Wochen am ${days}`),
-  monthlyByDate: (interval, day) => `${monthly(interval)} am ${day}.`,
-  monthlyByWeek: (interval, week, day) => `${monthly(interval)} am ${weeks[week - 1] ?? "letzten"} ${day}`,
-  yearly: (interval, date) => (interval === 1 ? `Jedes Jahr am ${date}` : `Alle ${interval} Jahre am ${date}`),
+  every: {
+    daily: "Jeden Tag",
+    weekly: (weekdays) => `Jeden ${weekdays}`,
+    monthlyByDate: (day) => `Jeden Monat am ${day}.`,
+    monthlyByWeek: (nthWeekday) => `Jeden Monat am ${nthWeekday}`,
+    yearly: (date) => `Jedes Jahr am ${date}`,
+  },
+  everyFew: {
+    daily: (count) => `Alle ${count} Tage`,
+    weekly: (count, weekdays) => `Alle ${count} Wochen am ${weekdays}`,
+    monthlyByDate: (count, day) => `Alle ${count} Monate am ${day}.`,
+    monthlyByWeek: (count, nthWeekday) => `Alle ${count} Monate am ${nthWeekday}`,
+    yearly: (count, date) => `Alle ${count} Jahre am ${date}`,
+  },
+  nthWeekday: {
+    first: (weekday) => `ersten ${weekday}`,
+    second: (weekday) => `zweiten ${weekday}`,
+    third: (weekday) => `dritten ${weekday}`,
+    fourth: (weekday) => `vierten ${weekday}`,
+    fifth: (weekday) => `fünften ${weekday}`,
+    last: (weekday) => `letzten ${weekday}`,
+  },
   zoneNamed: (zone) => `Zeitzone: ${zone}`,
 
   dates: "Nächste Termine",

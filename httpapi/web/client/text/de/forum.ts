@@ -23,8 +23,9 @@ export const forum: Texts["forum"] = {
   locked: "Gesperrt",
   untitled: "Beitrag ohne Titel",
   postGone: "Dieser Beitrag wurde gelöscht, oder du darfst ihn nicht sehen.",
-  newReplies: (count, orMore) => `${count}${orMore ? "+" : ""} neu`,
-  repliedBy: (name, when) => `Antwort von ${name} ${when}`,
+  newReplies: (count) => `${count} neu`,
+  newRepliesAtLeast: (count) => `${count}+ neu`,
+  repliedBy: (name, timeAgo) => `Antwort von ${name} ${timeAgo}`,
 
   newPost: "Neuer Beitrag",
   guidelines: "Richtlinien",
@@ -32,8 +33,8 @@ export const forum: Texts["forum"] = {
   body: "Erste Nachricht",
   bodyPlaceholder: "Schreib, was andere wissen müssen, um zu helfen oder mitzureden",
   tags: "Tags",
-  chooseTags: (max) => `Wähle bis zu ${max}.`,
-  chooseRequiredTags: (max) => `Wähle mindestens einen und höchstens ${max}.`,
+  chooseTags: (count) => `Wähle bis zu ${count}.`,
+  chooseRequiredTags: (count) => `Wähle mindestens einen und höchstens ${count}.`,
   needsBody: "Schreib eine Nachricht oder häng eine Datei an.",
   stillUploading: "Warte, bis alle Dateien hochgeladen sind.",
   publish: "Veröffentlichen",
@@ -63,10 +64,10 @@ export const forum: Texts["forum"] = {
   deleteThread: "Thread löschen",
   deleteThreadNote:
     "Sein Name und alle Antworten werden gelöscht, die erste Nachricht nicht. Das steht danach im Audit-Log.",
-  deleteNote: (name) => `„${name}“ wird mit allen Antworten gelöscht. Das steht danach im Audit-Log.`,
+  deleteNote: (title) => `„${title}“ wird mit allen Antworten gelöscht. Das steht danach im Audit-Log.`,
 
   guidelinesHint: "Sie stehen über den Beiträgen und beim Schreiben eines neuen.",
-  tagsHint: (max) => `Mitglieder wählen Tags für ihre Beiträge und filtern danach. Ein Forum kann ${max} haben.`,
+  tagsHint: (count) => `Mitglieder wählen Tags für ihre Beiträge und filtern danach. Ein Forum kann ${count} haben.`,
   tagName: (position) => `Name von Tag ${position}`,
   moderatorsOnly: "Nur Moderation",
   addTag: "Tag hinzufügen",
@@ -79,6 +80,5 @@ export const forum: Texts["forum"] = {
   olderThreads: "Ältere Threads zeigen",
   threadGone: "Dieser Thread wurde gelöscht, oder du darfst ihn nicht sehen.",
   unsentReply: "Deine nicht gesendete Antwort",
-  inThread: "diesen Thread",
   filters: "Filter und Optionen",
 };

@@ -1,9 +1,5 @@
 import type { Texts } from "..";
-
-const left = (seconds: number) => {
-  if (seconds < 90) return seconds === 1 ? "1 Sekunde" : `${seconds} Sekunden`;
-  return `${Math.round(seconds / 60)} Minuten`;
-};
+import { number } from "../format";
 
 export const message: Texts["message"] = {
   suggestions: "Vorschläge",
@@ -20,15 +16,15 @@ export const message: Texts["message"] = {
   spoiler: "Verborgen bis zum Klick",
   emoji: "Emoji",
   files: "Dateien zum Senden",
-  editFile: (name) => `${name} bearbeiten`,
+  editFile: (file) => `${file} bearbeiten`,
   altText: "Alternativtext",
   altTextHint: "Beschreibe den Inhalt für alle, die ihn nicht sehen können.",
   markSpoiler: "Als Spoiler markieren",
   spoilerFile: "Spoiler",
   revealFile: "Spoiler anzeigen",
-  removeFile: (name) => `${name} entfernen`,
-  tooMany: (most) => `Eine Nachricht kann ${most} Dateien haben. Schick die übrigen mit der nächsten.`,
-  tooLong: (count, most) => `Diese Nachricht hat ${count} Zeichen. Kürze sie auf höchstens ${most}.`,
+  removeFile: (file) => `${file} entfernen`,
+  tooMany: (count) => `Eine Nachricht kann ${count} Dateien haben. Schick die übrigen mit der nächsten.`,
+  tooLong: (count, max) => `Diese Nachricht hat ${number(count)} Zeichen. Kürze sie auf höchstens ${number(max)}.`,
   tooManyMentions: "Diese Nachricht hat zu viele Erwähnungen. Teile sie in mehrere Nachrichten auf.",
   silent: "lautlos gesendet",
   unknownEmoji: (name) => `Das Emoji ${name} wurde nicht gefunden. Wähle eines aus den Vorschlägen.`,
@@ -39,18 +35,21 @@ export const message: Texts["message"] = {
   waitsForConnection: "Unterbrochen, geht von selbst weiter",
   lostFile: "Der Browser hat diese Datei nicht behalten. Wähl sie noch einmal aus.",
   ready: (size) => `${size}, bereit`,
-  sending: (sent, size, seconds) => `${sent} von ${size}${seconds === undefined ? "" : `, noch ${left(seconds)}`}`,
+  sending: (sent, size) => `${sent} von ${size}`,
+  secondsLeft: (count) => (count === 1 ? "noch 1 Sekunde" : `noch ${count} Sekunden`),
+  minutesLeft: (count) => (count === 1 ? "noch 1 Minute" : `noch ${count} Minuten`),
   tooLarge: (size, limit) => `${size}. Solche Dateien dürfen hier bis zu ${limit} haben.`,
   quotaFull: (size, left) => `${size}. Du hast noch ${left} Speicher frei.`,
   brokenUpload: "Das Hochladen ist mehrmals abgebrochen.",
   pastedPicture: "Eingefügtes Bild",
-  dropTitle: (where) => `In ${where} ablegen`,
+  dropTitle: (conversation) => `In ${conversation} ablegen`,
+  dropInThread: "In diesem Thread ablegen",
   dropText: (n) => `${n === 1 ? "1 Datei" : `${n} Dateien`}. Du kannst vorher noch etwas schreiben.`,
-  dropSend: ["Mit", "gleich senden"],
+  dropSend: (key) => `Mit ${key} gleich senden`,
 
   sendingFiles: (n) => (n === 1 ? "1 Datei wird gesendet" : `${n} Dateien werden gesendet`),
   sendingPictures: (n) => (n === 1 ? "1 Bild wird gesendet" : `${n} Bilder werden gesendet`),
-  slowMode: (seconds) => `Langsamer Modus: Das wird in ${seconds} s gesendet.`,
+  slowMode: (count) => `Langsamer Modus: Das wird in ${count} s gesendet.`,
   stop: "Stopp",
   edit: "Bearbeiten",
   discard: "Verwerfen",
@@ -58,14 +57,14 @@ export const message: Texts["message"] = {
 
   bot: "Bot",
 
-  download: (name) => `${name} herunterladen`,
-  play: (name) => `${name} abspielen`,
+  download: (file) => `${file} herunterladen`,
+  play: (file) => `${file} abspielen`,
   pause: "Pause",
   position: "Stelle",
   speed: (speed) => `Tempo ${speed}×`,
   soundOnly: "Dein Browser kann nur den Ton dieser Datei abspielen.",
   cantPlay: "Dein Browser kann das nicht abspielen.",
-  pictureOf: (n, all) => `${n} von ${all}`,
+  pictureOf: (position, total) => `${position} von ${total}`,
   zoomIn: "Vergrößern",
   zoomOut: "Verkleinern",
   before: "Bild davor",

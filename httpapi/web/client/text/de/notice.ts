@@ -1,27 +1,32 @@
 import type { Texts } from "..";
 
-const levels: Record<string, string> = { all: "Jede Nachricht", mentions: "Nur Erwähnungen", none: "Nichts" };
-
-const did: Record<string, string> = {
-  USER_MENTION: "hat dich erwähnt",
-  SPECIAL_MENTION: "hat alle erwähnt",
-  DIRECT_MESSAGE: "hat dir geschrieben",
-  CHANNEL_MESSAGE: "hat geschrieben",
-  THREAD_REPLY: "hat in einem Thread geantwortet, dem du folgst",
-};
-
 export const notice: Texts["notice"] = {
   inbox: "Eingang",
   unread: (n) => (n === 1 ? "1 neue Benachrichtigung" : `${n} neue Benachrichtigungen`),
   level: "Benachrichtigungen",
-  levelOf: (level) => levels[level] ?? level,
-  levelDefault: (level) => `Wie überall: ${levels[level] ?? level}`,
+  levels: {
+    all: "Jede Nachricht",
+    mentions: "Nur Erwähnungen",
+    none: "Nichts",
+  },
+  currentLevel: (level) => `Benachrichtigungen: ${level}`,
+  defaultLevels: {
+    all: "Wie überall: Jede Nachricht",
+    mentions: "Wie überall: Nur Erwähnungen",
+    none: "Wie überall: Nichts",
+  },
 
   allRead: "Alles erledigt",
   settings: "Benachrichtigungen einstellen",
   kind: "Was gezeigt wird",
   kinds: { forYou: "Für dich", threads: "Threads", all: "Alles" },
-  did: (type) => did[type] ?? "hat geschrieben",
+  titles: {
+    USER_MENTION: (name) => `${name} hat dich erwähnt`,
+    SPECIAL_MENTION: (name) => `${name} hat alle erwähnt`,
+    DIRECT_MESSAGE: (name) => `${name} hat dir geschrieben`,
+    CHANNEL_MESSAGE: (name) => `${name} hat geschrieben`,
+    THREAD_REPLY: (name) => `${name} hat in einem Thread geantwortet, dem du folgst`,
+  },
   markRead: "Erledigt",
   dismiss: "Aus der Liste entfernen",
   emptyTitle: "Alles ruhig",
@@ -50,12 +55,12 @@ export const notice: Texts["notice"] = {
       "Dein Browser verbietet es. Erlaube Benachrichtigungen für diese Seite in seinen Einstellungen und komm dann zurück.",
     insecure: "Braucht HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
     impossible: "Dieser Browser kann es nicht. Auf dem iPhone: Leg Rookery zuerst auf den Home-Bildschirm.",
-    unknown: "",
   },
   test: "Test senden",
   markAsRead: "Als gelesen markieren",
   mute: "Stummschalten",
-  muteFor: (duration) => `${duration} lang`,
+  muteForMinutes: (count) => (count === 1 ? "1 Minute lang" : `${count} Minuten lang`),
+  muteForHours: (count) => (count === 1 ? "1 Stunde lang" : `${count} Stunden lang`),
   muteForever: "Bis ich es wieder einschalte",
   unmute: "Stummschaltung aufheben",
   unmuteBefore: (time) => `Stummschaltung aufheben (gilt bis ${time})`,
@@ -66,13 +71,12 @@ export const notice: Texts["notice"] = {
   turnedOn: "Benachrichtigungen eingeschaltet",
   notAllowed: "Benachrichtigungen bleiben aus. Du kannst sie in den Einstellungen einschalten.",
   channelsHint: "Jede Community und jeder Kanal kann im eigenen Menü davon abweichen.",
-  inCommunity: (name) => `Benachrichtigungen in ${name}`,
+  inCommunity: (community) => `Benachrichtigungen in ${community}`,
   communityHint: "Für Kanäle ohne eigene Einstellung.",
   suppressEveryone: "@everyone und @here unterdrücken",
   suppressRoles: "Erwähnungen von Rollen und Gruppen unterdrücken",
   hideMuted: "Stummgeschaltete Kanäle ausblenden",
   newMentions: "Neue Erwähnungen",
-  inThread: (n) => `${n} Antworten`,
   summary: "Zusammenfassung per E-Mail",
   summaryHint: "Verpasste Erwähnungen, Direktnachrichten und Antworten in Threads, höchstens einmal am Tag.",
   summaryNeedsAddress: "Bestätige zuerst unter Sicherheit eine E-Mail-Adresse.",

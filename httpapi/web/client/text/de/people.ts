@@ -3,7 +3,7 @@ import type { Texts } from "..";
 export const people: Texts["people"] = {
   nobodyElse: "Nur du",
   otherUserDeleted: "Dieses Konto wurde gelöscht. Neue Nachrichten liest niemand außer dir.",
-  andMore: (names, n) => `${names} und ${n} mehr`,
+  moreNames: (count) => `${count} mehr`,
   youBlocked: (name) => `Du hast ${name} blockiert.`,
   blockedMessages: (n) =>
     n === 1 ? "1 Nachricht von jemandem, den du blockiert hast" : `${n} Nachrichten von blockierten Leuten`,
@@ -23,18 +23,19 @@ export const people: Texts["people"] = {
   noMessages: "Noch keine Nachrichten",
   unread: (n) => `${n} neu`,
   noConversationsText: "Schreib jemandem: Es bleibt unter euch.",
-  nothingFound: (what) => `Keine Unterhaltung mit „${what}“.`,
+  nothingFound: (query) => `Keine Unterhaltung mit „${query}“.`,
   writeToSomebody: "Leute suchen",
 
   // Finding people
   to: "An",
   findPeople: "Name",
   foundPeople: "Leute",
-  nobodyFound: (what) => `Hier heißt niemand „${what}“.`,
+  nobodyFound: (query) => `Hier heißt niemand „${query}“.`,
   remove: (name) => `${name} entfernen`,
   groupName: "Name der Gruppe",
   groupNameHint: "Freiwillig. Ohne ihn heißt sie nach den Leuten darin.",
   write: "Schreiben",
+  writeTo: (name) => `Schreiben: ${name}`,
   viewProfile: "Profil zeigen",
   beginGroup: "Gruppe beginnen",
   tooMany: (n) => `Eine Gruppe hat höchstens ${n} Leute.`,
@@ -84,12 +85,12 @@ export const people: Texts["people"] = {
   blocked: "Blockiert",
   noFriends: "Noch keine Freunde hier",
   noFriendsText: "Frag jemanden nach dem Namen, oder klick in einer Unterhaltung auf einen Namen.",
-  seen: (when) => `Zuletzt ${when}`,
+  seen: (timeAgo) => `Zuletzt ${timeAgo}`,
 
   // Members
   members: "Mitglieder",
   findMember: "Mitglied finden",
-  noMember: (what) => `Kein Mitglied heißt „${what}“.`,
+  noMember: (query) => `Kein Mitglied heißt „${query}“.`,
 
   editGroup: "Name und Bild",
   leaveGroup: "Gruppe verlassen",
@@ -97,7 +98,7 @@ export const people: Texts["people"] = {
     "Du kannst hier erst wieder mitlesen, wenn dich jemand hinzufügt. Was du geschrieben hast, bleibt stehen.",
   leaveNow: "Verlassen",
   stranger: (name, username) => `Du bist nicht mit ${name} (@${username}) befreundet.`,
-  sharedCommunities: (names) => `Ihr seid beide in ${names}.`,
+  sharedCommunities: (communities) => `Ihr seid beide in ${communities}.`,
   noSharedCommunity: "Ihr habt keine gemeinsame Community.",
   mutualFriends: (names) => `Gemeinsame Freunde: ${names}.`,
   reportStranger: "Melden",

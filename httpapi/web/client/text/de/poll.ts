@@ -17,7 +17,7 @@ export const poll: Texts["poll"] = {
   selectMany: "Wähle eine oder mehrere Antworten",
   votes: (count) => (count === 1 ? "1 Stimme" : `${number(count)} Stimmen`),
   voters: (count) => (count === 1 ? "1 Person" : `${number(count)} Personen`),
-  ends: (when) => `Endet ${when}`,
+  ends: (relativeTime) => `Endet ${relativeTime}`,
   finalResults: "Endergebnis",
   viewVotes: "Stimmen ansehen",
   votesTitle: "Stimmen",
@@ -28,7 +28,9 @@ export const poll: Texts["poll"] = {
   endNote:
     "Niemand kann mehr abstimmen, und das Ergebnis wird bekannt gegeben. Das lässt sich nicht rückgängig machen.",
 
-  winner: "Gewonnen hat",
-  tie: "Gleichstand",
+  winner: (answer, count) =>
+    count === 1 ? `Gewonnen hat: ${answer} (1 Stimme)` : `Gewonnen hat: ${answer} (${count} Stimmen)`,
+  tie: (answers, count) =>
+    count === 1 ? `Gleichstand: ${answers} (1 Stimme)` : `Gleichstand: ${answers} (${count} Stimmen)`,
   viewPoll: "Umfrage ansehen",
 };

@@ -7,8 +7,8 @@ export const preview: Texts["preview"] = {
   image: (host) => `Bild von ${host}`,
 
   sendGif: "GIF senden",
-  searchGifs: (provider) => `${provider} durchsuchen`,
-  gifs: "GIFs",
+  searchGifs: "GIFs durchsuchen",
+  searchProvider: (provider) => `${provider} durchsuchen`,
   gif: "GIF",
   noGifs: "Keine GIFs gefunden",
   moreGifs: "Mehr anzeigen",

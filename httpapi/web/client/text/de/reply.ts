@@ -17,5 +17,5 @@ export const reply: Texts["reply"] = {
   forwardTo: "Kanal oder Direktnachricht",
   searchDestinations: "Kanäle und Direktnachrichten suchen",
   noDestinations: "Keine Kanäle oder Direktnachrichten gefunden",
-  forwardedTo: (name) => `An ${name} weitergeleitet`,
+  forwardedTo: (conversation) => `An ${conversation} weitergeleitet`,
 };

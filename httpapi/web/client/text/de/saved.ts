@@ -26,6 +26,7 @@ export const saved: Texts["saved"] = {
   dateAndTime: "Datum und Uhrzeit",
   setReminder: "Erinnern",
   reminderSet: (time) => `Du wirst erinnert: ${time}`,
+  reminderAt: (time) => `Erinnerung: ${time}`,
   problems: {
     past: "Wähle eine Zeit in der Zukunft.",
     tooFar: "Wähle eine Zeit in den nächsten zwölf Monaten.",

@@ -11,7 +11,7 @@ export const sound: Texts["sound"] = {
     tooLarge: (file) => `${file} ist größer als 25 MB. Kürze die Datei und versuche es erneut.`,
   },
   reading: (file) => `${file} wird gelesen…`,
-  count: (count, limit) => `${count} von ${limit} Sounds`,
+  count: (used, count) => `${used} von ${count} Sounds`,
   none: "Noch keine Sounds.",
   addedBy: (name) => `Hinzugefügt von ${name}`,
 

@@ -4,6 +4,7 @@ export const command = {
   moreCommands: "Keep typing to see more commands.",
   options: "Options",
   optional: "optional",
+  optionalField: (label: string) => `${label} (optional)`,
   suggestions: "Suggestions",
   noSuggestions: "No suggestions",
   noSuggestionsFrom: (bot: string) => `${bot} didn't send suggestions.`,
@@ -12,9 +13,9 @@ export const command = {
   uploadFile: "Upload file…",
   waitingForUpload: "The command will be sent when the upload finishes.",
   sendAsText: "Send as message",
-  between: (least: string, most: string) => `${least} to ${most}`,
-  atLeast: (least: string) => `${least} or more`,
-  atMost: (most: string) => `${most} or less`,
+  between: (min: string, max: string) => `${min} to ${max}`,
+  atLeast: (min: string) => `${min} or more`,
+  atMost: (max: string) => `${max} or less`,
 
   chooseCommand: "Choose a command from the list.",
   unavailable: "No command with that name is available to you here. To send this as a message, start it with a space.",
@@ -26,7 +27,7 @@ export const command = {
   noFile: "Attach a file with that name, or choose one from the list.",
   brokenFile: "Couldn't upload that file.",
 
-  used: "used",
+  used: (name: string, command: string) => `${name} used ${command}`,
   sending: "Sending command…",
   thinking: (bot: string) => `${bot} is thinking…`,
   noAnswer: (bot: string) => `${bot} didn't respond.`,
@@ -40,8 +41,9 @@ export const command = {
   search: "Search",
   noResults: "No results",
   done: "Done",
-  selectCount: (least: number, most: number) =>
-    least === most ? `Select ${most}` : least <= 1 ? `Select up to ${most}` : `Select ${least} to ${most}`,
+  selectExactly: (count: number) => `Select ${count}`,
+  selectUpTo: (count: number) => `Select up to ${count}`,
+  selectBetween: (min: number, count: number) => `Select ${min} to ${count}`,
 
   submit: "Submit",
   goesTo: (bot: string) => `This form will be sent to ${bot}. Don't enter passwords or other sensitive information.`,

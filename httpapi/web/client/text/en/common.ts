@@ -24,7 +24,7 @@ export const common = {
   done: "Done",
   off: "Off",
   move: (name: string) => `Move ${name}`,
-  position: (at: number, of: number) => `Position ${at} of ${of}`,
+  position: (position: number, total: number) => `Position ${position} of ${total}`,
   deleteNamed: (name: string) => `Delete ${name}`,
   help: "Help",
   learnMore: "Learn more",

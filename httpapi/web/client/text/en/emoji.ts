@@ -1,23 +1,25 @@
+import { number } from "../format";
+
 export const emoji = {
   lead: "All members can use these emoji in this community's messages and reactions.",
   choose: "Upload emoji",
   orDrop: "or drop images here",
   hint: "Each emoji is named after its file. Still images are resized automatically. Animated GIF, PNG and WebP files can be up to 256 KB.",
 
-  uploading: (current: number, all: number) => `Uploading ${current} of ${all}…`,
-  uploaded: (added: number, skipped: number) =>
-    `${added} emoji added${skipped ? `, ${skipped} ${skipped === 1 ? "file" : "files"} skipped` : ""}.`,
+  uploading: (position: number, total: number) => `Uploading ${position} of ${total}…`,
+  added: (count: number) => `${count} emoji added.`,
+  skipped: (count: number) => (count === 1 ? "1 file skipped." : `${count} files skipped.`),
   problems: {
     noPicture: "Couldn't read this file as an image. Use PNG, JPEG, GIF or WebP.",
     tooLarge: "This file is larger than 50 MB.",
     animationTooLarge: "This animation is too large. Reduce it to 256 KB and 1,024 pixels per side.",
   },
-  duplicate: (name: string) => `An emoji named :${name}: already exists.`,
+  duplicate: (emoji: string) => `An emoji named ${emoji} already exists.`,
   full: "This community has reached its emoji limit. Delete some first.",
   keepBoth: "Keep both",
   retry: "Try again",
 
-  count: (count: string, limit: string) => `${count} of ${limit} emoji`,
+  count: (used: number, count: number) => `${number(used)} of ${number(count)} emoji`,
   none: "No custom emoji yet. Upload some images to get started.",
   search: "Search emoji",
   noneFound: "No emoji found.",
@@ -36,6 +38,15 @@ export const emoji = {
   noEmoji: "No emoji found.",
   recentEmoji: "Recently used",
   skinTone: "Skin tone",
-  /** In the order of their numbers in Unicode. */
-  emojiGroups: ["Smileys", "People", "", "Nature", "Food", "Travel", "Activities", "Objects", "Symbols", "Flags"],
+  groups: {
+    smileys: "Smileys",
+    people: "People",
+    nature: "Nature",
+    food: "Food",
+    travel: "Travel",
+    activities: "Activities",
+    objects: "Objects",
+    symbols: "Symbols",
+    flags: "Flags",
+  },
 };

@@ -1,8 +1,5 @@
 import { number } from "../format";
 
-const weeks = ["first", "second", "third", "fourth", "fifth"];
-const every = (interval: number, unit: string) => (interval === 1 ? `Every ${unit}` : `Every ${interval} ${unit}s`);
-
 export const event = {
   events: "Events",
   all: "All events",
@@ -12,7 +9,7 @@ export const event = {
   unavailableNote: "This event was deleted, or you don't have access to it.",
   statuses: { active: "Happening now", completed: "Ended", canceled: "Canceled" },
   join: "Join",
-  joinNamed: (name: string) => `Join ${name}`,
+  joinNamed: (event: string) => `Join ${event}`,
   openCall: "Open",
   interested: "Interested",
   interestedCount: (count: number) => `${number(count)} interested`,
@@ -59,12 +56,28 @@ export const event = {
 
   never: "Doesn't repeat",
   workdays: "Every weekday (Monday to Friday)",
-  daily: (interval: number) => every(interval, "day"),
-  weekly: (interval: number, days: string) => `${every(interval, "week")} on ${days}`,
-  monthlyByDate: (interval: number, day: number) => `${every(interval, "month")} on day ${day}`,
-  monthlyByWeek: (interval: number, week: number, day: string) =>
-    `${every(interval, "month")} on the ${weeks[week - 1] ?? "last"} ${day}`,
-  yearly: (interval: number, date: string) => `${every(interval, "year")} on ${date}`,
+  every: {
+    daily: "Every day",
+    weekly: (weekdays: string) => `Every week on ${weekdays}`,
+    monthlyByDate: (day: number) => `Every month on day ${day}`,
+    monthlyByWeek: (nthWeekday: string) => `Every month on ${nthWeekday}`,
+    yearly: (date: string) => `Every year on ${date}`,
+  },
+  everyFew: {
+    daily: (count: number) => `Every ${count} days`,
+    weekly: (count: number, weekdays: string) => `Every ${count} weeks on ${weekdays}`,
+    monthlyByDate: (count: number, day: number) => `Every ${count} months on day ${day}`,
+    monthlyByWeek: (count: number, nthWeekday: string) => `Every ${count} months on ${nthWeekday}`,
+    yearly: (count: number, date: string) => `Every ${count} years on ${date}`,
+  },
+  nthWeekday: {
+    first: (weekday: string) => `the first ${weekday}`,
+    second: (weekday: string) => `the second ${weekday}`,
+    third: (weekday: string) => `the third ${weekday}`,
+    fourth: (weekday: string) => `the fourth ${weekday}`,
+    fifth: (weekday: string) => `the fifth ${weekday}`,
+    last: (weekday: string) => `the last ${weekday}`,
+  },
   zoneNamed: (zone: string) => `Time zone: ${zone}`,
 
   dates: "Upcoming dates",

@@ -21,8 +21,9 @@ export const forum = {
   locked: "Locked",
   untitled: "Untitled post",
   postGone: "This post was deleted, or you can't see it.",
-  newReplies: (count: number, orMore: boolean) => `${count}${orMore ? "+" : ""} new`,
-  repliedBy: (name: string, when: string) => `${name} replied ${when}`,
+  newReplies: (count: number) => `${count} new`,
+  newRepliesAtLeast: (count: number) => `${count}+ new`,
+  repliedBy: (name: string, timeAgo: string) => `${name} replied ${timeAgo}`,
 
   newPost: "New post",
   guidelines: "Guidelines",
@@ -30,8 +31,8 @@ export const forum = {
   body: "First message",
   bodyPlaceholder: "Add the details that others need to help or join in",
   tags: "Tags",
-  chooseTags: (max: number) => `Choose up to ${max}.`,
-  chooseRequiredTags: (max: number) => `Choose at least one, and up to ${max}.`,
+  chooseTags: (count: number) => `Choose up to ${count}.`,
+  chooseRequiredTags: (count: number) => `Choose at least one, and up to ${count}.`,
   needsBody: "Write a message or attach a file.",
   stillUploading: "Wait until all files are uploaded.",
   publish: "Post",
@@ -61,10 +62,10 @@ export const forum = {
   deleteThread: "Delete thread",
   deleteThreadNote:
     "Its name and all replies will be deleted, but not its first message. This is recorded in the audit log.",
-  deleteNote: (name: string) => `“${name}” and all its replies will be deleted. This is recorded in the audit log.`,
+  deleteNote: (title: string) => `“${title}” and all its replies will be deleted. This is recorded in the audit log.`,
 
   guidelinesHint: "Shown above the posts, and to members who write one.",
-  tagsHint: (max: number) => `Members can choose tags for their posts and filter by them. A forum can have ${max}.`,
+  tagsHint: (count: number) => `Members can choose tags for their posts and filter by them. A forum can have ${count}.`,
   tagName: (position: number) => `Name of tag ${position}`,
   moderatorsOnly: "Moderators only",
   addTag: "Add tag",
@@ -77,6 +78,5 @@ export const forum = {
   olderThreads: "Show older threads",
   threadGone: "This thread was deleted, or you can't see it.",
   unsentReply: "Your unsent reply",
-  inThread: "in this thread",
   filters: "Filters and options",
 };

@@ -1,7 +1,4 @@
-const left = (seconds: number) => {
-  if (seconds < 90) return seconds === 1 ? "1 second" : `${seconds} seconds`;
-  return `${Math.round(seconds / 60)} minutes`;
-};
+import { number } from "../format";
 
 /** Texts for writing messages, and for the content of messages. */
 export const message = {
@@ -19,15 +16,16 @@ export const message = {
   spoiler: "Spoiler",
   emoji: "Emoji",
   files: "Files to send",
-  editFile: (name: string) => `Edit ${name}`,
+  editFile: (file: string) => `Edit ${file}`,
   altText: "Alt text",
   altTextHint: "Describe it for people who can't see it.",
   markSpoiler: "Mark as spoiler",
   spoilerFile: "Spoiler",
   revealFile: "Reveal spoiler",
-  removeFile: (name: string) => `Remove ${name}`,
-  tooMany: (most: number) => `You can attach up to ${most} files per message.`,
-  tooLong: (count: string, most: string) => `This message has ${count} characters. Shorten it to ${most} or fewer.`,
+  removeFile: (file: string) => `Remove ${file}`,
+  tooMany: (count: number) => `You can attach up to ${count} files per message.`,
+  tooLong: (count: number, max: number) =>
+    `This message has ${number(count)} characters. Shorten it to ${number(max)} or fewer.`,
   tooManyMentions: "This message has too many mentions. Split it into several messages.",
   silent: "sent silently",
   unknownEmoji: (name: string) => `Couldn't find the emoji ${name}. Choose one from the suggestions.`,
@@ -38,19 +36,21 @@ export const message = {
   waitsForConnection: "Waiting for connection…",
   lostFile: "This file is no longer available. Attach it again.",
   ready: (size: string) => `${size}, ready`,
-  sending: (sent: string, size: string, seconds: number | undefined) =>
-    `${sent} of ${size}${seconds === undefined ? "" : `, ${left(seconds)} left`}`,
+  sending: (sent: string, size: string) => `${sent} of ${size}`,
+  secondsLeft: (count: number) => (count === 1 ? "1 second left" : `${count} seconds left`),
+  minutesLeft: (count: number) => (count === 1 ? "1 minute left" : `${count} minutes left`),
   tooLarge: (size: string, limit: string) => `${size}. The limit for this file type is ${limit}.`,
   quotaFull: (size: string, left: string) => `${size}. You have ${left} of storage left.`,
   brokenUpload: "Upload failed after several tries.",
   pastedPicture: "Pasted image",
-  dropTitle: (where: string) => `Upload to ${where}`,
+  dropTitle: (conversation: string) => `Upload to ${conversation}`,
+  dropInThread: "Upload to this thread",
   dropText: (n: number) => `${n === 1 ? "1 file" : `${n} files`}. You can add a message before sending.`,
-  dropSend: ["Hold", "to send immediately"],
+  dropSend: (key: string) => `Hold ${key} to send immediately`,
 
   sendingFiles: (n: number) => (n === 1 ? "Sending 1 file…" : `Sending ${n} files…`),
   sendingPictures: (n: number) => (n === 1 ? "Sending 1 image…" : `Sending ${n} images…`),
-  slowMode: (seconds: number) => `Slow mode: sending in ${seconds}s`,
+  slowMode: (count: number) => `Slow mode: sending in ${count}s`,
   stop: "Cancel",
   edit: "Edit",
   discard: "Discard",
@@ -58,14 +58,14 @@ export const message = {
 
   bot: "Bot",
 
-  download: (name: string) => `Download ${name}`,
-  play: (name: string) => `Play ${name}`,
+  download: (file: string) => `Download ${file}`,
+  play: (file: string) => `Play ${file}`,
   pause: "Pause",
   position: "Position",
   speed: (speed: number) => `Speed ${speed}×`,
   soundOnly: "Your browser can only play this file's audio.",
   cantPlay: "Your browser can't play this.",
-  pictureOf: (n: number, all: number) => `${n} of ${all}`,
+  pictureOf: (position: number, total: number) => `${position} of ${total}`,
   zoomIn: "Zoom in",
   zoomOut: "Zoom out",
   before: "Previous image",

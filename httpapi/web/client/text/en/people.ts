@@ -2,7 +2,7 @@
 export const people = {
   nobodyElse: "Only you",
   otherUserDeleted: "This account was deleted. No one else will read new messages.",
-  andMore: (names: string, n: number) => `${names} and ${n} more`,
+  moreNames: (count: number) => `${count} more`,
   youBlocked: (name: string) => `You blocked ${name}.`,
   blockedMessages: (n: number) => (n === 1 ? "1 blocked message" : `${n} blocked messages`),
   show: "Show",
@@ -21,18 +21,19 @@ export const people = {
   noMessages: "No messages yet",
   unread: (n: number) => `${n} new`,
   noConversationsText: "Send someone a direct message.",
-  nothingFound: (what: string) => `No DMs match “${what}”.`,
+  nothingFound: (query: string) => `No DMs match “${query}”.`,
   writeToSomebody: "Search for people",
 
   // Finding people
   to: "To",
   findPeople: "Name",
   foundPeople: "People",
-  nobodyFound: (what: string) => `No one matches “${what}”.`,
+  nobodyFound: (query: string) => `No one matches “${query}”.`,
   remove: (name: string) => `Remove ${name}`,
   groupName: "Group name",
   groupNameHint: "Optional. Defaults to the members' names.",
   write: "Message",
+  writeTo: (name: string) => `Message: ${name}`,
   viewProfile: "View profile",
   beginGroup: "Create group",
   tooMany: (n: number) => `A group DM can have up to ${n} members.`,
@@ -82,12 +83,12 @@ export const people = {
   blocked: "Blocked",
   noFriends: "No friends yet",
   noFriendsText: "Add someone by username, or click a name in any conversation.",
-  seen: (when: string) => `Last seen ${when}`,
+  seen: (timeAgo: string) => `Last seen ${timeAgo}`,
 
   // Members
   members: "Members",
   findMember: "Search members",
-  noMember: (what: string) => `No one matches “${what}”.`,
+  noMember: (query: string) => `No one matches “${query}”.`,
 
   // Groups of direct messages.
   editGroup: "Edit group",
@@ -95,7 +96,7 @@ export const people = {
   leaveGroupNote: "You'll lose access unless someone adds you back. Your messages will stay.",
   leaveNow: "Leave",
   stranger: (name: string, username: string) => `${name} (@${username}) isn't your friend.`,
-  sharedCommunities: (names: string) => `You're both in ${names}.`,
+  sharedCommunities: (communities: string) => `You're both in ${communities}.`,
   noSharedCommunity: "You have no communities in common.",
   mutualFriends: (names: string) => `Mutual friends: ${names}.`,
   reportStranger: "Report",

@@ -15,7 +15,7 @@ export const poll = {
   selectMany: "Select one or more answers",
   votes: (count: number) => (count === 1 ? "1 vote" : `${number(count)} votes`),
   voters: (count: number) => (count === 1 ? "1 voter" : `${number(count)} voters`),
-  ends: (when: string) => `Ends ${when}`,
+  ends: (relativeTime: string) => `Ends ${relativeTime}`,
   finalResults: "Final results",
   viewVotes: "View votes",
   votesTitle: "Votes",
@@ -25,7 +25,9 @@ export const poll = {
   endTitle: "End poll?",
   endNote: "No one can vote anymore, and the results will be announced. This can't be undone.",
 
-  winner: "Winner",
-  tie: "Tie",
+  winner: (answer: string, count: number) =>
+    count === 1 ? `Winner: ${answer} (1 vote)` : `Winner: ${answer} (${count} votes)`,
+  tie: (answers: string, count: number) =>
+    count === 1 ? `Tie: ${answers} (1 vote)` : `Tie: ${answers} (${count} votes)`,
   viewPoll: "View poll",
 };

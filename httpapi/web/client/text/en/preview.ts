@@ -5,8 +5,8 @@ export const preview = {
   image: (host: string) => `Image from ${host}`,
 
   sendGif: "Send GIF",
-  searchGifs: (provider: string) => `Search ${provider}`,
-  gifs: "GIFs",
+  searchGifs: "Search GIFs",
+  searchProvider: (provider: string) => `Search ${provider}`,
   gif: "GIF",
   noGifs: "No GIFs found",
   moreGifs: "Show more",

@@ -15,5 +15,5 @@ export const reply = {
   forwardTo: "Channel or DM",
   searchDestinations: "Search channels and DMs",
   noDestinations: "No channels or DMs found",
-  forwardedTo: (name: string) => `Forwarded to ${name}`,
+  forwardedTo: (conversation: string) => `Forwarded to ${conversation}`,
 };

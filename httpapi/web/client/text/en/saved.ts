@@ -25,6 +25,7 @@ export const saved = {
   dateAndTime: "Date and time",
   setReminder: "Set reminder",
   reminderSet: (time: string) => `Reminder set for ${time}`,
+  reminderAt: (time: string) => `Reminder: ${time}`,
   problems: {
     past: "Choose a time in the future.",
     tooFar: "Choose a time within the next year.",

@@ -8,7 +8,7 @@ export const sound = {
     tooLarge: (file: string) => `${file} is larger than 25 MB. Shorten it and try again.`,
   },
   reading: (file: string) => `Reading ${file}…`,
-  count: (count: number, limit: number) => `${count} of ${limit} sounds`,
+  count: (used: number, count: number) => `${used} of ${count} sounds`,
   none: "No sounds yet.",
   addedBy: (name: string) => `Added by ${name}`,
 
