@@ -8,6 +8,7 @@ import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
 import { isInCall } from "../state/call";
 import { languageKey, languages, text } from "../text";
+import { clock } from "../text/format";
 import { recall, remember } from "../wire/memory";
 import * as css from "./appearance.module.css";
 
@@ -135,14 +136,19 @@ const ThemeDrawing = ({ theme }: { theme: "light" | "dark" }) => (
   </span>
 );
 
+const examples = [
+  { id: "ilse", time: "2026-03-14T08:31", ...text.account.example.first },
+  { id: "kofi", time: "2026-03-14T08:34", ...text.account.example.second },
+];
+
 /** Two example messages that show the effect of the settings. */
 const ExampleMessages = () => (
   <div class={css.example} aria-hidden="true">
-    {text.account.example.map(({ id, name, time, message }) => (
+    {examples.map(({ id, name, time, message }) => (
       <p key={id}>
         <Avatar user={{ id, avatarUrl: null }} />
         <span>
-          <b>{name}</b> <time>{time}</time>
+          <b>{name}</b> <time>{clock(time)}</time>
           <span>{message}</span>
         </span>
       </p>

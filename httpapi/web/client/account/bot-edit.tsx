@@ -66,6 +66,7 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
               {preview && <img src={preview} alt="" />}
               <PictureField
                 label={text.bot.avatar}
+                button={text.bot.chooseAvatar}
                 hint={text.bot.avatarHint}
                 picture={picture}
                 onChange={setPicture}

@@ -8,6 +8,7 @@ import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
 import { text } from "../text";
+import { plain } from "../text/rich";
 import { command } from "../wire/connection";
 import type { BackupCodes } from "../wire/types";
 import type { FactorProps } from "./factor-change";
@@ -44,7 +45,8 @@ export async function showBackupCodes({ backupCodes }: BackupCodes) {
 }
 
 function CodeList({ codes, onClose }: { codes: string[]; onClose: () => void }) {
-  const content = `${text.factor.backupCodes}: ${me.value?.username}, ${location.host}\n\n${codes.join("\n")}\n`;
+  const title = plain(text.factor.codesFileTitle(me.value?.username ?? "", location.host));
+  const content = `${title}\n\n${codes.join("\n")}\n`;
   const copy = async () => (await copyText(content)) && toast(text.common.copied);
   const download = () => {
     const link = document.createElement("a");

@@ -7,7 +7,7 @@ import { prompt } from "../parts/prompt";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
-import { createPasskey, supportsPasskeys } from "../settings/passkey";
+import { createPasskey, explainPasskeyDomain, supportsPasskeys } from "../settings/passkey";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { ago, date } from "../text/format";
@@ -32,7 +32,7 @@ export function Passkeys(props: FactorProps) {
   };
   const obstacle =
     passkeyDomain !== location.hostname
-      ? text.factor.wrongAddress(passkeyDomain)
+      ? explainPasskeyDomain(passkeyDomain)
       : !supportsPasskeys() && text.factor.unsupported;
   return (
     <>
@@ -56,7 +56,7 @@ function PasskeyRow({ passkey, ...props }: FactorProps & { passkey: Passkey }) {
       confirmed(() => command("account.renamePasskey", { id, name: newName || name })),
     ).then(props.onChanged, toastFailure);
   const remove = () =>
-    askToRemove(props, `${text.factor.removeNamed(name)}?`, () => command("account.removePasskey", { id }));
+    askToRemove(props, text.factor.removeTitle(name), () => command("account.removePasskey", { id }));
   const use = lastUsedAt ? text.factor.lastUsed(ago(lastUsedAt)) : text.factor.neverUsed;
   const state = domain === props.account.passkeyDomain ? use : text.factor.otherDomain(domain);
   return (

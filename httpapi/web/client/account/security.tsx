@@ -113,7 +113,7 @@ function Devices() {
           {[...sessions.filter(({ isCurrent }) => isCurrent), ...others].map((session) => (
             <Row
               key={session.id}
-              title={text.account.deviceName(session.deviceName)}
+              title={translateDevice(session.deviceName)}
               hint={[session.isCurrent ? text.account.thisDevice : ago(session.lastUsedAt), session.ipAddress]
                 .filter(Boolean)
                 .join(" · ")}
@@ -132,4 +132,11 @@ function Devices() {
       )}
     </>
   );
+}
+
+/** The server names devices in English: "Firefox on Linux". */
+function translateDevice(name: string) {
+  if (name === "Unknown Device") return text.account.unknownDevice;
+  const [browser, system] = name.split(" on ");
+  return browser && system ? text.account.deviceName(browser, system) : name;
 }

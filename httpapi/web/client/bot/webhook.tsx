@@ -123,6 +123,7 @@ function Settings({ webhook, onChange }: Props) {
             {preview && <img src={preview} alt="" />}
             <PictureField
               label={text.webhook.avatar}
+              button={text.webhook.chooseAvatar}
               hint={text.webhook.avatarHint}
               picture={avatar}
               onChange={draft.control("avatar").onChange}
@@ -198,7 +199,7 @@ function Deliveries({ webhook }: { webhook: Webhook }) {
 function DeliveryRow({ delivery: { at, format, status, detail, messageId } }: { delivery: WebhookDelivery }) {
   const hasFailed = status >= 400;
   const [icon, result] = hasFailed
-    ? [CircleAlert, text.webhook.failed(status)]
+    ? [CircleAlert, text.webhook.failed(`${status}`)]
     : messageId
       ? [Check, text.webhook.delivered]
       : [Minus, text.webhook.skipped];

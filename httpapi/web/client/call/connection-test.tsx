@@ -9,6 +9,7 @@ import { Select } from "../parts/select";
 import { Heading } from "../settings/heading";
 import { text } from "../text";
 import { explain } from "../text/failure";
+import { plain } from "../text/rich";
 import { connectionState } from "../wire/connection";
 import { type Failure, offline } from "../wire/failure";
 import type { ConsoleNode } from "../wire/types";
@@ -80,7 +81,9 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
             icon={Copy}
             onClick={() =>
               copyAndConfirm(
-                [`${text.connectionTest.test}: ${tested}`, formatReport(report), navigator.userAgent].join("\n"),
+                plain(
+                  [text.connectionTest.reportTitle(tested ?? ""), formatReport(report), navigator.userAgent].join("\n"),
+                ),
               )
             }
           >
@@ -120,7 +123,7 @@ const FindingRow = ({ name, status, address, remedy }: Finding) => (
         <Icon of={icons[status]} />
       </span>
     }
-    title={`${name}: ${text.connectionTest.statuses[status]}`}
+    title={text.connectionTest.statuses[status](name)}
     hint={
       (address || remedy) && (
         <>

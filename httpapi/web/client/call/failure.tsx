@@ -14,6 +14,7 @@ import { TestPanel } from "./connection-test";
 import { ConnectFailure } from "./diagnosis";
 import { join, leave } from "./join";
 import { MuteButton } from "./keys";
+import { explainProblem } from "./test-report";
 
 joinFailure.subscribe((failure) => {
   if (!failure) return;
@@ -28,7 +29,7 @@ joinFailure.subscribe((failure) => {
 
 function explainJoinFailure(reason: unknown) {
   if (!reason) return text.connectionTest.needsHttps;
-  if (reason instanceof ConnectFailure) return text.connectionTest.problems[reason.problem](reason.host);
+  if (reason instanceof ConnectFailure) return explainProblem(reason);
   const explanation = explain(reason);
   if ((reason as Failure).errorCode === "CALLS_NOT_CONFIGURED") return text.connectionTest.voiceOff;
   return explanation === text.trouble.forbidden ? text.connectionTest.noPermission : explanation;

@@ -47,9 +47,12 @@ function verdictOf({ probes }: TestResult, forOperator: boolean) {
   if (!failure) return text.connectionTest.callsWork;
   if (probes.some((probe) => !probe.failure)) return text.connectionTest.fallbackWorks;
   // Most explanations refer the user to the operator, who sees the remedies instead.
-  return forOperator && failure.problem !== "noWebRTC"
-    ? text.connectionTest.callsFail
-    : text.connectionTest.problems[failure.problem](failure.host);
+  return forOperator && failure.problem !== "noWebRTC" ? text.connectionTest.callsFail : explainProblem(failure);
+}
+
+export function explainProblem({ problem, host }: ConnectFailure): string {
+  const explanation = text.connectionTest.problems[problem];
+  return typeof explanation === "string" ? explanation : explanation(host);
 }
 
 const settingsOf = ({ isExternal }: TestResult) =>
@@ -77,15 +80,15 @@ function pathFinding({ path, endpoints, hasSignaling, failure }: Probe, result: 
   if (!failure) return { name, address, status: "works" };
   if (!hasSignaling) return { name, status: "untested" };
   if (!first) return { name, status: "off", remedy: settingsOf(result).enable[path] };
-  const remedies = [text.connectionTest.remedies.openPort(first.protocol.toUpperCase(), first.port)];
+  const remedies = [text.connectionTest.remedies.openPort(first.protocol.toUpperCase(), `${first.port}`)];
   const isAddressReachable = result.probes.some((probe) => probe.path !== "turn" && !probe.failure);
   if (path === "turn") remedies.push(text.connectionTest.remedies.turn(first.host));
   else if (!isAddressReachable) {
     const check =
       failure.problem === "mediaBlocked" || failure.problem === "wrongAddress"
-        ? text.connectionTest.remedies.checkAddress
-        : text.connectionTest.remedies.localAddress;
-    remedies.push(check(failure.host, settingsOf(result).address));
+        ? settingsOf(result).checkAddress
+        : settingsOf(result).localAddress;
+    remedies.push(check(failure.host));
   }
   return { name, address, status: "failed", remedy: remedies.join(" ") };
 }
@@ -96,6 +99,6 @@ export const formatReport = ({ verdict, findings }: Report) =>
     verdict,
     ...findings.map(
       ({ name, status, address, remedy }) =>
-        `- ${name}${address ? ` (${address})` : ""}: ${text.connectionTest.statuses[status]}${remedy ? `. ${remedy}` : ""}`,
+        `- ${text.connectionTest.statuses[status](address ? `${name} (${address})` : name)}${remedy ? `. ${remedy}` : ""}`,
     ),
   ].join("\n");

@@ -14,7 +14,7 @@ function describeFile({ filename, fileType, memo, description }: Attachment): st
 
 /** A message's content in words. Its text already describes polls, calls, embeds and stickers. */
 export function describeMessage(message: Message): string {
-  const forwarded = message.extra?.forwarded && text.account.forwarded("");
+  const forwarded = message.extra?.forwarded && text.account.forwarded;
   const parts = [forwarded, excerpt(shownSpans(message)).trim(), ...ownAttachments(message).map(describeFile)];
   return parts.filter(Boolean).join(", ") || text.chat.newBelow(1);
 }

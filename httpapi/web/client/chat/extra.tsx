@@ -17,7 +17,8 @@ import { Preview } from "./preview";
 /** Where a forwarded message was written first. */
 function ForwardedFrom({ from }: { from: Forwarded }) {
   const channel = channelOf(from.channelId ?? "");
-  const source = text.account.forwarded(from.from ?? (channel ? `#${distinctName(channel)}` : ""));
+  const origin = from.from ?? (channel ? `#${distinctName(channel)}` : "");
+  const source = origin ? text.account.forwardedFrom(origin) : text.account.forwarded;
   const detail = from.deleted ? text.reply.originalDeleted : from.sentAt && date(from.sentAt);
   const where = [source, detail].filter(Boolean).join(" · ");
   return (
@@ -73,7 +74,7 @@ export function Extra({ message, above }: Props) {
 const stickerSize = 160;
 
 function StickerPicture({ sticker: { name = "" }, file }: { sticker: Sticker; file: Attachment | undefined }) {
-  const label = text.account.sticker(name);
+  const label = name ? text.account.namedSticker(name) : text.account.sticker;
   if (file?.fileType !== "IMAGE") return <p class={css.nameOnly}>{label}</p>;
   const ratio = file.width && file.height ? file.width / file.height : 1;
   const room = { width: `${stickerSize * Math.min(1, ratio)}px`, aspectRatio: `${ratio}` }; // known before it loads

@@ -24,7 +24,7 @@ on("newDirectMessage", reloadRefused);
 export function PrivacyNote({ groupId }: { groupId: string }) {
   const reason = refusals.at(groupId).value;
   const explanation = reason && textOfReason(reason as Reason);
-  return typeof explanation === "string" ? (
+  return explanation ? (
     <p class={css.note} role="status">
       {explanation}
     </p>

@@ -90,12 +90,14 @@ function About({ community }: { community: Community }) {
       <div class={css.pictures}>
         <PictureField
           label={text.community.avatar}
+          button={text.form.chooseIcon}
           hint={text.community.avatarHint}
           picture={current.avatar}
           onChange={(avatar) => set({ avatar })}
         />
         <PictureField
           label={text.community.banner}
+          button={text.form.chooseBanner}
           hint={text.community.bannerHint}
           picture={current.banner}
           onChange={(banner) => set({ banner })}

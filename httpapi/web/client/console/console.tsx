@@ -94,7 +94,7 @@ function Health({ snapshot: { now, places } }: { snapshot: Snapshot }) {
   return (
     <p class={trouble ? css.trouble : css.health}>
       <Icon of={Activity} />
-      <span>{trouble || text.console.allRun(now.nodeCount)}</span>
+      <span>{trouble || (now.nodeCount === 1 ? text.console.onlyNodeRuns : text.console.allRun(now.nodeCount))}</span>
     </p>
   );
 }
@@ -107,9 +107,9 @@ const Totals = ({ now: { total } }: { now: Console }) => (
   </dl>
 );
 
-const Total = ({ name, value }: { name: string; value: number }) => (
+const Total = ({ name, value }: { name: (count: number) => string; value: number }) => (
   <div>
-    <dt>{name}</dt>
+    <dt>{name(value)}</dt>
     <dd>{number(value)}</dd>
   </div>
 );

@@ -34,13 +34,14 @@ export const Actors = ({ figures }: { figures: ConsoleFigures }) => (
 );
 
 function ActorRows({ figures: { actors } }: { figures: ConsoleFigures }) {
+  const names: Partial<Record<string, string>> = text.console.kinds;
   const kinds = Object.entries(actors).filter(([, count]) => count > 0);
   return (
     <>
       {kinds
         .sort(([, a], [, b]) => b - a)
         .map(([kind, count]) => (
-          <Row key={kind} name={text.console.kinds[kind] ?? kind} value={number(count)} />
+          <Row key={kind} name={names[kind] ?? kind} value={number(count)} />
         ))}
     </>
   );

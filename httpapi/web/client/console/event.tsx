@@ -64,11 +64,15 @@ function describe({ type, name, fromName = "", actors = {}, channel, slowestMs =
   }
   const count = Object.values(actors).reduce((sum, n) => sum + n, 0);
   const only = count === 1 && channel ? channelName(channel) : undefined; // the sentence names a single channel
-  const what = only
-    ? `#${only.name}`
-    : list(Object.entries(actors).map(([kind, n]) => text.console.count[kind]?.(n) ?? `${n} ${kind}`));
+  const what = only ? `#${only.name}` : list(Object.entries(actors).map(describeActors));
   return {
     title: text.console.tookOver(name, what),
     note: text.console.tookOverNote(fromName, duration(Math.max(1, slowestMs))),
   };
+}
+
+function describeActors([kind, count]: [string, number]) {
+  const phrases: Partial<Record<string, string | ((count: number) => string)>> = text.console.takenOver;
+  const phrase = phrases[kind] ?? `${count} ${kind}`;
+  return typeof phrase === "string" ? phrase : phrase(count);
 }

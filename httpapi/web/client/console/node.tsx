@@ -1,7 +1,7 @@
 import { useMemo } from "preact/hooks";
 import type { Place } from "../state/console";
 import { text } from "../text";
-import { number, percent } from "../text/format";
+import { percent } from "../text/format";
 import { dotsOf } from "./dots";
 import type { Spot } from "./layout";
 import * as css from "./map.module.css";
@@ -52,7 +52,5 @@ export function NodeCircle({ place: { node, name, left }, at, radius, scale }: P
 export function figuresOf(node: Place["node"]): string {
   if (!node || node.state === "UNKNOWN") return text.console.unknown;
   if (node.state === "DRAINING") return text.console.draining;
-  const channels = node.figures.actors.channel ?? 0;
-  const count = text.console.count.channel?.(channels) ?? number(channels);
-  return text.console.nodeFigures(count, percent(node.processor));
+  return text.console.nodeFigures(node.figures.actors.channel ?? 0, percent(node.processor));
 }

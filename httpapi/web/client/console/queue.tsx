@@ -56,12 +56,8 @@ export function Queues({ snapshot: { now, commitTime } }: { snapshot: Snapshot }
       <h2>{text.console.queues}</h2>
       <dl class={css.queues}>
         <Queue name={text.console.rows} length={queuedRows} note={rowsNote} />
-        <Queue
-          name={text.console.database}
-          length={databaseUsed}
-          note={text.console.databaseNote(number(databaseCapacity))}
-        />
-        <Queue name={text.console.resumable} length={resumable} note={text.console.resumableNote} />
+        <Queue name={text.console.database} length={databaseUsed} note={text.console.databaseNote(databaseCapacity)} />
+        <Queue name={text.console.resumable} length={resumable} note={text.console.resumableNote(resumable)} />
         <Queue name={text.console.recordings} length={recordings} note={text.console.recordingsNote} />
       </dl>
     </section>

@@ -82,6 +82,7 @@ export function EditEvent({ communityId, event, onClose }: Props) {
             <div class={css.pair}>
               <PictureField
                 label={text.event.cover}
+                button={text.form.chooseCover}
                 hint={text.event.coverHint}
                 picture={draft.cover}
                 onChange={(picture) => change({ cover: picture })}

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { explainCheck } from "../instance/sso-check";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
 import { TextField } from "../parts/field";
@@ -93,7 +94,7 @@ function ProviderForm({ settings: { providers, redirectPrefix }, knownClientId, 
           />
           {check && !busy && (
             <p class={page.error} role="alert">
-              {text.sso.results[check.result](check.detail, issuer)}
+              {explainCheck(check, issuer)}
             </p>
           )}
           <FormActions>

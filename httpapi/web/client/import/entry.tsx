@@ -34,10 +34,10 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
             <bdi>{title}</bdi>
           </h3>
           <small>
-            {platformNames[source]}, {name && fileName && [<bdi key="name">{name}</bdi>, ", "]}
+            {platformNames[source]} · {name && fileName && [<bdi key="name">{name}</bdi>, " · "]}
             {entry.discord?.guildId &&
-              `${text.imports.moving[entry.discord.history ? "withHistory" : "withoutHistory"]}, `}
-            {fileSize > 0 && `${bytes(fileSize)}, `}
+              `${text.imports.moving[entry.discord.history ? "withHistory" : "withoutHistory"]} · `}
+            {fileSize > 0 && `${bytes(fileSize)} · `}
             {moment(createdAt)}
           </small>
         </div>

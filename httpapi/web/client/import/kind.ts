@@ -1,7 +1,10 @@
 import { text } from "../text";
 
 /** The name of a kind of records, such as "messages". The server gives it in English. */
-export const kindName = (kind: string) => text.imports.kinds[kind] ?? kind.charAt(0).toUpperCase() + kind.slice(1);
+export function kindName(kind: string) {
+  const names: Partial<Record<string, string>> = text.imports.kinds;
+  return names[kind] ?? kind.charAt(0).toUpperCase() + kind.slice(1);
+}
 
 /** The server counts these parts of an export only to report that it can't read them. */
 const unreadKinds = [

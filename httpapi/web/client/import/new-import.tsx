@@ -97,7 +97,7 @@ export function NewImport({ platform }: { platform: Platform }) {
       {platform === "semaphore" && (
         <>
           <ul class={css.effects}>
-            {text.imports.semaphoreEffects.map((effect) => (
+            {Object.values(text.imports.semaphoreEffects).map((effect) => (
               <li key={effect}>{effect}</li>
             ))}
           </ul>

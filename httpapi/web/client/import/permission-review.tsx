@@ -2,7 +2,7 @@ import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { permissionNameOf } from "../role/permissions";
 import { text } from "../text";
-import { number } from "../text/format";
+import { list, number } from "../text/format";
 import type { PermissionChange, PermissionReview, StartImport } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import * as css from "./result.module.css";
@@ -31,7 +31,7 @@ export function PermissionQuestion({ review, consent, onChange }: Props) {
         {review.withheld.length > 0 && !consent.acceptPermissions && (
           <SwitchRow
             label={texts.importAnyway}
-            hint={texts.withheld(review.withheld.join(", "))}
+            hint={texts.withheld(list(review.withheld))}
             {...answer("importWithheld")}
           />
         )}
@@ -46,7 +46,7 @@ export function PermissionOutcome({ review }: { review: PermissionReview }) {
   if (review.isLocked) return <Warning>{texts.locked}</Warning>;
   return (
     <>
-      {review.withheld.length > 0 && <Warning>{texts.withheld(review.withheld.join(", "))}</Warning>}
+      {review.withheld.length > 0 && <Warning>{texts.withheld(list(review.withheld))}</Warning>}
       <Changes title={review.isAccepted ? texts.applied : texts.notApplied} review={review} />
     </>
   );
@@ -82,10 +82,10 @@ const Changes = ({ title, review: { changes, unlisted } }: { title: string; revi
 function effectsOf({ kind, ...change }: PermissionChange): string[] {
   const texts = text.imports.moving.review;
   if (kind !== "ROLE" && kind !== "OVERRIDE") return [texts.kinds[kind]];
-  const labels = { ...text.override.states, ...(kind === "ROLE" && texts.ofRole) };
+  const labels = { ...texts.ofOverride, ...(kind === "ROLE" && texts.ofRole) };
   return (["allow", "deny", "inherit"] as const).flatMap((state) => {
     const names = [...new Set(change[state]?.map(actionName))];
-    return names.length > 0 ? `${labels[state]}: ${names.join(", ")}` : [];
+    return names.length > 0 ? labels[state](list(names)) : [];
   });
 }
 

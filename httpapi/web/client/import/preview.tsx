@@ -1,4 +1,5 @@
 import { text } from "../text";
+import { list } from "../text/format";
 import type { ImportPreview } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import { isLeftOut, isMisplaced, isRepaired } from "./reason";
@@ -15,7 +16,9 @@ export const Warnings = ({
     <ExpiryWarning of={expiring} />
     {misplaced > 0 && (
       <p class={entryCss.error} role="alert">
-        {isSampled ? text.imports.someMisplaced : text.imports.misplaced(misplaced)} <bdi>{misplacedIn.join(", ")}</bdi>
+        {isSampled
+          ? text.imports.someMisplaced(list(misplacedIn))
+          : text.imports.misplaced(misplaced, list(misplacedIn))}
       </p>
     )}
     {damage && (

@@ -26,9 +26,9 @@ export function Running({ entry }: { entry: Import }) {
     <>
       <progress class={css.progress} max={1} value={totalShare ?? share} aria-label={titleOf(entry)} />
       <p class={css.note}>
-        {text.imports.phases[phase]}: {percent(share)}
-        {!!totalShare && `. ${moving.overall(percent(totalShare))}`}
-        {!!secondsLeft && !waitSeconds && `, ${text.imports.left(roughly(secondsLeft))}`}
+        {text.imports.phases[phase](percent(share))}
+        {!!totalShare && ` · ${moving.overall(percent(totalShare))}`}
+        {!!secondsLeft && !waitSeconds && ` · ${text.imports.left(roughly(secondsLeft))}`}
       </p>
       {!!waitSeconds && <p>{moving.waiting(roughly(waitSeconds))}</p>}
       {entry.discord?.history && (phase === "REACTIONS" || phase === "FILES") && <p>{moving.readable}</p>}

@@ -1,5 +1,6 @@
 import { text } from "../text";
 import { number } from "../text/format";
+import { rich } from "../text/rich";
 import type { Import, ImportExpiry, ImportReason, ImportResult } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import { kindName } from "./kind";
@@ -29,7 +30,6 @@ export function ExpiryWarning({ of }: { of?: ImportExpiry }) {
 
 /** What has happened to the records of an export, and what to do now. */
 export function Result({ result: { kinds, reasons, expiring }, source, isOpen }: Props) {
-  const [before, after] = [text.imports.claimBefore, text.imports.claimAfter];
   if (kinds.length === 0) return <p>{text.imports.empty}</p>;
   return (
     <details class={css.result} open={isOpen}>
@@ -67,9 +67,7 @@ export function Result({ result: { kinds, reasons, expiring }, source, isOpen }:
       ) : source === "discord" ? (
         kinds.some(({ kind }) => kind === "users") && <p>{text.imports.moving.afterImport}</p>
       ) : (
-        <p>
-          {before} <a href="/instance/users">{text.instance.users}</a> {after}
-        </p>
+        <p>{rich((slot) => text.imports.claimHint(slot(<a href="/instance/users">{text.instance.users}</a>)))}</p>
       )}
     </details>
   );
@@ -81,9 +79,9 @@ export const Reasons = ({ title, reasons }: { title: string; reasons: ImportReas
     <section>
       <h4>{title}</h4>
       <ul>
-        {reasons.map(({ kind, text, count, places }) => (
-          <li key={kind + text}>
-            {kindName(kind)}, {number(count)}: <span lang="en">{text}</span>
+        {reasons.map(({ kind, text: reason, count, places }) => (
+          <li key={kind + reason}>
+            {rich((slot) => text.imports.reason(kindName(kind), count, slot(<span lang="en">{reason}</span>)))}
             {places.length > 0 && (
               <small>
                 {places.map((place, i) => (

@@ -31,7 +31,7 @@ function describe({ state, failure, sent, sentBefore, since }: ExportUpload, siz
   if (state === "waiting") return `${explain(failure)} ${text.imports.waits}`;
   const left = secondsLeft(size - sentBefore, sent - sentBefore, since);
   const progress = text.imports.uploaded(bytes(sent), bytes(size));
-  return left === undefined ? progress : `${progress}, ${text.imports.left(roughly(left))}`;
+  return left === undefined ? progress : `${progress} · ${text.imports.left(roughly(left))}`;
 }
 
 /** Lets the user choose the file again: the browser has forgotten it after a reload. */

@@ -15,7 +15,9 @@ export function AddressWarning() {
   );
   return (
     <Warning title={words.addressWarning} help="voice#address-warnings" action={ignore}>
-      {words.addressHints[check.warning](check.warning === "UNRESOLVED" ? check.host : check.address, check.urlAddress)}
+      {check.warning === "UNRESOLVED" && words.addressHints.UNRESOLVED(check.host)}
+      {check.warning === "PRIVATE" && words.addressHints.PRIVATE(check.address)}
+      {check.warning === "MISMATCH" && words.addressHints.MISMATCH(check.address, check.urlAddress)}
     </Warning>
   );
 }

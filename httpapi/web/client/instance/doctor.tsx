@@ -8,6 +8,7 @@ import { useLoad } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { text } from "../text";
 import { moment } from "../text/format";
+import { rich } from "../text/rich";
 import { rest } from "../wire/rest";
 import type { DoctorReport, Finding } from "../wire/types";
 import * as css from "./doctor.module.css";
@@ -75,9 +76,7 @@ function findingRow({ state, subject, text: found, remedy }: Finding) {
         <>
           <span lang="en">{found}</span>
           {remedy && (
-            <span class={css.remedy}>
-              {text.doctor.remedy} <span lang="en">{remedy}</span>
-            </span>
+            <span class={css.remedy}>{rich((slot) => text.doctor.remedy(slot(<span lang="en">{remedy}</span>)))}</span>
           )}
         </>
       }

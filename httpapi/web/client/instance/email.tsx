@@ -66,7 +66,12 @@ function Status({ status, reload }: { status: EmailStatus; reload: () => void })
       </Row>
       <Row title={text.email.from} hint={status.from} />
       <Row title={text.email.publicUrl} hint={status.publicUrl || status.settings?.publicUrl} />
-      <Row title={text.email.recent} hint={text.email.counts(sent, queued, failed)} />
+      <Row
+        title={text.email.recent}
+        hint={[text.email.counts.sent(sent), text.email.counts.queued(queued), text.email.counts.failed(failed)].join(
+          " · ",
+        )}
+      />
       {lastError && <Row title={text.email.lastError} hint={lastError} />}
     </Rows>
   );

@@ -91,7 +91,7 @@ function SettingsForm({
         <>
           <TextField
             {...draft.field("name")}
-            label={text.instance.name}
+            label={text.instance.serverName}
             error={errors.name}
             disabled={isReadOnly}
             required
@@ -129,7 +129,7 @@ function SettingsForm({
             label={text.instance.quota}
             hint={text.instance.quotaHint}
             error={errors.quota ?? errors.defaultStorageQuotaBytes}
-            end="GB"
+            end={text.instance.gigabytes}
             min={0}
             step="any"
             disabled={isReadOnly}
@@ -140,7 +140,7 @@ function SettingsForm({
             type="number"
             label={text.instance.largest}
             error={errors.largest ?? errors.maxFileSizeBytes}
-            end="MB"
+            end={text.instance.megabytes}
             min={1}
             max={1024}
             disabled={isReadOnly}

@@ -11,6 +11,7 @@ import { instance, me } from "../state/me";
 import { isServerOwner, mayOnServer } from "../state/permission";
 import { go } from "../state/route";
 import { text } from "../text";
+import { formatDuration } from "../text/duration";
 import { bytes, number, percent } from "../text/format";
 import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";
@@ -49,7 +50,7 @@ export function Overview() {
           <Card title={text.instance.storage} value={bytes(storage.totalStorageUsedBytes)} href="/instance/storage">
             {text.instance.free(bytes(storage.server.diskFreeBytes))}
           </Card>
-          <Card title={text.instance.running} value={text.instance.uptime(storage.server.uptime)}>
+          <Card title={text.instance.running} value={formatUptime(storage.server.uptime)}>
             {storage.server.hostname}
           </Card>
         </div>
@@ -150,4 +151,10 @@ function Newest() {
       </Table>
     </section>
   );
+}
+
+/** Rounds down to whole minutes, hours or, from two days on, days. */
+function formatUptime(seconds: number) {
+  const unit = seconds >= 2 * 86_400 ? 86_400 : seconds >= 3600 ? 3600 : 60;
+  return formatDuration(Math.floor(seconds / unit) * unit);
 }

@@ -34,6 +34,7 @@ export function ServerIcon() {
         <img src={source} alt="" />
         <PictureField
           label={text.instance.icon}
+          button={text.instance.chooseIcon}
           hint={text.instance.iconHint}
           picture={source}
           onChange={(next) => (next instanceof File ? choose(next) : store().catch(toastFailure))}

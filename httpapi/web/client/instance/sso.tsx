@@ -17,6 +17,7 @@ import { command } from "../wire/connection";
 import { rest } from "../wire/rest";
 import type { SSOCheck, SSOProvider, SSOSettings } from "../wire/types";
 import * as css from "./sso.module.css";
+import { explainCheck } from "./sso-check";
 import { ProviderDialog } from "./sso-provider";
 
 /** The page on which owners manage identity providers. */
@@ -96,7 +97,7 @@ const Status = ({ provider, isRunning, check, failure }: TestState & { provider:
     {provider.enabled ? provider.issuer : `${text.sso.off} · ${provider.issuer}`}
     <span role="status" class={isRunning || check?.result === "OK" ? css.result : css.problem}>
       {isRunning && text.sso.testing}
-      {check && text.sso.results[check.result](check.detail, provider.issuer)}
+      {check && explainCheck(check, provider.issuer)}
       {!!failure && explain(failure)}
     </span>
   </>

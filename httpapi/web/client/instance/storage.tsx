@@ -27,11 +27,13 @@ export function Storage() {
         title={text.instance.storage}
         note={
           answer &&
-          text.instance.storageNote(
-            answer.totalFileCount,
-            bytes(answer.totalStorageUsedBytes),
-            bytes(answer.server.diskFreeBytes),
-          )
+          (answer.totalFileCount === 0
+            ? text.instance.emptyStorageNote(bytes(answer.server.diskFreeBytes))
+            : text.instance.storageNote(
+                answer.totalFileCount,
+                bytes(answer.totalStorageUsedBytes),
+                bytes(answer.server.diskFreeBytes),
+              ))
         }
       />
       <LoadError of={usage} />
@@ -105,7 +107,7 @@ function QuotaDialog({ user: { userId, username, quotaBytes }, onChange, onClose
               hint={text.instance.roomHint}
               error={errors.quota ?? errors.quotaBytes}
               defaultValue={(quotaBytes / gigabyte).toFixed(1)}
-              end="GB"
+              end={text.instance.gigabytes}
               min={0}
               step="any"
               required

@@ -40,7 +40,7 @@ export function ArrivalOfVisitor({ communityId }: { communityId: string }) {
             />
             {step === "erase" && (
               <Confirm
-                title={`${text.arrival.erase}?`}
+                title={text.arrival.eraseTitle}
                 button={text.arrival.erase}
                 action={() => visitProvider("ERASE", providerId)}
                 onClose={reset}

@@ -102,7 +102,11 @@ function ClaimCard({ children }: { children: (claim: Claim) => ComponentChildren
           <Avatar user={{ id: claim.username, avatarUrl: null }} size="card" />
         )}
         <h1 dir="auto">{text.account.claimTitle(nameOf(claim))}</h1>
-        <p class={css.about}>{text.account.claimLead(nameOf(claim), list(claim.communities))}</p>
+        <p class={css.about}>
+          {claim.communities.length > 0
+            ? text.account.claimLeadIn(nameOf(claim), list(claim.communities))
+            : text.account.claimLead(nameOf(claim))}
+        </p>
       </header>
       {children(claim)}
     </Card>

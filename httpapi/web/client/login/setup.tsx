@@ -83,7 +83,7 @@ export function Setup() {
               </fieldset>
               <footer>
                 <Button type="submit" kind="primary" size="large" disabled={busy}>
-                  <span class={css.open}>{text.login.open(community)}</span>
+                  <span class={css.open}>{community ? text.login.createNamed(community) : text.login.create}</span>
                   <Icon of={CornerDownLeft} />
                 </Button>
                 <small>{text.login.private}</small>

@@ -17,8 +17,7 @@ export async function copyText(value: string): Promise<boolean> {
 
 /** Copies text and confirms it with a toast. */
 export async function copyAndConfirm(value: string) {
-  if (await copyText(value))
-    toast(isLocalLink(value) ? `${text.common.copied}. ${text.form.localLink}` : text.common.copied);
+  if (await copyText(value)) toast(isLocalLink(value) ? text.form.copiedLocalLink : text.common.copied);
 }
 
 /** The only way to copy over plain HTTP. */

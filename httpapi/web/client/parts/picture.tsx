@@ -34,13 +34,14 @@ export async function uploadPicture(
 
 interface Props {
   label: string;
+  button: string;
   hint: string;
   picture: Picture;
   onChange: (picture: Picture) => void;
 }
 
 /** The buttons that choose and remove a picture. */
-export const PictureField = ({ label, hint, picture, onChange }: Props) => (
+export const PictureField = ({ label, button, hint, picture, onChange }: Props) => (
   <div class={css.field}>
     <b>{label}</b>
     <div>
@@ -49,7 +50,7 @@ export const PictureField = ({ label, hint, picture, onChange }: Props) => (
         accept="image/png,image/jpeg,image/gif,image/webp"
         onFiles={([file]) => file && onChange(file)}
       >
-        {text.form.choosePicture(label)}
+        {button}
       </FileButton>
       {picture && (
         <Button kind="quiet" onClick={() => onChange(null)}>

@@ -37,6 +37,7 @@ export function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () =
             {shown && <img class={css.avatar} src={shown} alt="" />}
             <PictureField
               label={text.community.avatar}
+              button={text.form.chooseIcon}
               hint={text.community.avatarHint}
               picture={picture}
               onChange={setPicture}

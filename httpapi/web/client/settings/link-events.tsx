@@ -14,9 +14,9 @@ import * as css from "./bar.module.css";
 import { Heading } from "./heading";
 
 const describe = ({ type, creatorUsername, fromCommandLine }: LinkEvent) =>
-  text.account.linkEvent[type](
-    fromCommandLine ? text.account.operator : creatorUsername ? `@${creatorUsername}` : text.chat.deletedUser,
-  );
+  fromCommandLine
+    ? text.account.operatorLinkEvent[type]
+    : text.account.linkEvent[type](creatorUsername ? `@${creatorUsername}` : text.chat.deletedUser);
 
 /** Tells the user that a link for the account was created or used. */
 export function LinkNewsBar() {

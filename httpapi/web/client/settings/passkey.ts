@@ -66,13 +66,16 @@ const answerOf = ({ id, type, response }: PasskeyCredential, fields: object) => 
   response: { clientDataJSON: encode(response.clientDataJSON), ...fields },
 });
 
+export const explainPasskeyDomain = (domain: string) =>
+  domain === "localhost" ? text.factor.onlyAtLocalhost : text.factor.wrongAddress(domain);
+
 /** Explains why the browser gives no answer, and then fails with `canceled`. */
 async function askDevice(domain: string | undefined, ask: () => Promise<Credential | null> | undefined) {
   const giveUp = (message: string) => {
     toast(message, "error");
     return canceled();
   };
-  if (domain !== location.hostname) throw giveUp(text.factor.wrongAddress(domain ?? ""));
+  if (domain !== location.hostname) throw giveUp(explainPasskeyDomain(domain ?? ""));
   try {
     return (await ask()) as PasskeyCredential;
   } catch (error) {

@@ -51,7 +51,7 @@ test("a failure is explained by its reason, a broken rule or its kind, and never
 test("the last admin is told the names of the communities", async () => {
   await setLanguage("en-US");
   const failure = await refusal(409, { errorCode: "LAST_ADMIN", details: { communities: ["Heron", "Hull"] } });
-  assert.ok(explain(failure).startsWith("This account is the only admin of Heron, Hull. "));
+  assert.ok(explain(failure).startsWith("This account is the only admin of Heron and Hull. "));
 });
 
 test("a lost connection is explained by its kind", async () => {

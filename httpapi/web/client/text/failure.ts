@@ -10,8 +10,8 @@ export const explain = (thrown: unknown): string =>
 
 /** Explains a failure by the first that it has of these: a reason with a text, a broken rule, its kind. */
 export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }: FailureFacts): string {
-  const own = errorCode && textOfReason(errorCode);
-  if (own) return typeof own === "string" ? own : own(details);
+  const own = errorCode && textOfReason(errorCode, details);
+  if (own) return own;
   const [broken] = details.brokenRules ?? [];
   if (broken) return explainRule(broken);
   switch (code) {

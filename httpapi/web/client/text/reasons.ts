@@ -1,5 +1,6 @@
 import type { ErrorDetails, Reason } from "../wire/types";
 import { text } from ".";
+import { bytes, list } from "./format";
 
 /** Reasons without a text of their own. The kind of the failure says enough, or this client can't cause them. */
 type ExplainedByKind =
@@ -66,12 +67,26 @@ type ExplainedByKind =
   | "UPLOAD_NOT_FOUND"
   | "UPLOAD_TARGET_NOT_ALLOWED";
 
-type ReasonText = string | ((details: ErrorDetails) => string);
+/** A new reason of the server is a type error until it has a text, or is in ExplainedByKind. */
+type ReasonTexts<R extends Reason> = Record<Exclude<R, ExplainedByKind>, string> & Partial<Record<R, string>>;
 
-/** A new reason of the server is a type error until it has a text in every language, or is in ExplainedByKind. */
-export type ReasonTexts = Record<Exclude<Reason, ExplainedByKind>, ReasonText>;
-
-export function textOfReason(reason: Reason): ReasonText | undefined {
-  const texts: Partial<Record<Reason, ReasonText>> = text.reasons;
+export function textOfReason(reason: Reason, details: ErrorDetails = {}): string | undefined {
+  const { reasons } = text;
+  const { autoMod, communities, maxBytes, mimeType, address = "", diagnosis = "" } = details;
+  switch (reason) {
+    case "AUTOMOD_BLOCKED":
+      return reasons[reason](autoMod?.explanation || reasons.autoModCauses[autoMod?.cause ?? "WORDS"]);
+    case "FILE_TOO_LARGE":
+      return maxBytes ? reasons.fileOverLimit(bytes(maxBytes)) : reasons[reason];
+    case "FILE_TYPE_NOT_ALLOWED":
+      return mimeType ? reasons.mimeTypeNotAllowed(mimeType) : reasons[reason];
+    case "IMPORT_SOURCE_UNREACHABLE":
+      return reasons[reason](address);
+    case "IMPORT_SOURCE_UNREADABLE":
+      return reasons[reason](diagnosis);
+    case "LAST_ADMIN":
+      return communities ? reasons.lastAdminOf(list(communities)) : reasons[reason];
+  }
+  const texts: ReasonTexts<typeof reason> = reasons;
   return texts[reason];
 }

@@ -40,10 +40,10 @@ export const account: Texts["account"] = {
   lessMotionHint: "Nichts gleitet oder blendet über, und Emojis stehen still.",
   moreContrast: "Mehr Kontrast",
   moreContrastHint: "Kräftigere Linien und Schrift.",
-  example: [
-    { id: "ilse", name: "Ilse", time: "08:31", message: "Zwei Löffler auf der Sandbank, und die Flut kommt." },
-    { id: "kofi", name: "Kofi", time: "08:34", message: "Bin unterwegs. Ist das kleine Boot frei?" },
-  ],
+  example: {
+    first: { name: "Ilse", message: "Zwei Löffler auf der Sandbank, und die Flut kommt." },
+    second: { name: "Kofi", message: "Bin unterwegs. Ist das kleine Boot frei?" },
+  },
 
   password: "Passwort",
   passwordNote: "Wenn du es änderst, werden alle anderen Geräte abgemeldet.",
@@ -54,7 +54,8 @@ export const account: Texts["account"] = {
   devices: "Wo du angemeldet bist",
   devicesNote: "Melde ab, was du nicht kennst, und ändere dann dein Passwort.",
   thisDevice: "Dieses Gerät",
-  deviceName: (name) => name.replace(" on ", " auf "),
+  deviceName: (browser, system) => `${browser} auf ${system}`,
+  unknownDevice: "Unbekanntes Gerät",
   licenses: "Open-Source-Lizenzen",
   logOut: "Abmelden",
   logOutOthers: "Alle anderen abmelden",
@@ -69,7 +70,12 @@ export const account: Texts["account"] = {
     CLAIM_CREATED: (creator) => `${creator} hat einen Link zum Übernehmen importierter Nachrichten erstellt.`,
     CLAIM_USED: (creator) => `Dieses Konto hat mit einem Link von ${creator} importierte Nachrichten übernommen.`,
   },
-  operator: "Serverbetreiber",
+  operatorLinkEvent: {
+    RESET_CREATED: "Der Serverbetreiber hat einen Link erstellt, der das Passwort dieses Kontos zurücksetzt.",
+    RESET_USED: "Das Passwort dieses Kontos wurde mit einem Link des Serverbetreibers zurückgesetzt.",
+    CLAIM_CREATED: "Der Serverbetreiber hat einen Link zum Übernehmen importierter Nachrichten erstellt.",
+    CLAIM_USED: "Dieses Konto hat mit einem Link des Serverbetreibers importierte Nachrichten übernommen.",
+  },
   linkNews: "Für dieses Konto wurde ein Link zum Zurücksetzen oder Übernehmen erstellt oder benutzt.",
   moreLinkEvents: (n) => (n === 1 ? "Es gibt 1 weiteres Ereignis." : `Es gibt ${n} weitere Ereignisse.`),
   reviewLinks: "Prüfen",
@@ -94,16 +100,19 @@ export const account: Texts["account"] = {
     `Die Nachrichten von ${name} wurden importiert. Als ${name} kann sich noch niemand anmelden.`,
   makeClaimLink: "Link zum Übernehmen der Nachrichten erzeugen",
   claimLink: (name) => `Link für ${name}`,
-  claimUntil: (until) =>
-    `Schick ihn nur dieser Person: Wer ihn öffnet, bekommt alle diese Nachrichten. Er gilt einmal, bis ${until}.`,
+  claimUntil: (date) =>
+    `Schick ihn nur dieser Person: Wer ihn öffnet, bekommt alle diese Nachrichten. Er gilt einmal, bis ${date}.`,
   claimTitle: (name) => `Bist du ${name}?`,
-  claimLead: (name, where) =>
-    `Was ${name} geschrieben hat, wurde importiert${where && `, nach ${where}`}. Mit diesem Link gehört es dir.`,
+  claimLead: (name) => `Was ${name} geschrieben hat, wurde importiert. Mit diesem Link gehört es dir.`,
+  claimLeadIn: (name, communities) =>
+    `Was ${name} geschrieben hat, wurde importiert, nach ${communities}. Mit diesem Link gehört es dir.`,
   claim: (name) => `Ja, ich bin ${name}`,
   claimOver: "Dieser Link gilt nicht mehr",
   claimOverHint: "Er ist abgelaufen oder benutzt. Bitte um einen neuen, oder melde dich an, wenn du ihn benutzt hast.",
 
   // Above and below their messages
-  forwarded: (from) => (from ? `Weitergeleitet aus ${from}` : "Weitergeleitet"),
-  sticker: (name) => (name ? `Sticker: ${name}` : "Sticker"),
+  forwarded: "Weitergeleitet",
+  forwardedFrom: (channel) => `Weitergeleitet aus ${channel}`,
+  sticker: "Sticker",
+  namedSticker: (name: string) => `Sticker: ${name}`,
 };

@@ -8,6 +8,7 @@ export const arrival: Texts["arrival"] = {
     "Discord ist verknüpft, aber du bist hier kein Mitglied. Wenn ein neuer Versuch nicht hilft, bitte um eine Einladung.",
   notJoining: "Du kommst nicht mit?",
   erase: "Meine Nachrichten löschen",
+  eraseTitle: "Meine Nachrichten löschen?",
   eraseNote:
     "Nach der Bestätigung mit Discord werden dein importiertes Profil und deine Nachrichten endgültig von diesem Server gelöscht. Um später beizutreten, brauchst du eine Einladung.",
   erased: "Deine Nachrichten sind in wenigen Minuten gelöscht",

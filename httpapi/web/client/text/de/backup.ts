@@ -20,11 +20,11 @@ export const backup: Texts["backup"] = {
     "Sie liegen im Datenordner des Servers. Lade regelmäßig ein Backup herunter, oder bitte den Betreiber, eine andere Festplatte oder einen Bucket einzustellen:",
   last: "Letztes Backup",
   noBackups: "Noch keine Backups",
-  missingFiles: (missing, files) => `Im Speicher fehlende Dateien: ${missing} von ${files}`,
+  missingFiles: (missing, total) => `Im Speicher fehlende Dateien: ${missing} von ${total}`,
   kinds: { SCHEDULED: "Geplant", MANUAL: "Manuell", COMMAND: "Kommandozeile", DOWNLOAD: "Heruntergeladen" },
   schedule: "Geplante Backups",
-  next: (time, keep) =>
-    `Nächstes Backup: ${time}. ${keep === 1 ? "Das letzte wird" : `Die letzten ${keep} werden`} aufbewahrt.`,
+  next: (time, count) =>
+    `Nächstes Backup: ${time}. ${count === 1 ? "1 Backup wird" : `Die letzten ${count} werden`} aufbewahrt.`,
   disabled: "Sichert in den Datenordner des Servers, solange genug Platz ist.",
   noDestination: "Aus. Der Betreiber kann mit --backup-to einen Ordner oder Bucket wählen.",
   destination: "Ziel",

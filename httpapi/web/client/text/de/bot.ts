@@ -7,9 +7,10 @@ export const bot: Texts["bot"] = {
   name: "Name des Bots",
   description: "Beschreibung",
   avatar: "Profilbild",
+  chooseAvatar: "Profilbild auswählen",
   avatarHint: "Ein quadratisches Bild passt am besten.",
   communities: (count) => (count === 1 ? "1 Community" : `${count} Communitys`),
-  tokenUsed: (when) => `Token zuletzt benutzt: ${when}`,
+  tokenUsed: (date) => `Token zuletzt benutzt: ${date}`,
   tokenUnused: "Token noch nicht benutzt",
   banned: "Auf diesem Server gesperrt",
   settingsOf: (name) => `Einstellungen von ${name}`,
@@ -73,5 +74,5 @@ export const bot: Texts["bot"] = {
   copyId: "ID kopieren",
   refusals: "Abgelehnte Anfragen",
   missingAccess: "Der Bot sieht diesen Kanal nicht",
-  missingPermission: (name: string) => `Fehlende Berechtigung: ${name}`,
+  missingPermission: (permission: string) => `Fehlende Berechtigung: ${permission}`,
 };

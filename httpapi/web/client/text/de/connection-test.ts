@@ -7,17 +7,17 @@ export const connectionTest: Texts["connectionTest"] = {
   voiceOff: "Anrufe sind auf diesem Server ausgeschaltet. Bitte einen Server-Admin, sie einzuschalten.",
   noPermission: "Du darfst diesem Anruf nicht beitreten. Bitte die Moderation um Zugang.",
   problems: {
-    noWebRTC: () =>
+    noWebRTC:
       "Anrufe brauchen WebRTC, das in diesem Browser ausgeschaltet ist. Prüfe deine Datenschutzeinstellungen und Erweiterungen oder nimm einen anderen Browser.",
-    mediaServerDown: () =>
+    mediaServerDown:
       "Der Medienserver, der die Anrufe überträgt, antwortet nicht. Versuch es in einer Minute noch einmal und sag sonst einem Server-Admin Bescheid.",
     webSocketBlocked: (host) =>
       `Ein Proxy oder eine Firewall blockiert die WebSocket-Verbindung des Anrufs zu ${host}. Probiere ein anderes Netzwerk oder sag einem Server-Admin Bescheid.`,
-    refused: () =>
+    refused:
       "Der Medienserver hat deine Verbindung abgelehnt. Versuch es noch einmal und sag sonst einem Server-Admin Bescheid.",
     unreachable: (host) =>
       `Der Medienserver unter ${host} ist nicht erreichbar. Prüfe deine Internetverbindung oder sag einem Server-Admin Bescheid.`,
-    mediaBlocked: () =>
+    mediaBlocked:
       "Ton und Bild kommen nicht durch, vermutlich wegen einer Firewall oder eines VPNs. Probiere ein anderes Netzwerk oder schick das Ergebnis des Verbindungstests an einen Server-Admin.",
     wrongAddress: (host) =>
       `Die Adresse dieses Servers für Anrufe, ${host}, scheint falsch oder veraltet zu sein. Versuch es in ein paar Minuten noch einmal und sag sonst einem Server-Admin Bescheid.`,
@@ -46,6 +46,7 @@ export const connectionTest: Texts["connectionTest"] = {
   leave: "Anruf verlassen",
 
   test: "Verbindungstest",
+  reportTitle: (server: string) => `Verbindungstest: ${server}`,
   testNote: "Prüft, ob Anrufe aus diesem Netzwerk möglich sind. Dein Mikrofon wird nicht verwendet.",
   operatorNote: "Teste von außerhalb des Server-Netzwerks, um zu sehen, was bei anderen ankommt.",
   runTest: "Verbindung testen",
@@ -54,14 +55,19 @@ export const connectionTest: Texts["connectionTest"] = {
   notStarted: "Der Test konnte nicht starten",
   copy: "Ergebnis kopieren",
   node: "Knoten",
-  nodeOf: (n, count) => `Knoten ${n} von ${count}`,
+  nodeOf: (position, total) => `Knoten ${position} von ${total}`,
   callsWork: "Anrufe funktionieren aus diesem Netzwerk.",
   callsFail: "Aus diesem Netzwerk kommen keine Anrufe zustande.",
   fallbackWorks: "Anrufe funktionieren aus diesem Netzwerk, können aber stocken, weil UDP nicht durchkommt.",
   signaling: "Signalisierung",
   api: "LiveKit-API",
   paths: { udp: "UDP", tcp: "TCP", turn: "TURN über TLS" },
-  statuses: { works: "funktioniert", failed: "fehlgeschlagen", off: "nicht eingerichtet", untested: "nicht getestet" },
+  statuses: {
+    works: (check: string) => `${check}: funktioniert`,
+    failed: (check: string) => `${check}: fehlgeschlagen`,
+    off: (check: string) => `${check}: nicht eingerichtet`,
+    untested: (check: string) => `${check}: nicht getestet`,
+  },
   remedies: {
     voiceOff: "Anrufe sind ausgeschaltet. Starte den Server mit --voice on oder setze --livekit-url.",
     https: "Setze --domain für das eingebaute HTTPS oder verwende einen Reverse Proxy mit Zertifikat.",
@@ -70,13 +76,12 @@ export const connectionTest: Texts["connectionTest"] = {
     openPort: (protocol, port) =>
       `Gib den ${protocol}-Port ${port} in der Firewall des Servers frei und leite ihn in Routern und Containern dazwischen weiter.`,
     turn: (host) => `Das Zertifikat muss für ${host} gelten, und es darf kein HTTP-Proxy oder CDN dazwischen sein.`,
-    checkAddress: (host, setting) => `Wenn Browser den Server nicht unter ${host} erreichen, korrigiere ${setting}.`,
-    localAddress: (host, setting) =>
-      `${host} ist aus dem Internet nicht erreichbar. Setze ${setting} auf die öffentliche IP-Adresse des Servers.`,
   },
   builtIn: {
     name: "Eingebauter Medienserver",
-    address: "--media-address",
+    checkAddress: (host) => `Wenn Browser den Server nicht unter ${host} erreichen, korrigiere --media-address.`,
+    localAddress: (host) =>
+      `${host} ist aus dem Internet nicht erreichbar. Setze --media-address auf die öffentliche IP-Adresse des Servers.`,
     down: "Suche im Log dieses Knotens nach „LiveKit“. Im Cluster müssen die anderen Knoten den dort genannten Port für die Signalisierung erreichen.",
     signaling: "Lass deinen Reverse Proxy alle Pfade weiterleiten, auch /rtc, und prüfe --public-url.",
     enable: {
@@ -87,7 +92,9 @@ export const connectionTest: Texts["connectionTest"] = {
   },
   external: {
     name: "Externer LiveKit-Server",
-    address: "rtc.node_ip in LiveKit",
+    checkAddress: (host) => `Wenn Browser den Server nicht unter ${host} erreichen, korrigiere rtc.node_ip in LiveKit.`,
+    localAddress: (host) =>
+      `${host} ist aus dem Internet nicht erreichbar. Setze rtc.node_ip in LiveKit auf die öffentliche IP-Adresse des Servers.`,
     down: "Prüfe, ob LiveKit hinter seinem Proxy läuft.",
     signaling:
       "Prüfe, ob LiveKit läuft, ob --livekit-url seine öffentliche wss://-Adresse ist und ob --livekit-api-key und --livekit-api-secret stimmen.",

@@ -7,7 +7,7 @@ export const doctor: Texts["doctor"] = {
   problems: (n) => (n === 1 ? "1 Problem gefunden" : `${n || "Keine"} Probleme gefunden`),
   passed: (n) => (n === 1 ? "1 Prüfung bestanden" : `${n} Prüfungen bestanden`),
   states: { ok: "OK", note: "Hinweis", problem: "Problem" },
-  remedy: "Abhilfe:",
+  remedy: (remedy) => `Abhilfe: ${remedy}`,
   address: (address) => `Der Server sieht dich unter ${address}`,
   addressHint: "Ist das nicht deine IP-Adresse, gehört sie einem Proxy, und alle teilen sich seine Anfragelimits.",
   sharedAddress:

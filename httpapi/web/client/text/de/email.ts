@@ -63,7 +63,11 @@ export const email: Texts["email"] = {
   server: "SMTP-Server",
   from: "Absender",
   recent: "Letzte 24 Stunden",
-  counts: (sent, queued, failed) => `${sent} gesendet · ${queued} wartend · ${failed} fehlgeschlagen`,
+  counts: {
+    sent: (count) => `${count} gesendet`,
+    queued: (count) => `${count} wartend`,
+    failed: (count) => `${count} fehlgeschlagen`,
+  },
   lastError: "Letzter Fehler",
   test: "Test-E-Mail",
   recipient: "Empfänger",

@@ -6,7 +6,7 @@ export const factor: Texts["factor"] = {
   off: "Aus. Eine Authenticator-App oder ein Passkey schaltet sie ein und meldet deine anderen Geräte ab.",
   required: "Dieser Server verlangt von Moderatoren und Admins Zwei-Faktor-Authentifizierung.",
   setUp: "2FA einrichten",
-  added: (day) => `Hinzugefügt am ${day}`,
+  added: (date) => `Hinzugefügt am ${date}`,
   remove: "Entfernen",
   removeNote: "Du kannst dich damit nicht mehr anmelden.",
   removeLastNote: "Das schaltet die Zwei-Faktor-Authentifizierung aus und löscht deine Backup-Codes.",
@@ -26,10 +26,11 @@ export const factor: Texts["factor"] = {
   codeHint: "Gib den 6-stelligen Code aus deiner Authenticator-App ein.",
   verify: "Code prüfen",
   useApp: "Authenticator-App verwenden",
-  tooManyCodes: (minutes) =>
-    `Zu viele falsche Codes. Versuch es in ${minutes === 1 ? "einer Minute" : `${minutes} Minuten`} noch einmal oder verwende einen Backup-Code.`,
+  tooManyCodes: (count) =>
+    `Zu viele falsche Codes. Versuch es in ${count === 1 ? "einer Minute" : `${count} Minuten`} noch einmal oder verwende einen Backup-Code.`,
 
   backupCodes: "Backup-Codes",
+  codesFileTitle: (username: string, host: string) => `Backup-Codes: ${username}, ${host}`,
   backupCode: "Backup-Code",
   backupCodeHint: "Gib einen deiner gespeicherten Codes ein. Jeder gilt einmal.",
   useBackupCode: "Backup-Code verwenden",
@@ -52,7 +53,8 @@ export const factor: Texts["factor"] = {
   passkeyNameHint: "Zum Beispiel das Gerät oder der Passwortmanager, der ihn speichert.",
   rename: (name) => `${name} umbenennen`,
   removeNamed: (name) => `${name} entfernen`,
-  lastUsed: (when) => `Zuletzt verwendet: ${when}`,
+  removeTitle: (name) => `${name} entfernen?`,
+  lastUsed: (timeAgo) => `Zuletzt verwendet: ${timeAgo}`,
   neverUsed: "Noch nie verwendet",
   otherDomain: (domain) => `Funktioniert nicht mehr, weil er für ${domain} erstellt wurde`,
   usePasskey: "Passkey verwenden",
@@ -60,10 +62,9 @@ export const factor: Texts["factor"] = {
   passkeyExists: "Dieses Gerät hat schon einen Passkey für dein Konto.",
   passkeyFailed: "Die Passkey-Abfrage wurde abgebrochen oder ist abgelaufen.",
   unsupported: "Passkeys brauchen HTTPS und einen unterstützten Browser.",
-  wrongAddress: (domain) =>
-    domain === "localhost"
-      ? "Passkeys funktionieren nur unter localhost, bis der Betreiber die öffentliche URL dieses Servers festlegt."
-      : `Passkeys funktionieren nur unter ${domain}.`,
+  onlyAtLocalhost:
+    "Passkeys funktionieren nur unter localhost, bis der Betreiber die öffentliche URL dieses Servers festlegt.",
+  wrongAddress: (domain: string) => `Passkeys funktionieren nur unter ${domain}.`,
 
   confirmTitle: "Bestätige deine Identität",
   confirmLead: "Danach wirst du 10 Minuten lang nicht mehr gefragt.",

@@ -9,10 +9,12 @@ export const form: Texts["form"] = {
   wholeNumber: "Hier muss eine ganze Zahl stehen.",
   invisible: "Entferne Steuerzeichen und unsichtbare Zeichen.",
   invalid: "Dieser Wert ist nicht gültig.",
-  atLeast: (n) => `Mindestens ${n}.`,
-  atMost: (n) => `Höchstens ${n}.`,
+  atLeast: (minimum) => `Mindestens ${minimum}.`,
+  atMost: (maximum) => `Höchstens ${maximum}.`,
   localLink:
     "Dieser Link funktioniert nur auf diesem Computer. Öffne Rookery zum Teilen unter einer Adresse, die andere erreichen.",
+  copiedLocalLink:
+    "Kopiert. Dieser Link funktioniert nur auf diesem Computer. Öffne Rookery zum Teilen unter einer Adresse, die andere erreichen.",
   showPassword: "Passwort zeigen",
   saved: "Gespeichert",
   noPicture: "Das ist kein Bild, das hier gezeigt werden kann.",
@@ -20,7 +22,9 @@ export const form: Texts["form"] = {
   zoom: "Größe",
   usePicture: "Dieses Bild nehmen",
 
-  choosePicture: (label) => `${label} auswählen`,
+  chooseIcon: "Bild auswählen",
+  chooseBanner: "Banner auswählen",
+  chooseCover: "Titelbild auswählen",
   removePicture: "Entfernen",
   changes: (n) => (n === 1 ? "1 Änderung" : `${n} Änderungen`),
   saveFirst: "Speichere oder verwirf erst deine Änderungen.",

@@ -25,11 +25,13 @@ export const imports: Texts["imports"] = {
   isPublicHint:
     "Der Export sagt nicht, wer sie lesen konnte. Sonst können es nur Eigentümer und wer in einem Kanal geschrieben oder reagiert hat.",
 
-  semaphoreEffects: [
-    "Du bleibst Eigentümer dieses Servers, und seine Einstellungen bleiben, wie sie sind. Eigentümer des alten Servers sind hier gewöhnliche Leute.",
-    "Namen, die es hier schon gibt, bekommen eine Nummer, etwa anna_2. Das gilt auch für dein eigenes altes Konto, wenn es so heißt wie dein neues.",
-    "Wenn du noch einmal importierst, kommt nur dazu, was auf dem alten Server neu ist.",
-  ],
+  semaphoreEffects: {
+    owners:
+      "Du bleibst Eigentümer dieses Servers, und seine Einstellungen bleiben, wie sie sind. Eigentümer des alten Servers sind hier gewöhnliche Leute.",
+    usernames:
+      "Namen, die es hier schon gibt, bekommen eine Nummer, etwa anna_2. Das gilt auch für dein eigenes altes Konto, wenn es so heißt wie dein neues.",
+    repeat: "Wenn du noch einmal importierst, kommt nur dazu, was auf dem alten Server neu ist.",
+  },
   databaseUrl: "URL der alten Datenbank",
   databaseUrlHint:
     "Sie steht auf dem alten Server in der Einstellung DATABASE_URL. Dieser Server muss die Adresse erreichen können. Er löscht die URL mit dem Passwort, wenn der Import endet.",
@@ -46,8 +48,11 @@ export const imports: Texts["imports"] = {
     "Das Hochladen geht weiter, während du auf anderen Seiten bist. Wenn du diesen Tab schließt, wähl dieselbe Datei innerhalb von 7 Tagen noch einmal aus: Dann geht es dort weiter, wo es aufgehört hat.",
   oneFile: "Wähl nur eine Datei aus.",
   noExport: "Das ist keine ZIP-Datei, also nicht der Export.",
-  tooLarge: (limit) => `Ein Export darf bis zu ${limit} haben.`,
-  tooMany: (n) => `${n} Importe sind noch nicht fertig. Beende oder lösche zuerst einen davon.`,
+  tooLarge: (size) => `Ein Export darf bis zu ${size} haben.`,
+  tooMany: (n) =>
+    n === 1
+      ? "1 Import ist noch nicht fertig. Beende oder lösche ihn zuerst."
+      : `${n} Importe sind noch nicht fertig. Beende oder lösche zuerst einen davon.`,
 
   all: "Deine Importe",
   states: {
@@ -63,30 +68,31 @@ export const imports: Texts["imports"] = {
     FAILED: "Gescheitert",
   },
   uploaded: (sent, size) => `${sent} von ${size}`,
-  left: (time) => `noch etwa ${time}`,
-  paused: (share) => `${share} sind hochgeladen. Wähl dieselbe Datei noch einmal aus, damit es weitergeht.`,
+  left: (duration) => `noch etwa ${duration}`,
+  paused: (percent) => `${percent} sind hochgeladen. Wähl dieselbe Datei noch einmal aus, damit es weitergeht.`,
   chooseAgain: "Datei noch einmal auswählen",
-  otherFile: (size, changed) => `Das ist eine andere Datei. Wähl die mit ${size}, geändert am ${changed}.`,
+  otherFile: (size, date) => `Das ist eine andere Datei. Wähl die mit ${size}, geändert am ${date}.`,
   waits: "Das Hochladen geht von selbst weiter.",
   unreadable: "Der Browser kann die Datei nicht mehr lesen, weil sie geändert oder verschoben wurde.",
   refusedPart: (size) =>
     `Ein Proxy vor diesem Server lehnt Anfragen mit ${size} ab. Erlaube sie dort, und wähl die Datei noch einmal aus.`,
 
   phases: {
-    COPYING: "Der Server setzt die Teile der Datei zusammen",
-    CHECKING: "Der Server zählt, was der Export enthält",
-    STRUCTURE: "Der Server kopiert Rollen, Kanäle und Mitglieder",
-    FETCHING: "Der Server holt die Nachrichten von Discord",
-    IMPORTING: "Der Server kopiert Nachrichten und Dateien",
-    REACTIONS: "Der Server holt die Reaktionen",
-    FILES: "Der Server holt fehlende Dateien",
+    COPYING: (percent: string) => `Der Server setzt die Teile der Datei zusammen: ${percent}`,
+    CHECKING: (percent: string) => `Der Server zählt, was der Export enthält: ${percent}`,
+    STRUCTURE: (percent: string) => `Der Server kopiert Rollen, Kanäle und Mitglieder: ${percent}`,
+    FETCHING: (percent: string) => `Der Server holt die Nachrichten von Discord: ${percent}`,
+    IMPORTING: (percent: string) => `Der Server kopiert Nachrichten und Dateien: ${percent}`,
+    REACTIONS: (percent: string) => `Der Server holt die Reaktionen: ${percent}`,
+    FILES: (percent: string) => `Der Server holt fehlende Dateien: ${percent}`,
   },
   queued: "Der Server beginnt bald, nach anderen Importen.",
-  someMisplaced: "Importierte Nachrichten behalten ihre ursprüngliche Zeit, stehen aber unter neueren Nachrichten in:",
-  misplaced: (n) =>
+  someMisplaced: (channels: string) =>
+    `Importierte Nachrichten behalten ihre ursprüngliche Zeit, stehen aber unter neueren Nachrichten in: ${channels}`,
+  misplaced: (n, channels: string) =>
     n === 1
-      ? "1 Nachricht ist älter als Nachrichten, die schon hier sind. Sie behält ihre ursprüngliche Zeit, steht aber unter den neueren Nachrichten in:"
-      : `${number(n)} Nachrichten sind älter als Nachrichten, die schon hier sind. Sie behalten ihre ursprüngliche Zeit, stehen aber unter den neueren Nachrichten in:`,
+      ? `1 Nachricht ist älter als Nachrichten, die schon hier sind. Sie behält ihre ursprüngliche Zeit, steht aber unter den neueren Nachrichten in: ${channels}`
+      : `${number(n)} Nachrichten sind älter als Nachrichten, die schon hier sind. Sie behalten ihre ursprüngliche Zeit, stehen aber unter den neueren Nachrichten in: ${channels}`,
   damaged:
     "Die ZIP-Datei ist beschädigt, daher lässt sich nur ein Teil importieren. Importiere später die unbeschädigte Datei, um den Rest hinzuzufügen.",
   willBeLeftOut: "Wird ausgelassen",
@@ -106,8 +112,9 @@ export const imports: Texts["imports"] = {
   whyRepaired: "Was repariert wurde",
   whyMisplaced: "Was nicht in zeitlicher Reihenfolge steht",
   empty: "Der Export ist leer.",
-  claimBefore: "Importierte Leute haben noch kein Konto. Öffne jemanden unter",
-  claimAfter: "und erzeuge dort einen Link: Wer ihn bekommt, übernimmt die Nachrichten dieser Person.",
+  claimHint: (usersPage) =>
+    `Importierte Leute haben noch kein Konto. Öffne jemanden unter ${usersPage} und erzeuge dort einen Link: Wer ihn bekommt, übernimmt die Nachrichten dieser Person.`,
+  reason: (kind, amount, reason) => `${kind}, ${number(amount)}: ${reason}`,
   oldPasswords:
     "Die Leute melden sich mit ihren alten Passwörtern an. Wessen Name sich geändert hat, steht unter dem, was repariert wurde.",
 

@@ -58,7 +58,7 @@ export const instance: Texts["instance"] = {
   resetNote: "Mit einem Link lässt sich ein neues wählen.",
   makeLink: "Link erzeugen",
   resetLink: "Link für ein neues Passwort",
-  resetUntil: (until) => `Er gilt einmal, bis ${until}. Er wird nur jetzt gezeigt.`,
+  resetUntil: (date) => `Er gilt einmal, bis ${date}. Er wird nur jetzt gezeigt.`,
   delete: "Konto löschen",
   deleteNote: "Geschriebenes bleibt, ohne Namen.",
   deleteUser: (name) => `${name} löschen?`,
@@ -69,20 +69,21 @@ export const instance: Texts["instance"] = {
   members: "Leute",
   channels: "Kanäle",
   deleteCommunity: (name) => `${name} löschen`,
-  deleteCommunityNote: (members) =>
-    `Alle Kanäle, Nachrichten und Dateien werden gelöscht, für ${members === 1 ? "das eine Mitglied" : `alle ${members} Mitglieder`}.`,
+  deleteCommunityNote: (count) =>
+    `Alle Kanäle, Nachrichten und Dateien werden gelöscht, für ${count === 1 ? "1 Mitglied" : `alle ${count} Mitglieder`}.`,
 
   invite: "Leute einladen",
   invitesNote: "Links, mit denen neue Leute hier ein Konto bekommen.",
   noInvites: "Es gibt noch keine Einladung.",
   inviteBy: (name) => `von ${name}`,
-  used: (uses, most) =>
-    uses === 0 ? "noch nicht benutzt" : most === null ? `${uses} Mal benutzt` : `${uses} von ${most} Mal benutzt`,
+  used: (count) => (count === 0 ? "noch nicht benutzt" : `${count} Mal benutzt`),
+  usedOfLimit: (uses, count) => `${uses} von ${count} Mal benutzt`,
   until: (date) => `bis ${date}`,
   over: "gilt nicht mehr",
   copyInvite: (code) => `Link von ${code} kopieren`,
   deleteInvite: (code) => `Einladung ${code} löschen`,
 
+  serverName: "Name",
   description: "Wofür dieser Server da ist",
   mode: "Wer ein Konto anlegen darf",
   modes: { OPEN: "Alle", INVITE_ONLY: "Wer eine Einladung hat", CLOSED: "Niemand" },
@@ -96,6 +97,8 @@ export const instance: Texts["instance"] = {
   quota: "Platz für die Dateien jeder neuen Person",
   quotaHint: "Einzelnen kannst du unter Speicher mehr geben.",
   largest: "Größte Datei",
+  megabytes: "MB",
+  gigabytes: "GB",
   forEver: "Für immer",
   keepMessages: "Nachrichten und ihre Dateien aufbewahren",
   keepMessagesHint:
@@ -108,12 +111,7 @@ export const instance: Texts["instance"] = {
   keepLogsHint: "Eine Community kann ihr Audit-Log kürzer aufbewahren.",
 
   messages: "Nachrichten",
-  running: "Rechner läuft seit",
-  uptime: (seconds) => {
-    const hours = Math.floor(seconds / 3600);
-    if (hours >= 48) return `${Math.floor(hours / 24)} Tagen`;
-    return hours >= 1 ? `${hours} Std.` : `${Math.floor(seconds / 60)} Min.`;
-  },
+  running: "Rechnerlaufzeit",
   bannedCount: (n) => (n === 0 ? "niemand gesperrt" : `${n} gesperrt`),
   channelCount: (n) => (n === 1 ? "in 1 Kanal" : `in ${n} Kanälen`),
   memberCount: (n) => (n === 1 ? "1 Mitglied" : `${n} Mitglieder`),
@@ -152,15 +150,15 @@ export const instance: Texts["instance"] = {
     LINK_PREVIEW: "Linkvorschauen",
   },
   otherFiles: "Anderes",
-  storageNote: (files, used, free) =>
-    files
-      ? `${number(files)} ${files === 1 ? "Datei belegt" : "Dateien belegen"} ${used}. ${free} sind frei.`
-      : `Noch keine Dateien. ${free} sind frei.`,
+  storageNote: (count, used, free) =>
+    `${number(count)} ${count === 1 ? "Datei belegt" : "Dateien belegen"} ${used}. ${free} sind frei.`,
+  emptyStorageNote: (free) => `Noch keine Dateien. ${free} sind frei.`,
   fullest: "Wer am meisten von seinem Platz belegt, steht oben.",
   usedOf: (used, quota) => `${used} von ${quota}`,
   changeQuota: (name) => `Platz für ${name}`,
   room: "Platz für Dateien",
   roomHint: "Ist es weniger als belegt, wird nichts gelöscht; neue Dateien werden abgelehnt.",
   icon: "App-Symbol",
+  chooseIcon: "App-Symbol auswählen",
   iconHint: "Für Startbildschirme und Browser-Tabs. Es ist öffentlich.",
 };

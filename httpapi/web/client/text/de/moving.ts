@@ -36,14 +36,14 @@ export const moving: Texts["imports"]["moving"] = {
   removeDeleted: "Auf Discord gelöschte Nachrichten entfernen",
   removeDeletedHint: "Das lässt sich nicht rückgängig machen. Hier geschriebene Nachrichten und Antworten bleiben.",
   willRemove: "Importierte Nachrichten, die auf Discord gelöscht wurden, werden hier endgültig entfernt.",
-  removable: (n: string) =>
-    `Auf Discord gelöschte Nachrichten, die noch hier sind: ${n}. Um sie zu entfernen, lies alte Nachrichten mit „Auf Discord gelöschte Nachrichten entfernen“ erneut.`,
-  removed: (n: string) => `Entfernte Nachrichten, die auf Discord gelöscht wurden: ${n}`,
-  missing: (n: string) =>
-    `Dateien und Reaktionen, die Discord nicht geliefert hat: ${n}. Importiere später erneut, um sie zu holen.`,
-  overall: (share: string) => `Insgesamt: ${share}`,
-  waiting: (time: string) =>
-    `Discord begrenzt die Anfragen oder ist nicht erreichbar. Der Import geht in etwa ${time} weiter. Lösche ihn, um ihn abzubrechen.`,
+  removable: (amount: string) =>
+    `Auf Discord gelöschte Nachrichten, die noch hier sind: ${amount}. Um sie zu entfernen, lies alte Nachrichten mit „Auf Discord gelöschte Nachrichten entfernen“ erneut.`,
+  removed: (amount: string) => `Entfernte Nachrichten, die auf Discord gelöscht wurden: ${amount}`,
+  missing: (amount: string) =>
+    `Dateien und Reaktionen, die Discord nicht geliefert hat: ${amount}. Importiere später erneut, um sie zu holen.`,
+  overall: (percent: string) => `Insgesamt: ${percent}`,
+  waiting: (duration: string) =>
+    `Discord begrenzt die Anfragen oder ist nicht erreichbar. Der Import geht in etwa ${duration} weiter. Lösche ihn, um ihn abzubrechen.`,
   readable: "Mitglieder können die Nachrichten schon lesen.",
   preview: "Vorschau erstellen",
   changeOptions: "Optionen ändern",
@@ -61,7 +61,15 @@ export const moving: Texts["imports"]["moving"] = {
     withheld: (channels) =>
       `Neue Nachrichten in ${channels} werden zurückgehalten, weil sie hier mehr Mitglieder lesen könnten als auf Discord.`,
     kinds: { ORDER: "Neue Reihenfolge der Rollen", PRIVATE: "Wird privat", PUBLIC: "Ist nicht mehr privat" },
-    ofRole: { allow: "Erhält", deny: "Verliert" },
+    ofRole: {
+      allow: (permissions: string) => `Erhält: ${permissions}`,
+      deny: (permissions: string) => `Verliert: ${permissions}`,
+    },
+    ofOverride: {
+      allow: (permissions: string) => `Erlauben: ${permissions}`,
+      deny: (permissions: string) => `Verbieten: ${permissions}`,
+      inherit: (permissions: string) => `Erben: ${permissions}`,
+    },
   },
   loginTitle: "3. Anmeldung mit Discord einrichten",
   loginNote: "Füg auf der Seite „OAuth2“ der Anwendung diese Weiterleitung hinzu, und kopier Client-ID und Secret.",
@@ -73,7 +81,7 @@ export const moving: Texts["imports"]["moving"] = {
   noLink: "Der Link erscheint hier nach Schritt 2 und 3.",
   closed:
     "Die Registrierung ist geschlossen, deshalb können Mitglieder keine Konten anlegen. Ändere das in den Einstellungen dieses Servers.",
-  arrived: (n, all) => `Angekommen: ${n} von ${all}`,
+  arrived: (arrived, total) => `Angekommen: ${arrived} von ${total}`,
   templateNote:
     "Legt eine neue Community mit Rollen, Kanälen und Berechtigungen an, aber ohne Mitglieder und Nachrichten. Den Link findest du in Discords Servereinstellungen unter „Servervorlage“.",
   templateLink: "Link zur Vorlage",

@@ -1,17 +1,6 @@
-import { bytes } from "../format";
-import type { ReasonTexts } from "../reasons";
+import type { Texts } from "..";
 
-const autoModCauses = {
-  WORDS: "Das enthält Wörter, die diese Community nicht erlaubt.",
-  LINKS: "Das enthält einen Link, den diese Community nicht erlaubt.",
-  INVITES: "Diese Community erlaubt keine Einladungslinks.",
-  MENTIONS: "Das enthält zu viele Erwähnungen.",
-  REPEATS: "Das hast du gerade schon in anderen Kanälen gesendet.",
-  NEW_ACCOUNTS: "Dein Konto ist zu neu, um hier Nachrichten zu senden.",
-  LENGTH: "Das ist zu lang für die Prüfung. Sende es in kürzeren Teilen.",
-};
-
-export const reasons: ReasonTexts = {
+export const reasons: Texts["reasons"] = {
   // The server
   BOT_OFFLINE: "Dieser Bot ist offline. Versuche es später noch einmal.",
   COMMAND_NOT_FOUND: "Diesen Befehl gibt es hier nicht mehr.",
@@ -126,8 +115,16 @@ export const reasons: ReasonTexts = {
     "Beginn oder Ende fällt in die Stunde, die bei der Zeitumstellung übersprungen wird. Wähle eine andere Uhrzeit.",
   END_BEFORE_START: "Das Ende muss nach dem Beginn liegen.",
   INVALID_SCHEDULE: "Dieser Zeitplan ist ungültig. Prüfe Datum, Zeitzone und Wiederholung.",
-  AUTOMOD_BLOCKED: ({ autoMod }) =>
-    `Von AutoMod blockiert: ${autoMod?.explanation || autoModCauses[autoMod?.cause ?? "WORDS"]}`,
+  AUTOMOD_BLOCKED: (explanation) => `Von AutoMod blockiert: ${explanation}`,
+  autoModCauses: {
+    WORDS: "Das enthält Wörter, die diese Community nicht erlaubt.",
+    LINKS: "Das enthält einen Link, den diese Community nicht erlaubt.",
+    INVITES: "Diese Community erlaubt keine Einladungslinks.",
+    MENTIONS: "Das enthält zu viele Erwähnungen.",
+    REPEATS: "Das hast du gerade schon in anderen Kanälen gesendet.",
+    NEW_ACCOUNTS: "Dein Konto ist zu neu, um hier Nachrichten zu senden.",
+    LENGTH: "Das ist zu lang für die Prüfung. Sende es in kürzeren Teilen.",
+  },
   TOO_MANY_AUTOMOD_RULES: "Eine Community kann bis zu 20 AutoMod-Regeln haben.",
   HIDES_FROM_HIGHER_ROLE:
     "Das würde einen Kanal vor einem Mitglied mit höherer Rolle verbergen. Lass ihm den Zugriff oder bitte es um die Änderung.",
@@ -161,8 +158,10 @@ export const reasons: ReasonTexts = {
   COMMUNITY_OWNER_ONLY: "Das kann nur der Eigentümer der Community.",
   CANNOT_OWN_COMMUNITY: "Eigentümer kann nur eine Person sein, die sich anmelden kann und die Regeln akzeptiert hat.",
   NOT_IN_TRASH: "Das wurde schon wiederhergestellt oder endgültig gelöscht.",
-  LAST_ADMIN: ({ communities }) =>
-    `${communities ? `Dieses Konto ist der letzte Admin von ${communities.join(", ")}` : "Eine Community muss einen Admin behalten"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
+  LAST_ADMIN:
+    "Eine Community muss einen Admin behalten. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.",
+  lastAdminOf: (communities: string) =>
+    `Dieses Konto ist der letzte Admin von ${communities}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
   BAN_IS_LONGER: "Diese Person ist schon länger gesperrt. Verkürzen kann die Sperre nur, wer Sperren aufheben darf.",
   NOT_BANNED: "Diese Person ist nicht gesperrt.",
   REPORT_NOT_FOUND: "Die Meldung ist schon geschlossen oder ihre Nachricht wurde gelöscht.",
@@ -253,9 +252,10 @@ export const reasons: ReasonTexts = {
   FILE_IN_USE: "Eine Community, eine Gruppe, ein Emoji oder ein Sound verwendet diese Datei noch.",
   GIF_QUOTA_EXCEEDED:
     "Dieser Server hat sein Kontingent beim GIF-Anbieter aufgebraucht. Versuch es später noch einmal.",
-  FILE_TOO_LARGE: ({ maxBytes }) => `Diese Datei ist zu groß.${maxBytes ? ` Erlaubt sind ${bytes(maxBytes)}.` : ""}`,
-  FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
-    mimeType ? `Dieser Server nimmt keine Dateien vom Typ ${mimeType}.` : "Dieser Dateityp ist hier nicht erlaubt.",
+  FILE_TOO_LARGE: "Diese Datei ist zu groß.",
+  fileOverLimit: (size) => `Diese Datei ist zu groß. Erlaubt sind ${size}.`,
+  FILE_TYPE_NOT_ALLOWED: "Dieser Dateityp ist hier nicht erlaubt.",
+  mimeTypeNotAllowed: (mimeType: string) => `Dieser Server nimmt keine Dateien vom Typ ${mimeType}.`,
   IMAGE_DAMAGED: "Dieses Bild ist beschädigt oder ungewöhnlich aufgebaut. Hänge es als ZIP-Datei an.",
   IMAGE_TOO_LARGE: "Dieses Bild hat zu viele Pixel. Verkleinere es und versuch es noch einmal.",
   STORAGE_QUOTA_EXCEEDED: "Für diese Datei reicht dein Speicherplatz nicht.",
@@ -284,8 +284,8 @@ export const reasons: ReasonTexts = {
   IMPORT_COMPLETE: "Dieser Import ist schon abgeschlossen.",
   IMPORT_RUNNING: "Es läuft gerade ein Import. Warte, bis er fertig ist.",
   IMPORT_SOURCE_INVALID: "Das ist keine Datenbank von Semaphore Chat.",
-  IMPORT_SOURCE_UNREACHABLE: ({ address }) => `Unter ${address} antwortet kein Postgres. Prüfe Host und Port.`,
-  IMPORT_SOURCE_UNREADABLE: ({ diagnosis }) => `Die Datenbank ließ sich nicht lesen. Postgres meldet: ${diagnosis}`,
+  IMPORT_SOURCE_UNREACHABLE: (address: string) => `Unter ${address} antwortet kein Postgres. Prüfe Host und Port.`,
+  IMPORT_SOURCE_UNREADABLE: (diagnosis: string) => `Die Datenbank ließ sich nicht lesen. Postgres meldet: ${diagnosis}`,
   IMPORT_UPLOAD_INCOMPLETE: "Die Datei ist noch nicht ganz hochgeladen.",
   IMPORT_URL_INVALID:
     "Gib eine URL wie postgres://name:passwort@localhost:5432/semaphore ein. Schreib Sonderzeichen im Passwort kodiert, etwa %40 für @.",

@@ -57,11 +57,11 @@ export const sso: Texts["sso"] = {
   testProvider: (provider) => `${provider} testen`,
   testing: "Wird getestet …",
   results: {
-    OK: () => "Die Verbindung funktioniert.",
-    UNREACHABLE: (detail) => `Diese Issuer-URL funktioniert nicht: ${detail}`,
-    ISSUER_MISMATCH: (detail, issuer) =>
-      `Du hast die Issuer-URL „${issuer}“ eingegeben, aber der Anbieter meldet „${detail}“. Beide müssen genau übereinstimmen, auch ein Schrägstrich am Ende zählt. Ändere sie hier, oder ändere den Hostnamen beim Anbieter.`,
-    CLIENT_REJECTED: () => "Der Anbieter hat die Client-ID oder das Client-Secret abgelehnt.",
+    OK: "Die Verbindung funktioniert.",
+    UNREACHABLE: (error) => `Diese Issuer-URL funktioniert nicht: ${error}`,
+    ISSUER_MISMATCH: (reported, entered) =>
+      `Du hast die Issuer-URL „${entered}“ eingegeben, aber der Anbieter meldet „${reported}“. Beide müssen genau übereinstimmen, auch ein Schrägstrich am Ende zählt. Ändere sie hier, oder ändere den Hostnamen beim Anbieter.`,
+    CLIENT_REJECTED: "Der Anbieter hat die Client-ID oder das Client-Secret abgelehnt.",
   },
   otherLogins: "Andere Anmeldewege",
   require: "Single Sign-on verlangen",

@@ -38,10 +38,10 @@ export const account = {
   lessMotionHint: "Turns off sliding, fading and animated emoji.",
   moreContrast: "Increase contrast",
   moreContrastHint: "Stronger lines and text.",
-  example: [
-    { id: "ilse", name: "Ilse", time: "08:31", message: "Two spoonbills on the far spit, and the tide is turning." },
-    { id: "kofi", name: "Kofi", time: "08:34", message: "On my way. Is the small boat free?" },
-  ],
+  example: {
+    first: { name: "Ilse", message: "Two spoonbills on the far spit, and the tide is turning." },
+    second: { name: "Kofi", message: "On my way. Is the small boat free?" },
+  },
 
   password: "Password",
   passwordNote: "Changing it logs you out on all other devices.",
@@ -52,8 +52,8 @@ export const account = {
   devices: "Where you're logged in",
   devicesNote: "Log out any device you don't recognize, then change your password.",
   thisDevice: "This device",
-  /** The server returns the names of devices in English: "Firefox on Linux". */
-  deviceName: (name: string) => name,
+  deviceName: (browser: string, system: string) => `${browser} on ${system}`,
+  unknownDevice: "Unknown device",
   licenses: "Open source licenses",
   logOut: "Log out",
   logOutOthers: "Log out all other devices",
@@ -68,7 +68,12 @@ export const account = {
     CLAIM_CREATED: (creator: string) => `${creator} created a claim link for imported messages.`,
     CLAIM_USED: (creator: string) => `This account claimed imported messages with a link from ${creator}.`,
   },
-  operator: "Server operator",
+  operatorLinkEvent: {
+    RESET_CREATED: "The server operator created a password reset link for this account.",
+    RESET_USED: "This account's password was reset with a link from the server operator.",
+    CLAIM_CREATED: "The server operator created a claim link for imported messages.",
+    CLAIM_USED: "This account claimed imported messages with a link from the server operator.",
+  },
   linkNews: "A reset or claim link for this account was created or used.",
   moreLinkEvents: (n: number) => (n === 1 ? "There's 1 more event." : `There are ${n} more events.`),
   reviewLinks: "Review",
@@ -91,16 +96,19 @@ export const account = {
   placeholderAbout: (name: string) => `${name}'s messages were imported. No one can log in as ${name} yet.`,
   makeClaimLink: "Create claim link",
   claimLink: (name: string) => `Claim link for ${name}`,
-  claimUntil: (until: string) =>
-    `Send it only to this person: anyone who opens it can claim all these messages. Works once and expires ${until}.`,
+  claimUntil: (date: string) =>
+    `Send it only to this person: anyone who opens it can claim all these messages. Works once and expires ${date}.`,
   claimTitle: (name: string) => `Are you ${name}?`,
-  claimLead: (name: string, where: string) =>
-    `${name}'s messages were imported${where && ` into ${where}`}. Claim them to make them yours.`,
+  claimLead: (name: string) => `${name}'s messages were imported. Claim them to make them yours.`,
+  claimLeadIn: (name: string, communities: string) =>
+    `${name}'s messages were imported into ${communities}. Claim them to make them yours.`,
   claim: (name: string) => `Yes, I'm ${name}`,
   claimOver: "This link is no longer valid",
   claimOverHint: "It has expired or was already used. Ask for a new one, or log in if you've used it.",
 
   // Above and below their messages
-  forwarded: (from: string) => (from ? `Forwarded from ${from}` : "Forwarded"),
-  sticker: (name: string) => (name ? `Sticker: ${name}` : "Sticker"),
+  forwarded: "Forwarded",
+  forwardedFrom: (channel: string) => `Forwarded from ${channel}`,
+  sticker: "Sticker",
+  namedSticker: (name: string) => `Sticker: ${name}`,
 };

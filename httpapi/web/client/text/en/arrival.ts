@@ -5,6 +5,7 @@ export const arrival = {
   notAdmitted: "Discord is linked, but you aren't a member here. If trying again doesn't help, ask for an invite.",
   notJoining: "Not joining?",
   erase: "Erase my messages",
+  eraseTitle: "Erase my messages?",
   eraseNote:
     "After you confirm with Discord, your imported profile and messages are permanently erased from this server. To join later, you'll need an invite.",
   erased: "Your messages will be gone in a few minutes",

@@ -18,10 +18,11 @@ export const backup = {
     "They're in the server's data folder. Download a backup regularly, or ask the operator to choose another disk or a bucket with:",
   last: "Last backup",
   noBackups: "No backups yet",
-  missingFiles: (missing: number, files: number) => `Files missing from storage: ${missing} of ${files}`,
+  missingFiles: (missing: number, total: number) => `Files missing from storage: ${missing} of ${total}`,
   kinds: { SCHEDULED: "Scheduled", MANUAL: "Manual", COMMAND: "Command line", DOWNLOAD: "Downloaded" },
   schedule: "Scheduled backups",
-  next: (time: string, keep: number) => `Next backup: ${time}. The last ${keep === 1 ? "one is" : `${keep} are`} kept.`,
+  next: (time: string, count: number) =>
+    `Next backup: ${time}. ${count === 1 ? "1 backup is" : `The last ${count} are`} kept.`,
   disabled: "Back up to the server's data folder while there's enough space.",
   noDestination: "Off. The operator can choose a folder or a bucket with --backup-to.",
   destination: "Destination",

@@ -5,9 +5,10 @@ export const bot = {
   name: "Bot name",
   description: "Description",
   avatar: "Avatar",
+  chooseAvatar: "Choose avatar",
   avatarHint: "A square image works best.",
   communities: (count: number) => (count === 1 ? "1 community" : `${count} communities`),
-  tokenUsed: (when: string) => `Token last used ${when}`,
+  tokenUsed: (date: string) => `Token last used ${date}`,
   tokenUnused: "Token not used yet",
   banned: "Banned from this server",
   settingsOf: (name: string) => `${name} settings`,
@@ -69,5 +70,5 @@ export const bot = {
   copyId: "Copy ID",
   refusals: "Refused requests",
   missingAccess: "The bot can't see this channel",
-  missingPermission: (name: string) => `Missing permission: ${name}`,
+  missingPermission: (permission: string) => `Missing permission: ${permission}`,
 };

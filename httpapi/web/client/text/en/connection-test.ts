@@ -5,16 +5,16 @@ export const connectionTest = {
   voiceOff: "Calls are turned off on this server. Ask a server admin to turn them on.",
   noPermission: "You don't have permission to join this call. Ask a moderator for access.",
   problems: {
-    noWebRTC: (): string =>
+    noWebRTC:
       "Calls need WebRTC, which is turned off in this browser. Check your privacy settings and extensions, or use another browser.",
-    mediaServerDown: (): string =>
+    mediaServerDown:
       "The media server, which carries calls, isn't responding. Try again in a minute, then tell a server admin.",
     webSocketBlocked: (host: string) =>
       `A proxy or firewall is blocking the call's WebSocket connection to ${host}. Try another network, or tell a server admin.`,
-    refused: (): string => "The media server refused your connection. Try again, then tell a server admin.",
+    refused: "The media server refused your connection. Try again, then tell a server admin.",
     unreachable: (host: string) =>
       `Can't reach the media server at ${host}. Check your internet connection, or tell a server admin.`,
-    mediaBlocked: (): string =>
+    mediaBlocked:
       "Audio and video can't get through, probably because of a firewall or VPN. Try another network, or send your connection test result to a server admin.",
     wrongAddress: (host: string) =>
       `This server's address for calls, ${host}, seems to be wrong or out of date. Try again in a few minutes, then tell a server admin.`,
@@ -42,6 +42,7 @@ export const connectionTest = {
   leave: "Leave call",
 
   test: "Connection test",
+  reportTitle: (server: string) => `Connection test: ${server}`,
   testNote: "Checks whether calls can connect from this network. It doesn't use your microphone.",
   operatorNote: "To see what your users get, run the test from outside the server's network.",
   runTest: "Test connection",
@@ -50,30 +51,33 @@ export const connectionTest = {
   notStarted: "Couldn't start the test",
   copy: "Copy result",
   node: "Node",
-  nodeOf: (n: number, count: number) => `Node ${n} of ${count}`,
+  nodeOf: (position: number, total: number) => `Node ${position} of ${total}`,
   callsWork: "Calls work from this network.",
   callsFail: "Calls can't connect from this network.",
   fallbackWorks: "Calls work from this network, but they may lag because UDP doesn't get through.",
   signaling: "Signaling",
   api: "LiveKit API",
   paths: { udp: "UDP", tcp: "TCP", turn: "TURN over TLS" },
-  statuses: { works: "working", failed: "failed", off: "not set up", untested: "not tested" },
+  statuses: {
+    works: (check: string) => `${check}: working`,
+    failed: (check: string) => `${check}: failed`,
+    off: (check: string) => `${check}: not set up`,
+    untested: (check: string) => `${check}: not tested`,
+  },
   remedies: {
     voiceOff: "Calls are turned off. Start the server with --voice on, or set --livekit-url.",
     https: "Set --domain for built-in HTTPS, or use a reverse proxy with a certificate.",
     api: "This server can't manage calls on LiveKit. Check --livekit-internal-url, --livekit-api-key and --livekit-api-secret.",
     webSocket: "Have your reverse proxy forward WebSocket upgrades for all paths, including /rtc.",
-    openPort: (protocol: string, port: number) =>
+    openPort: (protocol: string, port: string) =>
       `Allow incoming ${protocol} port ${port} in the server's firewall, and forward it in any router or container in between.`,
     turn: (host: string) => `The certificate must be valid for ${host}, and no HTTP proxy or CDN can be in between.`,
-    checkAddress: (host: string, setting: string) =>
-      `If browsers can't reach the server at ${host}, correct ${setting}.`,
-    localAddress: (host: string, setting: string) =>
-      `${host} can't be reached from the internet, so set ${setting} to the server's public IP address.`,
   },
   builtIn: {
     name: "Built-in media server",
-    address: "--media-address",
+    checkAddress: (host: string) => `If browsers can't reach the server at ${host}, correct --media-address.`,
+    localAddress: (host: string) =>
+      `${host} can't be reached from the internet, so set --media-address to the server's public IP address.`,
     down: "Look for “LiveKit” in this node's log. In a cluster, the other nodes must be able to reach the signaling port that it names.",
     signaling: "Have your reverse proxy forward all paths, including /rtc, and check --public-url.",
     enable: {
@@ -84,7 +88,9 @@ export const connectionTest = {
   },
   external: {
     name: "External LiveKit server",
-    address: "LiveKit's rtc.node_ip",
+    checkAddress: (host: string) => `If browsers can't reach the server at ${host}, correct LiveKit's rtc.node_ip.`,
+    localAddress: (host: string) =>
+      `${host} can't be reached from the internet, so set LiveKit's rtc.node_ip to the server's public IP address.`,
     down: "Check that LiveKit is running behind its proxy.",
     signaling:
       "Check that LiveKit is running, that --livekit-url is its public wss:// address, and that --livekit-api-key and --livekit-api-secret match.",

@@ -5,7 +5,7 @@ export const doctor = {
   problems: (n: number) => (n === 1 ? "1 problem found" : `${n || "No"} problems found`),
   passed: (n: number) => (n === 1 ? "1 check passed" : `${n} checks passed`),
   states: { ok: "OK", note: "Note", problem: "Problem" },
-  remedy: "What to do:",
+  remedy: (remedy: string) => `What to do: ${remedy}`,
   address: (address: string) => `The server sees you at ${address}`,
   addressHint: "If that isn't your IP address, it's a proxy's, and users share its rate limits.",
   sharedAddress: "This looks like a proxy or CDN. Everyone behind it shares one address and its rate limits.",

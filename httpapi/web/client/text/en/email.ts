@@ -61,7 +61,11 @@ export const email = {
   server: "SMTP server",
   from: "Sender",
   recent: "Last 24 hours",
-  counts: (sent: number, queued: number, failed: number) => `${sent} sent · ${queued} queued · ${failed} failed`,
+  counts: {
+    sent: (count: number) => `${count} sent`,
+    queued: (count: number) => `${count} queued`,
+    failed: (count: number) => `${count} failed`,
+  },
   lastError: "Last error",
   test: "Test email",
   recipient: "Recipient",

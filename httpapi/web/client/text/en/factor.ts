@@ -4,7 +4,7 @@ export const factor = {
   off: "Off. Adding an authenticator app or a passkey turns it on and logs out your other devices.",
   required: "This server requires two-factor authentication for moderators and admins.",
   setUp: "Set up 2FA",
-  added: (day: string) => `Added ${day}`,
+  added: (date: string) => `Added ${date}`,
   remove: "Remove",
   removeNote: "You won't be able to log in with it anymore.",
   removeLastNote: "This turns off two-factor authentication and deletes your backup codes.",
@@ -24,10 +24,11 @@ export const factor = {
   codeHint: "Enter the 6-digit code from your authenticator app.",
   verify: "Verify code",
   useApp: "Use authenticator app",
-  tooManyCodes: (minutes: number) =>
-    `Too many incorrect codes. Try again in ${minutes === 1 ? "a minute" : `${minutes} minutes`}, or use a backup code.`,
+  tooManyCodes: (count: number) =>
+    `Too many incorrect codes. Try again in ${count === 1 ? "a minute" : `${count} minutes`}, or use a backup code.`,
 
   backupCodes: "Backup codes",
+  codesFileTitle: (username: string, host: string) => `Backup codes: ${username}, ${host}`,
   backupCode: "Backup code",
   backupCodeHint: "Enter one of the codes you saved. Each works once.",
   useBackupCode: "Use backup code",
@@ -49,7 +50,8 @@ export const factor = {
   passkeyNameHint: "For example, the device or password manager that stores it.",
   rename: (name: string) => `Rename ${name}`,
   removeNamed: (name: string) => `Remove ${name}`,
-  lastUsed: (when: string) => `Last used ${when}`,
+  removeTitle: (name: string) => `Remove ${name}?`,
+  lastUsed: (timeAgo: string) => `Last used ${timeAgo}`,
   neverUsed: "Never used",
   otherDomain: (domain: string) => `No longer works, because it was created for ${domain}`,
   usePasskey: "Use passkey",
@@ -57,10 +59,8 @@ export const factor = {
   passkeyExists: "This device already has a passkey for your account.",
   passkeyFailed: "The passkey request was canceled or timed out.",
   unsupported: "Passkeys require HTTPS and a supported browser.",
-  wrongAddress: (domain: string) =>
-    domain === "localhost"
-      ? "Passkeys only work at localhost until the operator sets this server's public URL."
-      : `Passkeys only work at ${domain}.`,
+  onlyAtLocalhost: "Passkeys only work at localhost until the operator sets this server's public URL.",
+  wrongAddress: (domain: string) => `Passkeys only work at ${domain}.`,
 
   confirmTitle: "Confirm it's you",
   confirmLead: "You won't be asked again for 10 minutes.",

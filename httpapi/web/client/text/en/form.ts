@@ -1,17 +1,19 @@
 /** Error messages for fields, and other texts of forms. */
 export const form = {
   required: "This field is required.",
-  tooShort: (n: number) => `Use at least ${n} characters.`,
-  tooLong: (n: number) => `Use at most ${n} characters.`,
+  tooShort: (n: number) => `Use at least ${n} ${n === 1 ? "character" : "characters"}.`,
+  tooLong: (n: number) => `Use at most ${n} ${n === 1 ? "character" : "characters"}.`,
   email: "Enter a valid email address.",
   number: "Enter a number.",
   wholeNumber: "Enter a whole number.",
   invisible: "Remove control characters and invisible characters.",
   invalid: "This value isn't valid.",
-  atLeast: (n: string) => `Enter ${n} or more.`,
-  atMost: (n: string) => `Enter ${n} or less.`,
+  atLeast: (minimum: string) => `Enter ${minimum} or more.`,
+  atMost: (maximum: string) => `Enter ${maximum} or less.`,
   localLink:
     "This link only works on this computer. To share a link, open Rookery at an address that others can reach.",
+  copiedLocalLink:
+    "Copied. This link only works on this computer. To share a link, open Rookery at an address that others can reach.",
   showPassword: "Show password",
   saved: "Saved",
   noPicture: "This image isn't supported.",
@@ -19,7 +21,9 @@ export const form = {
   zoom: "Zoom",
   usePicture: "Use image",
 
-  choosePicture: (label: string) => `Choose ${label.toLowerCase()}`,
+  chooseIcon: "Choose icon",
+  chooseBanner: "Choose banner",
+  chooseCover: "Choose cover image",
   removePicture: "Remove",
   changes: (n: number) => (n === 1 ? "1 unsaved change" : `${n} unsaved changes`),
   saveFirst: "Save or reset your changes first.",

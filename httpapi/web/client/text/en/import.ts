@@ -22,11 +22,11 @@ export const imports = {
   isPublicHint:
     "Exports don't include permissions. If this is off, only owners and those who posted or reacted in a channel can read it.",
 
-  semaphoreEffects: [
-    "You remain the owner, and your settings don't change. The old server's owners become regular users.",
-    "Usernames already taken get a number, like anna_2. This can include your own old account.",
-    "Importing again only adds what's new.",
-  ],
+  semaphoreEffects: {
+    owners: "You remain the owner, and your settings don't change. The old server's owners become regular users.",
+    usernames: "Usernames already taken get a number, like anna_2. This can include your own old account.",
+    repeat: "Importing again only adds what's new.",
+  },
   databaseUrl: "Old database URL",
   databaseUrlHint:
     "The old server's DATABASE_URL. It must be reachable from this server, and is deleted when the import ends.",
@@ -42,8 +42,11 @@ export const imports = {
     "The upload continues while you're on other pages. If you close this tab, choose the same file again within 7 days to resume it.",
   oneFile: "Choose only one file.",
   noExport: "The export must be a ZIP file.",
-  tooLarge: (limit: string) => `Exports can be up to ${limit}.`,
-  tooMany: (n: number) => `${n} imports are unfinished. Finish or delete one first.`,
+  tooLarge: (size: string) => `Exports can be up to ${size}.`,
+  tooMany: (n: number) =>
+    n === 1
+      ? "1 import is unfinished. Finish or delete it first."
+      : `${n} imports are unfinished. Finish or delete one first.`,
 
   all: "Your imports",
   states: {
@@ -59,31 +62,32 @@ export const imports = {
     FAILED: "Failed",
   },
   uploaded: (sent: string, size: string) => `${sent} of ${size}`,
-  left: (time: string) => `about ${time} left`,
-  paused: (share: string) => `${share} uploaded. Choose the same file again to resume.`,
+  left: (duration: string) => `about ${duration} left`,
+  paused: (percent: string) => `${percent} uploaded. Choose the same file again to resume.`,
   chooseAgain: "Choose file again",
-  otherFile: (size: string, changed: string) =>
-    `That's a different file. Choose the original (${size}, modified ${changed}).`,
+  otherFile: (size: string, date: string) =>
+    `That's a different file. Choose the original (${size}, modified ${date}).`,
   waits: "The upload will resume automatically.",
   unreadable: "Your browser can't read the file anymore because it was changed or moved.",
   refusedPart: (size: string) =>
     `A proxy in front of this server is rejecting ${size} requests. Raise its limit, then choose the file again.`,
 
   phases: {
-    COPYING: "Assembling the file",
-    CHECKING: "Checking what there is to import",
-    STRUCTURE: "Importing roles, channels and members",
-    FETCHING: "Fetching messages from Discord",
-    IMPORTING: "Importing messages and files",
-    REACTIONS: "Fetching reactions",
-    FILES: "Retrying missing files",
+    COPYING: (percent: string) => `Assembling the file: ${percent}`,
+    CHECKING: (percent: string) => `Checking what there is to import: ${percent}`,
+    STRUCTURE: (percent: string) => `Importing roles, channels and members: ${percent}`,
+    FETCHING: (percent: string) => `Fetching messages from Discord: ${percent}`,
+    IMPORTING: (percent: string) => `Importing messages and files: ${percent}`,
+    REACTIONS: (percent: string) => `Fetching reactions: ${percent}`,
+    FILES: (percent: string) => `Retrying missing files: ${percent}`,
   },
   queued: "Waiting for other imports to finish.",
-  someMisplaced: "Imported messages will keep their original times, but appear below newer messages in:",
-  misplaced: (n: number) =>
+  someMisplaced: (channels: string) =>
+    `Imported messages will keep their original times, but appear below newer messages in: ${channels}`,
+  misplaced: (n: number, channels: string) =>
     n === 1
-      ? "1 message is older than messages that are already here. It will keep its original time, but appear below the newer messages in:"
-      : `${number(n)} messages are older than messages that are already here. They will keep their original times, but appear below the newer messages in:`,
+      ? `1 message is older than messages that are already here. It will keep its original time, but appear below the newer messages in: ${channels}`
+      : `${number(n)} messages are older than messages that are already here. They will keep their original times, but appear below the newer messages in: ${channels}`,
   damaged: "The ZIP file is damaged, so only part of it can be imported. Import the intact file later to add the rest.",
   willBeLeftOut: "Will be skipped",
   willBeRepaired: "Will be repaired",
@@ -102,15 +106,16 @@ export const imports = {
   whyRepaired: "What was repaired",
   whyMisplaced: "What's out of order",
   empty: "The export is empty.",
-  claimBefore: "Imported users don't have accounts yet. Open a user under",
-  claimAfter: "and send them a claim link for their messages.",
+  claimHint: (usersPage: string) =>
+    `Imported users don't have accounts yet. Open a user under ${usersPage} and send them a claim link for their messages.`,
+  reason: (kind: string, amount: number, reason: string) => `${kind}, ${number(amount)}: ${reason}`,
   oldPasswords: "Users log in with their old passwords. Changed usernames are listed under “What was repaired”.",
 
   delete: (file: string) => `Delete import of ${file}`,
   deleteTitle: "Delete import?",
   deleteNote: "The uploaded file will be deleted. Anything already imported will stay.",
 
-  /** The names of the kinds of records that differ from those of the server. */
+  /** By the server's name for a kind of records. */
   kinds: {
     "roles of users": "Role assignments",
     "members of communities": "Community members",
@@ -131,5 +136,46 @@ export const imports = {
     logins: "Sessions",
     "permissions of roles": "Role permissions",
     "permissions of channels": "Channel permissions",
-  } as Record<string, string>,
+    "AutoMod rules": "AutoMod rules",
+    events: "Events",
+    warnings: "Warnings",
+    features: "Features",
+    users: "Users",
+    communities: "Communities",
+    categories: "Categories",
+    channels: "Channels",
+    roles: "Roles",
+    messages: "Messages",
+    reactions: "Reactions",
+    pins: "Pins",
+    forums: "Forums",
+    "time zones": "Time zones",
+    webhooks: "Webhooks",
+    "soundboard sounds": "Soundboard sounds",
+    files: "Files",
+    attachments: "Attachments",
+    "custom emoji": "Custom emoji",
+    "exported files": "Exported files",
+    "blocked users": "Blocked users",
+    friendships: "Friendships",
+    bans: "Bans",
+    timeouts: "Timeouts",
+    invites: "Invites",
+    "read receipts": "Read receipts",
+    notifications: "Notifications",
+    clips: "Clips",
+    "push subscriptions": "Push subscriptions",
+    recordings: "Recordings",
+    fields: "Fields",
+    tables: "Tables",
+    "rows of unknown tables": "Rows of unknown tables",
+    "values of unknown columns": "Values of unknown columns",
+    "positions of roles": "Positions of roles",
+    "newer permissions of roles": "Newer permissions of roles",
+    "channels in categories": "Channels in categories",
+    "archived channels": "Archived channels",
+    topics: "Topics",
+    nicknames: "Nicknames",
+    "permission schemes": "Permission schemes",
+  },
 };

@@ -51,7 +51,7 @@ export const instance = {
   resetNote: "Send them a link to choose a new password.",
   makeLink: "Create link",
   resetLink: "Password reset link",
-  resetUntil: (until: string) => `Works once and expires ${until}. You won't see this link again.`,
+  resetUntil: (date: string) => `Works once and expires ${date}. You won't see this link again.`,
   delete: "Delete account",
   deleteNote: "Their messages stay, with no name attached.",
   deleteUser: (name: string) => `Delete ${name}?`,
@@ -62,26 +62,21 @@ export const instance = {
   members: "Members",
   channels: "Channels",
   deleteCommunity: (name: string) => `Delete ${name}`,
-  deleteCommunityNote: (members: number) =>
-    `All its channels, messages and files will be deleted for ${members === 1 ? "its 1 member" : `all ${members} members`}.`,
+  deleteCommunityNote: (count: number) =>
+    `All its channels, messages and files will be deleted for ${count === 1 ? "its 1 member" : `all ${count} members`}.`,
 
   invite: "Invite people",
   invitesNote: "Invite links let new people create an account.",
   noInvites: "No invites yet.",
   inviteBy: (name: string) => `by ${name}`,
-  used: (uses: number, most: number | null) =>
-    uses === 0
-      ? "not used yet"
-      : most !== null
-        ? `used ${uses} of ${most} times`
-        : uses === 1
-          ? "used once"
-          : `used ${uses} times`,
+  used: (count: number) => (count === 0 ? "not used yet" : count === 1 ? "used once" : `used ${count} times`),
+  usedOfLimit: (uses: number, count: number) => `used ${uses} of ${count} times`,
   until: (date: string) => `expires ${date}`,
   over: "no longer valid",
   copyInvite: (code: string) => `Copy invite link ${code}`,
   deleteInvite: (code: string) => `Delete invite ${code}`,
 
+  serverName: "Name",
   description: "Server description",
   mode: "Who can create an account",
   modes: { OPEN: "Anyone", INVITE_ONLY: "Anyone with an invite", CLOSED: "No one" },
@@ -95,6 +90,8 @@ export const instance = {
   quota: "Storage quota for new users",
   quotaHint: "Adjust individual quotas under Storage.",
   largest: "Maximum file size",
+  megabytes: "MB",
+  gigabytes: "GB",
   forEver: "Forever",
   keepMessages: "Message retention",
   keepMessagesHint:
@@ -107,11 +104,6 @@ export const instance = {
 
   messages: "Messages",
   running: "Machine uptime",
-  uptime: (seconds: number) => {
-    const hours = Math.floor(seconds / 3600);
-    if (hours >= 48) return `${Math.floor(hours / 24)} days`;
-    return hours >= 1 ? `${hours} h` : `${Math.floor(seconds / 60)} min`;
-  },
   bannedCount: (n: number) => (n === 0 ? "none banned" : `${n} banned`),
   channelCount: (n: number) => (n === 1 ? "in 1 channel" : `in ${n} channels`),
   memberCount: (n: number) => (n === 1 ? "1 member" : `${n} members`),
@@ -148,15 +140,15 @@ export const instance = {
     LINK_PREVIEW: "Link previews",
   },
   otherFiles: "Other",
-  storageNote: (files: number, used: string, free: string) =>
-    files
-      ? `${number(files)} ${files === 1 ? "file" : "files"} using ${used}. ${free} free.`
-      : `No files yet. ${free} free.`,
+  storageNote: (count: number, used: string, free: string) =>
+    `${number(count)} ${count === 1 ? "file" : "files"} using ${used}. ${free} free.`,
+  emptyStorageNote: (free: string) => `No files yet. ${free} free.`,
   fullest: "Sorted by share of quota used.",
   usedOf: (used: string, quota: string) => `${used} of ${quota}`,
   changeQuota: (name: string) => `Storage quota for ${name}`,
   room: "Storage quota",
   roomHint: "Going over the quota blocks new uploads. No files are deleted.",
   icon: "App icon",
+  chooseIcon: "Choose app icon",
   iconHint: "For home screens and browser tabs. Anyone can see it.",
 };

@@ -32,13 +32,14 @@ export const moving = {
   removeDeleted: "Remove messages deleted on Discord",
   removeDeletedHint: "This can't be undone. Messages and replies written here stay.",
   willRemove: "Imported messages that were deleted on Discord will be permanently removed here.",
-  removable: (n: string) =>
-    `Messages deleted on Discord, but still here: ${n}. To remove them, read old messages again with “Remove messages deleted on Discord”.`,
-  removed: (n: string) => `Messages removed because they were deleted on Discord: ${n}`,
-  missing: (n: string) => `Files and reactions that Discord didn't send: ${n}. Import again later to get them.`,
-  overall: (share: string) => `Overall: ${share}`,
-  waiting: (time: string) =>
-    `Discord is limiting requests or unavailable. The import continues in about ${time}. To stop it, delete it.`,
+  removable: (amount: string) =>
+    `Messages deleted on Discord, but still here: ${amount}. To remove them, read old messages again with “Remove messages deleted on Discord”.`,
+  removed: (amount: string) => `Messages removed because they were deleted on Discord: ${amount}`,
+  missing: (amount: string) =>
+    `Files and reactions that Discord didn't send: ${amount}. Import again later to get them.`,
+  overall: (percent: string) => `Overall: ${percent}`,
+  waiting: (duration: string) =>
+    `Discord is limiting requests or unavailable. The import continues in about ${duration}. To stop it, delete it.`,
   readable: "Members can already read the messages.",
   preview: "Preview import",
   changeOptions: "Change options",
@@ -56,7 +57,15 @@ export const moving = {
     withheld: (channels: string) =>
       `New messages in ${channels} are withheld, because more members could read them here than on Discord.`,
     kinds: { ORDER: "New role order", PRIVATE: "Becomes private", PUBLIC: "Stops being private" },
-    ofRole: { allow: "Gains", deny: "Loses" },
+    ofRole: {
+      allow: (permissions: string) => `Gains: ${permissions}`,
+      deny: (permissions: string) => `Loses: ${permissions}`,
+    },
+    ofOverride: {
+      allow: (permissions: string) => `Allow: ${permissions}`,
+      deny: (permissions: string) => `Deny: ${permissions}`,
+      inherit: (permissions: string) => `Inherit: ${permissions}`,
+    },
   },
   loginTitle: "3. Let members log in with Discord",
   loginNote: "On the application's OAuth2 page, add this redirect, and copy the client ID and secret.",
@@ -66,7 +75,7 @@ export const moving = {
   linkNote: "Each member arrives with their name, roles and messages. Open the link yourself too, to get yours.",
   noLink: "The link appears here after steps 2 and 3.",
   closed: "Registration is closed, so members can't create accounts. Change that in this server's settings.",
-  arrived: (n: string, all: string) => `Arrived: ${n} of ${all}`,
+  arrived: (arrived: string, total: string) => `Arrived: ${arrived} of ${total}`,
   templateNote:
     "Creates a new community with the roles, channels and permissions, but without members or messages. Get the link from Discord's Server Settings, under Server Template.",
   templateLink: "Template link",

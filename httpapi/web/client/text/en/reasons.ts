@@ -1,18 +1,5 @@
-import { bytes } from "../format";
-import type { ReasonTexts } from "../reasons";
-
-const autoModCauses = {
-  WORDS: "This has words that this community doesn't allow.",
-  LINKS: "This has a link that this community doesn't allow.",
-  INVITES: "This community doesn't allow invite links.",
-  MENTIONS: "This has too many mentions.",
-  REPEATS: "You just sent this in other channels.",
-  NEW_ACCOUNTS: "Your account is too new to send messages here.",
-  LENGTH: "This is too long to check. Send it in shorter parts.",
-};
-
 /** Why the server has refused a request, by the errorCode. */
-export const reasons: ReasonTexts = {
+export const reasons = {
   // The server
   BOT_OFFLINE: "This bot is offline. Try again later.",
   COMMAND_NOT_FOUND: "This command isn't available here anymore.",
@@ -120,8 +107,16 @@ export const reasons: ReasonTexts = {
   NONEXISTENT_TIME: "The start or end falls in the hour that daylight saving time skips. Choose another time.",
   END_BEFORE_START: "The end must be after the start.",
   INVALID_SCHEDULE: "This schedule isn't valid. Check the dates, time zone and repeat.",
-  AUTOMOD_BLOCKED: ({ autoMod }) =>
-    `Blocked by AutoMod: ${autoMod?.explanation || autoModCauses[autoMod?.cause ?? "WORDS"]}`,
+  AUTOMOD_BLOCKED: (explanation: string) => `Blocked by AutoMod: ${explanation}`,
+  autoModCauses: {
+    WORDS: "This has words that this community doesn't allow.",
+    LINKS: "This has a link that this community doesn't allow.",
+    INVITES: "This community doesn't allow invite links.",
+    MENTIONS: "This has too many mentions.",
+    REPEATS: "You just sent this in other channels.",
+    NEW_ACCOUNTS: "Your account is too new to send messages here.",
+    LENGTH: "This is too long to check. Send it in shorter parts.",
+  },
   TOO_MANY_AUTOMOD_RULES: "A community can have up to 20 AutoMod rules.",
   HIDES_FROM_HIGHER_ROLE:
     "This would hide a channel from a member with a higher role. Keep their access, or ask them to make the change.",
@@ -153,8 +148,9 @@ export const reasons: ReasonTexts = {
   COMMUNITY_OWNER_ONLY: "Only the community's owner can do this.",
   CANNOT_OWN_COMMUNITY: "The owner must be a person who can log in and has accepted the rules.",
   NOT_IN_TRASH: "This has already been restored or permanently deleted.",
-  LAST_ADMIN: ({ communities }) =>
-    `${communities ? `This account is the only admin of ${communities.join(", ")}` : "A community must keep an admin"}. Assign the Admin role to another member, or delete the community first.`,
+  LAST_ADMIN: "A community must keep an admin. Assign the Admin role to another member, or delete the community first.",
+  lastAdminOf: (communities: string) =>
+    `This account is the only admin of ${communities}. Assign the Admin role to another member, or delete the community first.`,
   BAN_IS_LONGER: "This user is already banned for longer. To shorten the ban, you need permission to unban members.",
   NOT_BANNED: "This user isn't banned.",
   REPORT_NOT_FOUND: "This report is already closed, or its message was deleted.",
@@ -243,9 +239,10 @@ export const reasons: ReasonTexts = {
   // Files
   FILE_IN_USE: "A community, group DM, emoji or sound still uses this file.",
   GIF_QUOTA_EXCEEDED: "This server has used up its quota at the GIF provider. Try again later.",
-  FILE_TOO_LARGE: ({ maxBytes }) => `This file is too large.${maxBytes ? ` The limit is ${bytes(maxBytes)}.` : ""}`,
-  FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
-    mimeType ? `This server doesn't allow ${mimeType} files.` : "This file type isn't allowed here.",
+  FILE_TOO_LARGE: "This file is too large.",
+  fileOverLimit: (size: string) => `This file is too large. The limit is ${size}.`,
+  FILE_TYPE_NOT_ALLOWED: "This file type isn't allowed here.",
+  mimeTypeNotAllowed: (mimeType: string) => `This server doesn't allow ${mimeType} files.`,
   IMAGE_DAMAGED: "This image is damaged or has an unusual format. Attach it in a ZIP file instead.",
   IMAGE_TOO_LARGE: "This image has too many pixels. Resize it and try again.",
   STORAGE_QUOTA_EXCEEDED: "This file would exceed your storage quota.",
@@ -274,8 +271,8 @@ export const reasons: ReasonTexts = {
   IMPORT_COMPLETE: "This import is already complete.",
   IMPORT_RUNNING: "An import is running. Wait until it's done.",
   IMPORT_SOURCE_INVALID: "This isn't a Semaphore Chat database.",
-  IMPORT_SOURCE_UNREACHABLE: ({ address }) => `Can't reach Postgres at ${address}. Check the host and port.`,
-  IMPORT_SOURCE_UNREADABLE: ({ diagnosis }) => `Couldn't read the database. Postgres reports: ${diagnosis}`,
+  IMPORT_SOURCE_UNREACHABLE: (address: string) => `Can't reach Postgres at ${address}. Check the host and port.`,
+  IMPORT_SOURCE_UNREADABLE: (diagnosis: string) => `Couldn't read the database. Postgres reports: ${diagnosis}`,
   IMPORT_UPLOAD_INCOMPLETE: "The upload isn't complete yet.",
   IMPORT_URL_INVALID:
     "Enter a URL like postgres://user:password@localhost:5432/semaphore. Encode special characters in the password, such as %40 for @.",

@@ -53,11 +53,11 @@ export const sso = {
   testProvider: (provider: string) => `Test ${provider}`,
   testing: "Testing…",
   results: {
-    OK: (_detail: string, _issuer: string): string => "The connection works.",
-    UNREACHABLE: (detail: string) => `Couldn't use this issuer URL: ${detail}`,
-    ISSUER_MISMATCH: (detail: string, issuer: string) =>
-      `You entered the issuer URL “${issuer}”, but the provider reports “${detail}”. They must match exactly, including a final slash. Change it here, or change the provider's host name setting.`,
-    CLIENT_REJECTED: (): string => "The provider rejected the client ID or client secret.",
+    OK: "The connection works.",
+    UNREACHABLE: (error: string) => `Couldn't use this issuer URL: ${error}`,
+    ISSUER_MISMATCH: (reported: string, entered: string) =>
+      `You entered the issuer URL “${entered}”, but the provider reports “${reported}”. They must match exactly, including a final slash. Change it here, or change the provider's host name setting.`,
+    CLIENT_REJECTED: "The provider rejected the client ID or client secret.",
   },
   otherLogins: "Other ways to log in",
   require: "Require single sign-on",

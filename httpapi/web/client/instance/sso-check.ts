@@ -1,0 +1,9 @@
+import { text } from "../text";
+import type { SSOCheck } from "../wire/types";
+
+/** Explains the result of testing the identity provider at `issuer`. */
+export function explainCheck({ result, detail }: SSOCheck, issuer: string): string {
+  if (result === "UNREACHABLE") return text.sso.results.UNREACHABLE(detail);
+  if (result === "ISSUER_MISMATCH") return text.sso.results.ISSUER_MISMATCH(detail, issuer);
+  return text.sso.results[result];
+}
