@@ -72,7 +72,7 @@ test("a time of day has one format wherever it stands", async () => {
     ["de", "en-US", "6:35 AM"],
   ] as const) {
     await useBrowser([browser], tag);
-    for (const got of [clock(morning), moment(morning), when(morning), timeRange(morning), wallClock("06:35")])
+    for (const got of [clock(morning), moment(morning), when(morning), timeRange(morning), wallClock("6:35")])
       assert.equal(/\d+:\d+( AM)?/.exec(plainSpaces(got))?.[0], want, `${tag} in ${browser}: ${got}`);
   }
 });

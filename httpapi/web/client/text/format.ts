@@ -17,9 +17,9 @@ export const dateTime = (time: string | Date, options: DateOptions) => format(op
 /** Formats a time as "08:05" or "8:05 AM". */
 export const clock = (time: string) => dateTime(time, { timeStyle: "short" });
 
-/** Formats a time of day without a date, such as "22:00", like `clock`. */
+/** Formats a time of day without a date, such as "22:00" or an imported "7:00", like `clock`. */
 export const wallClock = (time: string | null) =>
-  time ? dateTime(`2024-01-01T${time}Z`, { timeStyle: "short", timeZone: "UTC" }) : "";
+  time ? dateTime(`2024-01-01T${time.padStart(5, "0")}Z`, { timeStyle: "short", timeZone: "UTC" }) : "";
 
 /** Formats a date as "Saturday, 14 March", with the year if it is not the current one. */
 export function day(time: string): string {
