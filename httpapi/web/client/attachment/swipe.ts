@@ -1,9 +1,10 @@
 import { useRef } from "preact/hooks";
+import { direction } from "../parts/direction";
 
 /** A finger has to move this far, in pixels. */
 const minDistance = 48;
 
-/** 1 for a swipe to the left, which shows the next image; -1 for one to the right; 0 for any other movement. */
+/** 1 for a swipe to the left, -1 for one to the right, 0 for any other movement. */
 const swipeStep = (right: number, down: number) =>
   Math.abs(right) >= minDistance && Math.abs(right) > Math.abs(down) ? -Math.sign(right) : 0;
 
@@ -31,7 +32,7 @@ export function useSwipe(onSwipe: (step: number) => void) {
       const [to] = event.changedTouches;
       cancel(event);
       const step = from && to && swipeStep(to.clientX - from.clientX, to.clientY - from.clientY);
-      if (step) onSwipe(step);
+      if (step) onSwipe(step * direction());
     },
     onTouchCancel: cancel,
   };

@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { fileUrl, previewUrl } from "../parts/avatar";
 import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
+import { direction } from "../parts/direction";
 import { Icon } from "../parts/icon";
 import { onKeys } from "../state/key";
 import { text } from "../text";
@@ -57,8 +58,8 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
   };
   const swipe = useSwipe(showNext);
   const handleKey = onKeys({
-    ArrowLeft: () => showNext(-1),
-    ArrowRight: () => showNext(1),
+    ArrowLeft: () => showNext(-direction()),
+    ArrowRight: () => showNext(direction()),
     "+": () => setIsZoomed(true),
     "-": () => setIsZoomed(false),
   });

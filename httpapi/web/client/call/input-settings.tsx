@@ -106,7 +106,7 @@ function Level() {
         aria-valuenow={level}
       >
         <span class={isOpen ? css.passing : css.level} style={{ width: `${level}%` }} />
-        {mode === "voice" && threshold > 0 && <span class={css.mark} style={{ left: `${threshold}%` }} />}
+        {mode === "voice" && threshold > 0 && <span class={css.mark} style={{ insetInlineStart: `${threshold}%` }} />}
       </span>
     </Row>
   );

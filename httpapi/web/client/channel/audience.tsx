@@ -94,7 +94,7 @@ export function Audience({ communityId, overrides, onChange }: Props) {
                 userId && (
                   <label key={userId}>
                     <input type="checkbox" checked onChange={() => set("MEMBER", userId, false)} />
-                    <span>@{nameIn(communityId, userOf(userId))}</span>
+                    <span dir="auto">@{nameIn(communityId, userOf(userId))}</span>
                   </label>
                 ),
             )}

@@ -85,6 +85,7 @@ function TagEditor(props: { tags: ForumTag[]; hasDuplicate: boolean; onChange: (
         {tags.map((tag, i) => (
           <li key={tag.id}>
             <input
+              dir="auto"
               aria-label={text.forum.tagName(i + 1)}
               value={tag.name}
               maxLength={maxTagName}

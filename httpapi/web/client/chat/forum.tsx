@@ -109,6 +109,7 @@ export function Forum({ channel, forum, messages }: Props) {
           <label class={css.search}>
             <Icon of={Search} />
             <input
+              dir="auto"
               type="search"
               aria-label={text.forum.search}
               placeholder={text.forum.search}

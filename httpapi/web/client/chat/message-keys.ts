@@ -2,6 +2,7 @@ import type { RefObject } from "preact";
 import { useRef } from "preact/hooks";
 import { focusTextBoxNow } from "../composer/focus";
 import { anchorAt, contextMenu } from "../parts/context-menu";
+import { direction } from "../parts/direction";
 import { tabStops } from "../parts/page-focus";
 import { openMemberMenu, userAround } from "../people/context-menu";
 import { type Keys, onKeys, overlays, textFields } from "../state/key";
@@ -61,8 +62,9 @@ export function useListInput(
   };
   const commandsFor = (row: HTMLElement): Keys => {
     const showMenu = () => {
-      const { left, bottom } = row.getBoundingClientRect();
-      openMenu(row, anchorAt(left + 60, Math.min(bottom, innerHeight / 2)), messages, communityId);
+      const { left, right, bottom } = row.getBoundingClientRect();
+      const x = direction() > 0 ? left + 60 : right - 60;
+      openMenu(row, anchorAt(x, Math.min(bottom, innerHeight / 2)), messages, communityId);
     };
     const keys: Keys = { Enter: showMenu, ContextMenu: showMenu };
     const message = shownMessage(messages, row.dataset.message ?? "");

@@ -1,6 +1,7 @@
 import { SmilePlus } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { AnyEmoji, emojiLabel } from "../emoji/image";
+import { alignedLeft } from "../parts/direction";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { channelOf } from "../state/channel";
@@ -84,7 +85,7 @@ function NamesTooltip({ reaction }: { reaction: Reaction }) {
     const button = tip?.parentElement?.getBoundingClientRect();
     if (!tip?.isConnected || !button) return;
     if (!tip.matches(":popover-open")) tip.showPopover();
-    tip.style.left = `${Math.max(8, Math.min(button.left, innerWidth - tip.offsetWidth - 8))}px`;
+    tip.style.left = `${alignedLeft(button, tip.offsetWidth)}px`;
     tip.style.top = `${button.top - tip.offsetHeight - 6}px`;
   });
   return (

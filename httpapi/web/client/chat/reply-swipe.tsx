@@ -3,6 +3,7 @@ import { Reply } from "lucide";
 import type { RefObject } from "preact";
 import { createPortal } from "preact";
 import { useEffect } from "preact/hooks";
+import { direction } from "../parts/direction";
 import { Icon } from "../parts/icon";
 import { minSwipeDistance, usesSwipes } from "../parts/swipe";
 import { overlays } from "../state/key";
@@ -21,7 +22,7 @@ interface Props {
   communityId?: string;
 }
 
-/** Lets the user reply to a message by swiping it to the left. A swipe to the right belongs to the drawer. */
+/** Lets the user reply to a message by swiping it against the reading direction. The other way opens the drawer. */
 export function ReplySwipe({ list, messages, communityId }: Props) {
   const drag = useSignal<{ row: HTMLElement; distance: number } | undefined>(undefined);
   useEffect(() => {
@@ -45,14 +46,14 @@ export function ReplySwipe({ list, messages, communityId }: Props) {
       const touch = event.touches[0];
       if (!start || !touch) return;
       const { row } = start;
-      const left = start.touch.clientX - touch.clientX;
+      const moved = (start.touch.clientX - touch.clientX) * direction();
       if (!drag.peek()) {
         const vertical = Math.abs(touch.clientY - start.touch.clientY);
-        if (Math.max(Math.abs(left), vertical) < minSwipeDistance) return;
-        if (left < 2 * vertical || document.querySelector(overlays) || !replyActionOf(row)) return reset();
+        if (Math.max(Math.abs(moved), vertical) < minSwipeDistance) return;
+        if (moved < 2 * vertical || document.querySelector(overlays) || !replyActionOf(row)) return reset();
       }
-      drag.value = { row, distance: Math.max(0, Math.min(left, replyDistance)) };
-      row.style.translate = `${-drag.value.distance}px`;
+      drag.value = { row, distance: Math.max(0, Math.min(moved, replyDistance)) };
+      row.style.translate = `${-drag.value.distance * direction()}px`;
     };
     const handleEnd = () => {
       const ended = drag.peek();

@@ -185,6 +185,7 @@ function Choices({ where, select, values, onChange, label, anchor, onClose }: Ch
       </b>
       {(select.options?.length ?? Number.POSITIVE_INFINITY) > maxWithoutSearch && (
         <input
+          dir="auto"
           role="combobox"
           class={css.search}
           placeholder={text.command.search}

@@ -101,6 +101,7 @@ function LinkField({ link }: { link: string }) {
       <label for="invite-link">{text.invite.link}</label>
       <div>
         <input
+          dir="auto"
           id="invite-link"
           readOnly
           value={link}

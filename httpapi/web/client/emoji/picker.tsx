@@ -17,6 +17,7 @@ import { render } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
+import { alignedLeft, direction } from "../parts/direction";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { memo } from "../parts/memo";
@@ -128,8 +129,8 @@ function Picker({ anchor, communityId, onDone }: Props) {
     setActiveElement(all[next]);
   };
   const handleKey = onKeys({
-    ArrowRight: move(1),
-    ArrowLeft: move(-1),
+    ArrowRight: move(direction()),
+    ArrowLeft: move(-direction()),
     ArrowDown: move(columns),
     ArrowUp: move(-columns),
     Enter: () => active && onDone(active.char),
@@ -154,6 +155,7 @@ function Picker({ anchor, communityId, onDone }: Props) {
       <label class={css.search}>
         <Icon of={Search} />
         <input
+          dir="auto"
           value={query}
           placeholder={text.emoji.findEmoji}
           aria-label={text.emoji.findEmoji}
@@ -282,6 +284,6 @@ function place(panel: HTMLElement, anchor: DOMRect) {
   const { width, height } = panel.getBoundingClientRect();
   const above = anchor.top - height - 8;
   const top = above >= 8 ? above : anchor.bottom + 8;
-  panel.style.left = `${Math.max(8, Math.min(anchor.left, innerWidth - width - 8))}px`;
+  panel.style.left = `${alignedLeft(anchor, width)}px`;
   panel.style.top = `${Math.max(8, Math.min(top, innerHeight - height - 8))}px`;
 }

@@ -72,6 +72,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
       <div class={css.field}>
         <Icon of={Search} />
         <input
+          dir="auto"
           ref={input}
           value={typed}
           placeholder={text.find.placeholder}

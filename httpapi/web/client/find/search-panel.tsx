@@ -102,6 +102,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
         <div class={css.field}>
           <Icon of={Search} />
           <input
+            dir="auto"
             ref={input}
             value={typed.value}
             placeholder={text.find.searchHere}

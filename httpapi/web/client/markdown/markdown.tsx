@@ -55,7 +55,11 @@ export function Markdown({ spans }: { spans: Spans }) {
   // A single paragraph gets no <div>, so that the word "edited" can follow it in the same line.
   if (tree.length === 1 && tree[0]?.type === "paragraph" && !beginning) {
     const content = render(tree[0].children, { spans });
-    return <p class={hasLargeEmoji(content) ? css.emoji : css.text}>{content}</p>;
+    return (
+      <p dir="auto" class={hasLargeEmoji(content) ? css.emoji : css.text}>
+        {content}
+      </p>
+    );
   }
   return (
     <div class={css.text}>

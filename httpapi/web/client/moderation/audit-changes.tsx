@@ -1,3 +1,4 @@
+import { direction } from "../parts/direction";
 import { permissionNameOf } from "../role/permissions";
 import { language, text } from "../text";
 import { formatDuration } from "../text/duration";
@@ -52,7 +53,7 @@ function Change({ change, nameOf }: { change: AuditChange; nameOf: NameOf }) {
             {describe(field, before, nameOf)}
           </del>
         )}
-        {before !== undefined && after !== undefined && (isSet ? " " : " → ")}
+        {before !== undefined && after !== undefined && (isSet ? " " : direction() > 0 ? " → " : " ← ")}
         {after !== undefined && (
           <ins>
             {isSet && "+ "}

@@ -47,6 +47,7 @@ export function TextField({ label, hint, error, end, ...input }: TextProps) {
   const id = useId();
   const element = (
     <input
+      dir="auto"
       class={css.input}
       onBeforeInput={input.type === "number" ? insertAsciiDigits : undefined}
       id={id}

@@ -2,6 +2,7 @@ import { Check, ChevronRight, type IconNode } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { combinationOf } from "../state/key";
+import { alignedLeft } from "./direction";
 import { Icon } from "./icon";
 import * as css from "./menu.module.css";
 
@@ -95,7 +96,7 @@ function handleKey(event: KeyboardEvent) {
 export function place(menu: HTMLElement, anchor: DOMRect) {
   const { width, height } = menu.getBoundingClientRect();
   const fitsBelow = anchor.bottom + 4 + height <= innerHeight;
-  menu.style.setProperty("--left", `${Math.max(8, Math.min(anchor.left, innerWidth - width - 8))}px`);
+  menu.style.setProperty("--left", `${alignedLeft(anchor, width)}px`);
   menu.style.setProperty("--top", `${Math.max(8, fitsBelow ? anchor.bottom + 4 : anchor.top - height - 4)}px`);
 }
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { direction } from "../parts/direction";
 import { closeProfile } from "../state/profile";
 import * as css from "./card-frame.module.css";
 
@@ -46,7 +47,8 @@ const margin = 12;
 /** Places the card beside the anchor, on the side with enough room, without leaving the window. */
 function place(card: HTMLElement, anchor: DOMRect) {
   const { offsetWidth: width, offsetHeight: height } = card;
-  const left = anchor.right + margin + width <= innerWidth ? anchor.right + margin : anchor.left - margin - width;
+  const opensRight = direction() > 0 ? anchor.right + margin + width <= innerWidth : anchor.left < margin + width;
+  const left = opensRight ? anchor.right + margin : anchor.left - margin - width;
   card.style.setProperty("--left", `${Math.max(margin, Math.min(left, innerWidth - width - margin))}px`);
   card.style.setProperty("--top", `${Math.max(margin, Math.min(anchor.top, innerHeight - height - margin))}px`);
 }

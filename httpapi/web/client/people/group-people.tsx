@@ -37,7 +37,7 @@ function PersonProfile({ userId }: { userId: string }) {
       <div class={css.one}>
         <Avatar user={profile} size="card" presence />
         <h2 dir="auto">{nameOf(profile)}</h2>
-        <p>@{profile.username}</p>
+        <p dir="auto">@{profile.username}</p>
         {profile.status && <p dir="auto">{profile.status}</p>}
         {profile.bio && (
           <p class={css.bio} dir="auto">

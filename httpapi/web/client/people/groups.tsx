@@ -56,6 +56,7 @@ function Filter({ value, onChange }: { value: string; onChange: (value: string) 
     <label class={css.filter}>
       <Icon of={Search} />
       <input
+        dir="auto"
         type="search"
         value={value}
         placeholder={text.people.findConversation}

@@ -30,6 +30,7 @@ export function MemberList({ communityId, channelId }: Props) {
       <label class={css.search}>
         <Icon of={Search} />
         <input
+          dir="auto"
           type="search"
           value={part}
           placeholder={searchLabel}

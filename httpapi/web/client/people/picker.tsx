@@ -64,6 +64,7 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
           </button>
         ))}
         <input
+          dir="auto"
           ref={field}
           autofocus
           value={part}

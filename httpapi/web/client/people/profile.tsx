@@ -47,7 +47,7 @@ export function Profile({ user, community, anchor }: Props) {
               <bdi>{nameOf(about)}</bdi> ·{" "}
             </>
           )}
-          @{about.username} <BotTag of={about} />
+          <bdi>@{about.username}</bdi> <BotTag of={about} />
         </p>
         <TimeoutMark communityId={community} userId={user} withText />
         {about.status && (

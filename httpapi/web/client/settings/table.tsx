@@ -48,6 +48,7 @@ export const SearchBox = ({
   <label class={css.search}>
     <Icon of={Search} />
     <input
+      dir="auto"
       type="search"
       aria-label={label}
       placeholder={label}

@@ -1,15 +1,16 @@
+import { direction } from "../parts/direction";
 import { minSwipeDistance, usesSwipes } from "../parts/swipe";
 import { drawer } from "../state/panel";
 
 /** A faster swipe, in pixels per ms, opens or closes the drawer even if it is short. */
 const fastSwipe = 0.4;
 
-/** Lets the user open and close a drawer at the left by swiping. Returns a function that ends this. */
+/** Lets the user open and close the drawer by swiping. Returns a function that ends this. */
 export function followSwipes(dialog: HTMLDialogElement): () => void {
   /** Where the finger has touched the screen; undefined while no swipe is possible. */
   let origin: Touch | undefined;
   let isDragging = false;
-  /** How far the finger has moved to the right, in pixels. */
+  /** How far the finger has moved in the reading direction, in pixels. */
   let moved = 0;
   let dragStartedAt = 0;
 
@@ -24,7 +25,7 @@ export function followSwipes(dialog: HTMLDialogElement): () => void {
   const handleMove = (event: TouchEvent) => {
     const touch = event.touches[0];
     if (!origin || !touch) return;
-    moved = touch.clientX - origin.clientX;
+    moved = (touch.clientX - origin.clientX) * direction();
     if (!isDragging) {
       const movedVertically = Math.abs(touch.clientY - origin.clientY);
       if (Math.abs(moved) < minSwipeDistance && movedVertically < minSwipeDistance) return;
@@ -42,7 +43,7 @@ export function followSwipes(dialog: HTMLDialogElement): () => void {
       dialog.style.transition = "none"; // the drawer follows the finger without a delay
     }
     const offset = drawer.peek() ? moved : moved - dialog.offsetWidth;
-    dialog.style.translate = `${Math.min(0, offset)}px 0`;
+    dialog.style.translate = `${Math.min(0, offset) * direction()}px 0`;
   };
   const handleEnd = (event: TouchEvent) => {
     if (!isDragging) return;

@@ -13,9 +13,20 @@ addEventListener(
     if (!isComposing(event)) return;
     event.stopPropagation();
     if (event.key === "Escape") event.preventDefault(); // the browser would close the dialog around the field
+    if (event.key === "Enter" && event.keyCode === 229) event.preventDefault(); // or submit its form
   },
   { capture: true },
 );
+
+/** On keyboards without Latin letters, the place of a key says which letter or sign is meant. */
+function latinKeyOf({ key, code, shiftKey }: KeyboardEvent): string {
+  const goesByPlace =
+    !/^[!-~]+$/.test(key) ||
+    key === "Unidentified" || // the Tab of Shift+Tab, in WebKit on Linux
+    (key === "." && code === "Slash") || // Russian
+    (shiftKey && "[]'".includes(key) && code.startsWith("Key")); // Arabic, which has these in place of capitals
+  return goesByPlace ? code.replace(/^(Key|Digit)/, "").replace("Slash", "/") : key;
+}
 
 /**
  * Names the keys that the user has pressed: "Escape", "Space", "P", "Ctrl+Shift+F". Caps Lock makes no difference. On a
@@ -24,10 +35,7 @@ addEventListener(
 export function combinationOf(event: KeyboardEvent): string {
   // Autofill sends events without a key. AltGr types characters and reports itself as Ctrl and Alt.
   if (!event.key || isComposing(event) || event.getModifierState("AltGraph")) return "";
-  // On keyboards without Latin letters, the place of a key says which Latin letter is meant.
-  // It also names the Tab of Shift+Tab, which WebKit on Linux can't identify.
-  const isNamed = /^[!-~]+$/.test(event.key) && event.key !== "Unidentified";
-  const key = isNamed ? event.key : event.code.replace(/^(Key|Digit)/, "");
+  const key = latinKeyOf(event);
   const isLetter = /^[a-z]$/i.test(key);
   const names = [
     (isMac ? event.metaKey : event.ctrlKey) && "Ctrl",
