@@ -106,8 +106,12 @@ function ProfileCard({ user }: { user: PublicUser }) {
         </span>
         <h2>{user.displayName?.trim() || user.username}</h2>
         {(user.displayName?.trim() || user.username) !== user.username && <p class={css.name}>{user.username}</p>}
-        {user.status && <p>{user.status}</p>}
-        {user.bio && <p class={css.bio}>{user.bio}</p>}
+        {user.status && <p dir="auto">{user.status}</p>}
+        {user.bio && (
+          <p class={css.bio} dir="auto">
+            {user.bio}
+          </p>
+        )}
       </div>
       {chosen && (
         <Crop

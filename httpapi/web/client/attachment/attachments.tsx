@@ -85,7 +85,7 @@ function FileCard({ file: { id, filename, mimeType, size } }: { file: ShownFile 
         <Icon of={iconOf(mimeType)} />
       </span>
       <span class={css.about}>
-        <b>{filename}</b>
+        <b dir="auto">{filename}</b>
         <small>
           {shortTypeOf(filename)}, {bytes(size)}
         </small>

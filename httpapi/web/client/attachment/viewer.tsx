@@ -71,7 +71,7 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
     <dialog ref={dialog} class={css.viewer} aria-label={file.filename} onClose={close} onKeyDown={handleKey}>
       <header class={css.head}>
         <span>
-          <b>{file.filename}</b>
+          <b dir="auto">{file.filename}</b>
           <small>
             {files.length > 1 && `${text.message.pictureOf(index + 1, files.length)}, `}
             {file.size > 0 && bytes(file.size)}

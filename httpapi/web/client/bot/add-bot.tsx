@@ -103,7 +103,11 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
               <BotTag of={offer.user} />
             </Row>
           </Rows>
-          {offer.user.bio && <p class={page.quote}>{offer.user.bio}</p>}
+          {offer.user.bio && (
+            <p class={page.quote} dir="auto">
+              {offer.user.bio}
+            </p>
+          )}
           {!fixed && (
             <SelectField
               label={text.bot.community}

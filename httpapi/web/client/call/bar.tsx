@@ -44,7 +44,7 @@ export function CallBar() {
           <Icon of={AudioLines} />
         </span>
         <span class={css.text}>
-          <b>{placeName(current)}</b>
+          <b dir="auto">{placeName(current)}</b>
           <small>
             <CallState of={current} />
           </small>
@@ -138,7 +138,7 @@ export function CallStrip() {
     <section class={css.strip} aria-label={text.call.yours}>
       <a href="/call">
         <Icon of={AudioLines} />
-        <b>{placeName(current)}</b>
+        <b dir="auto">{placeName(current)}</b>
         {current.state === "connected" ? <Clock since={current.since} /> : <CallState of={current} />}
         <Ping />
         <span class={css.faces}>

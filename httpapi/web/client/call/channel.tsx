@@ -57,7 +57,7 @@ export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: bo
         onClick={() => enterChannel(channel)}
       >
         <Icon of={isLocked ? Lock : Volume2} />
-        <span>{channel.name}</span>
+        <span dir="auto">{channel.name}</span>
         {!!channel.userLimit && (
           <small role="img" aria-label={text.call.seats(users.length, channel.userLimit)}>
             {users.length}/{channel.userLimit}

@@ -47,7 +47,9 @@ function Person({ user, channel, large }: { user: VoiceUser; channel: Channel; l
         onClick={openProfile}
       >
         <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size={large ? "row" : "tiny"} />
-        <span class={css.name}>{nameIn(channel.communityId, profile) || user.displayName || user.username}</span>
+        <span class={css.name} dir="auto">
+          {nameIn(channel.communityId, profile) || user.displayName || user.username}
+        </span>
         <TimeoutMark communityId={channel.communityId} userId={user.id} />
         {user.handRaisedAt && <Mark of={Hand} label={text.call.hasRaisedHand} tone="live" />}
         {user.tracks?.isStreaming && <Mark of={ScreenShare} label={text.call.sharesScreen} tone="live" />}

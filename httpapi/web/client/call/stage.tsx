@@ -43,7 +43,7 @@ export function Stage() {
       <header class={css.head}>
         <h1 ref={heading} tabIndex={-1}>
           <Icon of={group ? Phone : Volume2} />
-          <span>{placeName(current)}</span>
+          <span dir="auto">{placeName(current)}</span>
         </h1>
         <p>
           <Topic of={current} />

@@ -93,7 +93,7 @@ export function CallTile({ id, caller, screen, large, onChoose }: Props) {
         {screen && <Avatar user={user} size="tiny" />}
         {deafenedText && <Icon of={HeadphoneOff} />}
         {mutedText && <Icon of={MicOff} />}
-        <span>{name}</span>
+        <span dir="auto">{name}</span>
         {mutedText && <span class="hidden">{mutedText}</span>}
         {deafenedText && <span class="hidden">{deafenedText}</span>}
       </figcaption>

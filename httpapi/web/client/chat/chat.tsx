@@ -102,7 +102,7 @@ export function Chat({ where, communityId, messageId }: Props) {
       <header class={css.head}>
         <h1>
           {communityId ? <Icon of={channelIcon(channel)} /> : <GroupPicture groupId={where.id} size="row" />}
-          <span>{name}</span>
+          <span dir="auto">{name}</span>
           <BotTag of={bot} />
         </h1>
         {channel?.topic && <Topic name={name} topic={channel.topic} />}

@@ -210,6 +210,7 @@ function Head({ message }: { message: Message }) {
         <button
           type="button"
           class={css.name}
+          dir="auto"
           data-hue={hueOf(authorId)}
           style={nameStyle(communityIdOf(message), authorId)}
           data-user={authorId}

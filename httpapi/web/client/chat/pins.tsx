@@ -58,7 +58,7 @@ function PinnedRow({ message, channel }: { message: PinnedMessage; channel?: Cha
     <li class={css.pin}>
       <header>
         <Avatar user={author} size="tiny" />
-        <b>{nameHere(author)}</b>
+        <b dir="auto">{nameHere(author)}</b>
         <time dateTime={message.sentAt}>{moment(message.sentAt)}</time>
       </header>
       <div class={css.text}>

@@ -82,6 +82,7 @@ function QuoteLink({ where, original, spans, isInThread }: QuoteLinkProps) {
           {author && !name && <Avatar user={author} size="tiny" />}
           <b
             data-hue={hueOf(userId)}
+            dir="auto"
             style={nameStyle(communityId, userId)}
             title={text.reply.replyingTo(nameOfAuthor(original))}
           >

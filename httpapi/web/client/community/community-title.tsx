@@ -27,7 +27,7 @@ export function CommunityTitle({ communityId }: { communityId: string }) {
           onClick={(event) => openCommunityMenu(event.currentTarget, communityId)}
           {...contextMenu((anchor) => openCommunityMenu(anchor, communityId))}
         >
-          <span>{name}</span>
+          <span dir="auto">{name}</span>
           <Icon of={ChevronDown} />
         </button>
       </h2>

@@ -146,7 +146,7 @@ function PreviewCard({ id, name, description, avatar, banner }: CardProps) {
       <div class={css.about}>
         {avatarUrl ? <img class={css.avatar} src={avatarUrl} alt="" /> : <Tile community={{ id, name }} size="large" />}
         <b>{name}</b>
-        {description && <p>{description}</p>}
+        {description && <p dir="auto">{description}</p>}
       </div>
     </section>
   );

@@ -120,7 +120,7 @@ export function Completion({ id, choices, active, anchor, onChoose }: Props) {
           onClick={() => onChoose(choice)}
         >
           <ChoiceIcon choice={choice} />
-          <b>{choice.name}</b>
+          <b dir="auto">{choice.name}</b>
           <ChoiceDetail choice={choice} />
         </div>
       ))}

@@ -209,7 +209,10 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
         </div>
         <span class={css.hint}>
           <span>
-            {text.chat.newLine} <kbd>{text.find.key.Shift}</kbd> <kbd>{text.find.key.Enter}</kbd>
+            {text.chat.newLine}{" "}
+            <bdi dir="ltr">
+              <kbd>{text.find.key.Shift}</kbd> <kbd>{text.find.key.Enter}</kbd>
+            </bdi>
           </span>
         </span>
         <Button

@@ -46,7 +46,9 @@ function Row({ file }: { file: Upload }) {
         {picture ? <img src={picture} alt="" /> : <Icon of={isSpoiler(name) ? EyeOff : iconOf(type)} />}
       </span>
       <span class={css.about}>
-        <b title={name}>{name}</b>
+        <b title={name} dir="auto">
+          {name}
+        </b>
         <small role={hasFailed ? "alert" : undefined}>{progressOf(file)}</small>
       </span>
       {canRetry && (

@@ -47,7 +47,9 @@ export function FormatButton({ editor }: { editor: RefObject<EditorControl | nul
               {name}
               {keys && (
                 <span class={css.keys}>
-                  <kbd>{text.find.key.Ctrl}</kbd> <kbd>{keys}</kbd>
+                  <bdi dir="ltr">
+                    <kbd>{text.find.key.Ctrl}</kbd> <kbd>{keys}</kbd>
+                  </bdi>
                 </span>
               )}
             </MenuItem>

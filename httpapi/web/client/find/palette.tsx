@@ -135,7 +135,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
 /** A button that types a sign, so that only one section is shown. */
 const SignButton = ({ of, name, onClick }: { of: string; name: string; onClick: (sign: string) => void }) => (
   <button type="button" onClick={() => onClick(of)}>
-    <kbd>{of}</kbd> {name}
+    <kbd dir="ltr">{of}</kbd> {name}
   </button>
 );
 

@@ -58,7 +58,7 @@ export function Communities() {
             <Tile community={{ ...community, avatar: null }} />
             <span class={css.name}>
               <b>{community.name}</b>
-              {community.description && <small>{community.description}</small>}
+              {community.description && <small dir="auto">{community.description}</small>}
             </span>
             <span class={css.end}>{number(community.memberCount)}</span>
             <span class={`${css.end} ${css.wide}`}>{number(community.channelCount)}</span>

@@ -49,7 +49,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
           {user.email && (
             <>
               <dt>{text.instance.email}</dt>
-              <dd>{user.email}</dd>
+              <dd dir="auto">{user.email}</dd>
             </>
           )}
           <dt>{text.instance.since}</dt>

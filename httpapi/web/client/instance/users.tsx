@@ -85,7 +85,7 @@ const UserRow = ({ user, onOpen }: { user: AdminUser; onOpen: () => void }) => (
       <b>
         {nameOf(user)} <BotTag of={user} />
       </b>
-      <small>{user.email ?? (nameOf(user) !== user.username && user.username)}</small>
+      <small dir="auto">{user.email ?? (nameOf(user) !== user.username && user.username)}</small>
     </span>
     <span class={css.wide}>
       {isOnline(user.id) ? text.instance.now : user.lastSeen ? ago(user.lastSeen) : text.instance.never}

@@ -79,7 +79,11 @@ export function ArrivalCard({ communityId, children }: Props) {
         )}
         <p class={css.by}>{text.arrival.moved}</p>
         <h1 dir="auto">{name}</h1>
-        {description && <p class={css.about}>{description}</p>}
+        {description && (
+          <p class={css.about} dir="auto">
+            {description}
+          </p>
+        )}
       </header>
       {children(invite.providerId)}
     </Card>

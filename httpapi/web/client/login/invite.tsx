@@ -50,7 +50,11 @@ export function InviteCard({ code, children }: Props) {
           {createdBy ? text.login.invited(nameOf(createdBy)) : text.login.invitedNobody}
         </p>
         <h1>{name}</h1>
-        {description && <p class={css.about}>{description}</p>}
+        {description && (
+          <p class={css.about} dir="auto">
+            {description}
+          </p>
+        )}
         {memberCount !== undefined && <p class={css.members}>{text.login.members(memberCount)}</p>}
       </header>
       {first?.community?.invitesPaused ? (

@@ -33,7 +33,9 @@ export function Login() {
   return (
     <Card>
       <header>
-        <p class={css.by}>{name}</p>
+        <p class={css.by} dir="auto">
+          {name}
+        </p>
         <h1>{loginEnded.value ? text.login.endedTitle : text.login.loginTitle}</h1>
         {loginEnded.value && <p class={css.lead}>{text.login.ended}</p>}
       </header>

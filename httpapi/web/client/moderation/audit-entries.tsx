@@ -99,7 +99,7 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
           <bdi title={actor?.username}>{by}</bdi> <BotTag of={actor} />
           {place && <bdi> · {place}</bdi>} · <time dateTime={entry.createdAt}>{moment(entry.createdAt)}</time>
         </small>
-        {entry.reason && <q>{entry.reason}</q>}
+        {entry.reason && <q dir="auto">{entry.reason}</q>}
         <Changes entry={entry} nameOf={nameOf} />
       </div>
     </li>

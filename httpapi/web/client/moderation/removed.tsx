@@ -13,7 +13,11 @@ function Removed({ removal, onClose }: { removal: Removal; onClose: () => void }
       title={removal.banned ? text.moderation.bannedTitle(removal.name) : text.moderation.kickedTitle(removal.name)}
       onClose={onClose}
     >
-      {removal.reason && <blockquote class={css.quote}>{removal.reason}</blockquote>}
+      {removal.reason && (
+        <blockquote class={css.quote} dir="auto">
+          {removal.reason}
+        </blockquote>
+      )}
       <p class={css.lead}>
         {!removal.banned
           ? text.moderation.kickedNote

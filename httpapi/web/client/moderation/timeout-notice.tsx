@@ -15,7 +15,7 @@ export function TimeoutNotice({ communityId }: { communityId: string }) {
       <Icon of={Timer} />
       <p>
         <b>{text.moderation.timedOutTitle(communityOf(communityId)?.name ?? "", moment(timeout.until))}</b>{" "}
-        {text.moderation.timedOutNote} {timeout.reason && <q>{timeout.reason}</q>}
+        {text.moderation.timedOutNote} {timeout.reason && <q dir="auto">{timeout.reason}</q>}
       </p>
     </div>
   );

@@ -36,7 +36,7 @@ export function Roles({ communityId }: { communityId: string }) {
         {roles.map((r) => (
           <button key={r.id} type="button" aria-current={r.id === role?.id} onClick={() => setChosen(r.id)}>
             <RoleDot color={r.color} />
-            <span>{roleName(r)}</span>
+            <span dir="auto">{roleName(r)}</span>
             {!isMemberRole(r) && <small>{holderCounts(communityId).value?.get(r.id)}</small>}
           </button>
         ))}

@@ -116,7 +116,9 @@ function Section({ id, name, category, isArchive, rows }: SectionProps) {
       <h3 data-heading {...menu}>
         <button type="button" aria-expanded={isExpanded} title={category?.name} onClick={toggle}>
           <Icon of={ChevronDown} />
-          <span class={css.name}>{name}</span>
+          <span class={css.name} dir="auto">
+            {name}
+          </span>
           {category && muteOf(category.id) && <Icon of={BellOff} />}
         </button>
         {category && mayInCommunity("CREATE_CHANNEL", category.communityId) && (
@@ -180,7 +182,9 @@ function TextChannel({ channel, isOpen }: { channel: Channel; isOpen: boolean })
       aria-current={isOpen ? "page" : undefined}
     >
       <Icon of={channelIcon(channel)} />
-      <span class={css.name}>{channel.name}</span>
+      <span class={css.name} dir="auto">
+        {channel.name}
+      </span>
       {muteOf(channel.id) && <Icon of={BellOff} />}
       <Badge count={mentions} label={text.chat.mentions(mentions)} />
     </a>

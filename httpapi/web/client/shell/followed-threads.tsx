@@ -34,7 +34,9 @@ export const FollowedThreads = ({ channel, onlyUnread }: { channel: Channel; onl
         aria-current={isOpen || undefined}
         {...contextMenu((anchor) => openMenu(FollowedMenu, anchor, { id, name }))}
       >
-        <span class={css.name}>{name}</span>
+        <span class={css.name} dir="auto">
+          {name}
+        </span>
         <Badge count={replies} label={text.notice.unread(replies)} />
       </a>
     );

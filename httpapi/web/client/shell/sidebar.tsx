@@ -49,8 +49,8 @@ function OwnProfile() {
       >
         <Avatar user={user} size="small" presence />
         <span class={css.names}>
-          <b>{nameOf(user)}</b>
-          {user.status && <small>{user.status}</small>}
+          <b dir="auto">{nameOf(user)}</b>
+          {user.status && <small dir="auto">{user.status}</small>}
         </span>
       </button>
       <VoiceButtons />
