@@ -4,6 +4,9 @@ import { call, deafened, muted, silenced, toggleDeafened, toggleMuted } from "..
 import { addShortcut } from "../state/shortcut";
 import { text } from "../text";
 
+const muteKeys = "Ctrl+Shift+M";
+const deafenKeys = "Ctrl+Shift+D";
+
 /** The buttons that mute and deafen the user. They also work before a call. */
 export const VoiceButtons = () => (
   <>
@@ -11,7 +14,7 @@ export const VoiceButtons = () => (
     <IconButton
       icon={deafened.value ? HeadphoneOff : Headphones}
       label={deafened.value ? text.call.undeafen : text.call.deafen}
-      shortcut={text.call.deafenKeys}
+      shortcut={deafenKeys}
       pressed={deafened.value}
       onClick={toggleDeafened}
     />
@@ -25,7 +28,7 @@ export function MuteButton() {
     <IconButton
       icon={isMuted ? MicOff : Mic}
       label={label}
-      shortcut={silenced.value ? undefined : text.call.muteKeys}
+      shortcut={silenced.value ? undefined : muteKeys}
       pressed={isMuted}
       disabled={silenced.value}
       onClick={toggleMuted}
@@ -33,9 +36,9 @@ export function MuteButton() {
   );
 }
 
-addShortcut("Ctrl+Shift+M", () => text.call.mute, toggleMuted);
+addShortcut(muteKeys, () => text.call.mute, toggleMuted);
 addShortcut(
-  "Ctrl+Shift+D",
+  deafenKeys,
   () => text.call.deafen,
   () => call.value && toggleDeafened(),
 );

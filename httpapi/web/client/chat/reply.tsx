@@ -130,7 +130,7 @@ export function ReplyBar({ draftId, target }: { draftId: string; target: ReplyTa
           {target.silent ? text.reply.silent : text.reply.notifying}
         </Button>
       )}
-      <IconButton icon={X} label={text.reply.cancel} shortcut="Esc" onClick={cancel} />
+      <IconButton icon={X} label={text.reply.cancel} shortcut="Escape" onClick={cancel} />
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { toastFailure } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import { useDebounced, useLoad } from "../parts/use-load";
 import { onKeys } from "../state/key";
-import { panel } from "../state/panel";
+import { narrow, panel } from "../state/panel";
 import { route } from "../state/route";
 import type { User } from "../state/user";
 import { text } from "../text";
@@ -75,7 +75,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
           dir="auto"
           ref={input}
           value={typed}
-          placeholder={text.find.placeholder}
+          placeholder={narrow.value ? text.find.jump : text.find.placeholder}
           aria-label={text.find.jump}
           role="combobox"
           aria-expanded="true"

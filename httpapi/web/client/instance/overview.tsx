@@ -51,7 +51,7 @@ export function Overview() {
             {text.instance.free(bytes(storage.server.diskFreeBytes))}
           </Card>
           <Card title={text.instance.running} value={formatUptime(storage.server.uptime)}>
-            {storage.server.hostname}
+            <bdi translate={false}>{storage.server.hostname}</bdi>
           </Card>
         </div>
       )}

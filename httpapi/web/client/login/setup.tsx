@@ -119,21 +119,21 @@ const Preview = ({ community }: { community: string }) => (
         <b>{community}</b>
         <span class={css.here}>
           <Icon of={Hash} />
-          general
+          {text.login.exampleChannels.general}
         </span>
         <span>
           <Icon of={Hash} />
-          announcements
+          {text.login.exampleChannels.announcements}
         </span>
         <span>
           <Icon of={Volume2} />
-          lounge
+          {text.login.exampleChannels.lounge}
         </span>
       </div>
       <div class={css.main}>
         <b>
           <Icon of={Hash} />
-          general
+          {text.login.exampleChannels.general}
         </b>
         <div class={css.empty}>
           <Nest />

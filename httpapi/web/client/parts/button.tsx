@@ -1,5 +1,6 @@
 import type { IconNode } from "lucide";
 import type { ButtonHTMLAttributes, ComponentChildren } from "preact";
+import { keyNamesOf } from "../state/shortcut";
 import * as css from "./button.module.css";
 import { Icon } from "./icon";
 
@@ -31,7 +32,7 @@ interface IconButtonProps extends NativeProps {
   icon: IconNode;
   /** What the button does, for screen readers and as a tooltip. */
   label: string;
-  /** The keys that do the same, for the tooltip. */
+  /** The keys that do the same, such as "Ctrl+E", for the tooltip. */
   shortcut?: string;
   /** For a button that switches something: whether it is on. */
   pressed?: boolean;
@@ -46,7 +47,7 @@ export function IconButton({
   class: className = "",
   ...rest
 }: IconButtonProps) {
-  const title = shortcut ? `${label} (${shortcut})` : label;
+  const title = shortcut ? `${label} (${keyNamesOf(shortcut).join("+")})` : label;
   return (
     <button
       type={type}

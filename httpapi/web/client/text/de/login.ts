@@ -20,6 +20,7 @@ export const login: Texts["login"] = {
   community: "Deine Community",
   communityName: "Name der Community",
   create: "Community öffnen",
+  exampleChannels: { general: "allgemein", announcements: "ankündigungen", lounge: "lounge" },
   createNamed: (community) => `${community} öffnen`,
   private: "Alles bleibt auf diesem Server.",
   loginTitle: "Willkommen zurück",

@@ -18,6 +18,7 @@ export const login = {
   community: "Your community",
   communityName: "Community name",
   create: "Create community",
+  exampleChannels: { general: "general", announcements: "announcements", lounge: "lounge" },
   createNamed: (community: string) => `Create ${community}`,
   private: "Everything stays on this server.",
   loginTitle: "Welcome back",
