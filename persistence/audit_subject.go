@@ -65,7 +65,7 @@ var (
 		FROM import_task i WHERE i.id = target.id AND i.state <> 'DELETED'`)
 
 	_ = auditSubject(protocol.AuditCommunity, `
-		SELECT c.name, c.description, c.avatar_file_id AS "iconFile", c.banner_file_id AS "bannerFile", c.rules,
+		SELECT c.name, c.description, c.avatar_file_id AS "iconFile", c.banner_file_id AS "bannerFile", c.rules, c.language,
 			c.join_channel_id AS "joinChannel", `+auditedRetention+`, `+chosenDays("c", "log")+` AS "logRetentionDays"
 		FROM community c WHERE c.id = coalesce(target.community_id, target.id) AND c.deleted_at IS NULL`)
 

@@ -12,8 +12,8 @@ import (
 
 var (
 	selectAccountEmail = query(`
-		SELECT coalesce(c.address, u.email), c.address IS NOT NULL, coalesce(c.language, $2), e.address, coalesce(e.state = 'REFUSED', false),
-			` + wantsSummary + `
+		SELECT coalesce(c.address, u.email), c.address IS NOT NULL, coalesce(c.language, ` + languageOf("$1", "$2") + `),
+			e.address, coalesce(e.state = 'REFUSED', false), ` + wantsSummary + `
 		FROM app_user u LEFT JOIN confirmed_email c ON c.user_id = u.id
 			LEFT JOIN outgoing_email e ON e.user_id = u.id AND e.kind = 'CONFIRMATION' AND ` + emailIsCurrent + `
 		WHERE u.id = $1`)
@@ -25,9 +25,9 @@ var (
 		SELECT e.user_id, e.address, e.language FROM outgoing_email e JOIN app_user u ON u.id = e.user_id
 		WHERE e.token_hash = $1 AND e.kind = $2 AND NOT u.banned AND ` + emailIsCurrent)
 
-	insertConfirmedEmail = query(`INSERT INTO confirmed_email (user_id, address, folded_address, language) VALUES ($1, $2, $3, $4)`)
+	insertConfirmedEmail = query(`
+		INSERT INTO confirmed_email (user_id, address, folded_address, language) VALUES ($1, $2, $3, ` + languageOf("$1", "$4") + `)`)
 	deleteConfirmedEmail = query(`DELETE FROM confirmed_email WHERE user_id = $1 RETURNING user_id, address, language`)
-	updateEmailLanguage  = query(`UPDATE confirmed_email SET language = $2 WHERE user_id = $1`)
 	updateUserEmail      = query(`UPDATE app_user SET email = $2 WHERE id = $1`)
 
 	// releaseUnconfirmedEmail keeps a stranger from blocking an address by registering with it.
@@ -53,16 +53,20 @@ var (
 // AccountEmail reads the address of a user.
 func (db *DB) AccountEmail(ctx context.Context, user protocol.UserID) (protocol.AccountEmail, error) {
 	return readRowOrError(ctx, db, "read email address", protocol.ErrUnauthorized, scanStruct[protocol.AccountEmail],
-		selectAccountEmail, user, protocol.DefaultEmailLanguage)
+		selectAccountEmail, user, protocol.DefaultLanguage)
 }
 
 // RequestEmailConfirmation queues a confirmation link, and revokes the user's earlier one. Only whoever uses the link
-// learns whether another account has the address.
+// learns whether another account has the address. The recipient's language becomes the account's, unless it is empty.
 func (db *DB) RequestEmailConfirmation(ctx context.Context, to EmailRecipient) error {
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
 		b.Queue(lockAccount, to.User)
 		b.Queue(revokeEmailConfirmations, to.User)
+		if to.Language != "" {
+			b.Queue(upsertLanguage, to.User, to.Language, false /* replaces */)
+		}
+		queueRowOrZero(b, &to.Language, selectLanguage, to.User, protocol.DefaultLanguage)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
@@ -74,11 +78,6 @@ func (db *DB) RequestEmailConfirmation(ctx context.Context, to EmailRecipient) e
 // CancelEmailConfirmation revokes a user's confirmation link.
 func (db *DB) CancelEmailConfirmation(ctx context.Context, user protocol.UserID) error {
 	return db.exec(ctx, "revoke confirmation link", revokeEmailConfirmations, user)
-}
-
-// SetEmailLanguage does nothing if the user has no confirmed address.
-func (db *DB) SetEmailLanguage(ctx context.Context, user protocol.UserID, language string) error {
-	return db.exec(ctx, "set email language", updateEmailLanguage, user, language)
 }
 
 // ConfirmEmail uses a user's confirmation link: the address that it was sent to becomes the account's.

@@ -69,7 +69,7 @@ var exportParts = []exportPart{
 			'verified', verified, 'role', role, 'bio', bio, 'status', status, 'availability', availability, 'avatarUrl', avatar_file_id,
 			'bannerUrl', banner_file_id, 'createdAt', ` + iso("created_at") + `, 'lastSeen', ` + iso("last_seen") + `,
 			'directMessagesFrom', dm_privacy, 'publicAs', public_as, 'publishesImported', publishes_imported,
-			'decidedOnImported', decided_on_imported,
+			'decidedOnImported', decided_on_imported, 'language', ` + languageOf("$1", "NULL") + `,
 			'storageQuotaBytes', storage_quota_bytes, 'storageUsedBytes', storage_used_bytes,
 			'idForBots', (SELECT s.id::text FROM snowflake s WHERE s.kind = 'app_user' AND s.target = $1 AND NOT s.superseded))
 		FROM app_user WHERE id = $1`)},

@@ -13,7 +13,8 @@ import (
 const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s.keys ->> 'auth', s.user_agent, s.created_at, s.updated_at`
 
 // recipientColumns are those of a Recipient, from the subscription s and the notification settings t, which may be missing.
-const recipientColumns = subscriptionColumns + `, coalesce(t.do_not_disturb, false), t.dnd_start_time, t.dnd_end_time, t.time_zone`
+var recipientColumns = subscriptionColumns + `, coalesce(t.do_not_disturb, false), t.dnd_start_time, t.dnd_end_time, t.time_zone,
+	` + languageOf("s.user_id", "''")
 
 // acceptsPushes returns an SQL condition: a user has neither the availability "do not disturb", nor muted the community,
 // the channel or the group. All arguments are SQL text.
@@ -178,6 +179,8 @@ type Recipient struct {
 	DoNotDisturb     bool
 	DNDStart, DNDEnd *string
 	TimeZone         *string
+
+	Language string // a tag; may be empty
 }
 
 // PushDelivery reads everything that a delivery needs. It returns nil if the user has read or dismissed the notification or

@@ -57,7 +57,8 @@ var (
 		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending
 			AND ` + isLiveCommunity("community_id") + `),
 			(` + selectPreferences + `), (` + selectFollowedThreads + `),
-			ARRAY (SELECT message_id FROM saved_message WHERE user_id = $1), ARRAY (` + selectUnreadReminders + `)
+			ARRAY (SELECT message_id FROM saved_message WHERE user_id = $1), ARRAY (` + selectUnreadReminders + `),
+			` + languageOf("$1", "''") + `
 		FROM app_user WHERE id = $1`)
 )
 
@@ -96,7 +97,7 @@ func (db *DB) FirstScreen(
 	queueRowOrZero(b, &s.FriendRequests, countFriendRequests, user, protocol.MaxFriends)
 	b.Queue(selectOwnState, user, protocol.MaxListedReminders).QueryRow(func(row pgx.Row) error {
 		var followed []followedThread
-		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed, &s.SavedMessages, &s.UnreadReminders)
+		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed, &s.SavedMessages, &s.UnreadReminders, &s.Language)
 		s.FollowedThreads = withTitles(followed)
 		return replaceNoRows(err, nil)
 	})

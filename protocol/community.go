@@ -15,6 +15,8 @@ type Community struct {
 	LogRetentionDays     *int `json:"logRetentionDays"`     // for the moderation log; null: no limit
 
 	OwnerID *UserID `json:"ownerId,omitempty"` // absent: the community has no owner
+
+	Language string `json:"language,omitempty"` // a BCP 47 tag, the default for public pages; absent: English
 }
 
 // CreateCommunity creates a community. The caller becomes its admin.
@@ -27,7 +29,7 @@ type CreateCommunity struct {
 
 	// Template chooses the first categories, channels and permissions. Without one, there is only the channel "general".
 	Template *string `json:"template" rule:"optional,enum=FRIENDS;CLUB;PUBLIC"`
-	Language *string `json:"language" rule:"optional,enum=en;de"` // of the template's names; null: English
+	Language *string `json:"language" rule:"optional,language"` // of the community and its template; null: English
 
 	// DiscordTemplate replaces Template. It is a link such as https://discord.new/CODE, or the JSON of a template.
 	DiscordTemplate *string    `json:"discordTemplate" rule:"optional,trim,max=100000,string"`
@@ -40,7 +42,8 @@ type CreateCommunity struct {
 
 // NeededRevision implements RevisionDependent.
 func (c *CreateCommunity) NeededRevision() Revision {
-	if ValueOr(c.Owned, false) || c.DiscordTemplate != nil {
+	language := ValueOr(c.Language, DefaultLanguage)
+	if ValueOr(c.Owned, false) || c.DiscordTemplate != nil || language != "en" && language != "de" {
 		return 3
 	}
 	return 0
@@ -64,12 +67,21 @@ type UpdateCommunity struct {
 	Description Patch[string] `json:"description" rule:"optional,max=500,string"`
 	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`
 	Banner      Patch[string] `json:"banner" rule:"optional,string"`
+	Language    *string       `json:"language,omitempty" rule:"optional,language"`
 
 	// A short retention period deletes much data. So to change these three fields, the caller also needs the permission
 	// to delete the community.
 	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 	LogRetentionDays     Patch[int] `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (c *UpdateCommunity) NeededRevision() Revision {
+	if c.Language != nil {
+		return 3
+	}
+	return 0
 }
 
 // DeleteCommunity deletes a community with its channels and messages.
@@ -177,7 +189,8 @@ type CommunityUpdated struct {
 	FileRetentionDays    *int `json:"fileRetentionDays"`
 	LogRetentionDays     *int `json:"logRetentionDays"`
 
-	OwnerID *UserID `json:"ownerId,omitempty"`
+	OwnerID  *UserID `json:"ownerId,omitempty"`
+	Language string  `json:"language,omitempty"`
 }
 
 // CommunityDeleted is the payload of the event communityDeleted.

@@ -3,14 +3,11 @@ package protocol
 // ErrEmailNotConfigured refuses a request that would send an email.
 var ErrEmailNotConfigured = Conflict(ReasonEmailNotConfigured, "Email is not set up on this server")
 
-// DefaultEmailLanguage applies unless a user's client names a language.
-const DefaultEmailLanguage = "en"
-
 // AccountEmail is the email address of the caller.
 type AccountEmail struct {
 	Address        *string `json:"address"`
 	IsConfirmed    bool    `json:"isConfirmed"` // only a confirmed address gets reset links and notices
-	Language       string  `json:"language" enum:"en,de"`
+	Language       string  `json:"language"`
 	PendingAddress *string `json:"pendingAddress"` // replaces address when the link that was sent to it is used
 	WasRefused     bool    `json:"wasRefused"`     // the mail server has refused the email to pendingAddress
 	Summary        bool    `json:"summary"`        // see SetEmailSummary
@@ -21,15 +18,16 @@ type SetEmailSummary struct {
 	Summary bool `json:"summary" rule:"nonempty,bool"`
 }
 
-// SetEmail sends a confirmation link to an address. The caller's address changes when the link is used.
+// SetEmail sends a confirmation link to an address. The caller's address changes when the link is used,
+// and their language immediately.
 type SetEmail struct {
 	Email    string `json:"email" rule:"trim,email"`
-	Language string `json:"language" rule:"optional,enum=en;de" enum:"en,de"`
+	Language string `json:"language" rule:"optional,language"` // absent: the account's
 }
 
-// SetEmailLanguage chooses the language of the emails to the caller's confirmed address.
+// SetEmailLanguage is the older form of SetLanguage.
 type SetEmailLanguage struct {
-	Language string `json:"language" rule:"enum=en;de" enum:"en,de"`
+	Language string `json:"language" rule:"language"`
 }
 
 // ConfirmEmail uses one of the caller's confirmation links. The link alone isn't enough, because a stranger at a mistyped

@@ -2,19 +2,20 @@ package protocol
 
 // Publication has the settings of a channel that visitors can read on the web. Clients must say so before a member writes there.
 type Publication struct {
-	Language        string    `json:"language" enum:"en,de"` // of the pages' own texts
-	IncludesEarlier bool      `json:"includesEarlier"`       // messages from before the channel was published
-	IncludesBots    bool      `json:"includesBots"`          // and webhooks, both of which may bridge people who never agreed
-	InviteID        *InviteID `json:"inviteId,omitempty"`    // behind "Join to reply"
+	Language        string    `json:"language"`           // of the pages' own texts
+	IncludesEarlier bool      `json:"includesEarlier"`    // messages from before the channel was published
+	IncludesBots    bool      `json:"includesBots"`       // and webhooks, both of which may bridge people who never agreed
+	InviteID        *InviteID `json:"inviteId,omitempty"` // behind "Join to reply"
 
 	ShowsGuidelines bool `json:"showsGuidelines,omitempty"` // of a forum
 }
 
 // PublishChannel publishes a forum or a channel in which members can't send messages, or changes its Publication. Every
-// role must be able to read it. Absent fields keep their last value, also after unpublishing; at first it is "en" or false.
+// role must be able to read it. Absent fields keep their last value, also after unpublishing. At first they are false, and the
+// language is the community's.
 type PublishChannel struct {
 	ID              ChannelID `path:"id" json:"id" rule:"pathUUID"`
-	Language        *string   `json:"language" rule:"optional,enum=en;de"`
+	Language        *string   `json:"language" rule:"optional,language"`
 	IncludesEarlier *bool     `json:"includesEarlier" rule:"optional,bool"`
 	IncludesBots    *bool     `json:"includesBots" rule:"optional,bool"`
 	InvitesVisitors *bool     `json:"invitesVisitors" rule:"optional,bool"` // creates an invite of the caller, or deletes it

@@ -34,6 +34,8 @@ type Start struct {
 	LastLinkEventAt *Instant `json:"lastLinkEventAt"`       // of the newest entry of account.linkEvents; null: there is none
 	NeedsFactor     bool     `json:"needsFactor,omitempty"` // the user has privileges that FactorPolicy suspends
 
+	Language string `json:"language,omitempty"` // see SetLanguage; absent: the account has none yet
+
 	Availability         Availability `json:"availability" enum:"online,idle,dnd,invisible"` // that the user has chosen
 	FriendRequests       int          `json:"friendRequests"`                                // that wait for the user's answer, at most MaxFriends
 	Mutes                []Mute       `json:"mutes"`                                         // that are in effect

@@ -63,6 +63,7 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 	rows := persistence.NewCommunity{
 		Community: protocol.Community{
 			ID: s.id, Name: req.Name, CreatedAt: t.Now, Avatar: avatar.Value, Banner: banner.Value, Description: req.Description,
+			Language: protocol.ValueOr(req.Language, ""),
 		},
 		Founder: t.Caller.UserID, Roles: roles, Admin: roles[0].ID,
 		Channels: []protocol.Channel{{
@@ -118,6 +119,7 @@ func askUserThenReply(user protocol.UserID, msg, reply any, err error) turn.Outc
 func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn.Outcome, error) {
 	old, updated := s.row, s.row
 	updated.Name = protocol.ValueOr(req.Name, updated.Name)
+	updated.Language = protocol.ValueOr(req.Language, updated.Language)
 	updated.Description = req.Description.Or(old.Description) // Or returns the old value if the request lacks the field
 	avatar, errAvatar := rules.PictureID(req.Avatar)
 	banner, errBanner := rules.PictureID(req.Banner)
@@ -146,6 +148,7 @@ func (s *State) communityUpdatedEvent() protocol.Event {
 	return s.toMembers(protocol.EventCommunityUpdated.With(protocol.CommunityUpdated{
 		CommunityID: s.id, Name: c.Name, Description: c.Description, Avatar: c.Avatar, Banner: c.Banner, OwnerID: c.OwnerID,
 		MessageRetentionDays: c.MessageRetentionDays, FileRetentionDays: c.FileRetentionDays, LogRetentionDays: c.LogRetentionDays,
+		Language: c.Language,
 	}))
 }
 

@@ -31,12 +31,13 @@ func (s *State) publishChannel(t turn.Turn, req protocol.PublishChannel) (turn.O
 		}
 		inviteID = &change.Invite.ID
 	}
+	defaults := protocol.Publication{Language: cmp.Or(s.row.Language, protocol.DefaultLanguage), ShowsGuidelines: c.Forum != nil}
 	return s.changePublication(c, func(ctx context.Context) (*protocol.Publication, error) {
 		former, err := s.db.FormerPublication(ctx, c.ID)
 		if err != nil {
 			return nil, err
 		}
-		last := cmp.Or(c.Publication, former, &protocol.Publication{Language: "en", ShowsGuidelines: c.Forum != nil})
+		last := cmp.Or(c.Publication, former, &defaults)
 		change.New = &protocol.Publication{
 			Language: protocol.ValueOr(req.Language, last.Language), IncludesBots: protocol.ValueOr(req.IncludesBots, last.IncludesBots),
 			IncludesEarlier: protocol.ValueOr(req.IncludesEarlier, last.IncludesEarlier), InviteID: inviteID,

@@ -43,7 +43,8 @@ func init() {
 		return db.CancelEmailConfirmation(c, c.Caller.UserID)
 	})
 	changesOwnEmail(protocol.EmailSetLanguage, func(db *persistence.DB, c command[protocol.SetEmailLanguage]) error {
-		return db.SetEmailLanguage(c, c.Caller.UserID, c.Req.Language)
+		_, err := db.SetLanguage(c, c.Caller.UserID, protocol.SetLanguage{Language: c.Req.Language})
+		return err
 	})
 	atEdge(protocol.EmailConfirm, (*Service).confirmEmail)
 	atEdge(protocol.EmailForgotPassword, (*Service).forgotPassword)
@@ -70,7 +71,7 @@ func changesOwnEmail[Req any](op *protocol.Op[Req, protocol.AccountEmail], chang
 }
 
 func emailRecipient(user protocol.UserID, req protocol.SetEmail) persistence.EmailRecipient {
-	return persistence.EmailRecipient{User: user, Address: req.Email, Language: cmp.Or(req.Language, protocol.DefaultEmailLanguage)}
+	return persistence.EmailRecipient{User: user, Address: req.Email, Language: req.Language}
 }
 
 // confirmRegisteredEmail sends a confirmation link to a new user. Clients of Semaphore Chat can't ask for one later.
@@ -112,6 +113,11 @@ func (s *Service) sendTestEmail(c command[protocol.SendTestEmail]) (protocol.Tes
 	if s.cfg.DB.IsCopy() {
 		return protocol.TestEmailResult{Answer: persistence.CopySendsNoEmail}, nil
 	}
+	own, err := s.cfg.DB.Language(c, c.Caller.UserID)
+	if err != nil {
+		return protocol.TestEmailResult{}, err
+	}
+	c.Req.Language = cmp.Or(c.Req.Language, own)
 	ctx, cancel := context.WithTimeout(c, testEmailTimeout)
 	defer cancel()
 	return s.cfg.Email.SendTest(ctx, emailRecipient(c.Caller.UserID, protocol.SetEmail(c.Req)))

@@ -26,7 +26,7 @@ type CurrentUser struct {
 	Verified   bool   `json:"verified"`
 }
 
-// Locale is the language that users and guilds report.
+// Locale is the language that bots report, and guilds without one.
 const Locale = "en-US"
 
 // Member is a user in a guild.

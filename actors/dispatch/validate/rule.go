@@ -199,6 +199,8 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 		return rule{name: "matches", message: field + " must be in HH:mm format (24-hour)", passes: matches(hourMinute)}
 	case "timeZone":
 		return rule{name: "isTimeZone", message: field + " must be a valid IANA time-zone", passes: isTimeZone}
+	case "language":
+		return rule{name: "isLocale", message: field + " must be a BCP 47 language tag, such as pt-BR", passes: isLanguageTag}
 	case "isoDate":
 		return rule{name: "isDateString", message: field + " must be a valid ISO 8601 date string", passes: isISODate}
 	case "pattern":

@@ -35,7 +35,7 @@ type content struct {
 }
 
 func (c *Config) contentOf(e *persistence.Email, token string) (content, error) {
-	language := cmp.Or(catalogs[e.Language], catalogs[protocol.DefaultEmailLanguage])
+	language := cmp.Or(catalogs[e.Language], catalogs[protocol.DefaultLanguage])
 	text, isKnown := language.texts[e.Kind]
 	if !isKnown { // queued by a newer node, which can take a retry
 		return content{}, fmt.Errorf("this release has no email of the kind %s", e.Kind)

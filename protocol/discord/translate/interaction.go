@@ -187,7 +187,8 @@ func (t *interactionTranslation) addGuild(out *discord.Interaction) (err error) 
 	}
 	out.Member, out.Channel.Permissions = &member, member.Permissions
 	out.AppPermissions = t.usablePermissions(i.BotActions, members[i.BotID], i.BotLacksFactor)
-	out.Guild, out.GuildLocale = &discord.InteractionGuild{ID: t.in.GuildID, Locale: discord.Locale}, discord.Locale
+	out.GuildLocale = discord.LocaleOf(t.outline.Native.Community.Language)
+	out.Guild = &discord.InteractionGuild{ID: t.in.GuildID, Locale: out.GuildLocale}
 	return nil
 }
 

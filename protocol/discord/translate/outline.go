@@ -70,6 +70,7 @@ func orZero[T any](value *T) (zero T) { return protocol.ValueOr(value, zero) }
 // Guild returns the guild. Its owner is the community's, or else the longest-serving person with the role Community Admin.
 func (o *Outline) Guild() (discord.Guild, error) {
 	c, g := o.Native.Community, discord.NewGuild(o.GuildID)
+	g.PreferredLocale = discord.LocaleOf(c.Language)
 	g.Name, g.Description, g.Icon, g.Banner = c.Name, c.Description, o.v.PictureHash(c.Avatar), o.v.PictureHash(c.Banner)
 	g.Roles, g.OwnerID = o.Roles(), discord.DeletedUserID
 	admins, err := Do[[]protocol.MemberDetails](o.v, protocol.MemberDescribe, Fields{"communityId": c.ID, "userIds": []string{}, "firstAdmin": true})
