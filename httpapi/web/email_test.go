@@ -50,7 +50,7 @@ func TestEmail(t *testing.T) {
 	phone.Click("Confirm address")
 	phone.See("Address confirmed")
 	check(phone, "email-confirmed")
-	bea.See("Email language")
+	bea.See("Confirmed")
 	bea.Resize(webtest.Phone)
 	check(bea, "email-settings")
 

@@ -2,6 +2,7 @@ import { render } from "preact";
 import { markWhenSettled } from "./parts/settled";
 import "./styles";
 import "./state/appearance";
+import "./state/language";
 import "./call/ring";
 import "./moderation/removed";
 import { listenForNotifications } from "./notice/listen";

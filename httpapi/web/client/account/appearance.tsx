@@ -2,21 +2,24 @@ import { Avatar } from "../parts/avatar";
 import { Choice } from "../parts/choice";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
+import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
+import { languageOptions } from "../settings/language-options";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
 import { isInCall } from "../state/call";
+import { accountLanguage, chooseLanguage, setAccountLanguage } from "../state/language";
 import { languageKey, languages, text } from "../text";
 import { clock } from "../text/format";
-import { recall, remember } from "../wire/memory";
+import { recall } from "../wire/memory";
 import * as css from "./appearance.module.css";
 
 const change = (next: Look) => void changeLook(next).catch(toastFailure);
 
 /** The page loads again, because modules read their texts only once. */
 function changeLanguage(name: string) {
-  remember(languageKey, name || undefined);
+  chooseLanguage(name);
   if (isInCall.value) toast(text.call.languageLater);
   else location.reload();
 }
@@ -95,6 +98,14 @@ export function Appearance() {
               ...languages.map(({ code, name }) => ({ value: code, name })),
             ]}
             onChange={changeLanguage}
+          />
+        </Row>
+        <Row title={text.account.notificationLanguage} hint={text.account.notificationLanguageHint}>
+          <Select
+            label={text.account.notificationLanguage}
+            value={accountLanguage.value}
+            options={languageOptions(accountLanguage.value)}
+            onChange={(tag) => setAccountLanguage(tag).catch(toastFailure)}
           />
         </Row>
       </Rows>

@@ -6,7 +6,6 @@ import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { RowButtons } from "../parts/row-buttons";
 import { Row, Rows } from "../parts/rows";
-import { Select } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { Confirm } from "../settings/confirm";
@@ -16,11 +15,6 @@ import { instance } from "../state/me";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import type { AccountEmail } from "../wire/types";
-
-const languages = [
-  { value: "en", name: "English" },
-  { value: "de", name: "Deutsch" },
-] as const;
 
 const pendingCheckMs = 3000;
 
@@ -52,8 +46,7 @@ function Addresses({ email, onChange }: { email: AccountEmail; onChange: (change
   const { address, isConfirmed, pendingAddress } = email;
   const changeTitle = address ? text.email.change : text.email.add;
   const sendLink = async (to: string) => {
-    const language = isConfirmed ? email.language : text.language.ofServer;
-    onChange(await confirmed(() => command("email.set", { email: to, language })));
+    onChange(await confirmed(() => command("email.set", { email: to })));
     toast(text.email.sent);
   };
   return (
@@ -91,16 +84,6 @@ function Addresses({ email, onChange }: { email: AccountEmail; onChange: (change
                 {text.common.cancel}
               </Button>
             </RowButtons>
-          </Row>
-        )}
-        {isConfirmed && (
-          <Row title={text.email.language}>
-            <Select
-              label={text.email.language}
-              options={languages}
-              value={email.language}
-              onChange={(language) => command("email.setLanguage", { language }).then(onChange, toastFailure)}
-            />
           </Row>
         )}
       </Rows>

@@ -7,9 +7,11 @@ import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { useLoad, useRead } from "../parts/use-load";
+import { languageOptions } from "../settings/language-options";
+import { communityOf } from "../state/community";
 import { isPublished } from "../state/permission";
 import { pathOf } from "../state/route";
-import { language, languages, text } from "../text";
+import { language, text } from "../text";
 import { explain } from "../text/failure";
 import { command, read } from "../wire/connection";
 import type { Channel, PublicationStatus, PublishChannel } from "../wire/types";
@@ -33,6 +35,7 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
     setOutcome({});
     openConfirm({ title, note, button, action });
   };
+  const publish = () => change(communityOf(channel.communityId)?.language ? {} : { language });
   const unpublish = () =>
     confirm(words.stopTitle, words.stopNote, words.stopButton, () => command("publication.delete", { id }));
   const publishEarlier = () =>
@@ -47,7 +50,7 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
           hint={words.publishHint}
           checked={!!publication}
           disabled={isOff && !publication}
-          onChange={(isOn) => (isOn ? change({ language: language === "de" ? "de" : "en" }) : unpublish())}
+          onChange={(isOn) => (isOn ? publish() : unpublish())}
         />
       </Rows>
       {isOff && <p class={page.note}>{words.notAllowed}</p>}
@@ -91,7 +94,7 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
           <SelectField
             label={words.language}
             value={publication.language}
-            options={languages.map(({ code, name }) => ({ value: code, name }))}
+            options={languageOptions(publication.language)}
             onChange={(code) => change({ language: code })}
           />
         </>

@@ -5,8 +5,10 @@ import { TextArea, TextField } from "../parts/field";
 import * as page from "../parts/page.module.css";
 import { Period } from "../parts/period";
 import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
+import { SelectField } from "../parts/select";
 import { Tile } from "../parts/tile";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
+import { languageOptions } from "../settings/language-options";
 import { warningForClosing } from "../settings/offline-warning";
 import { afterRetentionWarning } from "../settings/retention-warning";
 import { SaveBar } from "../settings/save-bar";
@@ -26,6 +28,7 @@ import { OwnerSection } from "./owner";
 interface Draft {
   name?: string;
   description?: string;
+  language?: string;
   avatar?: Picture;
   banner?: Picture;
   messageRetentionDays?: number | null;
@@ -50,7 +53,7 @@ export function Overview({ communityId: id }: { communityId: string }) {
 
 function About({ community }: { community: Community }) {
   const [draft, setDraft] = useState<Draft>({});
-  const stored = { ...community, description: community.description ?? "" };
+  const stored = { ...community, description: community.description ?? "", language: community.language ?? "en" };
   const current = { ...stored, ...draft };
   const set = (change: Draft) => setDraft({ ...draft, ...change });
   const changedKeys = (Object.keys(draft) as (keyof Draft)[]).filter((key) => draft[key] !== stored[key]);
@@ -63,7 +66,8 @@ function About({ community }: { community: Community }) {
     const retention = mayInCommunity("DELETE_COMMUNITY", id)
       ? { messageRetentionDays, fileRetentionDays, logRetentionDays }
       : {};
-    await command("community.update", { id, name: name.trim(), description, avatar, banner, ...retention });
+    const { language } = draft; // only if it has changed, because a cluster refuses it during an upgrade
+    await command("community.update", { id, name: name.trim(), description, language, avatar, banner, ...retention });
     setDraft({});
   };
   return (
@@ -86,6 +90,13 @@ function About({ community }: { community: Community }) {
         maxLength={maxCommunityDescription}
         value={current.description}
         onInput={(event) => set({ description: event.currentTarget.value })}
+      />
+      <SelectField
+        label={text.community.language}
+        hint={text.community.languageHint}
+        value={current.language}
+        options={languageOptions(stored.language)}
+        onChange={(language) => set({ language })}
       />
       <div class={css.pictures}>
         <PictureField

@@ -1,6 +1,6 @@
 import { Globe, Hash, Smile, Users } from "lucide";
 import { Cards } from "../parts/cards";
-import { text } from "../text";
+import { language, text } from "../text";
 import type { CreateCommunity } from "../wire/types";
 
 const templates = [
@@ -15,7 +15,7 @@ export type Template = (typeof templates)[number]["value"];
 export const newCommunity = (name: string, template: Template): CreateCommunity => ({
   name,
   template: template === "NONE" ? undefined : template,
-  language: text.language.ofServer,
+  language,
   owned: true,
 });
 

@@ -81,7 +81,7 @@ function Test() {
   const [result, setResult] = useState<TestEmailResult>();
   const send = async ({ email = "" }: Values) => {
     setResult(undefined);
-    setResult(await command("email.test", { email, language: text.language.ofServer }));
+    setResult(await command("email.test", { email }));
   };
   return (
     <>

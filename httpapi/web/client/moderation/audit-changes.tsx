@@ -1,6 +1,6 @@
 import { direction } from "../parts/direction";
 import { permissionNameOf } from "../role/permissions";
-import { language, text } from "../text";
+import { language, languages, text } from "../text";
 import { formatDuration } from "../text/duration";
 import { bytes, moment, number, weekdayName } from "../text/format";
 import type { AuditChange, AuditEntry } from "../wire/types";
@@ -101,7 +101,6 @@ const fieldsWithConstants = new Set([
   "defaultSort",
   "eventStatus",
   "kind",
-  "pageLanguage",
   "registrationMode",
   "repeat",
   "status",
@@ -110,6 +109,7 @@ const fieldsWithIds = /^(category|channel|joinChannel|communities|createdBy|memb
 
 function describeText(field: string, value: string, nameOf: NameOf): string {
   if (fieldsWithConstants.has(field)) return labelIn(text.audit.values, value) ?? value;
+  if (/^(language|pageLanguage)$/.test(field)) return languages.find(({ code }) => code === value)?.name ?? value;
   if (field.endsWith("File")) return text.audit.image;
   if (/(At|Dates|Since|Until)$/.test(field) && Date.parse(value)) return moment(value);
   if (fieldsWithIds.test(field)) return value === zeroId ? text.audit.hidden : nameOf(value) || text.audit.deleted;

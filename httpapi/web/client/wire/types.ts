@@ -214,6 +214,7 @@ export interface Operations {
   "joining.approve": { in: ApproveMember; out: unknown };
   "joining.get": { in: GetJoining; out: Joining };
   "joining.update": { in: UpdateJoining; out: Joining };
+  "language.set": { in: SetLanguage; out: AccountLanguage };
   "member.add": { in: AddMember; out: Membership };
   "member.browse": { in: BrowseMembers; out: FoundMembers };
   "member.describe": { in: DescribeMembers; out: MemberDetails[] };
@@ -658,10 +659,14 @@ export interface AcceptedInvite {
 export interface AccountEmail {
   address: string | null;
   isConfirmed: boolean;
-  language: "en" | "de";
+  language: string;
   pendingAddress: string | null;
   wasRefused: boolean;
   summary: boolean;
+}
+
+export interface AccountLanguage {
+  language: string;
 }
 
 export interface AccountPage {
@@ -1476,6 +1481,7 @@ export interface Community {
   fileRetentionDays: number | null;
   logRetentionDays: number | null;
   ownerId?: string;
+  language?: string;
 }
 
 export interface CommunityBot {
@@ -1500,6 +1506,7 @@ export interface CommunityDetail {
   fileRetentionDays: number | null;
   logRetentionDays: number | null;
   ownerId?: string;
+  language?: string;
   memberCount: number;
   channelCount: number;
   messageCount: number;
@@ -1552,6 +1559,7 @@ export interface CommunityStats {
   fileRetentionDays: number | null;
   logRetentionDays: number | null;
   ownerId?: string;
+  language?: string;
   memberCount: number;
   channelCount: number;
 }
@@ -1566,6 +1574,7 @@ export interface CommunityUpdated {
   fileRetentionDays: number | null;
   logRetentionDays: number | null;
   ownerId?: string;
+  language?: string;
 }
 
 export interface Complaint {
@@ -1729,7 +1738,7 @@ export interface CreateCommunity {
   avatar?: string | null;
   banner?: string | null;
   template?: "FRIENDS" | "CLUB" | "PUBLIC" | null;
-  language?: "en" | "de" | null;
+  language?: string | null;
   discordTemplate?: string | null;
   owned?: boolean | null;
 }
@@ -4458,7 +4467,7 @@ export interface PublicUser {
 }
 
 export interface Publication {
-  language: "en" | "de";
+  language: string;
   includesEarlier: boolean;
   includesBots: boolean;
   inviteId?: string;
@@ -4478,7 +4487,7 @@ export interface PublicationStatus {
 
 export interface PublishChannel {
   id: string;
-  language?: "en" | "de" | null;
+  language?: string | null;
   includesEarlier?: boolean | null;
   includesBots?: boolean | null;
   invitesVisitors?: boolean | null;
@@ -5428,7 +5437,7 @@ export interface SendMessage {
 
 export interface SendTestEmail {
   email: string;
-  language?: "en" | "de";
+  language?: string;
 }
 
 export interface SendTestNotification {
@@ -5520,11 +5529,11 @@ export interface SetCommunityOwner {
 
 export interface SetEmail {
   email: string;
-  language?: "en" | "de";
+  language?: string;
 }
 
 export interface SetEmailLanguage {
-  language: "en" | "de";
+  language: string;
 }
 
 export interface SetEmailSummary {
@@ -5539,6 +5548,11 @@ export interface SetInterest {
   communityId: string;
   eventId: string;
   isInterested: boolean;
+}
+
+export interface SetLanguage {
+  language: string;
+  onlyIfUnset?: boolean;
 }
 
 export interface SetLockdown {
@@ -5747,6 +5761,7 @@ export interface Start {
   version: string;
   lastLinkEventAt: string | null;
   needsFactor?: boolean;
+  language?: string;
   availability: "online" | "idle" | "dnd" | "invisible";
   friendRequests: number;
   mutes: Mute[];
@@ -5803,6 +5818,7 @@ export interface StartCommunity {
   fileRetentionDays: number | null;
   logRetentionDays: number | null;
   ownerId?: string;
+  language?: string;
   unread: number;
   mentions: number;
   channels: StartChannel[];
@@ -6201,6 +6217,7 @@ export interface UpdateCommunity {
   description?: string | null;
   avatar?: string | null;
   banner?: string | null;
+  language?: string | null;
   messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
   logRetentionDays?: number | null;

@@ -21,6 +21,8 @@ export const account: Texts["account"] = {
   statusExample: "Bis vier auf dem Wasser",
   bio: "Über dich",
 
+  notificationLanguage: "Sprache für E-Mail und Push",
+  notificationLanguageHint: "Gilt für alle deine Geräte. Wenn du oben eine Sprache wählst, ändert sich auch diese.",
   languageTitle: "Sprache und Region",
   language: "Sprache",
   languageHint: "Gilt für diesen Browser. Datum, Uhrzeit und Zahlen folgen der Region deines Browsers.",

@@ -328,6 +328,7 @@ export const audit: Texts["audit"] = {
     allowsPublishing: "Veröffentlichen im Web erlauben",
     publicContact: "Kontakt bei Missbrauch",
     published: "Im Web veröffentlichen",
+    language: "Sprache",
     pageLanguage: "Sprache der Seiten",
     publishesEarlier: "Frühere Nachrichten einschließen",
     publishesGuidelines: "Richtlinien zeigen",
@@ -360,8 +361,6 @@ export const audit: Texts["audit"] = {
   },
 
   values: {
-    en: "Englisch",
-    de: "Deutsch",
     TEXT: "Text",
     VOICE: "Sprache",
     ACTIVITY: "Letzte Aktivität",

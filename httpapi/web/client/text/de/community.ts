@@ -32,6 +32,8 @@ export const community: Texts["community"] = {
   description: "Beschreibung",
   descriptionHint: "Worum geht es, in ein, zwei Sätzen?",
   avatar: "Bild",
+  language: "Sprache der Community",
+  languageHint: "Die Vorgabe für neu veröffentlichte Kanäle. Auch Bots können sie nutzen.",
   avatarHint: "Am besten quadratisch. PNG, JPEG, GIF oder WebP, bis 25 MB.",
   banner: "Banner",
   bannerHint: "Ein breites, etwa 4 zu 1.",

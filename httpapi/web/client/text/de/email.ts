@@ -18,7 +18,6 @@ export const email: Texts["email"] = {
   remove: "Adresse entfernen",
   removeTitle: "E-Mail-Adresse entfernen?",
   removeNote: "Du bekommst keine Sicherheitshinweise mehr und kannst dein Passwort nicht per E-Mail zurücksetzen.",
-  language: "Sprache der E-Mails",
   confirmTitle: "Bestätige deine E-Mail-Adresse",
   confirmLogin: "Melde dich bei dem Konto an, in dem du diese Adresse eingetragen hast.",
   confirmLead: "Bestätige sie nur, wenn du sie selbst in deinem Konto eingetragen hast.",

@@ -19,6 +19,8 @@ export const account = {
   statusExample: "Out on the water until four",
   bio: "About you",
 
+  notificationLanguage: "Email and push language",
+  notificationLanguageHint: "Applies to all your devices. Choosing a language above also changes it.",
   languageTitle: "Language and region",
   language: "Language",
   languageHint: "Applies to this browser. Dates, times and numbers follow your browser's region.",

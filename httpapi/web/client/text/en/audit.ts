@@ -318,6 +318,7 @@ export const audit = {
     allowsPublishing: "Allow publishing on the web",
     publicContact: "Abuse contact",
     published: "Publish on the web",
+    language: "Language",
     pageLanguage: "Page language",
     publishesEarlier: "Include earlier messages",
     publishesGuidelines: "Show guidelines",
@@ -350,8 +351,6 @@ export const audit = {
   },
 
   values: {
-    en: "English",
-    de: "German",
     TEXT: "Text",
     VOICE: "Voice",
     ACTIVITY: "Recent activity",

@@ -34,6 +34,8 @@ export const community = {
   description: "Description",
   descriptionHint: "What's it about, in a sentence or two?",
   avatar: "Icon",
+  language: "Community language",
+  languageHint: "The default for newly published channels. Bots can use it too.",
   avatarHint: "A square image looks best. PNG, JPEG, GIF or WebP, up to 25 MB.",
   banner: "Banner",
   bannerHint: "A wide image, about 4:1.",

@@ -16,7 +16,6 @@ export const email = {
   remove: "Remove address",
   removeTitle: "Remove email address?",
   removeNote: "You won't get security notices or be able to reset your password by email.",
-  language: "Email language",
   confirmTitle: "Confirm your email address",
   confirmLogin: "Log in to the account that you added this address to.",
   confirmLead: "Confirm only if you added this address to your own account.",

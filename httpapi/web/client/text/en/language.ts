@@ -1,9 +1,5 @@
-import type { AccountEmail } from "../../wire/types";
-
 /** What differs between languages besides the texts. */
 export const language = {
-  /** The closest language in which the server writes emails and the channels of a new community. */
-  ofServer: "en" as AccountEmail["language"],
   /** Discord's names for the variants of the language, by which bots translate their commands. The first is the default. */
   botLocales: ["en-US", "en-GB"] as [string, ...string[]],
   /** Loads the names and search words of all emoji. */
