@@ -98,6 +98,10 @@ pictures: test-tools ## take the screenshots of the guides again
 schema: go programs-run ## write persistence/schema.sql after adding a migration
 	go test -count=1 -vet=off ./persistence -run TestSchemaFileIsCurrent -update-schema
 
+.PHONY: texts
+texts: go ## write protocol/locales/texts.go after changing the server's English texts
+	go test -count=1 -vet=off ./protocol/locales -run TestTextsAreCurrent -update-texts
+
 .PHONY: notices
 notices: go $(WEB)/node_modules ## collect the license texts of the dependencies in httpapi/license/notices.txt
 	go run ./httpapi/license/generate
@@ -105,6 +109,7 @@ notices: go $(WEB)/node_modules ## collect the license texts of the dependencies
 .PHONY: check
 check: programs-check check-bots ## format, vet, lint and check types, before every commit
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
+	go test -count=1 -vet=off ./protocol/locales -run TestTextsAre
 	go vet ./...
 	go run $(GOLANGCI) run
 	$(if $(call has-commit,$(LONG_LINES_UNTIL)),go run $(GOLANGCI) run --enable-only lll --new-from-rev $(LONG_LINES_UNTIL),\

@@ -30,7 +30,7 @@ func (s *Server) logInAndConfirmEmail(x *exchange) error {
 	ctx, service := x.r.Context(), s.cfg.Service
 	session, err := service.Logins().Handler(&protocol.SessionLogin.Operation)(ctx, x.LoginRequest())
 	if refusal, _ := errors.AsType[*protocol.Error](err); refusal == protocol.ErrUnauthorized {
-		return protocol.Unauthorized(refusal.Reason, "Incorrect username or password")
+		return protocol.Unauthorized(refusal.Reason, linkLanguage(x.r).Link().ConfirmWrongLogin())
 	}
 	if err != nil {
 		return err

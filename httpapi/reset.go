@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	_ "embed"
 	"errors"
@@ -10,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
 //go:embed reset.html
@@ -23,7 +25,19 @@ type linkView struct {
 	Token   string // from the link; empty: the link no longer works
 	Problem string // why the last attempt failed; empty: no attempt
 	Done    bool   // the link was used
-	German  bool   // only unsubscribe.html is translated
+
+	Language *locales.Language
+}
+
+// Words returns the texts of the page.
+func (v linkView) Words() locales.Link { return v.Language.Link() }
+
+// linkLanguage returns the language that the link names, or else the browser's.
+func linkLanguage(r *http.Request) *locales.Language {
+	if tag := r.URL.Query().Get("language"); tag != "" {
+		return locales.Match(tag)
+	}
+	return locales.MatchHeader(r.Header.Get("Accept-Language"))
 }
 
 // serveResetPage serves the page to which a reset link leads. A used or expired link redirects to
@@ -37,10 +51,10 @@ func (s *Server) serveResetPage(x *exchange) error {
 	return s.serveLinkPage(x, resetPage)
 }
 
-// serveLinkPage prefers the built-in web client, whose forms are translated. If the server has another web client or
+// serveLinkPage prefers the built-in web client. If the server has another web client or
 // none, it serves the template.
 func (s *Server) serveLinkPage(x *exchange, layout *template.Template) error {
-	view := linkView{Token: x.r.URL.Query().Get("token")}
+	view := linkView{Token: x.r.URL.Query().Get("token"), Language: linkLanguage(x.r)}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {
 		return writeLinkPage(x, layout, http.StatusOK, view)
 	}
@@ -76,7 +90,13 @@ func writeLinkResult(x *exchange, layout *template.Template, err error) error {
 	if !ok {
 		return err
 	}
-	problems := []string{clientErr.Message}
+	words := linkLanguage(x.r).Link()
+	translated := map[protocol.Reason]string{
+		protocol.ReasonResetLinkInvalid:  words.ResetInvalid(),
+		protocol.ReasonEmailLinkInvalid:  words.ConfirmExpired(),
+		protocol.ReasonEmailOtherAccount: words.ConfirmOtherAccount(),
+	}
+	problems := []string{cmp.Or(translated[clientErr.Reason], clientErr.Message)}
 	if len(clientErr.Fields) > 0 {
 		problems = nil
 		for _, f := range clientErr.Fields {
@@ -90,6 +110,7 @@ func writeLinkResult(x *exchange, layout *template.Template, err error) error {
 func writeLinkPage(x *exchange, layout *template.Template, status int, view linkView) error {
 	// The page has the style of the front page, which is the page at "/" of a server without a web client.
 	view.CSS = template.CSS(frontCSS) // #nosec G203 -- embedded, not input
+	view.Language = linkLanguage(x.r)
 	var page bytes.Buffer
 	if err := layout.Execute(&page, view); err != nil {
 		return err

@@ -16,13 +16,11 @@ var unsubscribePage = template.Must(template.New("unsubscribe").Parse(unsubscrib
 // serveUnsubscribePage ends a user's email summaries on a POST, which mail apps send for one click (RFC 8058). A GET only
 // shows a button, because mail scanners open links.
 func (s *Server) serveUnsubscribePage(x *exchange) error {
-	query := x.r.URL.Query()
-	view := linkView{German: query.Get("language") == "de"}
-	token, err := protocol.ParseID[protocol.AnyID](query.Get("token"))
+	token, err := protocol.ParseID[protocol.AnyID](x.r.URL.Query().Get("token"))
 	if err != nil {
-		return writeLinkPage(x, unsubscribePage, http.StatusBadRequest, view)
+		return writeLinkPage(x, unsubscribePage, http.StatusBadRequest, linkView{})
 	}
-	view.Token, view.Done = token.String(), x.r.Method == http.MethodPost
+	view := linkView{Token: token.String(), Done: x.r.Method == http.MethodPost}
 	if view.Done {
 		if err := s.cfg.DB.Unsubscribe(x.r.Context(), token); err != nil {
 			return err

@@ -76,8 +76,8 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 	}
 	if req.Blueprint != nil {
 		applyBlueprint(&rows, req.Blueprint)
-	} else if template, exists := rules.TemplateNamed(protocol.ValueOr(req.Template, "")); exists {
-		applyTemplate(&rows, template, protocol.ValueOr(req.Language, ""))
+	} else if template, exists := templates[protocol.ValueOr(req.Template, "")]; exists {
+		applyTemplate(&rows, template)
 	}
 	return rows, cmp.Or(errAvatar, errBanner)
 }

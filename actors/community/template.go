@@ -6,26 +6,39 @@ import (
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
-// applyTemplate replaces the channels of a new community by those of a template, with names in a language.
-func applyTemplate(rows *persistence.NewCommunity, template rules.Template, language string) {
+// applyTemplate replaces the channels of a new community by those of a template, in its language.
+func applyTemplate(rows *persistence.NewCommunity, templateIn func(locales.Template) template) {
+	words := locales.Match(rows.Community.Language).Template()
+	template := templateIn(words)
 	member := &rows.Roles[slices.IndexFunc(rows.Roles, func(r protocol.Role) bool { return r.Kind == protocol.RoleMember })]
-	member.Actions = template.MemberActions(member.Actions)
-	rows.Joining.Rules = nilIfEmpty(new(template.Rules.In(language)))
+	member.Actions = template.memberActions(member.Actions)
+	rows.Joining.Rules = nilIfEmpty(new(template.Rules))
 	if template.IsGuarded {
-		rows.Protection, rows.AutoMod = &persistence.RaidProtection{Settings: rules.GuardedRaidSettings()}, rules.MentionSpamRules(language, rows.Roles)
+		rows.Protection = &persistence.RaidProtection{Settings: rules.GuardedRaidSettings()}
+		rows.AutoMod = rules.MentionSpamRules(words.AutoModMentionSpam(), words.AutoModNewAccounts(), rows.Roles)
 	}
 	rows.Channels = nil
 	for _, k := range template.Categories {
-		addTemplateCategory(rows, k, language)
+		addTemplateCategory(rows, k)
 	}
 	rows.Channels = numberChannels(rows.Categories, rows.Channels)
 }
 
-func addTemplateCategory(rows *persistence.NewCommunity, from rules.TemplateCategory, language string) {
+// memberActions returns the actions of the role Member, given its default ones.
+func (t template) memberActions(defaults []string) []string {
+	actions := protocol.ParseActionSet(defaults).Without(protocol.NewActionSet(protocol.ActionMentionEveryone))
+	if t.MembersInvite {
+		actions = actions.Union(protocol.NewActionSet(protocol.ActionCreateInvite))
+	}
+	return actions.Names()
+}
+
+func addTemplateCategory(rows *persistence.NewCommunity, from templateCategory) {
 	k := protocol.Category{
-		ID: protocol.NewID[protocol.CategoryID](), Name: from.Name.In(language), CommunityID: rows.Community.ID,
+		ID: protocol.NewID[protocol.CategoryID](), Name: from.Name, CommunityID: rows.Community.ID,
 		CreatedAt: rows.Community.CreatedAt, Position: len(rows.Categories), Preset: from.Preset,
 	}
 	overrides := persistence.OverrideChange{
@@ -33,15 +46,12 @@ func addTemplateCategory(rows *persistence.NewCommunity, from rules.TemplateCate
 	}
 	for _, channel := range from.Channels {
 		c := protocol.Channel{
-			ID: protocol.NewID[protocol.ChannelID](), Name: channel.Name.In(language), CommunityID: k.CommunityID, CreatedAt: k.CreatedAt,
-			Type: protocol.ChannelText, CategoryID: &k.ID, Topic: nilIfEmpty(new(channel.Topic.In(language))),
-			Preset: k.Preset, PermissionsSynced: true,
+			ID: protocol.NewID[protocol.ChannelID](), Name: channel.Name, CommunityID: k.CommunityID, CreatedAt: k.CreatedAt,
+			Type: protocol.ChannelText, CategoryID: &k.ID, Topic: nilIfEmpty(new(channel.Topic)),
+			Preset: k.Preset, PermissionsSynced: true, Forum: channel.Forum,
 		}
 		if channel.Voice {
 			c.Type = protocol.ChannelVoice
-		}
-		if channel.Forum != nil {
-			c.Forum = channel.Forum.In(language)
 		}
 		if channel.AnnouncesJoins {
 			rows.Joining.JoinChannelID = &c.ID

@@ -2,10 +2,13 @@ package community
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
+	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 func TestTemplates(t *testing.T) {
@@ -56,6 +59,53 @@ func TestTemplates(t *testing.T) {
 		}
 		if role, _ := w.s.defaultRole(protocol.RoleMember); slices.Contains(role.Actions, "CREATE_INVITE") != c.membersInvite {
 			t.Errorf("%s: members have %v", name, role.Actions)
+		}
+	}
+}
+
+// Templates skip the checks of requests, so a translation could make settings that an admin can't save again.
+func TestTemplatesInEveryLanguage(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	admin := w.newUser("ada")
+	for _, language := range locales.All() {
+		for template := range templates {
+			req := protocol.CreateCommunity{Name: template + " in " + language.Tag, Template: &template, Language: &language.Tag}
+			w.activate(protocol.NewID[protocol.CommunityID]())
+			w.mustSucceed(w.run(w.s.createCommunity(w.turn(admin), req)))
+			checkTemplateTexts(t, w.s, language.Template())
+		}
+	}
+}
+
+func checkTemplateTexts(t *testing.T, s *State, words locales.Template) {
+	checkLength := func(text string, limit int) {
+		if protocol.CountCharacters(text) > limit {
+			t.Errorf("%s: %q has more than %d characters", s.row.Name, text, limit)
+		}
+	}
+	isTaken := map[string]bool{}
+	checkName := func(kind, name string, limit int) {
+		checkLength(name, limit)
+		key := kind + strings.ToLower(name)
+		if isTaken[key] || !names.Visible(name) || names.Clean(name) != name {
+			t.Errorf("%s: the %s name %q is invalid, or is used twice", s.row.Name, kind, name)
+		}
+		isTaken[key] = true
+	}
+	checkLength(protocol.ValueOr(s.joining.Rules, ""), 4000)
+	checkName("rule", words.AutoModMentionSpam(), protocol.MaxAutoModRuleName)
+	checkName("rule", words.AutoModNewAccounts(), protocol.MaxAutoModRuleName)
+	for _, k := range s.categories {
+		checkName("category", k.Name, 100)
+	}
+	for _, c := range s.channels {
+		checkName("channel", c.Name, 100)
+		checkLength(protocol.ValueOr(c.Topic, ""), 1024)
+		forum := protocol.ValueOr(c.Forum, protocol.Forum{})
+		checkLength(forum.Guidelines, protocol.MaxGuidelines)
+		for _, tag := range forum.Tags {
+			checkName("tag", tag.Name, protocol.MaxTagName)
 		}
 	}
 }

@@ -300,6 +300,8 @@ func applyRule(s *jsonschema.Schema, name, argument string) {
 		}
 	case "email":
 		s.WithFormat("email")
+	case "language":
+		s.WithMaxLength(protocol.MaxLanguageTag)
 	case "pattern":
 		s.WithPattern(argument)
 	case "queryInt": // its argument is the default

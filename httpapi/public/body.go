@@ -55,11 +55,11 @@ func (p *page) withoutTags(text string) string {
 	return embedTag.ReplaceAllStringFunc(text, func(tag string) string {
 		switch {
 		case tag[1] == '#':
-			return p.Words.Channel
+			return p.hiddenChannel
 		case tag[2] == '&':
-			return p.Words.Group
+			return p.hiddenGroup
 		}
-		return p.Words.Member
+		return p.hiddenMember
 	})
 }
 
@@ -76,12 +76,12 @@ func (p *page) guidelines() []markdown.Node {
 	for _, n := range nodesOf(markdown.Text, blocks) {
 		n.Text = typedMention.ReplaceAllStringFunc(p.withoutTags(n.Text), func(name string) string {
 			switch {
-			case slices.Contains(shown, name) || name == p.Words.Group:
+			case slices.Contains(shown, name) || name == p.hiddenGroup:
 				return name
 			case name[0] == '#':
-				return p.Words.Channel
+				return p.hiddenChannel
 			}
-			return p.Words.Member
+			return p.hiddenMember
 		})
 	}
 	return blocks
@@ -89,7 +89,7 @@ func (p *page) guidelines() []markdown.Node {
 
 func (p *page) textOf(s *protocol.Span, sentAt protocol.Instant) string {
 	if s.Type == protocol.SpanPlaintext && !s.Code && formerMention.MatchString(protocol.ValueOr(s.Text, "")) && !slices.Contains(specialMentions, *s.Text) {
-		return p.Words.Member
+		return p.hiddenMember
 	}
 	switch s.Type {
 	case protocol.SpanPlaintext, protocol.SpanCodeBlock, protocol.SpanEmoji, protocol.SpanSpecial:
@@ -97,14 +97,14 @@ func (p *page) textOf(s *protocol.Span, sentAt protocol.Instant) string {
 	case protocol.SpanUser:
 		author := p.namedAuthors[protocol.ValueOr(s.UserID, protocol.UserID{})]
 		if author == nil || author.NamedAfter != 0 && sentAt <= author.NamedAfter {
-			return p.Words.Member
+			return p.hiddenMember
 		}
 		return "@" + author.Author
 	case protocol.SpanChannel, protocol.SpanCommunity:
 		id := protocol.ValueOr(cmp.Or((*protocol.AnyID)(s.ChannelID), s.CommunityID), protocol.AnyID{})
-		return cmp.Or(p.channelNames[id], p.Words.Channel)
+		return cmp.Or(p.channelNames[id], p.hiddenChannel)
 	}
-	return p.Words.Group
+	return p.hiddenGroup
 }
 
 // nodesOf returns the nodes of one type, for changing them.
@@ -129,7 +129,7 @@ func (p *page) pollBlocks(poll *protocol.Poll) []markdown.Node {
 	for _, answer := range poll.Answers {
 		answers.Children = append(answers.Children, textIn(markdown.Item, answer.Text))
 	}
-	return []markdown.Node{textIn(markdown.Heading, p.Words.Poll+poll.Question), answers}
+	return []markdown.Node{textIn(markdown.Heading, p.poll(poll.Question)), answers}
 }
 
 func (p *page) embedBlock(e *protocol.Embed) markdown.Node {

@@ -25,7 +25,7 @@ func repeated(piece string, length int) []persistence.PublicMessage {
 
 func renderPost(t testing.TB, messages []persistence.PublicMessage) string {
 	t.Helper()
-	p := &page{site: &Site{}, Words: languages["en"], Channel: &persistence.PublicChannel{}}
+	p := &page{site: &Site{}, wording: wordingIn("en"), Channel: &persistence.PublicChannel{}}
 	p.show(messages)
 	p.Post = p.Messages[0]
 	p.Description, p.Structured = p.Post.Summary(), p.structuredData(0)

@@ -66,7 +66,7 @@ func (p *page) postsOf(ctx context.Context, ids []protocol.MessageID) (map[proto
 	}
 	stored, err := p.site.DB.PublicMessages(ctx, p.channelIDs(), postIDs)
 	posts := map[protocol.MessageID]*message{}
-	nameless := page{Words: p.Words, Channel: p.Channel, Channels: p.Channels}
+	nameless := page{wording: p.wording, Channel: p.Channel, Channels: p.Channels}
 	for _, post := range nameless.messagesOf(stored) {
 		for i := range linked {
 			if postIDs[i] == post.ID {

@@ -24,7 +24,7 @@ const (
 // message has the only fields of a message that templates can reach.
 type message struct {
 	stored *persistence.PublicMessage
-	Words  *words
+	*wording
 
 	ID                  protocol.MessageID
 	Author              string
@@ -80,7 +80,7 @@ func (p *page) messagesOf(stored []persistence.PublicMessage) (messages []*messa
 			bodyOf = p.bodyOf
 		}
 		m := &message{
-			stored: s, Words: p.Words, ID: s.ID, Author: cmp.Or(s.Author, p.Words.Anonymous), IsBot: s.IsBot,
+			stored: s, wording: p.wording, ID: s.ID, Author: cmp.Or(s.Author, p.Words.Anonymous()), IsBot: s.IsBot,
 			SentAt: s.SentAt, EditedAt: s.EditedAt, Body: bodyOf(s), Files: filesOf(s), Replies: s.Replies,
 			IsByStaff: s.IsByStaff, IsOrphaned: s.IsOrphaned,
 		}
@@ -116,9 +116,9 @@ func (p *page) describePost(m *message) {
 		m.Title = thread.Name
 	}
 	if m.IsOrphaned {
-		m.Title = cmp.Or(m.stored.NewTitle, p.Words.Orphaned)
+		m.Title = cmp.Or(m.stored.NewTitle, p.orphaned)
 	}
-	m.Title = cmp.Or(m.Title, protocol.Shorten(firstLine(m.Body), protocol.MaxThreadName), p.Words.Untitled)
+	m.Title = cmp.Or(m.Title, protocol.Shorten(firstLine(m.Body), protocol.MaxThreadName), p.untitled)
 	if len(m.Body) > 1 && m.Body[0].Type == markdown.Heading && reflect.DeepEqual(m.Body[0].Children, textIn(markdown.Heading, m.Title).Children) {
 		m.Body = m.Body[1:]
 	}

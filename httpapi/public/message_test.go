@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"encoding/xml"
-	"reflect"
 	"strings"
 	"testing"
 
@@ -20,7 +19,7 @@ import (
 func pageWithPost(name string, post persistence.PublicMessage) *page {
 	tags := []protocol.ForumTag{{ID: protocol.AnyID{3}, Name: name}}
 	channels := []persistence.PublicChannel{{ID: protocol.ChannelID{1}, Name: name, Community: name, Contact: name, IsForum: true, Tags: tags}}
-	p := &page{site: &Site{}, Words: languages["en"], Channel: &channels[0], Channels: channels}
+	p := &page{site: &Site{}, wording: wordingIn("en"), Channel: &channels[0], Channels: channels}
 	post.AuthorID, post.Author = protocol.UserID{2}, name
 	p.show([]persistence.PublicMessage{post})
 	p.Post = p.Messages[0]
@@ -163,15 +162,4 @@ func scriptsIn(t *testing.T, document []byte) (scripts []string) {
 		}
 	}
 	return scripts
-}
-
-func TestLanguagesAreComplete(t *testing.T) {
-	t.Parallel()
-	for code, words := range languages {
-		for field, value := range reflect.ValueOf(*words).Fields() {
-			if value.IsZero() {
-				t.Errorf("%s lacks %s", code, field.Name)
-			}
-		}
-	}
 }

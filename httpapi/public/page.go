@@ -21,8 +21,8 @@ const (
 
 // page is the data of a template.
 type page struct {
-	site     *Site
-	Words    *words
+	site *Site
+	*wording
 	Channel  *persistence.PublicChannel // nil on the index and for errors
 	Channels []persistence.PublicChannel
 
@@ -50,12 +50,7 @@ func (s *Site) pageOf(ctx context.Context, id protocol.AnyID) (*page, error) {
 	if i < 0 {
 		return nil, cmp.Or[error](err, errNotFound)
 	}
-	return &page{site: s, Words: wordsOf(&channels[i]), Channel: &channels[i], Channels: channels}, nil
-}
-
-// wordsOf allows for a language that only newer nodes know.
-func wordsOf(c *persistence.PublicChannel) *words {
-	return cmp.Or(languages[c.Language], languages["en"])
+	return &page{site: s, wording: wordingIn(channels[i].Language), Channel: &channels[i], Channels: channels}, nil
 }
 
 func (s *Site) index(ctx context.Context) (Response, error) {
@@ -63,8 +58,8 @@ func (s *Site) index(ctx context.Context) (Response, error) {
 	if len(channels) == 0 {
 		return Response{}, cmp.Or[error](err, errNotFound)
 	}
-	words := wordsOf(&channels[0])
-	return render("index", &page{Words: words, Channels: channels, Title: words.Channels, Canonical: s.Origin + "/public"})
+	w := wordingIn(channels[0].Language)
+	return render("index", &page{wording: w, Channels: channels, Title: w.Words.Channels(), Canonical: s.Origin + "/public"})
 }
 
 // list shows the posts of the channel. subpath is empty or names a tag.
@@ -148,7 +143,7 @@ func (p *page) post(ctx context.Context, id protocol.MessageID, pageNumber strin
 	p.Title, p.Description, p.NoIndex = p.Post.Title, p.Post.Summary(), p.Post.stored.HasNewAuthor
 	p.Canonical, p.Image, p.Structured = p.site.Origin+pagePath(id, number), p.imageOf(p.Post), p.structuredData(len(thread)-1)
 	if number > 1 {
-		p.Title += fmt.Sprintf(" · %s %d", p.Words.Page, number)
+		p.Title += " · " + p.Words.Page(strconv.Itoa(number))
 		p.Messages, p.Previous = p.Messages[1:], pagePath(id, number-1)
 	}
 	if number < pageWith(len(thread)-1) {
@@ -174,7 +169,7 @@ func (p *page) linkReplies(thread []protocol.MessageID) {
 		// On a reply with a name, the mark would reveal who wrote an anonymous post.
 		m.IsByPoster = m != p.Post && !m.IsBot && m.stored.AuthorID == p.Post.stored.AuthorID && m.Author == p.Post.Author
 		if i := slices.Index(thread, m.stored.ReplyToID); i >= 0 {
-			m.OriginalPath, m.OriginalAuthor = messagePath(thread, i), cmp.Or(authors[thread[i]], p.Words.EarlierReply)
+			m.OriginalPath, m.OriginalAuthor = messagePath(thread, i), authors[thread[i]]
 		}
 	}
 }

@@ -17,7 +17,7 @@ const maxQuery = 200 // characters
 
 // search lists the best matching posts of the community's published channels.
 func (p *page) search(ctx context.Context, text string) (Response, error) {
-	p.Title, p.NoIndex = p.Words.SearchPosts, true
+	p.Title, p.NoIndex = p.Words.SearchPosts(), true
 	p.Query = fmt.Sprintf("%.*s", maxQuery, strings.ToValidUTF8(strings.TrimSpace(text), ""))
 	found, err := p.site.DB.SearchPublicMessages(ctx, p.channelIDs(), p.Query)
 	if err != nil {
@@ -37,7 +37,7 @@ func (p *page) search(ctx context.Context, text string) (Response, error) {
 	p.show(posts)
 	for _, post := range p.Messages {
 		if best := bestOf[post.ID]; best.ID != post.ID {
-			post.Match, best.Words, best.Author = best, p.Words, cmp.Or(best.Author, p.Words.Anonymous)
+			post.Match = best
 		}
 	}
 	return render("search", p)
@@ -45,8 +45,7 @@ func (p *page) search(ctx context.Context, text string) (Response, error) {
 
 // visibleMatches compares the query with what visitors can read, without spoilers and mentions. Matching titles come first.
 func (p *page) visibleMatches(found []persistence.PublicMessage) []*message {
-	// If "@member" could match, a search for "ember" would tell whether the hidden name has these letters.
-	wordless := page{Words: &words{Member: "@…", Group: "@…", Channel: "#…"}, Channel: p.Channel, Channels: p.Channels}
+	wordless := page{wording: p.forSearch(), Channel: p.Channel, Channels: p.Channels}
 	query, messages := fulltext.Parse(p.Query), wordless.messagesOf(found)
 	byTitle, byText := map[*message]fulltext.Match{}, map[*message]fulltext.Match{}
 	for _, m := range messages {

@@ -46,7 +46,7 @@ var Assets = sync.OnceValue(func() map[string]Response {
 
 // ErrorPage explains a status. It is in English, because another language would reveal the channel.
 func ErrorPage(status int) Response {
-	p := &page{Words: languages["en"], NoIndex: true, Title: "Couldn't load this page", Description: "Try again in a minute."}
+	p := &page{wording: wordingIn("en"), NoIndex: true, Title: "Couldn't load this page", Description: "Try again in a minute."}
 	if status == errNotFound.Status() {
 		p.Title, p.Description = "Page not found", "It doesn't exist, or it isn't public."
 	}

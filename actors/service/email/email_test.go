@@ -4,13 +4,13 @@ import (
 	"context"
 	"os"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
 var ada = persistence.EmailRecipient{Address: "ada@example.test", Language: "en"}
@@ -103,12 +103,12 @@ func TestUnusualAddresses(t *testing.T) {
 
 func TestTextOfUsersStaysText(t *testing.T) {
 	server, config := start(t, NoTLS)
-	const text = "<b>Grüße</b> {time}\r\nBcc: eve@example.test\x00\u202e"
+	const text = "<b>Grüße</b> {{user}}\r\nBcc: eve@example.test\x00\u202e"
 	e := &persistence.Email{EmailRecipient: ada, Kind: persistence.EmailPasskeyAdded, Detail: text, ServerName: text}
 	if _, err := config.deliver(t.Context(), e, "TOKEN"); err != nil {
 		t.Fatal(err)
 	}
-	const line = "<b>Grüße</b> {time} Bcc: eve@example.test"
+	const line = "<b>Grüße</b> {{user}} Bcc: eve@example.test"
 	m := server.Next(t, ada.Address)
 	if m.Subject != line+": Passkey added" || !strings.Contains(m.Text, "“"+line+"”") || strings.Contains(m.HTML, "<b>") ||
 		m.Header.Get("Bcc") != "" || m.Token() != "" {
@@ -127,16 +127,20 @@ func TestEveryKindHasEveryLanguage(t *testing.T) {
 			kinds = append(kinds, persistence.EmailKind(match[1]))
 		}
 	}
-	placeholders := func(w wording) []string {
-		return slices.Sorted(slices.Values(regexp.MustCompile(`\{\w+\}`).FindAllString(w.body+w.advice, -1)))
-	}
-	for language, catalog := range catalogs {
-		if len(catalog.texts) != len(kinds) {
-			t.Errorf("%s has %d texts for %d kinds", language, len(catalog.texts), len(kinds))
-		}
+	config := &Config{From: "chat@example.test", PublicURL: "https://chat.example.test"}
+	missed := []persistence.Missed{{ChannelName: "help", CommunityName: "Yard", IsForum: true, Mentions: 2, Replies: 21}}
+	for _, language := range locales.All() {
 		for _, kind := range kinds {
-			if text := catalog.texts[kind]; text.subject == "" || !slices.Equal(placeholders(text), placeholders(english.texts[kind])) {
-				t.Errorf("%s in %s: %+v", kind, language, text)
+			e := &persistence.Email{EmailRecipient: ada, Kind: kind, Username: "ada", Detail: "Firefox on Linux, ::1", Missed: missed}
+			e.Language = language.Tag
+			m, err := config.compose(e, "TOKEN")
+			if err != nil {
+				t.Fatalf("%s in %s: %v", kind, language.Tag, err)
+			}
+			html, err := m.GetParts()[1].GetContent()
+			start := `<html lang="` + language.Tag + `" dir="` + language.Direction + `">`
+			if err != nil || !strings.Contains(string(html), start) || strings.Contains(string(html), "{{") {
+				t.Errorf("%s in %s: %v\n%s", kind, language.Tag, err, html)
 			}
 		}
 	}

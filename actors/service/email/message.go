@@ -13,7 +13,7 @@ import (
 	"github.com/wneessen/go-mail"
 
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
@@ -30,14 +30,16 @@ var errBadRecipient = errors.New("the recipient's address is not valid")
 
 // content is an email in the recipient's language.
 type content struct {
-	Language, Server, Subject, Body, Button, Link, Advice string
+	Language     *locales.Language
+	Server, Link string
+	wording
 	summary
 }
 
 func (c *Config) contentOf(e *persistence.Email, token string) (content, error) {
-	language := cmp.Or(catalogs[e.Language], catalogs[protocol.DefaultLanguage])
-	text, isKnown := language.texts[e.Kind]
-	if !isKnown { // queued by a newer node, which can take a retry
+	language, server := locales.Match(e.Language), cmp.Or(oneLine(e.ServerName), "Rookery")
+	text := wordingOf(e, language, server)
+	if text == nil { // queued by a newer node, which can take a retry
 		return content{}, fmt.Errorf("this release has no email of the kind %s", e.Kind)
 	}
 	path := "/settings/security"
@@ -56,14 +58,7 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/"
 	default:
 	}
-	server := cmp.Or(oneLine(e.ServerName), "Rookery")
-	fill := strings.NewReplacer("{user}", oneLine(e.Username), "{server}", server, "{detail}", oneLine(e.Detail),
-		"{time}", e.CreatedAt.Time().Format(language.timeLayout)).Replace
-	return content{
-		Language: e.Language, Server: server, Subject: text.subject, Body: fill(text.body), Link: c.PublicURL + path,
-		Button: cmp.Or(text.button, language.noticeButton), Advice: fill(cmp.Or(text.advice, language.noticeAdvice)),
-		summary: c.summaryOf(e, language),
-	}, nil
+	return content{language, server, c.PublicURL + path, *text, c.summaryOf(e, language)}, nil
 }
 
 func (c *Config) compose(e *persistence.Email, token string) (*mail.Msg, error) {
@@ -75,7 +70,8 @@ func (c *Config) compose(e *persistence.Email, token string) (*mail.Msg, error) 
 	if m.To(names.ASCIIAddress(e.Address)) != nil {
 		return nil, errBadRecipient
 	}
-	m.Subject(text.Server + ": " + text.Subject)
+	words := text.Language.Email()
+	m.Subject(words.Subject(text.Server, text.Subject))
 	m.SetMessageIDWithValue(rand.Text() + "@" + c.ownHost())
 	m.SetGenHeader("Auto-Submitted", "auto-generated") // RFC 3834: no out-of-office replies
 	var lines, footer strings.Builder
@@ -85,9 +81,10 @@ func (c *Config) compose(e *persistence.Email, token string) (*mail.Msg, error) 
 	if end := text.Unsubscribe; end.URL != "" { // RFC 8058
 		m.SetGenHeaderPreformatted(mail.HeaderListUnsubscribe, "<"+end.URL+">")
 		m.SetGenHeader(mail.HeaderListUnsubscribePost, "List-Unsubscribe=One-Click")
-		fmt.Fprintf(&footer, "\n%s:\n%s\n", end.Text, end.URL)
+		fmt.Fprintf(&footer, "\n%s\n%s\n", words.LinkLabel(end.Text), end.URL)
 	}
-	m.SetBodyString(mail.TypeTextPlain, fmt.Sprintf("%s\n\n%s%s:\n%s\n\n%s\n%s", text.Body, &lines, text.Button, text.Link, text.Advice, &footer))
+	m.SetBodyString(mail.TypeTextPlain,
+		fmt.Sprintf("%s\n\n%s%s\n%s\n\n%s\n%s", text.Body, &lines, words.LinkLabel(text.Button), text.Link, text.Advice, &footer))
 	return m, errors.Join(m.From(names.ASCIIAddress(c.From)), m.AddAlternativeHTMLTemplate(htmlPart, text))
 }
 

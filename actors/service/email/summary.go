@@ -1,10 +1,8 @@
 package email
 
 import (
-	"fmt"
-	"strings"
-
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
 // maxNamedAuthors is how many authors a line names for a group.
@@ -18,10 +16,12 @@ type summary struct {
 	Unsubscribe link
 }
 
-func (c *Config) summaryOf(e *persistence.Email, language *catalog) (s summary) {
+func (c *Config) summaryOf(e *persistence.Email, language *locales.Language) (s summary) {
+	words := language.Email()
 	for _, m := range e.Missed {
-		s.Lines = append(s.Lines, link{oneLine(language.placeOf(&m)) + ": " + language.countsOf(&m), c.PublicURL + pathOf(&m)})
-		s.Unsubscribe = link{language.unsubscribe, c.PublicURL + "/unsubscribe?token=" + m.UnsubscribeToken.String() + "&language=" + e.Language}
+		s.Lines = append(s.Lines, link{words.MissedLine(countsOf(&m, language), placeOf(&m, language)), c.PublicURL + pathOf(&m)})
+		path := "/unsubscribe?token=" + m.UnsubscribeToken.String() + "&language=" + language.Tag
+		s.Unsubscribe = link{words.Unsubscribe(), c.PublicURL + path}
 	}
 	return s
 }
@@ -37,38 +37,47 @@ func pathOf(m *persistence.Missed) string {
 	return path
 }
 
-func (c *catalog) placeOf(m *persistence.Missed) string {
-	place := "#" + m.ChannelName + " (" + m.CommunityName + ")"
+func placeOf(m *persistence.Missed, language *locales.Language) string {
+	words := language.Email()
+	place := words.MissedChannel("#"+oneLine(m.ChannelName), oneLine(m.CommunityName))
 	if !m.In.Group.IsZero() {
-		place = "@" + strings.Join(m.Authors[:min(len(m.Authors), maxNamedAuthors)], ", @")
-	}
-	if len(m.Authors) > maxNamedAuthors {
-		place += ", …"
+		place = language.List(authorsOf(m))
 	}
 	if m.IsGroup {
-		place = c.groupWith + " " + place
+		place = words.MissedGroup(place)
 	}
 	switch {
 	case m.IsForum:
-		return place + " › " + c.post
+		return words.MissedPost(place)
 	case m.Thread != nil:
-		return place + " › " + c.thread
+		return words.MissedThread(place)
 	}
 	return place
 }
 
-func (c *catalog) countsOf(m *persistence.Missed) string {
+func authorsOf(m *persistence.Missed) (names []string) {
+	for i, author := range m.Authors {
+		if i == maxNamedAuthors {
+			return append(names, "…")
+		}
+		names = append(names, "@"+oneLine(author))
+	}
+	return names
+}
+
+func countsOf(m *persistence.Missed, language *locales.Language) string {
+	words := language.Email()
 	var counts []string
-	add := func(n int, nouns [2]string) {
-		if n > 0 {
-			counts = append(counts, fmt.Sprintf("%d %s", n, nouns[min(n, 2)-1]))
+	add := func(count int, describe func(int) string) {
+		if count > 0 {
+			counts = append(counts, describe(count))
 		}
 	}
 	if m.In.Group.IsZero() || m.Thread != nil {
-		add(m.Mentions, c.mentions)
+		add(m.Mentions, words.MissedMentions)
 	} else {
-		add(m.Mentions, c.messages)
+		add(m.Mentions, words.MissedMessages)
 	}
-	add(m.Replies, c.replies)
-	return strings.Join(counts, ", ")
+	add(m.Replies, words.MissedReplies)
+	return language.List(counts)
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
 func TestSummaryLines(t *testing.T) {
@@ -25,7 +26,7 @@ func TestSummaryLines(t *testing.T) {
 		{"Group with @a, @b, @c, @d, @e, …: 6 messages", dmPath}: {In: dm, IsGroup: true, Authors: names("a b c d e f"), Mentions: 6},
 	} {
 		m.Community, m.CommunityName, m.ChannelName = community, "Yard", "help"
-		if got := new(Config).summaryOf(&persistence.Email{Missed: []missed{m}}, &english).Lines[0]; got != want {
+		if got := new(Config).summaryOf(&persistence.Email{Missed: []missed{m}}, locales.Match("en")).Lines[0]; got != want {
 			t.Errorf("got %v, want %v", got, want)
 		}
 	}

@@ -1,20 +1,93 @@
 package email
 
-import "github.com/rookery-chat/rookery/persistence"
+import (
+	"strings"
 
-// wording is the text of one kind of email. The body and the advice can contain {user}, {server}, {detail} and {time}.
-type wording struct {
-	subject, body  string
-	button, advice string // empty: those of a security notice
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol/locales"
+)
+
+// wording is the text of one email.
+type wording struct{ Subject, Body, Button, Advice string }
+
+// wordingOf returns nil for an unknown kind.
+func wordingOf(e *persistence.Email, language *locales.Language, server string) *wording {
+	words, user, detail, at := language.Email(), oneLine(e.Username), oneLine(e.Detail), language.DateAndTime(e.CreatedAt.Time())
+	notice := func(subject, body string) *wording {
+		return &wording{subject, body, words.NoticeButton(), words.NoticeAdvice(at)}
+	}
+	switch e.Kind {
+	case persistence.EmailSummary:
+		return &wording{words.SummarySubject(), words.SummaryBody(server), words.SummaryButton(), words.SummaryAdvice(user)}
+	case persistence.EmailConfirmation:
+		return &wording{
+			words.ConfirmationSubject(), words.ConfirmationBody(server, user),
+			words.ConfirmationButton(), words.ConfirmationAdvice(),
+		}
+	case persistence.EmailCommunityDeleted:
+		return &wording{
+			words.CommunityDeletedSubject(), words.CommunityDeletedBody(detail, server),
+			words.CommunityDeletedButton(), words.CommunityDeletedAdvice(user),
+		}
+	case persistence.EmailPasswordReset:
+		return &wording{
+			words.PasswordResetSubject(), words.PasswordResetBody(server, user),
+			words.PasswordResetButton(), words.PasswordResetAdvice(),
+		}
+	case persistence.EmailBackupProblem:
+		return &wording{
+			words.BackupProblemSubject(), words.BackupProblemBody(server),
+			words.BackupProblemButton(), words.BackupProblemAdvice(user),
+		}
+	case persistence.EmailBackupAction:
+		return &wording{words.BackupActionSubject(), words.BackupActionBody(server), words.BackupActionButton(), words.BackupActionAdvice()}
+	case persistence.EmailPendingRetention:
+		return &wording{
+			words.PendingRetentionSubject(), words.PendingRetentionBody(server),
+			words.PendingRetentionButton(), words.PendingRetentionAdvice(user),
+		}
+	case persistence.EmailLowDisk:
+		return &wording{words.LowDiskSubject(), words.LowDiskBody(server, detail), words.LowDiskButton(), words.LowDiskAdvice(user)}
+	case testKind:
+		return &wording{words.TestSubject(), words.TestBody(), words.TestButton(), words.TestAdvice()}
+	case persistence.EmailNewDevice:
+		return notice(words.NewDeviceSubject(), words.NewDeviceBody(deviceIn(words, detail), user))
+	case persistence.EmailPasswordChanged:
+		return notice(words.PasswordChangedSubject(), words.PasswordChangedBody(user))
+	case persistence.EmailAddressChanged:
+		return notice(words.AddressChangedSubject(), words.AddressChangedBody(detail, user))
+	case persistence.EmailAddressRemoved:
+		return notice(words.AddressRemovedSubject(), words.AddressRemovedBody(user))
+	case persistence.EmailAuthenticatorAdded:
+		return notice(words.AuthenticatorAddedSubject(), words.AuthenticatorAddedBody(user))
+	case persistence.EmailAuthenticatorRemoved:
+		return notice(words.AuthenticatorRemovedSubject(), words.AuthenticatorRemovedBody(user))
+	case persistence.EmailPasskeyAdded:
+		return notice(words.PasskeyAddedSubject(), words.PasskeyAddedBody(detail, user))
+	case persistence.EmailPasskeyRemoved:
+		return notice(words.PasskeyRemovedSubject(), words.PasskeyRemovedBody(detail, user))
+	case persistence.EmailFactorsReset:
+		return &wording{words.FactorsResetSubject(), words.FactorsResetBody(user), words.NoticeButton(), words.FactorsResetAdvice(at)}
+	case persistence.EmailTooManyWrongCodes:
+		return notice(words.TooManyWrongCodesSubject(), words.TooManyWrongCodesBody(user))
+	case persistence.EmailBackupCodesReplaced:
+		return notice(words.BackupCodesReplacedSubject(), words.BackupCodesReplacedBody(user))
+	case persistence.EmailBackupCodeUsed:
+		return notice(words.BackupCodeUsedSubject(), words.BackupCodeUsedBody(detail, user))
+	case persistence.EmailProviderLinked:
+		return notice(words.ProviderLinkedSubject(), words.ProviderLinkedBody(detail, user))
+	case persistence.EmailProviderUnlinked:
+		return notice(words.ProviderUnlinkedSubject(), words.ProviderUnlinkedBody(detail, user))
+	default:
+		return nil
+	}
 }
 
-type catalog struct {
-	timeLayout                  string
-	noticeButton, noticeAdvice  string
-	mentions, messages, replies [2]string // singular and plural
-	groupWith, post, thread     string
-	unsubscribe                 string
-	texts                       map[persistence.EmailKind]wording
+// deviceIn translates a detail such as "Firefox on Linux, 192.0.2.0". Sessions have English names, on which clients rely.
+func deviceIn(words locales.Email, detail string) string {
+	device, _, _ := strings.Cut(detail, ", ")
+	if browser, system, hasSystem := strings.Cut(device, " on "); hasSystem {
+		return words.Device(browser, system) + detail[len(device):]
+	}
+	return detail
 }
-
-var catalogs = map[string]*catalog{"en": &english, "de": &german}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -41,10 +42,11 @@ func (s *Sender) ring(ctx context.Context, call protocol.CallStarted) error {
 	if err != nil {
 		return err
 	}
-	p := callPayload(call)
+	payloadIn := oncePerLanguage(func(words locales.Push) payload { return callPayload(words, call) })
 	var sends errgroup.Group
 	sends.SetLimit(maxSendsPerCall)
 	for _, to := range recipients {
+		p := payloadIn(to.Language)
 		sends.Go(func() error { return s.ringBrowser(ctx, &to, p) })
 	}
 	return sends.Wait()
@@ -60,9 +62,9 @@ func (s *Sender) ringBrowser(ctx context.Context, to *persistence.Recipient, p p
 }
 
 // callPayload returns the notification for a call. A click opens the group, where the user can join the call.
-func callPayload(call protocol.CallStarted) payload {
+func callPayload(words locales.Push, call protocol.CallStarted) payload {
 	return payload{
-		Title: "Call from " + nameOf(call.Starter.Username, call.Starter.DisplayName), Body: "Open the conversation to answer",
+		Title: words.CallTitle(nameOf(words, call.Starter.Username, call.Starter.DisplayName)), Body: words.CallBody(),
 		// Browsers replace a notification that has the same tag without a sound, so each call has its own.
 		Tag:     "call-" + call.GroupID.String() + "-" + strconv.FormatInt(time.Now().UnixMilli(), 10),
 		Data:    map[string]string{"type": "CALL", "directMessageGroupId": call.GroupID.String()},

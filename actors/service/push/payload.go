@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
@@ -28,6 +29,30 @@ type payload struct {
 	// These go to the push service in headers.
 	urgency webpush.Urgency // empty: normal
 	ttl     time.Duration   // how long the service stores the message for a browser that is offline; 0: defaultTTL
+
+	encoded []byte // set if several browsers get this payload
+}
+
+func (p payload) encode() []byte {
+	if p.encoded != nil {
+		return p.encoded
+	}
+	text, _ := json.Marshal(p) // cannot fail for these types
+	return text
+}
+
+// oncePerLanguage returns a function that writes and encodes a payload once for each language tag. Call it from one goroutine.
+func oncePerLanguage(write func(words locales.Push) payload) func(tag string) payload {
+	byTag := map[string]payload{}
+	return func(tag string) payload {
+		p, isWritten := byTag[tag]
+		if !isWritten {
+			p = write(locales.Match(tag).Push())
+			p.encoded = p.encode()
+			byTag[tag] = p
+		}
+		return p
+	}
 }
 
 // clickData is what the web client needs to open the message when the user clicks on the notification.
@@ -43,24 +68,25 @@ type clickData struct {
 
 // payloadOf returns the notification for a delivery, such as "#general" with the body "Ada: hello".
 func payloadOf(delivery *persistence.Delivery) payload {
-	author := nameOf(delivery.AuthorName, delivery.AuthorDisplayName)
+	words := locales.Match(delivery.Language).Push()
+	author := nameOf(words, delivery.AuthorName, delivery.AuthorDisplayName)
 	var spans []protocol.Span
 	_ = json.Unmarshal(delivery.Spans, &spans) // fails if the notification has no message; then it has no text
 	text := textOf(spans)
 	var body string
-	title := "New notification"
+	title := words.NotificationTitle()
 	if delivery.ChannelName != nil {
 		title = "#" + protocol.Shorten(*delivery.ChannelName, maxName)
 	}
-	switch phrase, hasPhrase := phraseByType[delivery.Type]; {
+	switch withoutText := bodyWithoutText(words, delivery.Type, author); {
 	case delivery.Type == protocol.NoticeDirectMessage:
-		title, body = "Message from "+author, cmp.Or(text, "New message")
-	case !hasPhrase: // a special mention, such as @here
-		body = "You have a new notification"
+		title, body = words.MessageFrom(author), cmp.Or(text, words.NewMessage())
+	case withoutText == "": // a special mention, such as @here
+		body = words.NotificationBody()
 	case text == "":
-		body = author + " " + phrase
+		body = withoutText
 	default:
-		body = author + ": " + text
+		body = words.Message(author, text)
 	}
 	click := clickData{
 		delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message,
@@ -77,14 +103,21 @@ func urgencyOf(delivery *persistence.Delivery) webpush.Urgency {
 	return webpush.UrgencyHigh
 }
 
-func nameOf(username string, displayName *string) string {
-	return protocol.Shorten(cmp.Or(protocol.ValueOr(displayName, ""), username, "Someone"), maxName)
+func nameOf(words locales.Push, username string, displayName *string) string {
+	return protocol.Shorten(cmp.Or(protocol.ValueOr(displayName, ""), username, words.Someone()), maxName)
 }
 
-// phraseByType says what the author did, for messages without text: "Ada mentioned you".
-var phraseByType = map[string]string{
-	protocol.NoticeUserMention: "mentioned you", protocol.NoticeChannelMessage: "sent a message",
-	protocol.NoticeThreadReply: "replied to a thread",
+// bodyWithoutText says what the author did: "Ada mentioned you".
+func bodyWithoutText(words locales.Push, noticeType, author string) string {
+	switch noticeType {
+	case protocol.NoticeUserMention:
+		return words.Mentioned(author)
+	case protocol.NoticeChannelMessage:
+		return words.SentMessage(author)
+	case protocol.NoticeThreadReply:
+		return words.Replied(author)
+	}
+	return ""
 }
 
 // textOf returns the text of a message in one line, without marks and spoilers, cut after maxText characters.

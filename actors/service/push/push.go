@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/ecdh"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -29,6 +28,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -216,8 +216,13 @@ func (s *Sender) Test(ctx context.Context, user protocol.UserID) (sent, failed i
 	if err != nil {
 		return 0, 0, err
 	}
+	language, err := s.cfg.DB.Language(ctx, user)
+	if err != nil {
+		return 0, 0, err
+	}
+	words := locales.Match(language).Push()
 	p := payload{
-		Title: "Test Push Notification", Body: "This is a test push notification",
+		Title: words.TestTitle(), Body: words.TestBody(),
 		Tag: "test-" + strconv.FormatInt(time.Now().UnixMilli(), 10), Data: map[string]string{"type": "TEST"},
 	}
 	var accepted atomic.Int64
@@ -241,7 +246,6 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 	if s.cfg.DB.IsCopy() {
 		return false, nil
 	}
-	text, _ := json.Marshal(p) // cannot fail for these types
 	keys, valid := webpushKeys(to.Keys)
 	if !valid {
 		s.cfg.Log.Warn("deleted a push subscription with invalid keys; the browser must subscribe again",
@@ -249,7 +253,7 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 		return false, s.cfg.DB.DropSubscription(ctx, to.ID, to.Endpoint)
 	}
 	subscription := &webpush.Subscription{Endpoint: to.Endpoint, Keys: keys}
-	resp, err := webpush.SendNotificationWithContext(ctx, text, subscription, &webpush.Options{
+	resp, err := webpush.SendNotificationWithContext(ctx, p.encode(), subscription, &webpush.Options{
 		Subscriber: strings.TrimPrefix(s.cfg.Keys.Subject, "mailto:"), // package webpush adds "mailto:" again
 		HTTPClient: s.client, RecordSize: recordSize,
 		TTL: int(cmp.Or(p.ttl, defaultTTL).Seconds()), Urgency: cmp.Or(p.urgency, webpush.UrgencyNormal),

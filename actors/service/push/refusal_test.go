@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
 // service starts a push service with the given handler. It returns a Sender, a subscription at the service, and the log of
@@ -62,8 +63,11 @@ func TestLongestPushFits(t *testing.T) {
 			Message: &protocol.MessageID{}, Spans: []byte(`[{"text":"` + long + `"}]`),
 		}
 		for _, d.Type = range []string{protocol.NoticeUserMention, protocol.NoticeDirectMessage, protocol.NoticeChannelMessage, protocol.NoticeThreadReply} {
-			if arrived, err := s.send(t.Context(), &to, payloadOf(&d)); err != nil || !arrived {
-				t.Errorf("%s %s: %v, %v %s", d.Type, character, arrived, err, logged)
+			for _, language := range locales.All() {
+				d.Language = language.Tag
+				if arrived, err := s.send(t.Context(), &to, payloadOf(&d)); err != nil || !arrived {
+					t.Errorf("%s %s in %s: %v, %v %s", d.Type, character, d.Language, arrived, err, logged)
+				}
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -58,21 +59,29 @@ func (s *Sender) remind(ctx context.Context, d *persistence.ReminderDelivery) er
 		return err
 	}
 	defer release()
-	_, err = s.send(ctx, &d.Subscription, reminderPayload(d.Reminder))
+	_, err = s.send(ctx, &d.Subscription, reminderPayload(locales.Match(d.Language).Push(), d.Reminder))
 	return err
 }
 
-var bodyByReminderKind = map[string]string{
-	protocol.ReminderEventSoon: "Starting soon", protocol.ReminderEventMoved: "Rescheduled", protocol.ReminderEventCanceled: "Canceled",
+func eventBody(words locales.Push, reminderKind string) string {
+	switch reminderKind {
+	case protocol.ReminderEventSoon:
+		return words.EventSoon()
+	case protocol.ReminderEventMoved:
+		return words.EventMoved()
+	case protocol.ReminderEventCanceled:
+		return words.EventCanceled()
+	}
+	return ""
 }
 
-func reminderPayload(r protocol.Reminder) payload {
+func reminderPayload(words locales.Push, r protocol.Reminder) payload {
 	data := map[string]any{"type": "REMINDER", "kind": r.Kind}
 	p := payload{Tag: fmt.Sprintf("reminder-%s-%d", r.ID, r.FiredAt), Data: data, urgency: webpush.UrgencyHigh}
 	if e := r.Event; e != nil {
 		data["communityId"], data["channelId"] = e.CommunityID, e.ChannelID
 		data["eventId"], data["startsAt"] = r.ID, e.StartsAt
-		p.Title, p.Body = protocol.Shorten(e.Name, maxText), bodyByReminderKind[r.Kind]
+		p.Title, p.Body = protocol.Shorten(e.Name, maxText), eventBody(words, r.Kind)
 		p.ttl = min(max(0, e.StartsAt.Time().Sub(r.FiredAt.Time())), defaultTTL)
 		return p
 	}
@@ -80,6 +89,7 @@ func reminderPayload(r protocol.Reminder) payload {
 	data["communityId"], data["channelId"] = m.CommunityID, m.ChannelID
 	data["messageId"], data["directMessageGroupId"] = r.ID, m.DirectMessageGroupID
 	author := protocol.ValueOr(m.Author, protocol.Author{})
-	p.Title, p.Body = "Reminder", nameOf(author.Username, author.DisplayName)+": "+cmp.Or(textOf(m.Spans), "Saved message")
+	p.Title = words.ReminderTitle()
+	p.Body = words.Message(nameOf(words, author.Username, author.DisplayName), cmp.Or(textOf(m.Spans), words.ReminderSavedMessage()))
 	return p
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -41,43 +42,56 @@ func (s *Sender) report(ctx context.Context, a persistence.ReportAudience) error
 	if err != nil {
 		return err
 	}
+	payloadIn := oncePerLanguage(func(words locales.Push) payload {
+		return reportPayload(words, a.ReportsChanged, recipients[0].CommunityName)
+	})
+	topic := reportTopic(a.ReportsChanged)
 	var sends errgroup.Group
 	sends.SetLimit(maxSendsPerCall)
 	for _, to := range recipients {
-		sends.Go(func() error { return s.reportTo(ctx, &to.Recipient, reportPayload(a.ReportsChanged, to.CommunityName)) })
+		p := payloadIn(to.Language)
+		sends.Go(func() error { return s.reportTo(ctx, &to.Recipient, topic, p) })
 	}
 	return sends.Wait()
 }
 
-func (s *Sender) reportTo(ctx context.Context, to *persistence.Recipient, p payload) error {
+func (s *Sender) reportTo(ctx context.Context, to *persistence.Recipient, topic string, p payload) error {
 	defer panics.Log(s.cfg.Log, "send the push for a report")
 	if doNotDisturb(to, time.Now()) || s.isActive(ctx, to.Subscription.UserID) {
 		return nil
 	}
-	key := to.Subscription.ID.String() + p.Tag
+	key := to.Subscription.ID.String() + topic
 	if _, isPaused := s.reported.Get(key); isPaused {
 		return nil
 	}
 	s.reported.Add(key, struct{}{})
-	p.Tag += "-" + time.Now().Format("150405") // browsers replace a notification that has the same tag without a sound
 	_, err := s.send(ctx, &to.Subscription, p)
 	return err
 }
 
-var bodyByReportKind = map[string]string{
-	protocol.ReportOfMessage: "A message was reported", protocol.ReportOfUser: "A user was reported",
-	protocol.ReportOfAutoMod: "New AutoMod alert", protocol.ReportOfRaid: "Possible raid",
+// reportTopic identifies the kind of entry and its queue.
+func reportTopic(change protocol.ReportsChanged) string {
+	topic := "report-" + change.Opened + "-"
+	if change.CommunityID != nil {
+		topic += change.CommunityID.String()
+	}
+	return topic
 }
 
 // reportPayload names no user and quotes nothing, because a locked screen may show it.
-func reportPayload(change protocol.ReportsChanged, communityName string) payload {
+func reportPayload(words locales.Push, change protocol.ReportsChanged, communityName string) payload {
 	data := map[string]string{"type": "REPORT"}
 	if change.CommunityID != nil {
 		data["communityId"] = change.CommunityID.String()
 	}
+	bodyByKind := map[string]string{
+		protocol.ReportOfMessage: words.ReportMessage(), protocol.ReportOfUser: words.ReportUser(),
+		protocol.ReportOfAutoMod: words.ReportAutoMod(), protocol.ReportOfRaid: words.ReportRaid(),
+	}
 	p := payload{
-		Title: protocol.Shorten(cmp.Or(communityName, "Server reports"), maxName), Body: bodyByReportKind[change.Opened],
-		Tag: "report-" + change.Opened + "-" + data["communityId"], Data: data,
+		Title: protocol.Shorten(cmp.Or(communityName, words.ReportServerTitle()), maxName), Body: bodyByKind[change.Opened],
+		// Browsers replace a notification that has the same tag without a sound.
+		Tag: reportTopic(change) + "-" + time.Now().Format("150405"), Data: data,
 	}
 	if change.Opened == protocol.ReportOfRaid {
 		p.urgency = webpush.UrgencyHigh

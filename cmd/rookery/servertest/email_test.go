@@ -129,8 +129,8 @@ func TestEmail(t *testing.T) {
 	t.Cleanup(func() { expectCleanLogs(t, s.node) })
 	t.Run("SSO required", func(t *testing.T) { testEmailResetWithSSORequired(s.newUser(t, "local")) })
 	for name, test := range map[string]func(*emailUser){
-		"summary": testEmailSummary,
-		"reset":   testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry, "limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
+		"summary": testEmailSummary, "language": testAccountLanguage,
+		"reset": testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry, "limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
 		"device": testEmailNewDevice, "registration": testEmailAtRegistration, "failures": testEmailFailures,
 	} {
 		t.Run(name, func(t *testing.T) {

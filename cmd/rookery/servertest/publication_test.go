@@ -25,6 +25,7 @@ func TestPublication(t *testing.T) {
 	}
 	for name, check := range map[string]func(publicForum){
 		"consent": checkConsent, "headers": checkVisitorHeaders, "fields": checkPublicFields, "invite": checkVisitorInvite,
+		"languages":     checkPageLanguages,
 		"announcements": checkAnnouncements, "pages of replies": checkReplyPages,
 		"names": checkPublicNames, "periods": checkPublicPeriods, "denial for one member": checkMemberDenial,
 		"answer": checkAcceptedAnswer, "links": checkCopiedLinks, "search": checkPublicSearch, "first page": checkFirstPage,

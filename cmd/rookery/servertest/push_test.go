@@ -188,8 +188,11 @@ func TestPush(t *testing.T) {
 	if _, err := db.Exec(ctx, `INSERT INTO role_assignment (id, user_id, role_id) SELECT $1, $1, id FROM role WHERE name = 'User Manager'`, id); err != nil {
 		t.Fatal(err)
 	}
+	bob.call("PUT", "/api/account/language", map[string]string{"language": "de-AT"}, nil)
+	sendTestPush(bob)
+	browser.awaitPush("Test-Benachrichtigung")
 	bob.call("POST", "/api/reports/user/"+owner.id, map[string]string{"category": "spam"}, nil)
-	browser.awaitPush("A user was reported")
+	browser.awaitPush("Ein Konto wurde gemeldet")
 
 	// With doNotDisturb the user has the notification, but gets no push.
 	bob.call("PUT", "/api/notifications/settings", map[string]any{"doNotDisturb": true}, nil)

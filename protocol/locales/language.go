@@ -1,0 +1,93 @@
+package locales
+
+import (
+	"embed"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/language"
+)
+
+//go:embed */language.json */server/*.json
+var files embed.FS
+
+var embedded = func() languages {
+	all, err := load(files)
+	if err != nil {
+		panic(err)
+	}
+	return all
+}()
+
+// Language has the texts of one language. Those that it lacks are English.
+type Language struct {
+	Tag       string // the name of its folder
+	Direction string // "ltr" or "rtl"
+
+	parsed  language.Tag
+	texts   map[string]string // by file and key, such as "push.call.title"
+	english *Language
+}
+
+// languages has English first.
+type languages []*Language
+
+// All returns every language.
+func All() []*Language { return slices.Clone(embedded) }
+
+var rightToLeftScripts = []string{"Adlm", "Arab", "Hebr", "Mand", "Nkoo", "Rohg", "Syrc", "Thaa"}
+
+func load(folders fs.FS) (languages, error) {
+	english, err := loadLanguage(folders, "en")
+	if err != nil {
+		return nil, err
+	}
+	english.english = english
+	all := languages{english}
+	descriptions, _ := fs.Glob(folders, "*/language.json") // fails only for a bad pattern
+	for _, description := range descriptions {
+		if tag := path.Dir(description); tag != english.Tag {
+			l, err := loadLanguage(folders, tag)
+			if err != nil {
+				return nil, err
+			}
+			l.english, all = english, append(all, l)
+		}
+	}
+	return all, nil
+}
+
+func loadLanguage(folders fs.FS, tag string) (*Language, error) {
+	l := &Language{Tag: tag, Direction: "ltr", parsed: language.Make(tag), texts: map[string]string{}}
+	if script, _ := l.parsed.Script(); slices.Contains(rightToLeftScripts, script.String()) {
+		l.Direction = "rtl"
+	}
+	names, err := fs.Glob(folders, tag+"/server/*.json")
+	for _, name := range names {
+		content, err := fs.ReadFile(folders, name)
+		if err != nil {
+			return nil, err
+		}
+		var tree map[string]any
+		if err := json.Unmarshal(content, &tree); err != nil {
+			return nil, fmt.Errorf("read %s: %w", name, err)
+		}
+		l.add(strings.TrimSuffix(path.Base(name), ".json"), tree)
+	}
+	return l, err
+}
+
+func (l *Language) add(prefix string, tree map[string]any) {
+	for key, value := range tree {
+		switch value := value.(type) {
+		case string:
+			l.texts[prefix+"."+key] = value
+		case map[string]any:
+			l.add(prefix+"."+key, value)
+		}
+	}
+}
