@@ -19,7 +19,8 @@ const isSharedFile = `(EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
 
 var communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
-	` + chosenDays("c", "message") + `, ` + chosenDays("c", "file") + `, ` + chosenDays("c", "log") + `, c.owner_id, coalesce(c.language, '')`
+	` + chosenDays("c", "message") + `, ` + chosenDays("c", "file") + `, ` + chosenDays("c", "log") + `,
+	c.owner_id, coalesce(c.language, '')`
 
 var (
 	selectChannelsWithCall = query(`SELECT c.id FROM voice_room r JOIN channel c ON c.id = r.id WHERE c.community_id = $1`)

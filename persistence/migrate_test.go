@@ -232,3 +232,19 @@ func TestMigrationKeepsReadSeqs(t *testing.T) {
 		}
 	}
 }
+
+func TestMigrationKeepsEmailLanguages(t *testing.T) {
+	t.Parallel()
+	db, user := pgtest.Empty(t), protocol.UserID{1}
+	if err := db.MigrateTo(t.Context(), 156); err != nil {
+		t.Fatal(err)
+	}
+	run(t, db, `INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'u', 'x')`, user)
+	run(t, db, `INSERT INTO confirmed_email VALUES ($1, 'u@example.test', 'u@example.test', 'de')`, user)
+	if _, err := newMigrator(t, db).Up(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := db.Language(t.Context(), user); got != "de" {
+		t.Errorf("the account's language is %q: %v", got, err)
+	}
+}

@@ -10,6 +10,14 @@ CREATE TABLE account_export (
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
 );
 
+-- 00157_language.sql
+CREATE TABLE account_language (
+    user_id uuid NOT NULL,
+    language text NOT NULL,
+    PRIMARY KEY (user_id),
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+
 -- 00007_actor_lease.sql
 CREATE TABLE actor_lease (
     kind text COLLATE "C" NOT NULL,
@@ -437,6 +445,7 @@ CREATE TABLE community (
     former_invites uuid[],
     removed_by_server boolean NOT NULL DEFAULT false,
     from_discord boolean NOT NULL DEFAULT false,
+    language text,
     PRIMARY KEY (id),
     FOREIGN KEY (avatar_file_id) REFERENCES file(id) ON DELETE SET NULL,
     FOREIGN KEY (banner_file_id) REFERENCES file(id) ON DELETE SET NULL,

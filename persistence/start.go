@@ -97,7 +97,8 @@ func (db *DB) FirstScreen(
 	queueRowOrZero(b, &s.FriendRequests, countFriendRequests, user, protocol.MaxFriends)
 	b.Queue(selectOwnState, user, protocol.MaxListedReminders).QueryRow(func(row pgx.Row) error {
 		var followed []followedThread
-		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed, &s.SavedMessages, &s.UnreadReminders, &s.Language)
+		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed, &s.SavedMessages, &s.UnreadReminders,
+			&s.Language)
 		s.FollowedThreads = withTitles(followed)
 		return replaceNoRows(err, nil)
 	})

@@ -61,7 +61,8 @@ func TestTextsAreCurrent(t *testing.T) {
 	for _, m := range englishMethods() {
 		if m.receiver != receiver {
 			receiver = m.receiver
-			want = fmt.Appendf(want, "\ntype %[1]s struct{ l *Language }\n\nfunc (l *Language) %[1]s() %[1]s { return %[1]s{l} }\n", receiver)
+			want = fmt.Appendf(want, "\ntype %s struct{ l *Language }\n", receiver)
+			want = fmt.Appendf(want, "\nfunc (l *Language) %[1]s() %[1]s { return %[1]s{l} }\n", receiver)
 		}
 		want = append(want, m.source()...)
 	}

@@ -130,7 +130,8 @@ func TestEmail(t *testing.T) {
 	t.Run("SSO required", func(t *testing.T) { testEmailResetWithSSORequired(s.newUser(t, "local")) })
 	for name, test := range map[string]func(*emailUser){
 		"summary": testEmailSummary, "language": testAccountLanguage,
-		"reset": testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry, "limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
+		"reset": testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry,
+		"limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
 		"device": testEmailNewDevice, "registration": testEmailAtRegistration, "failures": testEmailFailures,
 	} {
 		t.Run(name, func(t *testing.T) {
