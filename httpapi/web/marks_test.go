@@ -9,8 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/evanw/esbuild/pkg/api"
-
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -41,14 +39,11 @@ func TestMarksEqualFreshLoad(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	script := filepath.Join(t.TempDir(), "marks.mjs")
-	built := api.Build(api.BuildOptions{
-		EntryPoints: []string{"client/tests/marks.model.ts"}, Outfile: script, Write: true, Bundle: true,
-		Platform: api.PlatformNode, Format: api.FormatESModule, Target: api.ES2022,
-	})
-	if len(built.Errors) > 0 {
-		t.Fatalf("bundle the model: %v", built.Errors)
+	scripts := t.TempDir()
+	if out, err := exec.CommandContext(ctx, "go", "run", "./bundle", "-dir", ".", "-tests", scripts).CombinedOutput(); err != nil {
+		t.Fatalf("bundle the model: %v\n%s", err, out)
 	}
+	script := filepath.Join(scripts, "marks.model.mjs")
 	node := testenv.Program(t, "node")
 	if out, err := exec.CommandContext(ctx, node, "--experimental-websocket", script, string(scene)).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)

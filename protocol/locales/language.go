@@ -1,6 +1,7 @@
 package locales
 
 import (
+	"bytes"
 	"embed"
 	"encoding/json"
 	"fmt"
@@ -41,6 +42,14 @@ func All() []*Language { return slices.Clone(embedded) }
 
 var rightToLeftScripts = []string{"Adlm", "Arab", "Hebr", "Mand", "Nkoo", "Rohg", "Syrc", "Thaa"}
 
+// DirectionOf returns "ltr" or "rtl", by the script of a tag.
+func DirectionOf(tag string) string {
+	if script, _ := language.Make(tag).Script(); slices.Contains(rightToLeftScripts, script.String()) {
+		return "rtl"
+	}
+	return "ltr"
+}
+
 func load(folders fs.FS) (languages, error) {
 	english, err := loadLanguage(folders, "en")
 	if err != nil {
@@ -62,10 +71,7 @@ func load(folders fs.FS) (languages, error) {
 }
 
 func loadLanguage(folders fs.FS, tag string) (*Language, error) {
-	l := &Language{Tag: tag, Direction: "ltr", parsed: language.Make(tag), texts: map[string]string{}}
-	if script, _ := l.parsed.Script(); slices.Contains(rightToLeftScripts, script.String()) {
-		l.Direction = "rtl"
-	}
+	l := &Language{Tag: tag, Direction: DirectionOf(tag), parsed: language.Make(tag), texts: map[string]string{}}
 	names, err := fs.Glob(folders, tag+"/server/*.json")
 	for _, name := range names {
 		content, err := fs.ReadFile(folders, name)
@@ -73,7 +79,7 @@ func loadLanguage(folders fs.FS, tag string) (*Language, error) {
 			return nil, err
 		}
 		var tree map[string]any
-		if err := json.Unmarshal(content, &tree); err != nil {
+		if err := json.Unmarshal(bytes.TrimPrefix(content, []byte("\ufeff")), &tree); err != nil {
 			return nil, fmt.Errorf("read %s: %w", name, err)
 		}
 		l.add(strings.TrimSuffix(path.Base(name), ".json"), tree)

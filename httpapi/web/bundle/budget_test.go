@@ -3,7 +3,6 @@ package main
 import (
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"path"
 	"regexp"
 	"testing"
@@ -29,31 +28,21 @@ func TestChatLoadsWithinBudget(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	entries, err := os.ReadDir("../client/text")
-	if err != nil {
-		t.Fatal(err)
+	sizes := map[string]int{}
+	addEagerAssets(t, sizes, files, "index.html")
+	addEagerAssets(t, sizes, files, findFile(t, files, "assets/texts-en-*.js"))
+	requests := len(sizes) + 1
+	sums := map[string]int{}
+	for name, size := range sizes {
+		sums[path.Ext(name)] += size
 	}
-	for _, language := range entries {
-		if !language.IsDir() {
-			continue
-		}
-		sizes := map[string]int{}
-		addEagerAssets(t, sizes, files, "index.html")
-		texts := findFile(t, files, "assets/"+language.Name()+"-*.js")
-		addEagerAssets(t, sizes, files, texts)
-		requests := len(sizes) + 1
-		sums := map[string]int{}
-		for name, size := range sizes {
-			sums[path.Ext(name)] += size
-		}
-		scripts, styles := sums[".js"], sums[".css"]
-		t.Logf("%s: %d bytes of scripts and %d of styles in %d requests", language.Name(), scripts, styles, requests)
-		if styles == 0 {
-			t.Errorf("%s: found no styles in the page", language.Name())
-		}
-		if scripts+styles > maxSize || requests > maxRequests {
-			t.Errorf("%s: want at most %d bytes in %d requests: %v", language.Name(), maxSize, maxRequests, sizes)
-		}
+	scripts, styles := sums[".js"], sums[".css"]
+	t.Logf("%d bytes of scripts and %d of styles in %d requests", scripts, styles, requests)
+	if styles == 0 {
+		t.Error("found no styles in the page")
+	}
+	if scripts+styles > maxSize || requests > maxRequests {
+		t.Errorf("want at most %d bytes in %d requests: %v", maxSize, maxRequests, sizes)
 	}
 }
 

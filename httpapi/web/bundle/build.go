@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -37,7 +38,7 @@ func readBrowsers(clientDir string) ([]api.Engine, error) {
 }
 
 // build bundles the sources in clientDir. It returns the files by URL path, without the leading slash.
-func build(clientDir string) (map[string][]byte, error) {
+func build(clientDir string, languages fs.FS) (map[string][]byte, error) {
 	clientDir, err := filepath.Abs(clientDir)
 	if err != nil {
 		return nil, err
@@ -68,8 +69,9 @@ func build(clientDir string) (map[string][]byte, error) {
 		MinifyIdentifiers: true,
 		MinifySyntax:      true,
 		LegalComments:     api.LegalCommentsNone, // the server has all license texts at /notices.txt
+		Charset:           api.CharsetUTF8,       // escapes would triple the size of most languages
 		Metafile:          true,
-		Plugins:           []api.Plugin{onDemand(clientDir), packagedWorklets()},
+		Plugins:           []api.Plugin{onDemand(clientDir), packagedWorklets(), languageModules(clientDir, languages)},
 	})
 	if err != nil {
 		return nil, err

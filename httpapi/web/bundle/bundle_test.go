@@ -12,11 +12,17 @@ import (
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
-var builtClient = sync.OnceValues(func() (map[string][]byte, error) { return build("../client") })
+var languageFolders = os.DirFS("../../../protocol/locales")
+
+var builtClient = sync.OnceValues(func() (map[string][]byte, error) { return build("../client", languageFolders) })
 
 func TestGeneratedSourcesMatchTheProtocol(t *testing.T) {
 	t.Parallel()
-	for name, want := range generatedSources() {
+	sources, err := generatedSources(languageFolders)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range sources {
 		got, err := os.ReadFile("../" + name)
 		if err != nil {
 			t.Fatal(err)
@@ -93,7 +99,7 @@ func TestBuildRefusesTopLevelAwait(t *testing.T) {
 		if err := os.CopyFS(dir, client); err != nil {
 			t.Fatal(err)
 		}
-		_, err := build(dir)
+		_, err := build(dir, fstest.MapFS{})
 		if (err != nil) != c.isRefused || err != nil && !strings.Contains(err.Error(), "Top-level await") {
 			t.Errorf("%s in %s: got %v, want a refusal: %t", c.source, c.file, err, c.isRefused)
 		}

@@ -14,7 +14,7 @@ import (
 var layers = []string{
 	"wire",       // the protocol: socket, REST, generated types
 	"grammar",    // the parser of message text
-	"text",       // the catalogs, formats, and the explanations of failures
+	"text",       // languages, formats, and the explanations of failures
 	"state",      // what the client knows, kept up to date by events
 	"parts",      // buttons, fields, dialogs and other components without a feature
 	"emoji",      // the picker and its data

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -13,18 +14,22 @@ func main() {
 	webDir := flag.String("dir", "httpapi/web", "folder of the web client")
 	outDir := flag.String("out", "", "write the built files to this folder only, to try them with rookery serve --web")
 	testsDir := flag.String("tests", "", "write the client's tests to this folder only, for node --test")
+	localesDir := flag.String("locales", "", "folder of the languages, if not protocol/locales")
 	flag.Parse()
 	clientDir := filepath.Join(*webDir, "client")
+	languages := os.DirFS(cmp.Or(*localesDir, filepath.Join(*webDir, "..", "..", "protocol", "locales")))
+	var files map[string][]byte
 	var err error
 	switch {
 	case *testsDir != "":
-		err = buildInto(*testsDir, clientDir, buildTests)
+		files, err = buildTests(clientDir, languages)
 	case *outDir != "":
-		err = buildInto(*outDir, clientDir, build)
-	default: // update the committed files
-		if err = writeGeneratedSources(*webDir); err == nil {
-			err = buildDist(filepath.Join(*webDir, "dist"), clientDir)
-		}
+		files, err = build(clientDir, languages)
+	default:
+		files, err = buildDist(*webDir, languages)
+	}
+	if err == nil {
+		err = replaceContents(cmp.Or(*testsDir, *outDir, filepath.Join(*webDir, "dist")), files)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "bundle:", err)
@@ -32,38 +37,35 @@ func main() {
 	}
 }
 
-// generatedSources returns the files of the client that are derived from package protocol, by path.
-func generatedSources() map[string]string {
-	return map[string]string{typesFile: clientTypes(), limitsFile: clientLimits()}
-}
-
-func writeGeneratedSources(webDir string) error {
-	for name, content := range generatedSources() {
-		if err := os.WriteFile(filepath.Join(webDir, name), []byte(content), 0o644); err != nil { //nolint:gosec // a source file
-			return err
-		}
+// generatedSources returns the files of the client that are derived from package protocol and the English texts, by path.
+func generatedSources(languages fs.FS) (map[string]string, error) {
+	english, err := readCatalog(languages, sourceLanguage)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	return map[string]string{typesFile: clientTypes(), limitsFile: clientLimits(), textTypesFile: textTypes(english)}, nil
 }
 
-// buildDist updates the files that the server includes.
-func buildDist(distDir, clientDir string) error {
-	return buildInto(distDir, clientDir, func(clientDir string) (map[string][]byte, error) {
-		files, err := build(clientDir)
-		if err != nil {
+// buildDist updates the generated sources, and returns the files that the server includes.
+func buildDist(webDir string, languages fs.FS) (map[string][]byte, error) {
+	sources, err := generatedSources(languages)
+	if err != nil {
+		return nil, err
+	}
+	for name, content := range sources {
+		if err := os.WriteFile(filepath.Join(webDir, name), []byte(content), 0o644); err != nil { //nolint:gosec // a source file
 			return nil, err
 		}
-		return precompress(files, os.DirFS(distDir)), nil
-	})
+	}
+	files, err := build(filepath.Join(webDir, "client"), languages)
+	if err != nil {
+		return nil, err
+	}
+	return precompress(files, os.DirFS(filepath.Join(webDir, "dist"))), nil
 }
 
-// buildInto builds the sources in clientDir with builder, and replaces the contents of outDir with the resulting files.
-// It does not delete outDir itself, because a running server may have that directory open.
-func buildInto(outDir, clientDir string, builder func(clientDir string) (files map[string][]byte, err error)) error {
-	files, err := builder(clientDir)
-	if err != nil {
-		return err
-	}
+// replaceContents keeps outDir itself, because a running server may have that directory open.
+func replaceContents(outDir string, files map[string][]byte) error {
 	old, err := os.ReadDir(outDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
-	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
 )
@@ -21,8 +20,7 @@ func onDemand(clientDir string) api.Plugin {
 		b.OnResolve(api.OnResolveOptions{Filter: `^\.`}, func(args api.OnResolveArgs) (api.OnResolveResult, error) {
 			importer, err := filepath.Rel(clientDir, args.Importer) // an absolute path would be part of the hashes
 			importer = filepath.ToSlash(importer)
-			runsBeforeMain := importer == "boot.ts" || strings.HasPrefix(importer, "text/")
-			if args.Kind != api.ResolveJSDynamicImport || runsBeforeMain {
+			if args.Kind != api.ResolveJSDynamicImport || importer == "boot.ts" {
 				return api.OnResolveResult{}, nil // an empty result leaves the import to esbuild
 			}
 			return api.OnResolveResult{Path: path.Join(path.Dir(importer), args.Path), Namespace: namespace}, err

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io/fs"
 	"path/filepath"
 
 	"github.com/evanw/esbuild/pkg/api"
@@ -8,7 +9,7 @@ import (
 
 // buildTests bundles each test of the client into a file that Node runs without a browser. client is the directory of
 // the client's sources. The result has the content of each file by its name.
-func buildTests(client string) (map[string][]byte, error) {
+func buildTests(client string, languages fs.FS) (map[string][]byte, error) {
 	client, err := filepath.Abs(client)
 	if err != nil {
 		return nil, err
@@ -17,9 +18,11 @@ func buildTests(client string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	tests = append(tests, filepath.Join(client, "tests", "marks.model.ts")) // a Go test runs it against a server
+	plugins := []api.Plugin{languageModules(client, languages)}
 	result, err := runEsbuild(api.BuildOptions{
 		AbsWorkingDir: client, EntryPoints: tests, Outdir: ".", Bundle: true, Platform: api.PlatformNode,
-		Format: api.FormatESModule, Target: api.ES2022, JSX: api.JSXAutomatic, JSXImportSource: "preact",
+		Format: api.FormatESModule, Target: api.ES2022, JSX: api.JSXAutomatic, JSXImportSource: "preact", Plugins: plugins,
 		OutExtension: map[string]string{".js": ".mjs"},
 		Loader:       map[string]api.Loader{".css": api.LoaderLocalCSS, ".svg": api.LoaderDataURL, ".mp3": api.LoaderDataURL},
 	})
@@ -29,7 +32,7 @@ func buildTests(client string) (map[string][]byte, error) {
 	// A model runs this script once for each simulated tab, which a module can't do.
 	page, err := runEsbuild(api.BuildOptions{
 		AbsWorkingDir: client, EntryPoints: []string{"tests/model/page.ts"}, Bundle: true,
-		Format: api.FormatIIFE, GlobalName: "page", Target: api.ES2022,
+		Format: api.FormatIIFE, GlobalName: "page", Target: api.ES2022, Plugins: plugins,
 	})
 	if err != nil {
 		return nil, err

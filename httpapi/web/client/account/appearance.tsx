@@ -1,5 +1,6 @@
 import { Avatar } from "../parts/avatar";
 import { Choice } from "../parts/choice";
+import { HelpLink } from "../parts/help-link";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
@@ -89,13 +90,23 @@ export function Appearance() {
 
       <Heading>{text.account.languageTitle}</Heading>
       <Rows>
-        <Row title={text.account.language} hint={text.account.languageHint}>
-          <Choice
+        <Row
+          title={text.account.language}
+          hint={
+            <>
+              {text.account.languageHint} {text.account.machineTranslationNote} <HelpLink to="translating" />
+            </>
+          }
+        >
+          <Select
             label={text.account.language}
             value={recall(languageKey) ?? ""}
             options={[
               { value: "", name: text.account.automatic },
-              ...languages.map(({ code, name }) => ({ value: code, name })),
+              ...languages.map(({ code, name, machineTranslated }) => ({
+                value: code,
+                name: machineTranslated ? text.account.machineTranslation(name) : name,
+              })),
             ]}
             onChange={changeLanguage}
           />

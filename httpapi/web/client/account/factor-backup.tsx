@@ -45,7 +45,7 @@ export async function showBackupCodes({ backupCodes }: BackupCodes) {
 }
 
 function CodeList({ codes, onClose }: { codes: string[]; onClose: () => void }) {
-  const title = plain(text.factor.codesFileTitle(me.value?.username ?? "", location.host));
+  const title = plain(text.factor.codesFileTitle({ username: me.value?.username ?? "", host: location.host }));
   const content = `${title}\n\n${codes.join("\n")}\n`;
   const copy = async () => (await copyText(content)) && toast(text.common.copied);
   const download = () => {

@@ -138,5 +138,5 @@ function Devices() {
 function translateDevice(name: string) {
   if (name === "Unknown Device") return text.account.unknownDevice;
   const [browser, system] = name.split(" on ");
-  return browser && system ? text.account.deviceName(browser, system) : name;
+  return browser && system ? text.account.deviceName({ browser, system }) : name;
 }

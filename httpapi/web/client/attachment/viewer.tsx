@@ -73,7 +73,7 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
         <span>
           <b dir="auto">{file.filename}</b>
           <small>
-            {files.length > 1 && `${text.message.pictureOf(index + 1, files.length)}, `}
+            {files.length > 1 && `${text.message.pictureOf({ position: index + 1, total: files.length })}, `}
             {file.size > 0 && bytes(file.size)}
           </small>
         </span>

@@ -87,7 +87,11 @@ function WebhookRow({ webhook, onOpen }: { webhook: Webhook; onOpen: () => void 
     <Row
       start={<Avatar user={{ id: `null${name}`, avatarUrl: avatarId }} size="list" />} // the bird of its messages
       title={name}
-      hint={creator ? text.webhook.createdBy(date(createdAt), creator) : text.webhook.created(date(createdAt))}
+      hint={
+        creator
+          ? text.webhook.createdBy({ date: date(createdAt), name: creator })
+          : text.webhook.created(date(createdAt))
+      }
     >
       <IconButton icon={Pencil} label={text.webhook.edit(name)} onClick={onOpen} />
     </Row>

@@ -59,7 +59,7 @@ export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: bo
         <Icon of={isLocked ? Lock : Volume2} />
         <span dir="auto">{channel.name}</span>
         {!!channel.userLimit && (
-          <small role="img" aria-label={text.call.seats(users.length, channel.userLimit)}>
+          <small role="img" aria-label={text.call.seats({ taken: users.length, count: channel.userLimit })}>
             {users.length}/{channel.userLimit}
           </small>
         )}

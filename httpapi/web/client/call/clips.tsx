@@ -29,7 +29,12 @@ export function Clips() {
           {text.call.clips}
         </h1>
         {all && all.length > 0 && (
-          <p>{text.call.clipCount(all.length, bytes(all.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)))}</p>
+          <p>
+            {text.call.clipCount({
+              count: all.length,
+              size: bytes(all.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)),
+            })}
+          </p>
         )}
       </header>
       <LoadError of={clips} />

@@ -59,7 +59,7 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
   const tested = result && testedServer(result, nodes);
   const options = Array.from({ length: nodeCount }, (_, i) => ({
     value: `${i + 1}`,
-    name: text.connectionTest.nodeOf(i + 1, nodeCount),
+    name: text.connectionTest.nodeOf({ position: i + 1, total: nodeCount }),
   }));
   return (
     <div class={css.panel}>
@@ -109,8 +109,9 @@ function testedServer({ isExternal, node, nodeCount, nodeId }: TestResult, nodes
   if (isExternal) return text.connectionTest.external.name;
   const name = nodes.find(({ id }) => id === nodeId)?.name;
   return (
-    (nodeCount > 1 ? text.connectionTest.nodeOf(node, nodeCount) : text.connectionTest.builtIn.name) +
-    (name ? ` (${name})` : "")
+    (nodeCount > 1
+      ? text.connectionTest.nodeOf({ position: node, total: nodeCount })
+      : text.connectionTest.builtIn.name) + (name ? ` (${name})` : "")
   );
 }
 

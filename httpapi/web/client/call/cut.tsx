@@ -62,7 +62,7 @@ export function Cut() {
           <Icon of={Scissors} />
           {text.call.newClip}
         </h1>
-        {current && <p>{text.call.clipFrom(placeName(current), formatDuration(length))}</p>}
+        {current && <p>{text.call.clipFrom({ place: placeName(current), duration: formatDuration(length) })}</p>}
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
       <div class={css.columns}>
@@ -90,7 +90,9 @@ export function Cut() {
             </button>
             <b>{formatDuration(position - part.start)}</b>
             <span>/ {formatDuration(part.end - part.start)}</span>
-            <small>{rich((slot) => text.call.setEnds(slot(<kbd>I</kbd>), slot(<kbd>O</kbd>)))}</small>
+            <small>
+              {rich((slot) => text.call.setEnds({ startKey: slot(<kbd>I</kbd>), endKey: slot(<kbd>O</kbd>) }))}
+            </small>
           </div>
           {length > 0 && <Trim length={length} part={part} playerTime={position} onChange={change} onSeek={seek} />}
         </section>

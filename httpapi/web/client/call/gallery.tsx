@@ -79,7 +79,7 @@ export function Gallery() {
       {pages > 1 && (
         <div class={css.pager}>
           <IconButton icon={ChevronLeft} label={text.call.previousPage} onClick={() => turnPage(-1)} />
-          <span role="status">{text.call.page(page + 1, pages)}</span>
+          <span role="status">{text.call.page({ page: page + 1, total: pages })}</span>
           <IconButton icon={ChevronRight} label={text.call.nextPage} onClick={() => turnPage(1)} />
         </div>
       )}

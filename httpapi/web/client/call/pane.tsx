@@ -28,7 +28,7 @@ export function CallPane({ channel }: { channel: Channel }) {
   return (
     <div class={`${css.pane} ${css.lobby}`}>
       {count === 0 ? <p>{text.call.empty}</p> : <CallPeople channel={channel} cards />}
-      {!!channel.userLimit && <small>{text.call.seats(count, channel.userLimit)}</small>}
+      {!!channel.userLimit && <small>{text.call.seats({ taken: count, count: channel.userLimit })}</small>}
       {!ownCall && lacks("JOIN_CHANNEL", channel) ? (
         <p>{text.trouble.noPermissionToJoin}</p>
       ) : (

@@ -80,7 +80,9 @@ function pathFinding({ path, endpoints, hasSignaling, failure }: Probe, result: 
   if (!failure) return { name, address, status: "works" };
   if (!hasSignaling) return { name, status: "untested" };
   if (!first) return { name, status: "off", remedy: settingsOf(result).enable[path] };
-  const remedies = [text.connectionTest.remedies.openPort(first.protocol.toUpperCase(), `${first.port}`)];
+  const remedies = [
+    text.connectionTest.remedies.openPort({ protocol: first.protocol.toUpperCase(), port: `${first.port}` }),
+  ];
   const isAddressReachable = result.probes.some((probe) => probe.path !== "turn" && !probe.failure);
   if (path === "turn") remedies.push(text.connectionTest.remedies.turn(first.host));
   else if (!isAddressReachable) {

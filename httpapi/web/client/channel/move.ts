@@ -19,8 +19,13 @@ export async function move(item: Movable, place: Place, announce?: Announce) {
     const { list, index } = locate(item, channelGroupsIn(communityId));
     announce?.(
       list.category
-        ? text.channel.movedInCategory(item.name, index + 1, list.items.length, list.category.name)
-        : text.channel.moved(item.name, index + 1, list.items.length),
+        ? text.channel.movedInCategory({
+            name: item.name,
+            position: index + 1,
+            total: list.items.length,
+            category: list.category.name,
+          })
+        : text.channel.moved({ name: item.name, position: index + 1, total: list.items.length }),
     );
   };
   if (!isChannel(item)) {

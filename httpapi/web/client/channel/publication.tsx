@@ -107,13 +107,14 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
 function describePosts(status: PublicationStatus): string {
   const words = text.publication;
   const reasons = (["earlierPosts", "awaitingArrival", "awaitingConsent"] as const).filter((key) => status[key] > 0);
-  return [words.publicPosts(status.publicPosts, status.posts), ...reasons.map((key) => words[key](status[key]))].join(
-    " ",
-  );
+  return [
+    words.publicPosts({ published: status.publicPosts, count: status.posts }),
+    ...reasons.map((key) => words[key](status[key])),
+  ].join(" ");
 }
 
 function describeJoining({ admitsVisitors, visitorsPerDay, visitorsToday }: PublicationStatus): string {
   const words = text.publication;
   if (admitsVisitors && !visitorsPerDay) return words.noVisitorLimit;
-  return `${admitsVisitors ? "" : words.admitsNoOne} ${visitorsPerDay ? words.visitorsToday(visitorsToday, visitorsPerDay) : ""}`;
+  return `${admitsVisitors ? "" : words.admitsNoOne} ${visitorsPerDay ? words.visitorsToday({ accounts: visitorsToday, limit: visitorsPerDay }) : ""}`;
 }

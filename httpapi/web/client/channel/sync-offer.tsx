@@ -23,7 +23,7 @@ export function SyncOffer({ channel, category, move, onClose }: Props) {
   };
   return (
     <Dialog title={text.channel.syncTitle} onClose={onClose}>
-      <p class={css.lead}>{text.channel.syncNote(channel.name, category.name)}</p>
+      <p class={css.lead}>{text.channel.syncNote({ channel: channel.name, category: category.name })}</p>
       <DialogActions>
         <Button onClick={choose(false)}>{text.channel.keepPermissions}</Button>
         <Button kind="primary" onClick={choose(true)}>

@@ -44,5 +44,5 @@ export function Announcer({ messages }: { messages: MessageWindow }) {
 function Announcement({ last, count }: { last: Message; count: number }) {
   const author = last.extra?.name || nameHere(userOf(last.authorId ?? ""));
   if (count > 1) return text.chat.newBelow(count);
-  return text.chat.arrived(author, describeMessage(last));
+  return text.chat.arrived({ name: author, message: describeMessage(last) });
 }

@@ -49,7 +49,7 @@ function Used({ userId, label }: { userId: string | null; label: string }) {
   return (
     <p class={quote.quote}>
       <Avatar user={user ?? { id: userId ?? "", avatarUrl: null }} size="tiny" />
-      {rich((slot) => text.command.used(slot(name), slot(command)))}
+      {rich((slot) => text.command.used({ name: slot(name), command: slot(command) }))}
     </p>
   );
 }
@@ -82,7 +82,9 @@ let awaited: string | undefined;
 
 function announceAnswer({ authorId, spans, extra }: Message) {
   const bot = botName(authorId);
-  const said = extra?.interaction?.thinking ? text.command.thinking(bot) : text.chat.arrived(bot, excerpt(spans));
+  const said = extra?.interaction?.thinking
+    ? text.command.thinking(bot)
+    : text.chat.arrived({ name: bot, message: excerpt(spans) });
   announce(extra?.interaction?.private ? `${said} (${text.command.onlyYou})` : said);
 }
 on("privateAnswer", ({ message }) => announceAnswer(message));

@@ -166,7 +166,9 @@ function Outcome({ message, ended: { messageId, poll, results } }: { message: Me
                   ),
                 ),
               );
-              return winners.length > 1 ? text.poll.tie(answers, most) : text.poll.winner(answers, most);
+              return winners.length > 1
+                ? text.poll.tie({ answers, count: most })
+                : text.poll.winner({ answer: answers, count: most });
             })}
       </p>
       <p class={css.foot}>

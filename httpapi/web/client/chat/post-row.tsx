@@ -74,7 +74,9 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
             </b>
           )}
           <time dateTime={activeAt(message)} title={moment(activeAt(message))}>
-            {lastName ? text.forum.repliedBy(lastName, ago(activeAt(message))) : ago(activeAt(message))}
+            {lastName
+              ? text.forum.repliedBy({ name: lastName, timeAgo: ago(activeAt(message)) })
+              : ago(activeAt(message))}
           </time>
         </div>
       </div>

@@ -28,7 +28,7 @@ export function SelectBox({ message }: { message: Message }) {
     <span class={isSelected ? css.selected : css.box}>
       <input
         type="checkbox"
-        aria-label={text.moderation.select(name, clock(message.sentAt))}
+        aria-label={text.moderation.select({ name, time: clock(message.sentAt) })}
         checked={isSelected}
         onClick={choose}
       />

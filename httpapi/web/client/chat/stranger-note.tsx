@@ -26,7 +26,7 @@ export function StrangerNote({ messages }: { messages: MessageWindow }) {
   return (
     <section class={css.stranger}>
       <p>
-        <b>{text.people.stranger(nameOf(user), user.username)}</b>{" "}
+        <b>{text.people.stranger({ name: nameOf(user), username: user.username })}</b>{" "}
         {places.length > 0 ? text.people.sharedCommunities(some(places)) : text.people.noSharedCommunity}{" "}
         {friends.length > 0 && text.people.mutualFriends(some(friends))}
       </p>

@@ -22,7 +22,9 @@ export function Typing({ where }: { where: Conversation }) {
             <i />
             <i />
           </span>
-          {users.length > maxNames ? text.chat.manyTyping : text.chat.typing(list(names), users.length)}
+          {users.length > maxNames
+            ? text.chat.manyTyping
+            : text.chat.typing({ names: list(names), count: users.length })}
         </>
       )}
     </p>

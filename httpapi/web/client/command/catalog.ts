@@ -1,17 +1,13 @@
 import { fold } from "../state/match";
-import { language, text } from "../text";
 import type { BotCommand, CommandOption } from "../wire/types";
+import { botLocales } from "./locale";
 
 type Translations = Record<string, string> | undefined;
 
-/** The user's language, as bots name it. */
-export function botLocale(): string {
-  const preferred = navigator.languages?.find((name) => name.startsWith(language));
-  return text.language.botLocales.find((name) => name === preferred) ?? text.language.botLocales[0];
-}
-
 const translated = (original: string, all: Translations) =>
-  all?.[botLocale()] || all?.[text.language.botLocales[0]] || original;
+  botLocales()
+    .map((locale) => all?.[locale])
+    .find(Boolean) ?? original;
 
 interface Named {
   name: string;

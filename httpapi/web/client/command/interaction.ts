@@ -3,7 +3,7 @@ import { on } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { InteractionAnswered } from "../wire/types";
 import { newUuid } from "../wire/uuid";
-import { botLocale } from "./catalog";
+import { botLocales } from "./locale";
 
 /** What has become of an interaction. Without `answer` and `failure`, the bot hasn't answered in time. */
 export interface Outcome {
@@ -41,5 +41,5 @@ export function interact(send: Send, report: (outcome: Outcome) => void, clock: 
     else cancelReport = clock.after(reportAfter, () => report({}));
     clock.after(forgetAfter, () => waiting.delete(nonce));
   };
-  send({ nonce, locale: botLocale() }).then(() => handleReply(), handleReply);
+  send({ nonce, locale: botLocales()[0] ?? "" }).then(() => handleReply(), handleReply);
 }

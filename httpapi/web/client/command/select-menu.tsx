@@ -227,5 +227,5 @@ function Choices({ where, select, values, onChange, label, anchor, onClose }: Ch
 
 function describeLimits(least: number, most: number) {
   if (least === most) return text.command.selectExactly(most);
-  return least <= 1 ? text.command.selectUpTo(most) : text.command.selectBetween(least, most);
+  return least <= 1 ? text.command.selectUpTo(most) : text.command.selectBetween({ min: least, count: most });
 }

@@ -81,7 +81,7 @@ const typedNumber = (value: number) => `${value}`.replace(".", decimalSeparator(
 /** Says which numbers an option takes; undefined if it has no limits. */
 export function rangeOf({ minValue, maxValue }: CommandOption): string | undefined {
   const [least, most] = [minValue, maxValue].map((limit) => (limit === undefined ? "" : typedNumber(limit)));
-  if (least && most) return text.command.between(least, most);
+  if (least && most) return text.command.between({ min: least, max: most });
   return least ? text.command.atLeast(least) : most ? text.command.atMost(most) : undefined;
 }
 

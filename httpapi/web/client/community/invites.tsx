@@ -113,7 +113,9 @@ function InviteRow({ invite, onDelete }: { invite: Invite; onDelete?: () => Prom
   const until = invite.validUntil ? text.invite.validUntil(moment(invite.validUntil)) : text.invite.validAlways;
   const facts = [
     createdBy && text.invite.inviteCreator(createdBy.username),
-    invite.maxUses ? text.invite.usesOfLimit(invite.uses, invite.maxUses) : text.invite.uses(invite.uses),
+    invite.maxUses
+      ? text.invite.usesOfLimit({ count: invite.uses, limit: invite.maxUses })
+      : text.invite.uses(invite.uses),
     valid ? until : text.invite.invalid,
   ];
   return (

@@ -87,9 +87,9 @@ export function progressOf({ state, size, sent, since, reason }: Upload): string
   }
   switch (reason?.code) {
     case "size":
-      return text.message.tooLarge(bytes(size), bytes(reason.limit ?? 0));
+      return text.message.tooLarge({ size: bytes(size), limit: bytes(reason.limit ?? 0) });
     case "quota":
-      return text.message.quotaFull(bytes(size), bytes(reason.limit ?? 0));
+      return text.message.quotaFull({ size: bytes(size), left: bytes(reason.limit ?? 0) });
     case "broken":
       return text.message.brokenUpload;
     default:
@@ -104,7 +104,7 @@ export function secondsLeft(size: number, sent: number, since: number): number |
 }
 
 export function describeProgress(size: number, sent: number, since: number): string {
-  const amount = text.message.sending(bytes(sent), bytes(size));
+  const amount = text.message.sending({ sent: bytes(sent), size: bytes(size) });
   const left = secondsLeft(size, sent, since);
   if (left === undefined) return amount;
   return `${amount} · ${left < 90 ? text.message.secondsLeft(left) : text.message.minutesLeft(Math.round(left / 60))}`;

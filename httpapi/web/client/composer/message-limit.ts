@@ -7,6 +7,6 @@ import type { SpanInput } from "../wire/types";
 export function explainOversize(spans: SpanInput[]): string | undefined {
   // Like the server, this counts code points, but no variation selectors.
   const characters = [...plainText(spans).replace(/\uFE0E|\uFE0F/g, "")].length;
-  if (characters > maxMessageText) return text.message.tooLong(characters, maxMessageText);
+  if (characters > maxMessageText) return text.message.tooLong({ count: characters, max: maxMessageText });
   return spans.length > maxSpans ? text.message.tooManyMentions : undefined;
 }

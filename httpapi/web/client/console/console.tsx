@@ -90,7 +90,9 @@ function toggleFullScreen() {
 function Health({ snapshot: { now, places } }: { snapshot: Snapshot }) {
   const failed = places.find(({ left }) => left === "FAILED");
   const silent = now.nodes.filter(({ state }) => state === "UNKNOWN").length;
-  const trouble = failed ? text.console.failed(failed.name) : silent > 0 && text.console.silent(silent, now.nodeCount);
+  const trouble = failed
+    ? text.console.failed(failed.name)
+    : silent > 0 && text.console.silent({ silent, total: now.nodeCount });
   return (
     <p class={trouble ? css.trouble : css.health}>
       <Icon of={Activity} />

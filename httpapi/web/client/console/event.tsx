@@ -66,8 +66,8 @@ function describe({ type, name, fromName = "", actors = {}, channel, slowestMs =
   const only = count === 1 && channel ? channelName(channel) : undefined; // the sentence names a single channel
   const what = only ? `#${only.name}` : list(Object.entries(actors).map(describeActors));
   return {
-    title: text.console.tookOver(name, what),
-    note: text.console.tookOverNote(fromName, duration(Math.max(1, slowestMs))),
+    title: text.console.tookOver({ node: name, actors: what }),
+    note: text.console.tookOverNote({ node: fromName, duration: duration(Math.max(1, slowestMs)) }),
   };
 }
 

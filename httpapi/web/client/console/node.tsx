@@ -52,5 +52,5 @@ export function NodeCircle({ place: { node, name, left }, at, radius, scale }: P
 export function figuresOf(node: Place["node"]): string {
   if (!node || node.state === "UNKNOWN") return text.console.unknown;
   if (node.state === "DRAINING") return text.console.draining;
-  return text.console.nodeFigures(node.figures.actors.channel ?? 0, percent(node.processor));
+  return text.console.nodeFigures({ count: node.figures.actors.channel ?? 0, percent: percent(node.processor) });
 }

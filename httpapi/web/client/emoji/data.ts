@@ -1,7 +1,7 @@
-import type { CompactEmoji } from "emojibase";
+import { emojiLoaders } from "locales/emoji";
 import { loadCode } from "../parts/code";
 import { loadable } from "../state/loader";
-import { text } from "../text";
+import { language } from "../text";
 
 export interface Emoji {
   char: string;
@@ -22,11 +22,11 @@ const componentGroup = 2;
 
 async function load() {
   const [list, codes] = await Promise.all([
-    text.language.loadEmoji(),
+    emojiLoaders[language]?.(),
     import("emojibase-data/en/shortcodes/github.json"), // names that people know from other programs: ":tada:"
   ]);
   const shortcodes: Record<string, string | string[]> = codes.default;
-  return (list.default as CompactEmoji[])
+  return (list?.default ?? [])
     .filter(({ group }) => group !== undefined && group !== componentGroup)
     .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .map(({ unicode, label, tags = [], hexcode, group = 0, skins = [] }) => ({

@@ -19,19 +19,25 @@ export function describeRepeat(repeat: Repeat | undefined, start: string): strin
   const names = list(days.map(weekdayName));
   if (frequency === "yearly") {
     const day = dateTime(date, { month: "long", day: "numeric", timeZone: "UTC" });
-    return interval === 1 ? text.event.every.yearly(day) : text.event.everyFew.yearly(interval, day);
+    return interval === 1 ? text.event.every.yearly(day) : text.event.everyFew.yearly({ count: interval, date: day });
   }
   if (frequency === "monthly" && week) {
     const day = text.event.nthWeekday[weeks[week - 1] ?? "last"](names);
-    return interval === 1 ? text.event.every.monthlyByWeek(day) : text.event.everyFew.monthlyByWeek(interval, day);
+    return interval === 1
+      ? text.event.every.monthlyByWeek(day)
+      : text.event.everyFew.monthlyByWeek({ count: interval, nthWeekday: day });
   }
   if (frequency === "monthly") {
     const day = date.getUTCDate();
-    return interval === 1 ? text.event.every.monthlyByDate(day) : text.event.everyFew.monthlyByDate(interval, day);
+    return interval === 1
+      ? text.event.every.monthlyByDate(day)
+      : text.event.everyFew.monthlyByDate({ count: interval, day });
   }
   if (interval === 1 && days.join() === workdays.join()) return text.event.workdays;
   if (weekdays || frequency === "weekly")
-    return interval === 1 ? text.event.every.weekly(names) : text.event.everyFew.weekly(interval, names);
+    return interval === 1
+      ? text.event.every.weekly(names)
+      : text.event.everyFew.weekly({ count: interval, weekdays: names });
   return interval === 1 ? text.event.every.daily : text.event.everyFew.daily(interval);
 }
 

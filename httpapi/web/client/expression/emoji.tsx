@@ -48,7 +48,7 @@ export function EmojiSettings({ communityId }: { communityId: string }) {
       <section class={css.section}>
         <LoadError of={list} />
         {count === 0 && <p class={css.none}>{text.emoji.none}</p>}
-        {!!count && <h2>{text.emoji.count(count, maxEmoji)}</h2>}
+        {!!count && <h2>{text.emoji.count({ used: count, count: maxEmoji })}</h2>}
         {!!count && (count > 10 || query) && (
           <TextField
             name="query"
@@ -79,7 +79,7 @@ function UploadResults({ communityId }: { communityId: string }) {
   const skipped = notAdded.length > 0 ? ` ${text.emoji.skipped(notAdded.length)}` : "";
   const summary =
     waiting > 0
-      ? text.emoji.uploading(uploads.length - waiting + 1, uploads.length)
+      ? text.emoji.uploading({ position: uploads.length - waiting + 1, total: uploads.length })
       : text.emoji.added(uploads.length - notAdded.length) + skipped;
   return (
     <>

@@ -32,7 +32,7 @@ export function SoundSettings({ communityId }: { communityId: string }) {
       <section class={page.section}>
         <LoadError of={list} />
         {count === 0 && <p class={page.none}>{text.sound.none}</p>}
-        {!!count && <h2>{text.sound.count(count, maxSounds)}</h2>}
+        {!!count && <h2>{text.sound.count({ used: count, count: maxSounds })}</h2>}
         <Rows>
           {list.value?.map((sound) => (
             <SoundRow key={sound.id} sound={sound} onEdit={mayAdd ? () => setEdited(sound) : undefined} />

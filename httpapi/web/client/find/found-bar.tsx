@@ -34,7 +34,9 @@ export function FoundBar() {
         <Icon of={Search} />
         <b>{typed.value || text.find.searchHere}</b>
       </button>
-      <span class={css.place}>{text.find.place(index + 1, `${found.length}${complete.value ? "" : "+"}`)}</span>
+      <span class={css.place}>
+        {text.find.place({ position: index + 1, total: `${found.length}${complete.value ? "" : "+"}` })}
+      </span>
       <IconButton
         icon={ChevronUp}
         label={text.find.previous}

@@ -122,7 +122,7 @@ function Links({ isOn, origin }: { isOn: boolean; origin: string }) {
           key={id}
           label={name}
           value={`${origin}/discord/${id}`}
-          hint={texts.arrived(number(arrived), number(arrived + waiting))}
+          hint={texts.arrived({ arrived: number(arrived), total: number(arrived + waiting) })}
         />
       ))}
     </>

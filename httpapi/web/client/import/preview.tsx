@@ -18,7 +18,7 @@ export const Warnings = ({
       <p class={entryCss.error} role="alert">
         {isSampled
           ? text.imports.someMisplaced(list(misplacedIn))
-          : text.imports.misplaced(misplaced, list(misplacedIn))}
+          : text.imports.misplaced({ count: misplaced, channels: list(misplacedIn) })}
       </p>
     )}
     {damage && (

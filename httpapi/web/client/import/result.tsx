@@ -81,7 +81,13 @@ export const Reasons = ({ title, reasons }: { title: string; reasons: ImportReas
       <ul>
         {reasons.map(({ kind, text: reason, count, places }) => (
           <li key={kind + reason}>
-            {rich((slot) => text.imports.reason(kindName(kind), count, slot(<span lang="en">{reason}</span>)))}
+            {rich((slot) =>
+              text.imports.reason({
+                kind: kindName(kind),
+                amount: count,
+                reason: slot(<span lang="en">{reason}</span>),
+              }),
+            )}
             {places.length > 0 && (
               <small>
                 {places.map((place, i) => (

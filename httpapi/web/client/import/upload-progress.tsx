@@ -30,7 +30,7 @@ export function UploadProgress({ entry, upload }: { entry: Import; upload: Expor
 function describe({ state, failure, sent, sentBefore, since }: ExportUpload, size: number): string {
   if (state === "waiting") return `${explain(failure)} ${text.imports.waits}`;
   const left = secondsLeft(size - sentBefore, sent - sentBefore, since);
-  const progress = text.imports.uploaded(bytes(sent), bytes(size));
+  const progress = text.imports.uploaded({ sent: bytes(sent), size: bytes(size) });
   return left === undefined ? progress : `${progress} · ${text.imports.left(roughly(left))}`;
 }
 
@@ -44,7 +44,7 @@ function Continue({ entry, share, failure }: { entry: Import; share: number; fai
     if (matches) continueUpload(entry, file);
   };
   const error = isOther
-    ? text.imports.otherFile(bytes(entry.fileSize), moment(entry.fileModifiedAt))
+    ? text.imports.otherFile({ size: bytes(entry.fileSize), date: moment(entry.fileModifiedAt) })
     : failure && explainUpload(failure);
   return (
     <>

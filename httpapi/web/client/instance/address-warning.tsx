@@ -17,7 +17,8 @@ export function AddressWarning() {
     <Warning title={words.addressWarning} help="voice#address-warnings" action={ignore}>
       {check.warning === "UNRESOLVED" && words.addressHints.UNRESOLVED(check.host)}
       {check.warning === "PRIVATE" && words.addressHints.PRIVATE(check.address)}
-      {check.warning === "MISMATCH" && words.addressHints.MISMATCH(check.address, check.urlAddress)}
+      {check.warning === "MISMATCH" &&
+        words.addressHints.MISMATCH({ address: check.address, urlAddress: check.urlAddress })}
     </Warning>
   );
 }

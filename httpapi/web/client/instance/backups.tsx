@@ -96,7 +96,7 @@ function Warnings({ health, lastAttempt, isCopy, isDataFolder, nextAt, stored }:
 }
 
 const describe = (lead: string, { kind, files, missingFiles }: Backup) =>
-  [lead, text.backup.kinds[kind], missingFiles > 0 && text.backup.missingFiles(missingFiles, files)]
+  [lead, text.backup.kinds[kind], missingFiles > 0 && text.backup.missingFiles({ missing: missingFiles, total: files })]
     .filter(Boolean)
     .join(" · ");
 
@@ -108,7 +108,7 @@ async function download() {
 function Summary({ status, onChange }: Props) {
   const words = text.backup;
   const { lastSuccess, nextAt } = status;
-  const next = nextAt && words.next(moment(nextAt), status.keep);
+  const next = nextAt && words.next({ time: moment(nextAt), count: status.keep });
   const schedule = async (enabled: boolean) => {
     onChange({ ...status }); // the switch moves when the server has agreed
     onChange(await confirmed(() => command("backup.schedule", { enabled })));

@@ -44,7 +44,7 @@ function InviteRow({ invite, onDeleted }: { invite: Invite; onDeleted: () => voi
   const details = [
     code,
     createdBy && text.instance.inviteBy(createdBy.displayName || createdBy.username),
-    uses > 0 && maxUses !== null ? text.instance.usedOfLimit(uses, maxUses) : text.instance.used(uses),
+    uses > 0 && maxUses !== null ? text.instance.usedOfLimit({ uses, count: maxUses }) : text.instance.used(uses),
     isInvalid ? text.instance.over : validUntil && text.instance.until(moment(validUntil)),
   ];
   const copy = () => copyAndConfirm(`${location.origin}/join/${code}`);

@@ -14,7 +14,11 @@ export function StorageWarnings() {
     <>
       {health.lowDisks.map((disk) => (
         <Warning key={disk.node + disk.path} title={diskWarning(disk)} help="storage#disk-space">
-          {words.lowDiskHint(bytes(disk.freeBytes), `${disk.node}:${disk.path}`, bytes(disk.reserveBytes))}
+          {words.lowDiskHint({
+            free: bytes(disk.freeBytes),
+            disk: `${disk.node}:${disk.path}`,
+            reserve: bytes(disk.reserveBytes),
+          })}
         </Warning>
       ))}
       {health.ownership === "FOREIGN" && (

@@ -29,11 +29,11 @@ export function Storage() {
           answer &&
           (answer.totalFileCount === 0
             ? text.instance.emptyStorageNote(bytes(answer.server.diskFreeBytes))
-            : text.instance.storageNote(
-                answer.totalFileCount,
-                bytes(answer.totalStorageUsedBytes),
-                bytes(answer.server.diskFreeBytes),
-              ))
+            : text.instance.storageNote({
+                count: answer.totalFileCount,
+                used: bytes(answer.totalStorageUsedBytes),
+                free: bytes(answer.server.diskFreeBytes),
+              }))
         }
       />
       <LoadError of={usage} />
@@ -64,7 +64,9 @@ function UserList() {
               <small>{text.instance.fileCount(user.fileCount)}</small>
             </span>
             <span class={`${css.end} ${css.wide}`}>{percent(user.percentUsed / 100)}</span>
-            <span class={css.end}>{text.instance.usedOf(bytes(user.usedBytes), bytes(user.quotaBytes))}</span>
+            <span class={css.end}>
+              {text.instance.usedOf({ used: bytes(user.usedBytes), quota: bytes(user.quotaBytes) })}
+            </span>
             <IconButton
               icon={Pencil}
               label={text.instance.changeQuota(user.username)}

@@ -104,7 +104,7 @@ function ClaimCard({ children }: { children: (claim: Claim) => ComponentChildren
         <h1 dir="auto">{text.account.claimTitle(nameOf(claim))}</h1>
         <p class={css.about}>
           {claim.communities.length > 0
-            ? text.account.claimLeadIn(nameOf(claim), list(claim.communities))
+            ? text.account.claimLeadIn({ name: nameOf(claim), communities: list(claim.communities) })
             : text.account.claimLead(nameOf(claim))}
         </p>
       </header>

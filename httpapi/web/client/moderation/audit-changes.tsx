@@ -45,7 +45,7 @@ function Change({ change, nameOf }: { change: AuditChange; nameOf: NameOf }) {
   const isSet = Array.isArray(before ?? after) && !field.endsWith("Order");
   return (
     <div>
-      <dt>{whose ? text.audit.fieldLabelFor(label, whose) : text.audit.fieldLabel(label)}</dt>{" "}
+      <dt>{whose ? text.audit.fieldLabelFor({ field: label, name: whose }) : text.audit.fieldLabel(label)}</dt>{" "}
       <dd>
         {before !== undefined && (
           <del>

@@ -94,7 +94,7 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
     <li>
       {actor ? <Avatar user={actor} size="small" /> : <Icon of={sourceIcons[source]} />}
       <div>
-        <b>{target ? rich((slot) => text.audit.entryTitle(action, slot(<bdi>{target}</bdi>))) : action}</b>
+        <b>{target ? rich((slot) => text.audit.entryTitle({ action, target: slot(<bdi>{target}</bdi>) })) : action}</b>
         <small>
           <bdi title={actor?.username}>{by}</bdi> <BotTag of={actor} />
           {place && <bdi> · {place}</bdi>} · <time dateTime={entry.createdAt}>{moment(entry.createdAt)}</time>

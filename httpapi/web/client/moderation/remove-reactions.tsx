@@ -89,7 +89,10 @@ function EmojiRows({ reaction, onRemove }: { reaction: Reaction; onRemove: (filt
         <PersonRow key={userId} userId={userId}>
           <IconButton
             icon={X}
-            label={text.moderation.removeReactionOf(nameOf(userOf(userId)) || text.common.somebody, emojiLabel(emoji))}
+            label={text.moderation.removeReactionOf({
+              name: nameOf(userOf(userId)) || text.common.somebody,
+              emoji: emojiLabel(emoji),
+            })}
             onClick={() => onRemove({ emoji, userId })}
           />
         </PersonRow>

@@ -207,7 +207,9 @@ function useCurrentSanctions(communityId: string, userId: string) {
 function describeCurrent(kind: Sanction, name: string, expiresAt?: string | null) {
   if (!expiresAt) return text.moderation.alreadyBanned(name); // timeouts always expire
   const time = moment(expiresAt);
-  return kind === "ban" ? text.moderation.alreadyBannedUntil(name, time) : text.moderation.alreadyTimedOut(name, time);
+  return kind === "ban"
+    ? text.moderation.alreadyBannedUntil({ name, time })
+    : text.moderation.alreadyTimedOut({ name, time });
 }
 
 /** Whether a sanction ends later than one that begins now. 0 seconds are forever. */

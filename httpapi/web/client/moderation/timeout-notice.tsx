@@ -14,7 +14,12 @@ export function TimeoutNotice({ communityId }: { communityId: string }) {
     <div class={css.timeout} role="status">
       <Icon of={Timer} />
       <p>
-        <b>{text.moderation.timedOutTitle(communityOf(communityId)?.name ?? "", moment(timeout.until))}</b>{" "}
+        <b>
+          {text.moderation.timedOutTitle({
+            community: communityOf(communityId)?.name ?? "",
+            time: moment(timeout.until),
+          })}
+        </b>{" "}
         {text.moderation.timedOutNote} {timeout.reason && <q dir="auto">{timeout.reason}</q>}
       </p>
     </div>

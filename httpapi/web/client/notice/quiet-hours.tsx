@@ -27,7 +27,7 @@ export function QuietHours() {
         <Icon of={Moon} />
         <span>
           <b>{text.notice.quietHours}</b>
-          <small>{text.notice.hours(wallClock(hours.dndStartTime), wallClock(hours.dndEndTime))}</small>
+          <small>{text.notice.hours({ from: wallClock(hours.dndStartTime), to: wallClock(hours.dndEndTime) })}</small>
         </span>
         <Switch
           label={text.notice.quietHours}

@@ -83,7 +83,9 @@ export function NotificationSettings() {
           }
         />
         {settings.doNotDisturb && (
-          <Row title={text.notice.hours(wallClock(settings.dndStartTime), wallClock(settings.dndEndTime))}>
+          <Row
+            title={text.notice.hours({ from: wallClock(settings.dndStartTime), to: wallClock(settings.dndEndTime) })}
+          >
             <TimeInput
               label={text.notice.from}
               value={settings.dndStartTime}

@@ -37,7 +37,7 @@ export function BulkDialog({ title, button, kind, total, work, onDone, onClose, 
     onClose();
     onDone();
     refocus("main");
-    toast(step.done ? text.member.changed(step.value, total) : text.member.stopped);
+    toast(step.done ? text.member.changed({ count: step.value, total }) : text.member.stopped);
   };
   return (
     <Dialog title={title} sticky onClose={onClose}>
@@ -46,7 +46,7 @@ export function BulkDialog({ title, button, kind, total, work, onDone, onClose, 
           <>
             {!busy && children}
             <p ref={status} class={page.lead} role="status" hidden={handled === undefined}>
-              {text.member.progress(handled ?? 0, total)}
+              {text.member.progress({ count: handled ?? 0, total })}
             </p>
             <SubmitActions label={button} kind={kind} disabled={busy || !work} onCancel={onClose} />
           </>

@@ -66,7 +66,7 @@ export function Sortable<T extends { id: string; name: string }>({ label, items,
         ))}
       </ul>
       <p class="hidden" aria-live="polite">
-        {movedIndex >= 0 && text.common.position(movedIndex + 1, items.length)}
+        {movedIndex >= 0 && text.common.position({ position: movedIndex + 1, total: items.length })}
       </p>
     </>
   );

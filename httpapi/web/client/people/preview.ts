@@ -15,5 +15,5 @@ export function Preview({ group: { lastMessage, isGroup } }: { group: DirectGrou
     ? describeCall(lastMessage.call, lastMessage)
     : excerpt(spans, null) || text.people.file;
   if (authorId === me.value?.id) return text.people.you(message);
-  return isGroup && authorId ? text.people.from(nameOf(userOf(authorId)), message) : message;
+  return isGroup && authorId ? text.people.from({ name: nameOf(userOf(authorId)), message }) : message;
 }

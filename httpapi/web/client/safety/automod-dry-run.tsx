@@ -53,7 +53,7 @@ export function DryRunSection({ rule, run }: { rule: AutoModRule; run: () => Pro
 
 const summarize = ({ caught, checked, exempt, hits }: DryRun, isOutdated: boolean) =>
   [
-    text.autoMod.caught(caught, checked),
+    text.autoMod.caught({ caught, count: checked }),
     hits.filter(({ message }) => message).length < caught && text.autoMod.newestOnly,
     exempt > 0 && text.autoMod.exempt(exempt),
     isOutdated && text.autoMod.outdated,

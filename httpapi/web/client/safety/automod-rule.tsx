@@ -122,7 +122,7 @@ function errorsOf({ details: { brokenRules: [broken] = [], entry } }: Failure): 
   const { field, rule, limit = 0 } = broken;
   if (entry) {
     const explainEntry = text.autoMod.badEntry[rule as keyof typeof text.autoMod.badEntry];
-    return { [field]: rule === "maxLength" ? text.autoMod.entryTooLong(entry, limit) : explainEntry(entry) };
+    return { [field]: rule === "maxLength" ? text.autoMod.entryTooLong({ entry, count: limit }) : explainEntry(entry) };
   }
   if (rule === "arrayMaxSize") return { [field]: text.autoMod.tooMany(limit) };
   return { [field]: { block: text.autoMod.needsAction, words: text.autoMod.needsWords }[field] ?? explainRule(broken) };

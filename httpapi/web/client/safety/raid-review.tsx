@@ -116,7 +116,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
                 checked={userIds.length === shown.length}
                 onChange={(event) => select(shownIds, event.currentTarget.checked)}
               />
-              <span role="status">{text.raid.selected(userIds.length, shown.length)}</span>
+              <span role="status">{text.raid.selected({ count: userIds.length, total: shown.length })}</span>
             </label>
             <Button
               kind="quiet"

@@ -109,7 +109,7 @@ function describe({ field, days, currentDays, effectiveAt, changedBy }: PendingR
   const words = text.retention;
   const [setting, duration, time] = [words.fields[field], formatDays(days), moment(effectiveAt)];
   const change = currentDays
-    ? text.retention.change(setting, duration, formatDays(currentDays), time)
-    : text.retention.changeFromUnlimited(setting, duration, time);
+    ? text.retention.change({ setting, duration, oldDuration: formatDays(currentDays), time })
+    : text.retention.changeFromUnlimited({ setting, duration, time });
   return `${change} ${changedBy ? words.changedBy(changedBy) : ""}`;
 }

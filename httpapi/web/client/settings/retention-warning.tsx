@@ -57,7 +57,7 @@ function RetentionWarning({ target, shorter, action, onClose }: Props) {
                 {shorter.map(([field, days]) => (
                   <Row
                     key={field}
-                    title={words.newPeriod(words.fields[field], formatDays(days))}
+                    title={words.newPeriod({ setting: words.fields[field], duration: formatDays(days) })}
                     hint={lossOf(field)}
                   />
                 ))}

@@ -30,7 +30,7 @@ import { isServerOwner } from "../state/permission";
 import { useLeaveForPublicPage } from "../state/public-page";
 import { isSettings, lastCommunity, route } from "../state/route";
 import { unreadInInbox } from "../state/saved";
-import { loadAuditTexts, text } from "../text";
+import { loadLateTexts, text } from "../text";
 import * as css from "./app.module.css";
 import { Drawer } from "./drawer";
 import { Home } from "./home";
@@ -43,10 +43,10 @@ import { UpdateBar } from "./update";
 const Account = onDemand(async () => (await import("../account/account")).Account);
 const Arrival = onDemand(async () => (await import("../account/arrival")).Arrival);
 const Instance = onDemand(
-  async () => (await Promise.all([import("../instance/instance"), loadAuditTexts()]))[0].Instance,
+  async () => (await Promise.all([import("../instance/instance"), loadLateTexts("audit")]))[0].Instance,
 );
 const CommunitySettings = onDemand(
-  async () => (await Promise.all([import("../community/settings"), loadAuditTexts()]))[0].CommunitySettings,
+  async () => (await Promise.all([import("../community/settings"), loadLateTexts("audit")]))[0].CommunitySettings,
 );
 const Inbox = onDemand(async () => (await import("../notice/inbox")).Inbox);
 const Saved = onDemand(async () => (await import("../notice/saved")).Saved);

@@ -12,7 +12,7 @@ export function ReportsLink() {
   const queues = reportCounts.value ?? [];
   const queue = queues.find(({ communityId }) => communityId === communityHere.value) ?? queues[0];
   const count = queues.reduce((sum, { open }) => sum + open, 0);
-  const label = text.report.openCount(Math.min(count, 99), count > 99 ? "99+" : `${count}`);
+  const label = text.report.openCount({ count: Math.min(count, 99), shownCount: count > 99 ? "99+" : `${count}` });
   return (
     <a class={css.entry} href={pathOfQueue(queue?.communityId ?? null)} title={label} aria-label={label}>
       <span class={css.home}>

@@ -1,0 +1,41 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+)
+
+// textTypesFile lets the compiler check the keys and arguments of texts.
+const textTypesFile = "client/text/types.ts"
+
+// textTypes returns the content of textTypesFile.
+func textTypes(english *entry) string {
+	return "// Written by `make web` from protocol/locales/en/client. Do not edit.\n\n" +
+		"type Value = string | number;\n\nexport type Texts = " + english.typeScript("") + ";\n"
+}
+
+func (e *entry) typeScript(indent string) string {
+	if !e.isText() {
+		var members strings.Builder
+		for _, child := range e.children {
+			fmt.Fprintf(&members, "%s  %q: %s;\n", indent, child.key, child.typeScript(indent+"  "))
+		}
+		return "{\n" + members.String() + indent + "}"
+	}
+	parameters := e.arguments()
+	for i, name := range parameters {
+		if name == "count" {
+			parameters[i] += ": number"
+		} else {
+			parameters[i] += ": Value"
+		}
+	}
+	switch len(parameters) {
+	case 0:
+		return "string"
+	case 1:
+		return "(" + parameters[0] + ") => string"
+	default:
+		return "(values: { " + strings.Join(parameters, "; ") + " }) => string"
+	}
+}
