@@ -1,5 +1,4 @@
 import { useState } from "preact/hooks";
-import { explainCheck } from "../instance/sso-check";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
 import { TextField } from "../parts/field";
@@ -10,6 +9,7 @@ import * as page from "../parts/page.module.css";
 import { useLoad } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
+import { explainCheck } from "../settings/sso-check";
 import { imports } from "../state/import";
 import { instance } from "../state/me";
 import { text } from "../text";

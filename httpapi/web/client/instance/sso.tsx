@@ -10,6 +10,7 @@ import { useLoad } from "../parts/use-load";
 import { Confirm } from "../settings/confirm";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
+import { explainCheck } from "../settings/sso-check";
 import { PageHead } from "../settings/table";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -17,7 +18,6 @@ import { command } from "../wire/connection";
 import { rest } from "../wire/rest";
 import type { SSOCheck, SSOProvider, SSOSettings } from "../wire/types";
 import * as css from "./sso.module.css";
-import { explainCheck } from "./sso-check";
 import { ProviderDialog } from "./sso-provider";
 
 /** The page on which owners manage identity providers. */
