@@ -107,7 +107,7 @@ notices: go $(WEB)/node_modules ## collect the license texts of the dependencies
 	go run ./httpapi/license/generate
 
 .PHONY: check
-check: programs-check check-bots ## format, vet, lint and check types, before every commit
+check: programs-check check-bots ## format, vet, lint, and check types and texts, before every commit
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	go test -count=1 -vet=off ./protocol/locales -run TestTextsAre
 	go vet ./...
