@@ -93,6 +93,10 @@ func (d *apiDiff) compare(was, is any, at string, inRequest bool) {
 						d.losses = append(d.losses, at+" has no "+name)
 					}
 				}
+			case "enum": // may grow, and that of languages has grown to all tags
+				if now[key] != nil || !strings.HasSuffix(at, ".language") {
+					d.compare(v, now[key], at+"."+key, inside)
+				}
 			case "maxLength", "maximum", "maxItems", "minLength", "minimum", "minItems", "pattern", "format":
 				d.compareLimit(key, v, now[key], at, inside)
 			default:

@@ -1,0 +1,42 @@
+package web_test
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+func TestLanguageSettings(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	laptop, phone := server.NewVisitor(t, webtest.Desktop), server.NewVisitor(t, webtest.Phone)
+	expectAccount := func(tag string) {
+		t.Helper()
+		laptop.Until(`(await ask("GET", "/api/start")).language === "` + tag + `"`)
+	}
+	laptop.SetUp("bea", "Heron & Hull")
+	expectAccount("en")
+
+	laptop.Click("Heron & Hull: menu")
+	laptop.Click("Community settings")
+	choose(laptop, "Community language", "Deutsch")
+	laptop.Click("Save")
+	laptop.Click("Audit log")
+	laptop.See("Community settings changed")
+	laptop.See("Deutsch")
+
+	phone.RunOnLoad(`Object.defineProperty(navigator, "languages", { value: ["de-AT"] })`)
+	phone.Open("/healthz")
+	webtest.Ask[any](phone, "POST", "/api/auth/login", map[string]string{"username": "bea", "password": webtest.Password})
+	phone.Open("/settings/appearance")
+	phone.See("Sprache für E-Mail und Push")
+	phone.Settle()
+	expectAccount("en")
+	// choose would look for the list while the page reloads.
+	webtest.Eval[bool](phone, `Object.assign(find("field", "Sprache"), { value: "de" }).dispatchEvent(new Event("change"))`)
+	expectAccount("de")
+
+	laptop.Open("/settings/appearance")
+	choose(laptop, "Email and push language", "English")
+	expectAccount("en")
+}
