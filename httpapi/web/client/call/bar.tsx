@@ -45,7 +45,7 @@ export function CallBar() {
         </span>
         <span class={css.text}>
           <b dir="auto">{placeName(current)}</b>
-          <small>
+          <small class={callers.value.length > 1 ? undefined : css.alone}>
             <CallState of={current} />
           </small>
         </span>

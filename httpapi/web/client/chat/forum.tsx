@@ -112,7 +112,7 @@ export function Forum({ channel, forum, messages }: Props) {
               dir="auto"
               type="search"
               aria-label={text.forum.search}
-              placeholder={text.forum.search}
+              placeholder={narrow.value ? text.chat.search : text.forum.search}
               maxLength={maxPostQuery}
               value={typed}
               onInput={(event) => setTyped(event.currentTarget.value)}

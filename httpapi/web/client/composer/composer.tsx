@@ -16,6 +16,7 @@ import { isCustomReaction } from "../state/emoji";
 import { onKeys } from "../state/key";
 import { instance } from "../state/me";
 import { sendMessage } from "../state/outbox";
+import { narrow } from "../state/panel";
 import { showTyping, stopTyping } from "../state/typing";
 import { addFiles, uploadsOf } from "../state/upload";
 import { text } from "../text";
@@ -152,7 +153,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
         assistant={assistant}
         where={where}
         name={label}
-        placeholder={label}
+        placeholder={name === undefined && narrow.value ? text.chat.reply : label}
         initial={draft}
         focus={matchMedia("(pointer: fine)").matches}
         mayBeEmpty={files.length > 0}

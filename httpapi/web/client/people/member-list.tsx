@@ -33,7 +33,7 @@ export function MemberList({ communityId, channelId }: Props) {
           dir="auto"
           type="search"
           value={part}
-          placeholder={searchLabel}
+          placeholder={channelId ? searchLabel : text.chat.search}
           aria-label={searchLabel}
           autocomplete="off"
           onInput={(event) => setPart(event.currentTarget.value)}
