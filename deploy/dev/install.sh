@@ -26,6 +26,7 @@ browser              | firefox-esr firefox                   | firefox-esr
 browser              | WebKitWebDriver                       | webkit2gtk-driver
 browser              | Xvfb                                  | xvfb
 browser              | /usr/share/fonts/truetype/noto/NotoColorEmoji.ttf | fonts-noto-color-emoji
+browser              | /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf | fonts-dejavu-core
 network browser      | nft /usr/sbin/nft                     | nftables
 network bots media browser | ip /usr/sbin/ip                 | iproute2
 packaging            | systemd-nspawn                        | systemd-container

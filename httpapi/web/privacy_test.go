@@ -16,13 +16,13 @@ func choose(p *webtest.Person, label, option string) {
 	position := webtest.Eval[int](p, fmt.Sprintf(`(() => {
 		const list = find("field", %q);
 		list.focus();
-		return [...list.options].findIndex(({ text }) => text.startsWith(%q));
+		return [...list.options].findIndex(({ text }) => plainText(text).startsWith(%q));
 	})()`, label, option))
 	p.Press("Home")
 	for range position {
 		p.Press("ArrowDown")
 	}
-	p.Until(fmt.Sprintf(`(() => { const list = find("field", %q); return list.selectedOptions[0].text.startsWith(%q) })()`, label, option))
+	p.Until(fmt.Sprintf(`plainText(find("field", %q).selectedOptions[0].text).startsWith(%q)`, label, option))
 }
 
 // TestRetentionSettings sets how long the instance, a community and a channel keep messages, files and logs. The settings must survive a

@@ -13,7 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// screen is a part of the client that TestScreensAreAccessible checks.
+// screen is a part of the client that TestScreensAreAccessible and TestPseudoLocale check.
 type screen struct {
 	name string
 	open func(*webtest.Person)
@@ -29,14 +29,16 @@ func openPath(path, text string) func(*webtest.Person) {
 	return func(p *webtest.Person) {
 		community := webtest.Eval[string](p, `localStorage.getItem("community")`)
 		p.Go(strings.Replace(path, "C/", "/c/"+community+"/", 1))
-		p.Until(fmt.Sprintf(`document.querySelector("main")?.innerText.includes(%[1]q) || find("field", %[1]q)`, text))
+		p.Until(fmt.Sprintf(`plainText(document.querySelector("main")?.innerText ?? "").includes(%[1]q) || find("field", %[1]q)`, text))
 	}
 }
+
+func openGeneral(p *webtest.Person) { openPath(p.PathOf("general"), "Message #general")(p) }
 
 // closeDialogs closes all dialogs and waits until they are removed, because no other dialog can open before.
 func closeDialogs(p *webtest.Person) {
 	webtest.Eval[bool](p, `document.querySelectorAll("dialog[open]").forEach((dialog) => dialog.close()), true`)
-	p.Until(`!document.querySelector("dialog")`)
+	p.Until(`!document.querySelector("dialog:not(:has(nav))")`) // a phone's drawer stays in the page
 }
 
 // clickControls returns a function that closes all dialogs, clicks on controls and waits for a text.
@@ -50,22 +52,39 @@ func clickControls(text string, names ...string) func(*webtest.Person) {
 	}
 }
 
-// screens are those of the owner on a desktop. Each starts where the one before ended.
+// The buttons behind which a phone has controls that a desktop always shows.
+const drawerButton, panelsButton = "Show channels", "Conversation options"
+
+// clickBehind is like clickControls, but first clicks on a button that only phones have.
+func clickBehind(phoneButton, text string, names ...string) func(*webtest.Person) {
+	return func(p *webtest.Person) {
+		var first []string
+		if webtest.Eval[bool](p, `navigator.maxTouchPoints > 0`) {
+			closeDialogs(p)
+			p.Go("/saved") // closes the panel that may cover the button
+			openGeneral(p)
+			first = []string{phoneButton}
+		}
+		clickControls(text, append(first, names...)...)(p)
+	}
+}
+
+// screens are those of the owner, on a desktop or a phone. Each starts where the one before ended.
 var screens = []screen{
 	{"conversation", openPath("/", "Message #general"), ""},
 	{"menu of a message", func(p *webtest.Person) { menu(p, "The kettle is on") }, menuPart},
 	{"deletion of a message", func(p *webtest.Person) { p.Click("Delete"); p.Until(`document.querySelector("dialog[open]")`) }, dialog},
 	{"picture", func(p *webtest.Person) { closeDialogs(p); p.Click("plan.png"); p.Until(`find("control", "Zoom in")`) }, dialog},
-	{"emoji", func(p *webtest.Person) { closeDialogs(p); p.Click("Emoji"); p.See("Smileys") }, card},
+	{"emoji", clickBehind("More tools", "Smileys", "Emoji"), card},
 	{"thread", func(p *webtest.Person) {
 		p.Press("Escape")
 		menu(p, "The kettle is on")
 		p.Click("Reply in thread")
 		p.Fill("Message in this thread", "Milk?")
-		p.Press("Enter")
+		p.Press("Ctrl+Enter")
 		p.See("1 reply")
 	}, pane},
-	{"switcher", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+K"); p.See("Navigate") }, dialog},
+	{"switcher", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+K"); p.See("Actions") }, dialog},
 	{"shortcuts", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+/"); p.See("Next channel") }, dialog},
 	{"search", func(p *webtest.Person) {
 		closeDialogs(p)
@@ -74,19 +93,19 @@ var screens = []screen{
 		p.See("1 message")
 	}, pane},
 	{"search without results", func(p *webtest.Person) { p.Fill("Search messages", "nowhere"); p.See("No results for “nowhere”") }, pane},
-	{"pins", clickControls("No pins yet", "Pinned messages"), pane},
-	{"threads", clickControls("1 reply", "Threads"), pane},
-	{"members", clickControls("oskar", "Members"), pane},
+	{"pins", clickBehind(panelsButton, "No pins yet", "Pinned messages"), pane},
+	{"threads", clickBehind(panelsButton, "1 reply", "Threads"), pane},
+	{"members", clickBehind(panelsButton, "oskar", "Members"), pane},
 	{"profile card", func(p *webtest.Person) { p.Click("oskar"); p.See("Joined") }, card},
-	{"menu of a community", clickControls("Leave community", "Heron & Hull: menu"), menuPart},
-	{"nickname", clickControls("Nickname", "Change nickname"), dialog},
-	{"notifications of a community", clickControls("Hide muted", "Heron & Hull: menu", "Notifications"), dialog},
-	{"new category", clickControls("Category name", "Heron & Hull: menu", "Create category"), dialog},
-	{"new channel", clickControls("Channel name", "Heron & Hull: menu", "Create channel"), dialog},
-	{"new community", clickControls("Invite link", "Add community"), dialog},
-	{"invite", clickControls("Link", "Invite people"), dialog},
+	{"menu of a community", clickBehind(drawerButton, "Leave community", "Heron & Hull: menu"), menuPart},
+	{"nickname", func(p *webtest.Person) { p.Click("Change nickname"); p.See("Nickname") }, dialog},
+	{"notifications of a community", clickBehind(drawerButton, "Hide muted", "Heron & Hull: menu", "Notifications"), dialog},
+	{"new category", clickBehind(drawerButton, "Category name", "Heron & Hull: menu", "Create category"), dialog},
+	{"new channel", clickBehind(drawerButton, "Channel name", "Heron & Hull: menu", "Create channel"), dialog},
+	{"new community", clickBehind(drawerButton, "Invite link", "Add community"), dialog},
+	{"invite", clickBehind(drawerButton, "Link", "Invite people"), dialog},
 
-	{"voice channel", clickControls("No one is in the call", "Open chat in voice-chat"), pane},
+	{"voice channel", clickBehind(drawerButton, "No one is in the call", "Open chat in voice-chat"), pane},
 	{"inbox", openPath("/inbox", "Quiet hours"), pane},
 	{"saved messages", openPath("/saved", "No saved messages yet"), pane},
 	{"friends", openPath("/friends", "Add friend"), pane},
@@ -148,7 +167,10 @@ var screens = []screen{
 	{"members of the community", openPath("C/settings/members", "oskar"), pane},
 	{"member page", clickControls("Past actions", "oskar"), pane},
 	{"report of a user", func(p *webtest.Person) {
-		openPath("/", "Message #general")(p)
+		openGeneral(p)
+		if !p.Sees("oskar") {
+			clickBehind(panelsButton, "oskar", "Members")(p)
+		}
 		p.RightClick("oskar")
 		p.Click("Report user")
 		p.See("Send report")
@@ -184,9 +206,27 @@ func TestScreensAreAccessible(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t, "--node-name", "Holm")
 	bea := server.NewVisitor(t, webtest.Desktop)
+	check := func(s screen) { checkAccessibility(t, bea, s) }
+	walkToFirstLogin(t, bea, check)
+	walkScreens(bea, screens, check)
+	bea.Resize(webtest.Phone)
+	bea.Open("/") // the scripted close of dialogs above would keep the drawer closed
+	bea.See("The kettle is on")
+	walkScreens(bea, phoneScreens, check)
+}
+
+func walkScreens(p *webtest.Person, list []screen, check func(screen)) {
+	for _, s := range list {
+		s.open(p)
+		check(s)
+	}
+}
+
+// walkToFirstLogin checks the screens of a visitor, sets the server up and logs its owner in.
+func walkToFirstLogin(t *testing.T, bea *webtest.Person, check func(screen)) {
 	bea.Open("/")
 	bea.See("Set up your server")
-	checkAccessibility(t, bea, screen{name: "set-up"})
+	check(screen{name: "set-up"})
 
 	bea.SetUpInstance("bea", "Heron & Hull")
 	code := bea.Invite()
@@ -197,26 +237,14 @@ func TestScreensAreAccessible(t *testing.T) {
 	bea.LogOut()
 	bea.Open("/join/" + code)
 	bea.See("Join Heron & Hull")
-	checkAccessibility(t, bea, screen{name: "invitation"})
+	check(screen{name: "invitation"})
 	bea.Go("/login")
 	bea.See("Welcome back")
-	checkAccessibility(t, bea, screen{name: "login"})
+	check(screen{name: "login"})
 	bea.Fill("Username", "bea")
 	bea.Fill("Password", webtest.Password)
 	bea.Press("Enter")
 	bea.See("The kettle is on")
-
-	for _, screen := range screens {
-		screen.open(bea)
-		checkAccessibility(t, bea, screen)
-	}
-	bea.Resize(webtest.Phone)
-	bea.Open("/") // the scripted close of dialogs above would keep the drawer closed
-	bea.See("The kettle is on")
-	for _, screen := range phoneScreens {
-		screen.open(bea)
-		checkAccessibility(t, bea, screen)
-	}
 }
 
 // addContent adds a message, a member, a banned user and an alias group, so that no screen is empty.

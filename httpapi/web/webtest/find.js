@@ -1,7 +1,9 @@
 {
   const visible = (e) => e.checkVisibility({ checkOpacity: false, checkVisibilityCSS: true });
+  /** Returns a text of the page as tests spell it: without the invisible bidi isolates. */
+  globalThis.plainText = (text) => text.replace(/[\u2068\u2069]/g, "");
   const nameOf = (e) =>
-    (e.getAttribute("aria-label") ?? (e.labels?.[0]?.textContent || e.placeholder || e.innerText || e.textContent || e.title)).trim();
+    plainText(e.getAttribute("aria-label") ?? (e.labels?.[0]?.textContent || e.placeholder || e.innerText || e.textContent || e.title)).trim();
   const kinds = {
     control: "button, a, summary, [role=button], [role=menuitem], [role=tab], [role=option], [role=switch], input[type=radio], input[type=checkbox], label",
     field: "input:not([type=file]), textarea, select, [contenteditable=true]",
@@ -85,11 +87,11 @@
     e?.select?.();
     return e !== undefined;
   };
-  globalThis.sees = (text) => document.body.innerText.includes(text);
+  globalThis.sees = (text) => plainText(document.body.innerText).includes(text);
   /** Ignores the invisible lines for screen readers, which keep their last announcement. */
   globalThis.lacks = (text) => {
     const announcements = [...document.querySelectorAll(".hidden[aria-live]")].filter(visible);
-    const count = (e) => e.innerText.split(text).length - 1;
+    const count = (e) => plainText(e.innerText).split(text).length - 1;
     return count(document.body) <= announcements.reduce((sum, e) => sum + count(e), 0);
   };
   globalThis.describePage = () => `the ${isSettled() ? "settled" : "unsettled"} page shows:\n${document.body.innerText}`;
