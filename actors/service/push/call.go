@@ -42,11 +42,10 @@ func (s *Sender) ring(ctx context.Context, call protocol.CallStarted) error {
 	if err != nil {
 		return err
 	}
-	payloadIn := oncePerLanguage(func(words locales.Push) payload { return callPayload(words, call) })
 	var sends errgroup.Group
 	sends.SetLimit(maxSendsPerCall)
 	for _, to := range recipients {
-		p := payloadIn(to.Language)
+		p := callPayload(locales.Match(to.Language).Push(), call)
 		sends.Go(func() error { return s.ringBrowser(ctx, &to, p) })
 	}
 	return sends.Wait()

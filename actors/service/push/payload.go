@@ -29,30 +29,6 @@ type payload struct {
 	// These go to the push service in headers.
 	urgency webpush.Urgency // empty: normal
 	ttl     time.Duration   // how long the service stores the message for a browser that is offline; 0: defaultTTL
-
-	encoded []byte // set if several browsers get this payload
-}
-
-func (p payload) encode() []byte {
-	if p.encoded != nil {
-		return p.encoded
-	}
-	text, _ := json.Marshal(p) // cannot fail for these types
-	return text
-}
-
-// oncePerLanguage returns a function that writes and encodes a payload once for each language tag. Call it from one goroutine.
-func oncePerLanguage(write func(words locales.Push) payload) func(tag string) payload {
-	byTag := map[string]payload{}
-	return func(tag string) payload {
-		p, isWritten := byTag[tag]
-		if !isWritten {
-			p = write(locales.Match(tag).Push())
-			p.encoded = p.encode()
-			byTag[tag] = p
-		}
-		return p
-	}
 }
 
 // clickData is what the web client needs to open the message when the user clicks on the notification.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/ecdh"
 	"encoding/base64"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -246,6 +247,7 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 	if s.cfg.DB.IsCopy() {
 		return false, nil
 	}
+	text, _ := json.Marshal(p) // cannot fail for these types. Package webpush appends to it, so sends can't share it
 	keys, valid := webpushKeys(to.Keys)
 	if !valid {
 		s.cfg.Log.Warn("deleted a push subscription with invalid keys; the browser must subscribe again",
@@ -253,7 +255,7 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 		return false, s.cfg.DB.DropSubscription(ctx, to.ID, to.Endpoint)
 	}
 	subscription := &webpush.Subscription{Endpoint: to.Endpoint, Keys: keys}
-	resp, err := webpush.SendNotificationWithContext(ctx, p.encode(), subscription, &webpush.Options{
+	resp, err := webpush.SendNotificationWithContext(ctx, text, subscription, &webpush.Options{
 		Subscriber: strings.TrimPrefix(s.cfg.Keys.Subject, "mailto:"), // package webpush adds "mailto:" again
 		HTTPClient: s.client, RecordSize: recordSize,
 		TTL: int(cmp.Or(p.ttl, defaultTTL).Seconds()), Urgency: cmp.Or(p.urgency, webpush.UrgencyNormal),

@@ -42,14 +42,11 @@ func (s *Sender) report(ctx context.Context, a persistence.ReportAudience) error
 	if err != nil {
 		return err
 	}
-	payloadIn := oncePerLanguage(func(words locales.Push) payload {
-		return reportPayload(words, a.ReportsChanged, recipients[0].CommunityName)
-	})
 	topic := reportTopic(a.ReportsChanged)
 	var sends errgroup.Group
 	sends.SetLimit(maxSendsPerCall)
 	for _, to := range recipients {
-		p := payloadIn(to.Language)
+		p := reportPayload(locales.Match(to.Language).Push(), a.ReportsChanged, to.CommunityName)
 		sends.Go(func() error { return s.reportTo(ctx, &to.Recipient, topic, p) })
 	}
 	return sends.Wait()
