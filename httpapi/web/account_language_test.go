@@ -32,8 +32,8 @@ func TestLanguageSettings(t *testing.T) {
 	phone.See("Sprache für E-Mail und Push")
 	phone.Settle()
 	expectAccount("en")
-	// choose would look for the list while the page reloads.
-	webtest.Eval[bool](phone, `Object.assign(find("field", "Sprache"), { value: "de" }).dispatchEvent(new Event("change"))`)
+	choose(phone, "Sprache", "Deutsch")
+	phone.Click("Speichern")
 	expectAccount("de")
 
 	laptop.Open("/settings/appearance")

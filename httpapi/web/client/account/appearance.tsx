@@ -1,29 +1,17 @@
 import { Avatar } from "../parts/avatar";
 import { Choice } from "../parts/choice";
-import { HelpLink } from "../parts/help-link";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
-import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
-import { toast, toastFailure } from "../parts/toast";
+import { toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
-import { languageOptions } from "../settings/language-options";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
-import { isInCall } from "../state/call";
-import { accountLanguage, chooseLanguage, setAccountLanguage } from "../state/language";
-import { languageKey, languages, text } from "../text";
+import { text } from "../text";
 import { clock } from "../text/format";
-import { recall } from "../wire/memory";
 import * as css from "./appearance.module.css";
+import { LanguageSettings } from "./language";
 
 const change = (next: Look) => void changeLook(next).catch(toastFailure);
-
-/** The page loads again, because modules read their texts only once. */
-function changeLanguage(name: string) {
-  chooseLanguage(name);
-  if (isInCall.value) toast(text.call.languageLater);
-  else location.reload();
-}
 
 /** The font size of messages if the user has not chosen one. It depends on the device and the density. */
 const defaultTextSize = () =>
@@ -88,38 +76,7 @@ export function Appearance() {
         </Row>
       </Rows>
 
-      <Heading>{text.account.languageTitle}</Heading>
-      <Rows>
-        <Row
-          title={text.account.language}
-          hint={
-            <>
-              {text.account.languageHint} {text.account.machineTranslationNote} <HelpLink to="translating" />
-            </>
-          }
-        >
-          <Select
-            label={text.account.language}
-            value={recall(languageKey) ?? ""}
-            options={[
-              { value: "", name: text.account.automatic },
-              ...languages.map(({ code, name, machineTranslated }) => ({
-                value: code,
-                name: machineTranslated ? text.account.machineTranslation(name) : name,
-              })),
-            ]}
-            onChange={changeLanguage}
-          />
-        </Row>
-        <Row title={text.account.notificationLanguage} hint={text.account.notificationLanguageHint}>
-          <Select
-            label={text.account.notificationLanguage}
-            value={accountLanguage.value}
-            options={languageOptions(accountLanguage.value)}
-            onChange={(tag) => setAccountLanguage(tag).catch(toastFailure)}
-          />
-        </Row>
-      </Rows>
+      <LanguageSettings />
 
       <Heading>{text.account.comfort}</Heading>
       <Rows>

@@ -1,7 +1,11 @@
-import { languages } from "../text";
+import { languages, text } from "../text";
 
-/** The options of a language setting of the server, to which another client may have given any tag. */
+/** The options of a language setting. They include its current tag, which another client may have chosen. */
 export function languageOptions(current: string) {
-  const options: { value: string; name: string }[] = languages.map(({ code, name }) => ({ value: code, name }));
-  return options.some(({ value }) => value === current) ? options : [...options, { value: current, name: current }];
+  const options = languages.map(({ code, name, machineTranslated }) => ({
+    value: code,
+    name: machineTranslated ? text.account.machineTranslation(name) : name,
+  }));
+  const isListed = !current || options.some(({ value }) => value === current);
+  return isListed ? options : [...options, { value: current, name: current }];
 }
