@@ -45,7 +45,7 @@ function checkLanguage(root, tag, english, reportIn) {
     if (file === "language.json") {
       const description = readObject(join(root, tag, file), reportIn(file));
       if (description) checkDescription(description, reportIn(file));
-    } else if (!english.has(file)) reportIn(file)("", "English has no such file of texts.");
+    } else if (file !== "glossary.md" && !english.has(file)) reportIn(file)("", "English has no such file of texts.");
   }
   const rules = rulesOf(tag);
   let missing = 0;
