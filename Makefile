@@ -77,7 +77,7 @@ soak: go ## fault, load and exhaustive tests at full length: all parts of deploy
 .PHONY: test-client
 test-client: $(WEB)/node_modules
 	go run ./httpapi/web/bundle -tests bin/webtests
-	node --test --test-reporter=dot bin/webtests/*.mjs $(WEB)/tests/*/*.test.mjs
+	node --test --test-reporter=dot bin/webtests/*.test.mjs $(WEB)/tests/*/*.test.mjs
 
 # The Helm chart and the compose file.
 .PHONY: test-manifests
