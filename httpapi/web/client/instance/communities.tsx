@@ -46,7 +46,7 @@ export function Communities() {
         head={
           <div class={`${css.head} ${css.communities}`} aria-hidden="true">
             <span />
-            <span>{text.instance.name}</span>
+            <span>{text.chat.communityName}</span>
             <span class={css.end}>{text.instance.members}</span>
             <span class={css.end}>{text.instance.channels}</span>
             <span class={css.end}>{text.instance.since}</span>

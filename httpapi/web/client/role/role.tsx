@@ -105,7 +105,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
     <div class={page.form}>
       {role?.isDefault ? (
         <p class={page.lead}>
-          <b>{roleName(role)}</b>. {isMemberRole(role) ? text.role.forAll : text.role.defaultRole}
+          <b>{roleName(role)}</b> · {isMemberRole(role) ? text.role.forAll : text.role.defaultRole}
         </p>
       ) : (
         <TextField
