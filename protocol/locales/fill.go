@@ -33,7 +33,9 @@ func (l *Language) pluralForm(key string, count int) string {
 	if zero := l.texts[key+"_zero"]; count == 0 && zero != "" {
 		return zero
 	}
-	return l.texts[key+pluralSuffixes[plural.Cardinal.MatchPlural(l.parsed, max(count, 0), 0, 0, 0, 0)]]
+	// Package plural has the rules of CLDR 32, with forms that translations no longer have, such as "many" in Hebrew.
+	form := plural.Cardinal.MatchPlural(l.parsed, max(count, 0), 0, 0, 0, 0)
+	return cmp.Or(l.texts[key+pluralSuffixes[form]], l.texts[key+"_other"])
 }
 
 // fill replaces the placeholders in one pass, so that it never takes part of a value for one.

@@ -15,7 +15,7 @@ func samples(t testing.TB) languages {
 	folders := fstest.MapFS{"en/server/format.json": {Data: []byte(`{"time":"{{hour}}:{{minute}}"}`)}}
 	for tag, texts := range map[string]string{
 		"en": `{"n_one":"{{count}} day","n_other":"{{count}} days","pair":"{{a}} and {{b}}"}`,
-		"de": `{"n_zero":"nie","pair":"{{b}} und {{a}}"}`, "ja": `{"pair":""}`,
+		"de": `{"n_zero":"nie","pair":"{{b}} und {{a}}"}`, "ja": `{"pair":""}`, "he": `{"n_two":"two","n_other":"other"}`,
 		"ar": forms, "es": forms, "es-419": forms, "fr": forms, "pt-BR": forms, "ru": forms, "zh-Hans": forms,
 	} {
 		folders[tag+"/language.json"], folders[tag+"/server/t.json"] = &fstest.MapFile{}, &fstest.MapFile{Data: []byte(texts)}
@@ -54,7 +54,7 @@ func TestPlurals(t *testing.T) {
 		"ru": {0: "many", 1: "one", 2: "few", 5: "many", 11: "many", 21: "one", 22: "few"},
 		"ar": {1: "one", 2: "two", 3: "few", 11: "many", 100: "other", 103: "few"},
 		"fr": {0: "one", 2: "other"}, "pt-BR": {0: "one", 1: "one", 2: "other"}, "zh-Hans": {1: "other"},
-		"de": {0: "nie", 1: "1 day"}, "ja": {0: "0 days", 1: "1 day"},
+		"de": {0: "nie", 1: "1 day"}, "ja": {0: "0 days", 1: "1 day"}, "he": {2: "two", 20: "other"},
 	} {
 		for count, want := range forms {
 			if got := all.match(tag).plural("t.n", count); got != want {
