@@ -29,11 +29,32 @@ export const filesIn = (folder) =>
  */
 const isObject = (value) => typeof value === "object" && value !== null && !Array.isArray(value);
 
+/**
+ * JSON.parse keeps only the last value of a key, but the bundler reads them all.
+ * @param {string} json Must be valid.
+ */
+function* duplicateKeys(json) {
+  /** @type {string[][]} The keys so far of each open object. */
+  const objects = [];
+  for (const [token, quoted = "", colon] of json.matchAll(/("(?:[^"\\]|\\.)*")(\s*:)?|[{}]/g)) {
+    if (token === "{") objects.push([]);
+    else if (token === "}") objects.pop();
+    else if (colon) {
+      const key = JSON.parse(quoted);
+      const isDuplicate = objects.at(-1)?.includes(key);
+      objects.at(-1)?.push(key);
+      if (isDuplicate) yield objects.map((keys) => keys.at(-1)).join(".");
+    }
+  }
+}
+
 /** @type {(path: string, report: Report) => Record<string, unknown> | undefined} */
 export function readObject(path, report) {
   const bytes = readFileSync(path);
   try {
-    const content = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)); // decoding drops a BOM
+    const json = new TextDecoder("utf-8", { fatal: true }).decode(bytes); // drops a BOM
+    const content = JSON.parse(json);
+    for (const key of duplicateKeys(json)) report(key, "This key appears twice. Keep one.");
     if (isObject(content)) return content;
     report("", "The file must contain a JSON object.");
   } catch (error) {

@@ -70,6 +70,7 @@ function* problemsOf(text, english, needed) {
   } else {
     for (const name of needed) if (!text.includes(name)) yield `The placeholder ${name} is missing.`;
   }
+  if (!text.trim() && /\p{L}/u.test(englishWords)) yield 'This text is blank. Write "" to show the English one.';
   for (const name of findAll(placeholder, text)) {
     if (!english.includes(name)) yield `The English text has no placeholder ${name}.`;
   }
