@@ -59,8 +59,14 @@ export function repeatChoices(start: string, chosen?: string): Record<string, Re
   };
 }
 
+/** The same for rules that mean the same. Their words can't tell: a translation may use one text for two rules. */
+function meaningOf(repeat: Repeat | undefined, start: string): string {
+  if (!repeat) return "";
+  const { frequency, interval = 1, weekdays, week } = repeat;
+  const days = weekdays?.toSorted() ?? [weekdayOf(asUtc(start))];
+  return [frequency === "daily" && weekdays ? "weekly" : frequency, interval, week ?? 0, days].join();
+}
+
 /** The key of the choice that means the same as a rule. Bots and imports also bring rules that have none. */
 export const choiceOf = (repeat: Repeat | undefined, start: string) =>
-  Object.entries(repeatChoices(start)).find(
-    ([, choice]) => describeRepeat(choice, start) === describeRepeat(repeat, start),
-  )?.[0];
+  Object.entries(repeatChoices(start)).find(([, choice]) => meaningOf(choice, start) === meaningOf(repeat, start))?.[0];

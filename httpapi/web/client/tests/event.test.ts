@@ -5,6 +5,7 @@ import { changesOf, draftOf } from "../event/draft";
 import { linkedEvents } from "../event/linked";
 import { choiceOf, describeRepeat } from "../event/repeat";
 import { localTimeOf, startingAt } from "../event/time";
+import { text } from "../text";
 import type { Repeat, ScheduledEvent } from "../wire/types";
 
 test("a rule has words, and a choice in the form unless only bots can set it", () => {
@@ -20,6 +21,14 @@ test("a rule has words, and a choice in the form unless only bots can set it", (
   ];
   for (const [rule, words, choice] of rows)
     assert.deepEqual([describeRepeat(rule, fifthFriday), choiceOf(rule, fifthFriday)], [words, choice]);
+});
+
+test("a mistake in a translation doesn't change a rule", () => {
+  const { nthWeekday } = text.event;
+  text.event.nthWeekday = { ...nthWeekday, fifth: nthWeekday.last };
+  const choice = choiceOf({ frequency: "monthly", week: -1 }, "2027-01-29T23:30");
+  text.event.nthWeekday = nthWeekday;
+  assert.equal(choice, "lastWeek");
 });
 
 test("local times follow their zone, and the end follows the start", () => {
