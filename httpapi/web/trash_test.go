@@ -33,7 +33,7 @@ func TestUndoDeletion(t *testing.T) {
 
 	bea.Click("Overview")
 	bea.Click("Delete community")
-	bea.Fill("Type Heron & Hull to confirm", "Heron & Hull")
+	bea.Fill("Type Heron & Hull to confirm", "\u2068Heron & Hull\u2069") // as copied from a right-to-left label
 	bea.Press("Enter")
 	oskar.SeeNot("Is the kettle on?")
 	bea.See("Kept until")

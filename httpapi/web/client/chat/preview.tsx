@@ -13,6 +13,7 @@ import { channelOf } from "../state/channel";
 import { me } from "../state/me";
 import { may } from "../state/permission";
 import { text } from "../text";
+import { plain } from "../text/rich";
 import type { Attachment, Embed, EmbedPicture, Message } from "../wire/types";
 import * as card from "./embed.module.css";
 import * as css from "./preview.module.css";
@@ -108,7 +109,7 @@ function Loop({ video, embed: { image, link }, onError }: { video: Attachment; e
       class={css.loop}
       style={{ width: `${width}px`, aspectRatio: `${width} / ${height}` }}
       src={fileUrl(video.id)}
-      aria-label={text.preview.image(hostOf(link))}
+      aria-label={plain(text.preview.image(hostOf(link)))}
       autoplay={!wantsLessMotion()}
       controls={wantsLessMotion()}
       loop

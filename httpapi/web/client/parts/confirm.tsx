@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { text } from "../text";
 import { explain } from "../text/failure";
+import { plain } from "../text/rich";
 import { Dialog, SubmitActions } from "./dialog";
 import { TextField } from "./field";
 import { openDialog } from "./open";
@@ -60,7 +61,7 @@ function Confirm({ title, note, button, cancelLabel, action, typed, onClose }: P
         <SubmitActions
           label={button}
           kind="danger"
-          disabled={busy || (!!typed && input.trim() !== typed.trim())}
+          disabled={busy || (!!typed && plain(input).trim() !== plain(typed).trim())}
           cancelLabel={cancelLabel}
           onCancel={onClose}
         />
