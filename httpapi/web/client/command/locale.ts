@@ -1,5 +1,5 @@
 import { language } from "../text";
-import { matchingTags } from "../text/match";
+import { isVariantOf, matchingTags } from "../text/match";
 
 /** Discord's locales that have a region. All others are only a language, such as "de". */
 const regionalLocales = ["en-US", "en-GB", "es-ES", "es-419", "pt-BR", "sv-SE", "zh-CN", "zh-TW"];
@@ -9,7 +9,7 @@ let variants: { language: string; locales: string[] } | undefined;
 /** The variants of the user's language as bots name them, the closest first. */
 export function botLocales(): string[] {
   if (variants?.language !== language) {
-    const regional = navigator.languages.find((tag) => matchingTags(tag, [language]).length > 0) ?? language;
+    const regional = navigator.languages.find((tag) => isVariantOf(tag, language)) ?? language;
     variants = { language, locales: matchingTags(regional, regionalLocales) };
   }
   return variants.locales.length > 0 ? variants.locales : [language.replace(/-.*/, "")];

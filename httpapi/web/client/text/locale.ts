@@ -1,19 +1,7 @@
+import { isVariantOf, parseTag } from "./match";
+
 /** Times, numbers and counters stand side by side, so all have the digits 0 to 9. Date fields are Gregorian. */
 const everywhere = { numberingSystem: "latn", calendar: "gregory" };
-
-function parse(tag: string): Intl.Locale | undefined {
-  try {
-    return new Intl.Locale(tag);
-  } catch {
-    return undefined; // some systems report names such as "en-US@posix"
-  }
-}
-
-/** "zh-Hans" for "zh-CN", and "zh-Hant" for "zh-TW". */
-function writtenLanguage(locale: Intl.Locale): string {
-  const { language, script } = locale.maximize();
-  return `${language}-${script}`;
-}
 
 /**
  * The browser's locale, if it is a variant of the language. Otherwise it decides only the clock, and the order of
@@ -21,8 +9,8 @@ function writtenLanguage(locale: Intl.Locale): string {
  */
 function combine(language: string, browserTag: string): string {
   const own = new Intl.Locale(language);
-  const browser = parse(browserTag) ?? own;
-  if (writtenLanguage(browser) === writtenLanguage(own)) return new Intl.Locale(browser, everywhere).toString();
+  const browser = parseTag(browserTag) ?? own;
+  if (isVariantOf(browser.baseName, language)) return new Intl.Locale(browser, everywhere).toString();
   const regional = new Intl.DateTimeFormat(browser, { day: "numeric", month: "numeric", hour: "numeric" });
   const isDayFirst = regional.formatToParts().find(({ type }) => type === "day" || type === "month")?.type === "day";
   const hourCycle = regional.resolvedOptions().hour12 ? "h12" : "h23";

@@ -1,18 +1,24 @@
-/** Adds the likely script and region to a tag: "zh-TW" becomes "zh-Hant-TW". */
-function maximize(tag: string): Intl.Locale | undefined {
+/** Also accepts the names that some systems report, such as "en_US@posix". */
+export function parseTag(tag: string): Intl.Locale | undefined {
   try {
-    return new Intl.Locale(tag.replace("_", "-").replace(/[.@].*/, "")).maximize(); // some systems report "en-US@posix"
+    return new Intl.Locale(tag.replace("_", "-").replace(/[.@].*/, ""));
   } catch {
     return undefined;
   }
 }
 
-/** Returns the offered tags that have the language and script of a wanted tag, the closest first. */
+/** Adds the likely script and region to a tag: "zh-TW" becomes "zh-Hant-TW". */
+const maximize = (tag: string) => parseTag(tag)?.maximize();
+
+/** Whether two tags have the same language and script. */
+export function isVariantOf(tag: string, other: string): boolean {
+  const [a, b] = [maximize(tag), maximize(other)];
+  return !!a && a.language === b?.language && a.script === b.script;
+}
+
+/** Returns the offered variants of a wanted tag, the closest first. */
 export function matchingTags(wanted: string, offered: readonly string[]): string[] {
-  const full = maximize(wanted);
-  if (!full) return [];
-  const distance = (tag: string) => (tag === wanted ? 0 : maximize(tag)?.region === full.region ? 1 : tag.length);
-  return offered
-    .filter((tag) => maximize(tag)?.baseName.startsWith(`${full.language}-${full.script}`) || tag === wanted)
-    .sort((a, b) => distance(a) - distance(b));
+  const region = maximize(wanted)?.region;
+  const distance = (tag: string) => (tag === wanted ? 0 : maximize(tag)?.region === region ? 1 : tag.length);
+  return offered.filter((tag) => isVariantOf(tag, wanted)).sort((a, b) => distance(a) - distance(b));
 }
