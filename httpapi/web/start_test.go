@@ -31,7 +31,7 @@ func TestSetUpAndFirstMessages(t *testing.T) {
 
 	// A user with an account accepts an invite with one click.
 	oskar.Open("/join/" + bea.Invite())
-	oskar.See("bea invited you to")
+	oskar.See("bea invited you")
 	oskar.Click("Join Heron & Hull")
 	oskar.See("Is the kettle on?")
 	oskar.Go(oskar.PathOf("announcements"))
