@@ -24,6 +24,8 @@ func (l *Language) text(key string, args ...string) string {
 }
 
 // plural is text for a key with plural forms.
+//
+//nolint:unparam // `make texts` passes args for a plural with more placeholders
 func (l *Language) plural(key string, count int, args ...string) string {
 	pattern := cmp.Or(l.pluralForm(key, count), l.english.pluralForm(key, count))
 	return l.fill(pattern, true /* mayIsolate */, append(args, "count", strconv.Itoa(count)))

@@ -4,6 +4,7 @@ import type { Repeat } from "../wire/types";
 import { asUtc } from "./time";
 
 const workdays = [0, 1, 2, 3, 4];
+const dayKeys = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] as const;
 const weeks = ["first", "second", "third", "fourth", "fifth"] as const;
 const weekMs = 7 * 86_400_000;
 
@@ -22,7 +23,8 @@ export function describeRepeat(repeat: Repeat | undefined, start: string): strin
     return interval === 1 ? text.event.every.yearly(day) : text.event.everyFew.yearly({ count: interval, date: day });
   }
   if (frequency === "monthly" && week) {
-    const day = text.event.nthWeekday[weeks[week - 1] ?? "last"](names);
+    const ofWeek = text.event.nthWeekday[weeks[week - 1] ?? "last"]; // the ordinal agrees with the day's gender
+    const day = list(dayKeys.filter((_, weekday) => days.includes(weekday)).map((key) => ofWeek[key]));
     return interval === 1
       ? text.event.every.monthlyByWeek(day)
       : text.event.everyFew.monthlyByWeek({ count: interval, nthWeekday: day });

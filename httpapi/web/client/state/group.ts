@@ -44,7 +44,7 @@ export function nameOfGroup(id: string): string {
   if (others.length === 0) return text.people.nobodyElse;
   const knownUsers = new Map(group.members.map(({ userId, user }) => [userId, user]));
   const names = others.slice(0, maxNames).map((userId) => nameOf(userOf(userId) ?? knownUsers.get(userId)));
-  return list(others.length > maxNames ? [...names, text.people.moreNames(others.length - maxNames)] : names);
+  return list(others.length > maxNames ? [...names, text.chat.others(others.length - maxNames)] : names);
 }
 
 /** The time of the last message, or of the creation if there is none. */

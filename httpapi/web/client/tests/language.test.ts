@@ -49,6 +49,14 @@ test("numbers are formatted, and names of the other direction are isolated", () 
   assert.equal(textOf([{ other: "إلى {{name}}" }], "ar")("Bea!"), "إلى \u2068Bea!\u2069");
 });
 
+test("an English fallback keeps its period in Arabic", () => {
+  assert.deepEqual(textOf({ a: "Try again.", b: "Save", c: "افتح Rookery." }, "ar"), {
+    a: "Try again.\u200e",
+    b: "Save",
+    c: "افتح Rookery.",
+  });
+});
+
 test("values stay text", () => {
   const value = fc
     .array(fc.constantFrom("{{a}}", "{{b}}", "$&", "<b>", "نور", "0", " "))

@@ -18,6 +18,9 @@ const rightToLeft = /[\u0590-\u08ff\u202b\u202e\ufb1d-\ufdff\ufe70-\ufefc]/;
 /** Keeps a text from reordering the words around it. */
 const isolate = (text: string) => `\u2068${text}\u2069`;
 
+/** In a right-to-left page, the period of an untranslated sentence would stand before its first word. */
+const keepPunctuation = (text: string) => (rightToLeft.test(text) ? text : text.replace(/\w[.?!…]$/, "$&\u200e"));
+
 const pluralRules: Record<string, Intl.PluralRules> = {};
 
 function chooseForm(forms: Forms, language: string, count: Value | undefined): string {
@@ -28,7 +31,7 @@ function chooseForm(forms: Forms, language: string, count: Value | undefined): s
 
 /** Turns each template of a catalog into a function of its only value, or of its values by name. */
 export function compile(catalog: Catalog, conventions: Conventions): unknown {
-  if (typeof catalog === "string") return catalog;
+  if (typeof catalog === "string") return conventions.direction === "rtl" ? keepPunctuation(catalog) : catalog;
   if (!Array.isArray(catalog)) {
     return Object.fromEntries(Object.entries(catalog).map(([key, entry]) => [key, compile(entry, conventions)]));
   }

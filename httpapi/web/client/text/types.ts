@@ -1806,12 +1806,60 @@ export type Texts = {
       "yearly": (values: { count: number; date: Value }) => string;
     };
     "nthWeekday": {
-      "first": (weekday: Value) => string;
-      "second": (weekday: Value) => string;
-      "third": (weekday: Value) => string;
-      "fourth": (weekday: Value) => string;
-      "fifth": (weekday: Value) => string;
-      "last": (weekday: Value) => string;
+      "first": {
+        "monday": string;
+        "tuesday": string;
+        "wednesday": string;
+        "thursday": string;
+        "friday": string;
+        "saturday": string;
+        "sunday": string;
+      };
+      "second": {
+        "monday": string;
+        "tuesday": string;
+        "wednesday": string;
+        "thursday": string;
+        "friday": string;
+        "saturday": string;
+        "sunday": string;
+      };
+      "third": {
+        "monday": string;
+        "tuesday": string;
+        "wednesday": string;
+        "thursday": string;
+        "friday": string;
+        "saturday": string;
+        "sunday": string;
+      };
+      "fourth": {
+        "monday": string;
+        "tuesday": string;
+        "wednesday": string;
+        "thursday": string;
+        "friday": string;
+        "saturday": string;
+        "sunday": string;
+      };
+      "fifth": {
+        "monday": string;
+        "tuesday": string;
+        "wednesday": string;
+        "thursday": string;
+        "friday": string;
+        "saturday": string;
+        "sunday": string;
+      };
+      "last": {
+        "monday": string;
+        "tuesday": string;
+        "wednesday": string;
+        "thursday": string;
+        "friday": string;
+        "saturday": string;
+        "sunday": string;
+      };
     };
     "zoneNamed": (zone: Value) => string;
     "dates": string;
