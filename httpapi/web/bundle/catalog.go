@@ -66,6 +66,10 @@ func (e *entry) addAll(object gjson.Result) {
 		case plural != nil:
 			text := e.child(plural[1])
 			text.forms[plural[2]], text.isPlural = value.Str, true
+			// Weblate omits "other" where it's only for fractions, as in Russian and Polish.
+			if plural[2] == "many" && !text.isText() {
+				text.forms["other"] = value.Str
+			}
 		default:
 			e.child(key.Str).forms["other"] = value.Str
 		}

@@ -25,6 +25,8 @@ func TestTranslationFallsBackToEnglish(t *testing.T) {
 		{"wrong shape", `{"a": "A", "b": {"c": "C"}}`, `{"a": {"x": "1"}, "b": "2"}`, `{"a":"A","b":{"c":"C"}}`},
 		{"lost placeholder", `{"a": "{{name}}"}`, `{"a": "1"}`, `{"a":[{"other":"1"}]}`},
 		{"plural", plural, `{"a_other": "猫"}`, `{"a":[{"other":"猫"}]}`},
+		{"no form for fractions", plural, `{"a_many": "kotów"}`, `{"a":[{"many":"kotów","other":"kotów"}]}`},
+		{"form for fractions", plural, `{"a_other": "kota", "a_many": "kotów"}`, `{"a":[{"many":"kotów","other":"kota"}]}`},
 		{"unfinished plural", plural, `{"a_one": "кот", "a_other": ""}`, `{"a":[{"one":"cat","other":"cats"},"en"]}`},
 	} {
 		if got := catalogOf(t, c.english).merge(catalogOf(t, c.translated)); got != c.want {

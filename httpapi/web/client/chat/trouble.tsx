@@ -50,7 +50,8 @@ export function ConnectionBar({ floating }: { floating?: boolean }) {
           </>
         ) : (
           <>
-            <b>{online ? text.trouble.noAnswer : text.trouble.offline}</b> <span>{text.trouble.waiting(waiting)}</span>
+            <b>{online ? text.trouble.noAnswer : text.trouble.offline}</b>{" "}
+            <span>{waiting ? text.trouble.waiting(waiting) : text.trouble.nothingWaiting}</span>
           </>
         )}
       </p>

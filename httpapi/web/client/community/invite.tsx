@@ -66,14 +66,14 @@ function InvitePeople({ communityId, onClose }: { communityId: string; onClose: 
           <Amount
             label={text.invite.worksFor}
             options={uses}
-            name={text.invite.people}
+            name={(count) => (count ? text.invite.people(count) : text.invite.noLimit)}
             value={terms.uses ?? 0}
             onChange={(value) => changeTerms({ uses: value || undefined })}
           />
           <Amount
             label={text.invite.validFor}
             options={days}
-            name={text.invite.days}
+            name={(count) => (count ? text.invite.days(count) : text.invite.never)}
             value={terms.days ?? 0}
             onChange={(value) => changeTerms({ days: value || undefined })}
           />

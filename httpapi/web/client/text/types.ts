@@ -2543,8 +2543,10 @@ export type Texts = {
     "scan": string;
     "qr": string;
     "worksFor": string;
+    "noLimit": string;
     "people": (count: number) => string;
     "validFor": string;
+    "never": string;
     "days": (count: number) => string;
     "validUntil": (time: Value) => string;
     "validAlways": string;
@@ -4292,6 +4294,7 @@ export type Texts = {
       "noUpgrade": string;
       "wrongOrigin": string;
     };
+    "nothingWaiting": string;
     "waiting": (count: number) => string;
     "reconnecting": string;
     "tryNow": string;

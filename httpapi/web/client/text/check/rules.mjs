@@ -28,8 +28,10 @@ export function rulesOf(tag) {
  */
 export function checkText(key, forms, english, rules, report) {
   const isPlural = !english.has("");
-  const needed = isPlural ? [...rules.countsByCategory.keys()] : [];
-  if (rules.mustBeComplete && english.has("zero")) needed.push("zero"); // not of the others: Weblate doesn't write it
+  // Weblate drops an optional `_zero`, and forms that are only for fractions, such as Russian `_other`.
+  const needed = [...rules.countsByCategory].flatMap(([category, counts]) =>
+    isPlural && counts.length > 0 ? category : [],
+  );
   const names = needed.map((category) => `_${category}`).join(", ");
   if (isPlural && forms.has("")) return report(key, `This text is a plural. Use the forms ${names}.`);
   for (const category of needed) {
@@ -39,7 +41,7 @@ export function checkText(key, forms, english, rules, report) {
   for (const [category, text] of forms) {
     const formKey = category ? `${key}_${category}` : key;
     if (category && !isPlural) report(formKey, "This text has no plural forms in English.");
-    else if (isPlural && category !== "zero" && !needed.includes(category)) {
+    else if (isPlural && category !== "zero" && !rules.countsByCategory.has(category)) {
       report(formKey, `The language has no such plural form. It has ${names}.`);
     } else {
       for (const problem of problemsOf(text, source, neededPlaceholders(category, english, rules)))
