@@ -9,6 +9,7 @@ import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
 import { Rows } from "../parts/rows";
 import { call, lacksInCall } from "../state/call";
+import { fold } from "../state/match";
 import { mayInCommunity } from "../state/permission";
 import { soundsIn } from "../state/sound";
 import { text } from "../text";
@@ -24,7 +25,7 @@ function Soundboard({ communityId, onClose }: { communityId: string; onClose: ()
   const list = soundsIn(communityId);
   const [query, setQuery] = useState("");
   const sounds = list.value ?? [];
-  const found = sounds.filter(({ name }) => name.toLowerCase().includes(query.trim().toLowerCase()));
+  const found = sounds.filter(({ name }) => fold(name).includes(fold(query.trim())));
   const mayAdd = mayInCommunity("CREATE_SOUNDBOARD_SOUND", communityId);
   const hasLeft = call.value?.community !== communityId;
   const canPlay = sounds.length > 0 && !obstacle.value;

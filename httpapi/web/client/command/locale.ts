@@ -10,7 +10,8 @@ let variants: { language: string; locales: string[] } | undefined;
 export function botLocales(): string[] {
   if (variants?.language !== language) {
     const regional = navigator.languages.find((tag) => isVariantOf(tag, language)) ?? language;
-    variants = { language, locales: matchingTags(regional, regionalLocales) };
+    const isLatinAmerican = /^es-(?!ES|GQ|PH)/i.test(regional);
+    variants = { language, locales: matchingTags(isLatinAmerican ? "es-419" : regional, regionalLocales) };
   }
   return variants.locales.length > 0 ? variants.locales : [language.replace(/-.*/, "")];
 }

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { findCustomEmoji } from "../emoji/custom";
 import { findEmoji } from "../emoji/data";
 import { AnyEmoji } from "../emoji/image";
+import { isWord } from "../grammar/tree";
 import { Avatar } from "../parts/avatar";
 import { BotTag } from "../parts/bot-tag";
 import { channelIcon } from "../parts/channel-icon";
@@ -41,10 +42,12 @@ export interface Choice {
 /** Finds the beginning of a name at the end of a text. */
 export function findPrefix(before: string): TypedPrefix | undefined {
   const found =
-    /(?<![\p{L}\p{N}@#:/])([@#])([\p{L}\p{N}_.-]*(?: [\p{L}\p{N}_.-]+)?)$/u.exec(before) ??
-    /(?<!\S)(#)([^\s#\p{ASCII}]\S*)$/u.exec(before) ?? // a channel such as 🤣┃memes
-    /(?<![\p{L}\p{N}:/])(:)([\p{L}\p{N}_+-]{2,})$/u.exec(before);
-  return found ? { sign: found[1] ?? "", word: found[2] ?? "", from: found.index } : undefined;
+    /(?<![@#:/])([@#＠＃])(?!\p{M})([\p{L}\p{N}\p{M}_.-]*(?: [\p{L}\p{N}\p{M}_.-]+)?)$/u.exec(before) ??
+    /(?<!\S)(#)([^\s\p{M}\p{ASCII}]\S*)$/u.exec(before) ?? // a channel such as 🤣┃memes
+    // After text, a colon is punctuation, as in 注意：猫. Enter must send that, not choose an emoji.
+    /(?<![\p{L}\p{N}:/])(:|(?<!\S)：)([\p{L}\p{N}\p{M}_+-]{2,}|\p{sc=Han})$/u.exec(before);
+  if (!found || isWord(before[found.index - 1])) return undefined;
+  return { sign: found[1]?.normalize("NFKC") ?? "", word: found[2] ?? "", from: found.index };
 }
 
 /** The names that fit to the typed beginning, as far as they are loaded. */

@@ -1,12 +1,13 @@
 import { emojiLoaders } from "locales/emoji";
 import { loadCode } from "../parts/code";
 import { loadable } from "../state/loader";
+import { fold, startsAnywhere } from "../state/match";
 import { language } from "../text";
 
 export interface Emoji {
   char: string;
   name: string;
-  /** All words by which a search finds the emoji, in lower case, each after a space. Keywords follow a line break. */
+  /** All words by which a search finds the emoji, folded, each after a space. Keywords follow a line break. */
   words: string;
   /** The number of its Unicode group. */
   group: number;
@@ -20,6 +21,14 @@ export const emoji = loadable<readonly Emoji[]>({ subject: "emoji", load: () => 
 /** The Unicode group of parts such as skin tones, which are no emoji by themselves. */
 const componentGroup = 2;
 
+/** Like `fold`, but katakana become hiragana, and keep the marks that tell パン from ハン. */
+const foldWords = (text: string) =>
+  text
+    .normalize("NFKC")
+    .toLowerCase()
+    .replace(/[^ -~\u3040-\u9fff]+/g, fold)
+    .replace(/[ァ-ヶ]/g, (katakana) => String.fromCharCode(katakana.charCodeAt(0) - 0x60));
+
 async function load() {
   const [list, codes] = await Promise.all([
     emojiLoaders[language]?.(),
@@ -32,7 +41,7 @@ async function load() {
     .map(({ unicode, label, tags = [], hexcode, group = 0, skins = [] }) => ({
       char: unicode,
       name: label,
-      words: ` ${[shortcodes[hexcode] ?? [], label, "\n", tags].flat().join(" ")}`.toLowerCase(),
+      words: foldWords(` ${[shortcodes[hexcode] ?? [], label, "\n", tags].flat().join(" ")}`),
       group,
       // An emoji with several people has more skins. This keeps those with a single tone (1F3FB to 1F3FF).
       tones: skins.filter((skin) => skin.hexcode.split("-1F3F").length === 2).map((skin) => skin.unicode),
@@ -42,18 +51,21 @@ async function load() {
 /** Emoji that people use most, roughly in that order. */
 const common = "❤👍😂🔥🎉🙏👀😭😊✅👎🤣😍👋👏🤔💯✨💀😅🙂😄😉😎😢🥳💪👌🚀⭐";
 
-/** Finds the emoji by the beginnings of their words: first by their whole name, then common ones, then by their first word. */
+const hasWord = (words: string, start: string) => words.includes(startsAnywhere(start) ? start : ` ${start}`);
+
+/** Finds the emoji by the beginnings of their words: first by their whole name, then common ones, then close matches. */
 export function findEmoji(query: string, limit = Number.POSITIVE_INFINITY): Emoji[] {
-  const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const wanted = foldWords(query).split(/\s+/).filter(Boolean);
+  const [first = ""] = wanted;
   const rankOf = ({ char, words }: Emoji) => {
-    if (words.startsWith(` ${wanted[0]} `)) return -1;
-    const isFirstWord = words.startsWith(` ${wanted[0]}`);
+    if (words.startsWith(` ${first} `)) return -1;
     const names = words.slice(0, words.lastIndexOf("\n")); // without the keywords, of which faces have many
-    const place = names.includes(` ${wanted[0]}`) ? common.indexOf(char.replace("\ufe0f", "")) : -1;
-    return place >= 0 ? place : common.length + (isFirstWord ? 0 : 1);
+    const isClose = startsAnywhere(first) ? `${words} `.includes(` ${first} `) : words.startsWith(` ${first}`);
+    const place = hasWord(names, first) ? common.indexOf(char.replace("\ufe0f", "")) : -1;
+    return place >= 0 ? place : common.length + (isClose ? 0 : 1);
   };
   return (emoji.value ?? [])
-    .filter(({ words }) => wanted.every((word) => words.includes(` ${word}`)))
+    .filter(({ words }) => wanted.every((word) => hasWord(words, word)))
     .sort((a, b) => rankOf(a) - rankOf(b))
     .slice(0, limit);
 }

@@ -19,10 +19,11 @@ export function Tile({ community, size = "normal" }: Props) {
 }
 
 /** Returns "HH" for "Heron & Hull". */
-function initials(name: string): string {
+export function initials(name: string): string {
   const words = name.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word));
   return words
     .slice(0, 2)
     .map((word) => Array.from(word.replace(/^[^\p{L}\p{N}]+/u, ""))[0]?.toUpperCase() ?? "")
-    .join("");
+    .join("")
+    .replace(/\p{sc=Arab}(?=.)/u, "$&\u200c"); // joined letters would spell a word
 }

@@ -1,6 +1,5 @@
-/** Removes accents and capitals, so that "andre" finds "André". */
-const folded = (name: string) => name.normalize("NFD").replace(/\p{M}/gu, "").toLocaleLowerCase();
+import { fold } from "../state/match";
 
-/** Whether one of the names contains a text. */
+/** Whether one of the names contains a text. "andre" finds "André". */
 export const isNamed = (names: readonly (string | null)[], part: string) =>
-  names.some((name) => folded(name ?? "").includes(folded(part.trim())));
+  names.some((name) => fold(name ?? "").includes(fold(part.trim())));

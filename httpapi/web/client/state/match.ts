@@ -35,6 +35,9 @@ function foldWithIndexes(original: string): Folded {
 /** Removes accents and capitals: "Café" becomes "cafe". */
 export const fold = (text: string) => foldWithIndexes(text).text;
 
+/** Whether a text begins in Thai, Lao, Korean, Japanese or Chinese, where a word or a given name needs no space before it. */
+export const startsAnywhere = (text: string) => /^[\u0e00-\u0eff\u1100-\u11ff\u3040-\u9fff]/.test(text);
+
 export interface Match {
   /** Higher is better. */
   score: number;
@@ -67,7 +70,7 @@ export function match(name: string, typed: string): Match | undefined {
   const word = words.find(({ index }) => text.startsWith(typed, index));
   if (word) return matchAt(word.index, typed.length, wordStart);
   const inside = text.indexOf(typed);
-  if (inside >= 0) return matchAt(inside, typed.length, 40);
+  if (inside >= 0) return matchAt(inside, typed.length, startsAnywhere(typed) ? wordStart : 40);
   // "tg" finds timber-and-glue, and "log build" finds build-log.
   const initials = words.map(([all]) => all[0]).join("");
   if (typed.length > 1 && initials.startsWith(typed)) return matchAt(0, 0, 35);
@@ -99,7 +102,8 @@ export function placesOf(original: string, words: string[]): [from: number, to: 
   for (let place = 0; place < text.length; place++) {
     const isInsideWord = /[\p{L}\p{N}]/u.test(text[place - 1] ?? "");
     const word = words.find(
-      (word) => (word.length >= minLengthInside || !isInsideWord) && text.startsWith(word, place),
+      (word) =>
+        (word.length >= minLengthInside || !isInsideWord || startsAnywhere(word)) && text.startsWith(word, place),
     );
     if (!word) continue;
     places.push([originalIndexes[place] ?? 0, originalIndexes[place + word.length] ?? original.length]);

@@ -25,7 +25,7 @@ test("the clock follows the browser's region, and words and separators the clien
     [["en-US"], undefined, ["en", "8:45 PM", "Mar 14, 2025", "20,001"]],
     [["en-GB"], undefined, ["en", "20:45", "14 Mar 2025", "20,001"]],
     [["fr-FR", "en-US"], "en", ["en", "20:45", "14 Mar 2025", "20,001"]],
-    [["pl"], undefined, ["en", "20:45", "14 Mar 2025", "20,001"]],
+    [["pl"], "en", ["en", "20:45", "14 Mar 2025", "20,001"]],
     [["ja"], "en", ["en", "20:45", "Mar 14, 2025", "20,001"]],
     [["de-DE"], undefined, ["de", "20:45", "14.03.2025", "20.001"]],
     [["de-DE"], "en", ["en", "20:45", "14 Mar 2025", "20,001"]],
@@ -75,6 +75,14 @@ test("a time of day has one format wherever it stands", async () => {
     for (const got of [clock(morning), moment(morning), when(morning), timeRange(morning), wallClock("6:35")])
       assert.equal(/\d+:\d+( AM)?/.exec(plainSpaces(got))?.[0], want, `${tag} in ${browser}: ${got}`);
   }
+});
+
+test("the Japanese 12-hour clock counts from 0", async () => {
+  await useBrowser(["en-US"], "ja");
+  assert.deepEqual(
+    ["0:10", "12:10", "16:00"].map((time) => wallClock(time)),
+    ["午前0:10", "午後0:10", "午後4:00"],
+  );
 });
 
 test("the decimal separator is that of the numbers on the screen", async () => {

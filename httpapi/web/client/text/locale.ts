@@ -13,7 +13,8 @@ function combine(language: string, browserTag: string): string {
   if (isVariantOf(browser.baseName, language)) return new Intl.Locale(browser, everywhere).toString();
   const regional = new Intl.DateTimeFormat(browser, { day: "numeric", month: "numeric", hour: "numeric" });
   const isDayFirst = regional.formatToParts().find(({ type }) => type === "day" || type === "month")?.type === "day";
-  const hourCycle = regional.resolvedOptions().hour12 ? "h12" : "h23";
+  const twelveHours = own.language === "ja" ? "h11" : "h12"; // noon is 午後0:00
+  const hourCycle = regional.resolvedOptions().hour12 ? twelveHours : "h23";
   return new Intl.Locale(language === "en" && isDayFirst ? "en-GB" : own, { ...everywhere, hourCycle }).toString();
 }
 
