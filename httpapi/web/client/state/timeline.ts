@@ -63,7 +63,11 @@ function keepNewest(count: number) {
   }
 }
 
-const channelIds = () => [...timelines].filter(([, t]) => t.conversation.kind === "channel").map(([id]) => id);
+/** A truncated link names a malformed id. With that in focus, the server would refuse the connection. */
+const isWellFormed = (id: string) => /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(id);
+
+const channelIds = () =>
+  [...timelines].filter(([id, t]) => t.conversation.kind === "channel" && isWellFormed(id)).map(([id]) => id);
 
 /** A page that is hidden for this time, in ms, takes its channels out of focus, because no one sees their messages. */
 const pauseAfter = 30_000;

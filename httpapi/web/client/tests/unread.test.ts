@@ -203,13 +203,14 @@ test("a mute ends at its time", async () => {
 });
 
 test("a channel gets its exact count when it opens, and when a hidden page returns to it", async () => {
-  await start("dock");
-  announce("dock");
-  const timeline = timelineOf({ kind: "channel", id: "dock" }, "harbor");
+  const dock = "01a2d53a-f585-74a6-a5fd-70029f4b2a96";
+  await start(dock);
+  announce(dock);
+  const timeline = timelineOf({ kind: "channel", id: dock }, "harbor");
   void openTimeline(timeline);
-  await answer("receipt.count", count("dock", 2));
-  await answer("message.list", page("dock", "m3", "m2", "m1"));
-  assert.deepEqual([peekUnread("dock").messages, timeline.firstUnread.value], [2, "m2"]);
+  await answer("receipt.count", count(dock, 2));
+  await answer("message.list", page(dock, "m3", "m2", "m1"));
+  assert.deepEqual([peekUnread(dock).messages, timeline.firstUnread.value], [2, "m2"]);
 
   const inFocus = () => socket.requests("focus").at(-1)?.d.channels;
   function setHidden(hidden: boolean, ms = 0) {
@@ -219,19 +220,19 @@ test("a channel gets its exact count when it opens, and when a hidden page retur
   }
   setHidden(true, 29_999);
   setHidden(false, 60_000);
-  assert.deepEqual([inFocus(), socket.requests("message.list").length], [["dock"], 1]);
+  assert.deepEqual([inFocus(), socket.requests("message.list").length], [[dock], 1]);
 
   setHidden(true, 30_000);
   assert.deepEqual(inFocus(), []);
-  emit("readReceiptUpdated", { channelId: "dock", lastReadMessageId: "m3" });
+  emit("readReceiptUpdated", { channelId: dock, lastReadMessageId: "m3" });
   await waitForCounts();
-  await answer("receipt.count", { ...count("dock", 0), lastReadMessageId: "m3" });
-  announce("dock");
+  await answer("receipt.count", { ...count(dock, 0), lastReadMessageId: "m3" });
+  announce(dock);
   setHidden(false);
-  assert.deepEqual(inFocus(), ["dock"]);
-  await answer("receipt.count", count("dock", 3));
-  await answer("message.list", page("dock", "m6", "m5", "m4", "m3"));
-  assert.deepEqual([peekUnread("dock").messages, timeline.has("m6")], [3, true]);
+  assert.deepEqual(inFocus(), [dock]);
+  await answer("receipt.count", count(dock, 3));
+  await answer("message.list", page(dock, "m6", "m5", "m4", "m3"));
+  assert.deepEqual([peekUnread(dock).messages, timeline.has("m6")], [3, true]);
 });
 
 test("a channel that was unread at the start gets its exact count when it opens, and after a resync", async () => {
@@ -309,4 +310,12 @@ test("a reminder counts once, also if it fires during a resync, and not after it
   await start("hut");
   assert.equal(unreadInInbox.value, 0);
   assert.equal(socket.requests("start.get").length, 1);
+});
+
+test("the channel of a truncated link stays out of focus", async () => {
+  const id = "01a2d53a-f585-74b8-8d81-e86b11f85cc1";
+  await start(id);
+  for (const linked of [id, id.slice(0, -1)]) timelineOf({ kind: "channel", id: linked }, "harbor");
+  const inFocus = socket.requests("focus").at(-1)?.d.channels as string[];
+  assert.equal(inFocus.at(-1), id);
 });
