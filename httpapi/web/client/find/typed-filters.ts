@@ -1,4 +1,6 @@
-import { rankByName, sameName } from "../state/match";
+import { fold, rankByName, sameName } from "../state/match";
+import { language } from "../text";
+import { asciiDigits } from "../text/digits";
 
 /** The filters that can be typed into the search field, as in `from:bea`. */
 const names = ["from", "mentions", "in", "has", "pinned", "before", "after", "during"] as const;
@@ -26,10 +28,13 @@ const phraseOrExclusion = /["“„][^"“”]*["“”]|(?<=^|\s)-(?:["“„](
 /** What the server can exclude. Without it, as in "->", a minus sign is ordinary text. */
 const searchable = /[\p{L}\p{N}\p{So}]/u;
 
+/** French, Russian and Arabic quote with guillemets. */
+const withPlainQuotes = (typed: string) => typed.replace(/[«»]/g, '"');
+
 /** Separates the filters from the words. A filter without a value is ignored. */
 export function parseSearch(typed: string): TypedSearch {
   const values: TypedSearch["values"] = [];
-  const rest = typed.replace(phraseOrFilter, (all, name?: string, quoted?: string, plain?: string) => {
+  const rest = withPlainQuotes(typed).replace(phraseOrFilter, (all, name?: string, quoted?: string, plain?: string) => {
     if (!name) return all;
     const value = (quoted ?? plain)?.trim();
     const filter = name.toLowerCase() as FilterName;
@@ -49,7 +54,7 @@ export function parseSearch(typed: string): TypedSearch {
 
 /** The filter at the end of the text, which the user is still typing. */
 export function openFilter(typed: string) {
-  const last = [...typed.matchAll(phraseOrFilter)].at(-1);
+  const last = [...withPlainQuotes(typed).matchAll(phraseOrFilter)].at(-1);
   if (!last?.[1] || last.index + last[0].length < typed.length) return undefined;
   const name = last[1].toLowerCase() as FilterName;
   const sign = last[0].startsWith("-") ? "-" : "";
@@ -64,13 +69,18 @@ export interface Period {
   end: Date;
 }
 
-const daysAgoByName = new Map(Object.entries({ today: 0, heute: 0, yesterday: 1, gestern: 1 }));
+/** 0 for "today" and 1 for "yesterday", in English or the user's language. */
+function daysAgoOf(word: string): number | undefined {
+  const formats = ["en", language].map((tag) => new Intl.RelativeTimeFormat(tag, { numeric: "auto" }));
+  const comparable = (name: string) => fold(name).replace("’", "'");
+  return [0, 1].find((days) => formats.some((format) => comparable(format.format(-days, "day")) === comparable(word)));
+}
 
 /** The period that "2024-03-14", "14.3.2024", "2024-03", "2024", "today" or "yesterday" means in the user's time zone. */
 export function periodOf(value: string, now = new Date()): Period | undefined {
-  const daysAgo = daysAgoByName.get(value.toLowerCase());
+  const daysAgo = daysAgoOf(value);
   if (daysAgo !== undefined) return dayOf(now.getFullYear(), now.getMonth(), now.getDate() - daysAgo);
-  const iso = value.replace(/^(\d+)\.(\d+)\.(\d+)$/, "$3-$2-$1");
+  const iso = asciiDigits(value).replace(/^(\d+)\.(\d+)\.(\d+)$/, "$3-$2-$1");
   if (!/^[12]\d{3}(-\d\d?){0,2}$/.test(iso)) return undefined;
   const [year = 0, month, day] = iso.split("-").map(Number);
   if (month === undefined) return { start: new Date(year, 0), end: new Date(year + 1, 0) };

@@ -2,6 +2,7 @@ import "./browser";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sizeStyles } from "../attachment/size";
+import { periodOf } from "../find/typed-filters";
 import { isLocalLink } from "../parts/local-link";
 import { language, languageKey, loadTexts } from "../text";
 import { asciiDigits } from "../text/digits";
@@ -142,4 +143,17 @@ test("links to a loopback address are local", () => {
     assert.equal(isLocalLink(`http://${host}/join/x`), true, host);
   for (const host of ["192.168.1.5:3000", "localhost.example.org", "127.0.0.1.example.org", "example.org/localhost"])
     assert.equal(isLocalLink(`https://${host}/join/x`), false, host);
+});
+
+test("search filters know today and yesterday in the user's language", async () => {
+  const cases = [
+    ["de", "Gestern", 13],
+    ["fr", "aujourd'hui", 14],
+    ["ar", "امس", 13],
+    ["ja", "yesterday", 13],
+  ] as const;
+  for (const [tag, word, day] of cases) {
+    await useBrowser([tag]);
+    assert.equal(periodOf(word, new Date(2025, 2, 14))?.start.getDate(), day, word);
+  }
 });

@@ -7,6 +7,7 @@ import { findNamed, openFilter, parseSearch, periodOf, type TypedSearch } from "
 test("typed filters are separated from the words", () => {
   const cases: [typed: string, words: string, values: TypedSearch["values"]][] = [
     ["kettle", "kettle", []],
+    ["from:« Jo Marie » «old kettle»", '"old kettle"', [["from", "Jo Marie"]]],
     ["from:bea", "", [["from", "bea"]]],
     [
       "old From:@bea kettle in:#general",
@@ -67,6 +68,7 @@ test("a typed date is a period in the user's time zone", () => {
     ["2023-12", new Date(2023, 11, 1), new Date(2024, 0, 1)],
     ["2023", new Date(2023, 0, 1), new Date(2024, 0, 1)],
     ["Yesterday", new Date(2024, 1, 29), new Date(2024, 2, 1)],
+    ["٢٠٢٣", new Date(2023, 0, 1), new Date(2024, 0, 1)],
     ["2023-02-29"],
     ["2023-13"],
     ["2023-0"],
