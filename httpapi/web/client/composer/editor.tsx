@@ -5,6 +5,7 @@ import { endsInOpenFence } from "../grammar/parse";
 import { toast } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import type { Conversation } from "../state/conversation";
+import { directionOverride } from "../state/direction";
 import { plainText } from "../state/draft";
 import { type DraftSpan, mentionAt, replaceRange, trimmed, withText } from "../state/draft-span";
 import { type Keys, onKeys } from "../state/key";
@@ -200,7 +201,7 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
   return (
     <div class={css.editor}>
       {children}
-      <div class={css.box}>
+      <div class={css.box} data-direction={directionOverride(draft.current)}>
         <Mirror where={where} draft={draft.current} element={mirror} marks={assistant?.marks} />
         <textarea
           ref={box}

@@ -1,6 +1,7 @@
 import { lineOf } from "../grammar/line";
 import { parse } from "../grammar/parse";
 import { allNodes, type Node } from "../grammar/tree";
+import { directionOverride } from "../state/direction";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mentionText } from "../state/mention";
 import { openCommunity } from "../state/nickname";
@@ -44,21 +45,29 @@ function parseForLine(spans: Spans): Node[] {
   return tree;
 }
 
+/** An invisible character that gives a line its message's direction, if a mention at its start would turn it around. */
+function directionMark(line: ReturnType<typeof lineOf>, spans: Spans, communityId?: string | null) {
+  const direction = directionOverride(
+    line.map((node) => ({ type: spans[node.span ?? -1]?.type ?? "PLAINTEXT", text: textOf(node, spans, communityId) })),
+  );
+  return direction ? { ltr: "\u200e", rtl: "\u200f" }[direction] : "";
+}
+
 /** The text of a message in one line, without formats. Spoilers are replaced by dots. */
 export function excerpt(written: Spans, communityId?: string | null) {
   const spans = withEmbedMentions(written);
-  return lineOf(parseForLine(spans))
-    .map((node) => textOf(node, spans, communityId))
-    .join("");
+  const line = lineOf(parseForLine(spans));
+  return directionMark(line, spans, communityId) + line.map((node) => textOf(node, spans, communityId)).join("");
 }
 
 /** The same with the pictures of custom emoji; undefined if the message has no text. */
 export function excerptWithEmoji(written: Spans, communityId?: string | null) {
   const spans = withEmbedMentions(written);
-  const parts = lineOf(parseForLine(spans)).map((node) =>
+  const line = lineOf(parseForLine(spans));
+  const parts = line.map((node) =>
     node.type === "emoji" || spans[node.span ?? -1]?.type === "EMOJI"
       ? render([node], { spans })
       : textOf(node, spans, communityId),
   );
-  return parts.some(Boolean) ? parts : undefined;
+  return parts.some(Boolean) ? [directionMark(line, spans, communityId), ...parts] : undefined;
 }

@@ -13,7 +13,7 @@ interface Conventions {
   formatNumber: (value: number) => string;
 }
 
-const rightToLeft = /[\u0590-\u08ff\u202b\u202e\ufb1d-\ufdff\ufe70-\ufefc]/;
+export const rightToLeft = /[\u0590-\u08ff\u202b\u202e\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 /** Keeps a text from reordering the words around it. */
 const isolate = (text: string) => `\u2068${text}\u2069`;
