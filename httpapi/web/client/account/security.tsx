@@ -136,7 +136,8 @@ function Devices() {
 
 /** The server names devices in English: "Firefox on Linux". */
 function translateDevice(name: string) {
-  if (name === "Unknown Device") return text.account.unknownDevice;
+  if (name === "Unknown Device" || name === "Browser") return text.account.unknownDevice;
   const [browser, system] = name.split(" on ");
+  if (browser === "Browser" && system) return system;
   return browser && system ? text.account.deviceName({ browser, system }) : name;
 }

@@ -79,7 +79,7 @@ function InvitePeople({ communityId, onClose }: { communityId: string; onClose: 
           />
           {!allowsRegistration() && <p class={css.note}>{text.invite.accountsOnly}</p>}
           <p class={css.note}>
-            {invite?.validUntil ? text.invite.validUntil(moment(invite.validUntil)) : text.invite.validAlways}{" "}
+            {invite?.validUntil ? text.invite.validUntil(moment(invite.validUntil)) : text.invite.validAlways}
             {(mayInCommunity("CREATE_INVITE", communityId) || mayOnServer("READ_INSTANCE_INVITE")) && (
               <a href={pathOf.manage(communityId, "invites")} onClick={onClose}>
                 {text.invite.allInvites}

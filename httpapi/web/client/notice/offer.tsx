@@ -49,7 +49,7 @@ export function OfferBar() {
     else turnOn().catch(toastFailure);
   };
   return (
-    <div class={css.bar}>
+    <div class={`${css.bar} ${mustInstallByHand ? "" : css.stacked}`}>
       <Icon of={BellRing} />
       <p role="status">{text.notice[mustInstallByHand ? "installOnIPhone" : isAboutApp ? "installOffer" : "offer"]}</p>
       {!mustInstallByHand && (
