@@ -39,4 +39,27 @@ func TestLanguageSettings(t *testing.T) {
 	laptop.Open("/settings/appearance")
 	choose(laptop, "Email and push language", "English")
 	expectAccount("en")
+
+	// A choice on the login page applies only to the browser.
+	tablet := server.NewVisitor(t, webtest.Desktop)
+	tablet.Open("/login")
+	choose(tablet, "Language", "Deutsch")
+	tablet.Click("Save")
+	tablet.See("Passwort")
+	webtest.Ask[any](tablet, "POST", "/api/auth/login", map[string]string{"username": "bea", "password": webtest.Password})
+	tablet.Open("/")
+	tablet.See("general")
+	tablet.Settle()
+	expectAccount("en")
+
+	// The way back needs no German.
+	tablet.Press("Ctrl+K")
+	tablet.Until(`document.activeElement.matches("dialog input")`)
+	tablet.Type("language")
+	tablet.See("Sprache")
+	tablet.Press("Enter")
+	tablet.Until(`document.activeElement === find("field", "Sprache")`)
+	choose(tablet, "Sprache", "English")
+	tablet.Click("Speichern")
+	tablet.Until(`document.activeElement === find("field", "Language")`)
 }

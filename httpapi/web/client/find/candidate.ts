@@ -182,7 +182,8 @@ function bestHits(
       continue;
     }
     const inName = match(candidate.name, wanted);
-    const inDetail = candidate.detail && match(candidate.detail, wanted);
+    const detail = candidate.target.kind === "action" ? candidate.target.action.alias : candidate.detail;
+    const inDetail = detail && match(detail, wanted);
     const score = inName ? inName.score : inDetail ? inDetail.score / 3 : 0;
     if (score > 0) scored.push({ hit: { ...candidate, mark: inName }, score: score + recentBonus });
   }

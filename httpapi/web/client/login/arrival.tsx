@@ -70,7 +70,7 @@ export function ArrivalCard({ communityId, children }: Props) {
   if (!invite) return null;
   const { name, description, avatarLink } = invite.community;
   return (
-    <Card>
+    <Card hasLanguagePicker>
       <header class={css.head}>
         {avatarLink ? (
           <img class={css.picture} src={avatarLink} alt="" />

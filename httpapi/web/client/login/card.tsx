@@ -1,20 +1,24 @@
 import type { ComponentChildren } from "preact";
 import { Mark } from "../parts/bird";
+import { LanguagePicker } from "../settings/language-picker";
 import * as css from "./card.module.css";
 
 interface Props {
   /** Shown at the top of the card, without a margin. */
   top?: ComponentChildren;
+  /** Only for pages that survive a reload. */
+  hasLanguagePicker?: boolean;
   children: ComponentChildren;
 }
 
 /** A page with a single card in its middle. */
-export const Card = ({ top, children }: Props) => (
+export const Card = ({ top, hasLanguagePicker, children }: Props) => (
   <main class={css.page}>
     <section class={css.card}>
       {top}
       <div class={css.inside}>{children}</div>
     </section>
+    {hasLanguagePicker && <LanguagePicker />}
     <footer class={css.foot}>
       <Mark />
       {location.host}

@@ -38,7 +38,7 @@ export function InviteCard({ code, children }: Props) {
   const first = open ?? defaultCommunities.find(({ community }) => community);
   const { name = instance.value?.name ?? "", description, memberCount, avatarLink } = first?.community ?? {};
   return (
-    <Card>
+    <Card hasLanguagePicker>
       <header class={css.head}>
         {avatarLink ? (
           <img class={css.picture} src={avatarLink} alt="" />

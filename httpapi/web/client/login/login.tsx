@@ -31,10 +31,10 @@ export function Login() {
       </Card>
     );
   return (
-    <Card>
+    <Card hasLanguagePicker>
       <header>
-        <p class={css.by} dir="auto">
-          {name}
+        <p class={css.by}>
+          <bdi>{name}</bdi>
         </p>
         <h1>{loginEnded.value ? text.login.endedTitle : text.login.loginTitle}</h1>
         {loginEnded.value && <p class={css.lead}>{text.login.ended}</p>}

@@ -9,6 +9,7 @@ import { Form, type Values } from "../parts/form";
 import { Icon } from "../parts/icon";
 import { Tile } from "../parts/tile";
 import { refusedFieldsOf } from "../parts/validity";
+import { LanguagePicker } from "../settings/language-picker";
 import { go } from "../state/route";
 import { setupToken, setupTokenIn } from "../state/setup-token";
 import { text } from "../text";
@@ -91,6 +92,7 @@ export function Setup() {
             </>
           )}
         </Form>
+        <LanguagePicker />
       </div>
       <Preview community={community || text.login.community} />
     </main>

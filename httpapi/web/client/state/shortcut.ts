@@ -12,6 +12,8 @@ export interface Action {
   takesKeys?: () => boolean;
   /** What the action does, in the user's language. */
   name: () => string;
+  /** A word that finds the action in every language. */
+  alias?: string;
   run: () => void;
   icon?: IconNode;
 }

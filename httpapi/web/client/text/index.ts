@@ -25,7 +25,7 @@ function stored(key: string): string {
 }
 
 /** Returns the client's language for a choice, which may be empty: that one, or the first of the browser's, or English. */
-function languageFor(choice: string): string {
+export function languageFor(choice: string): string {
   const codes = languages.map(({ code }) => code);
   return [choice, ...navigator.languages].flatMap((tag) => matchingTags(tag, codes))[0] ?? "en";
 }
