@@ -110,7 +110,7 @@ func TestSearchWithFilters(t *testing.T) {
 
 	// Beside the panel, the text box shows its hint about new lines only if all of it fits.
 	const hintIsShown = `((hint) => hint.getBoundingClientRect().top < hint.parentElement.getBoundingClientRect().bottom)
-		(find("field", "Message").form.querySelector("span:has(> kbd)"))`
+		(find("field", "Message").form.querySelector("span:has(> bdi > kbd)"))`
 	bea.Until(hintIsShown)
 	bea.Resize(webtest.Window{Width: 1024, Height: 768})
 	bea.Until("!" + hintIsShown)
