@@ -55,6 +55,8 @@ func TestSimulatedPerson(t *testing.T) {
 		ids[name], tokens[name], err = api.Register(ctx, name, owner.Invite)
 		check(err)
 	}
+	// The person is a returning user. The client sets the language only at an account's first visit.
+	check(api.WithToken(tokens["real"]).Call(ctx, "PUT", "/api/account/language", map[string]string{"language": "en"}, nil))
 	var second struct{ ID string }
 	check(api.WithToken(owner.Token).Call(ctx, "POST", "/api/channels",
 		map[string]any{"communityId": owner.Community, "name": "second", "type": "TEXT", "isPrivate": false}, &second))
