@@ -67,8 +67,8 @@ function DayChart({ dndStartTime, dndEndTime, on }: { dndStartTime: string; dndE
         <rect class={css.now} x={(now.getHours() + now.getMinutes() / 60) * 10 - 0.75} y="0" width="1.5" height="24" />
       </svg>
       <p class={css.scale}>
-        {[0, 6, 12, 18, 24].map((hour) => (
-          <span key={hour}>{hour}</span>
+        {["00:00", "12:00", "24:00"].map((time) => (
+          <bdi key={time}>{wallClock(time)}</bdi>
         ))}
       </p>
     </div>
