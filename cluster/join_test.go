@@ -14,8 +14,8 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
 // warnings collects the warnings and errors that a node logs.

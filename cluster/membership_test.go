@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 )
 
 // A node that was put out rejoins under a new id, and no view of the others has both ids.

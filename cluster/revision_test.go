@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/memberlist"
 
 	"github.com/rookery-chat/rookery/cluster"
-	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 	"github.com/rookery-chat/rookery/protocol"
 )
 

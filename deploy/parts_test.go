@@ -28,7 +28,7 @@ func TestNewTestsLandInParts(t *testing.T) {
 		{"soak", "actors/novel", "novel", "rapid" + ".Check(t, f)", "packages"},
 		{"soak", servers, "novel", "", "-"},
 		{"soak", servers, "novel", "skipUnless" + "Soak(t)", "server"},
-		{"soak", servers, "novel", "pgtest" + ".Size(1, 2)", "server"},
+		{"soak", servers, "novel", "testenv" + ".Size(1, 2)", "server"},
 	} {
 		root, file := t.TempDir(), filepath.Join(c.dir, c.file+"_test.go")
 		source := "func TestMain(m *testing.M) {}\n\nfunc TestNovel(t *testing.T) {\n\t" + c.body + "\n} // the end\n"

@@ -13,7 +13,6 @@ import (
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/fulltext"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -22,7 +21,7 @@ import (
 func TestSearchFindsAllMatches(t *testing.T) {
 	t.Parallel()
 	s := newSearchModel(t)
-	for round := range pgtest.Size(8, 25) {
+	for round := range testenv.Size(8, 25) {
 		s.addRandom(1 + s.random.IntN(150))
 		for range 12 {
 			s.edit(s.randomMessage())

@@ -10,8 +10,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -185,7 +185,7 @@ func TestAdvanceAtOnce(t *testing.T) {
 // This test measures how long counting takes with 500 channels, one of which has a million unread messages. It checks
 // only the counts.
 func TestUnreadSize(t *testing.T) {
-	if !pgtest.IsSoak() {
+	if !testenv.IsSoak() {
 		t.Skip("writes a million messages")
 	}
 	r := newReader(t)

@@ -8,7 +8,6 @@ import (
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -51,7 +50,7 @@ func TestMemory(t *testing.T) {
 // measures its memory, and logs how long the most expensive requests take.
 func TestLargeCommunity(t *testing.T) {
 	testenv.Slow(t)
-	members, channels, limit := pgtest.Size(20_000, 100_000), 500, uint64(pgtest.Size(25, 60))<<20
+	members, channels, limit := testenv.Size(20_000, 100_000), 500, uint64(testenv.Size(25, 60))<<20
 	w, _ := newWorldWithCommunity(t)
 	id := w.s.id
 	w.exec(`INSERT INTO app_user (id, username, display_name, password_hash)

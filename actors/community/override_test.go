@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -194,7 +194,7 @@ func TestRandomChangesOfSight(t *testing.T) {
 		}
 		return list
 	}
-	for i := range pgtest.Size(100, 250) {
+	for i := range testenv.Size(100, 250) {
 		target, role := people[random.IntN(len(people))], w.s.roles[random.IntN(len(w.s.roles))]
 		c := w.s.channels[random.IntN(len(w.s.channels))]
 		w.clientLists = map[protocol.UserID]map[protocol.ChannelID]bool{}

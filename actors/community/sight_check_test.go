@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -197,7 +197,7 @@ func TestTooManySuperiorsForAPrivateChannel(t *testing.T) {
 func TestRandomChangesRespectRank(t *testing.T) {
 	t.Parallel()
 	w, random, refusals := newWorld(t), rand.New(rand.NewPCG(7, 8)), map[*protocol.Error]int{}
-	for round := range pgtest.Size(4, 12) {
+	for round := range testenv.Size(4, 12) {
 		r := newRanks(w)
 		for step := range 80 {
 			if random.IntN(2) == 0 {

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -18,7 +18,7 @@ func TestRandomChangesReviewWhatIsLost(t *testing.T) {
 	t.Parallel()
 	r, random, losses := newRanks(newWorld(t)), rand.New(rand.NewPCG(3, 4)), 0
 	const lost = `SELECT count(*) FROM notification n WHERE channel_id NOT IN (SELECT id FROM readable_channels(n.user_id))`
-	for step := range pgtest.Size(100, 1000) {
+	for step := range testenv.Size(100, 1000) {
 		r.notifyReaders()
 		r.changeRandomly(random, r.admin)
 		losses += r.count(lost)

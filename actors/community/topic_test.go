@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -279,7 +279,7 @@ func TestRandomChangesOfTopics(t *testing.T) {
 	}
 	w.connect(people...)
 	random := rand.New(rand.NewPCG(3, 4))
-	for i := range pgtest.Size(100, 200) {
+	for i := range testenv.Size(100, 200) {
 		target, role := people[random.IntN(len(people))], w.s.roles[random.IntN(len(w.s.roles))]
 		at := w.s.channels[random.IntN(len(w.s.channels))].ID
 		step := random.IntN(12)

@@ -14,8 +14,8 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,7 +34,7 @@ func TestMutatedRequestsAreNeverInternal(t *testing.T) {
 		stub.Reply = reflect.New(op.Reply()).Interface()
 		bodies := replaced(dispatchtest.Sample(op))
 		replacements := len(bodies)
-		for range min(pgtest.Size(20, 100), 10+100*op.Request().NumField()) { // few for a request without fields
+		for range min(testenv.Size(20, 100), 10+100*op.Request().NumField()) { // few for a request without fields
 			bodies = append(bodies, mutate(rnd, dispatchtest.Sample(op)))
 		}
 		for i, body := range bodies {

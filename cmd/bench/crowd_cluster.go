@@ -11,7 +11,7 @@ import (
 
 	client "github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/cmd/load/large"
-	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 )
 
 // crowdCluster is the cluster of the commands crowd and sizes, with one community. Unlike in other measurements, bench runs

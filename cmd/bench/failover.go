@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 
 	client "github.com/rookery-chat/rookery/cmd/load"
 )

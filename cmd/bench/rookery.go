@@ -19,7 +19,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 )
 
 // startTimeout is how long the server may take to start and to create its database.

@@ -127,8 +127,8 @@ func TestTimeZonesAreBuiltIn(t *testing.T) {
 }
 
 func mayImport(from, to string) bool {
-	if to == "deploy/dev/testenv" { // for the packages that help tests
-		return strings.HasSuffix(from, "test") || from == "persistence/netns"
+	if strings.HasPrefix(to, "deploy/dev/") { // for the packages that help tests
+		return strings.HasSuffix(from, "test") || from == "deploy/dev/netns" || from == "cmd/bench" && to == "deploy/dev/freeport"
 	}
 	var may []string
 	longest := -1

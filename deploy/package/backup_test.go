@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const fileContent = "an uploaded file"
@@ -64,7 +64,7 @@ func restoreByManual(t *testing.T, api load.API, owner *load.Owner, file string,
 		t.Errorf("the server does not own:\n%s", foreign)
 	}
 
-	if !pgtest.IsSoak() { // creating another Postgres takes long
+	if !testenv.IsSoak() { // creating another Postgres takes long
 		return
 	}
 	run(t, "systemctl", "stop", "rookery") // a rollback, which removes the message that attachFile has sent

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -47,7 +48,7 @@ func TestInContainer(t *testing.T) {
 	if err != nil || len(messages) == 0 || messages[0].Text() != "kept" {
 		t.Errorf("messages after the upgrade: %v, %v", messages, err)
 	}
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		checkMigrated(t)
 	}
 	if problems := run(t, "sh", "-c", `journalctl --unit=rookery --output=cat | grep '"level":"ERROR"' || true`); problems != "" {

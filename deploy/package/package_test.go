@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // shared is where the container sees the folder with the packages and the test binary. TestPackage sets the variable there.
@@ -38,7 +37,7 @@ func TestPackage(t *testing.T) {
 	// Debian's container images drop /usr/share/doc when they install a package, so this looks into the package itself.
 	run(t, "sh", "-c", "dpkg-deb --fsys-tarfile "+folder+"/*.deb | tar -xO ./usr/share/doc/rookery/notices.txt | cmp - "+noticesFile)
 	variables := containerVariable + "=1"
-	if pgtest.IsSoak() { // the build takes a minute
+	if testenv.IsSoak() { // the build takes a minute
 		binary = buildNext(t, folder)
 		variables += " ROOKERY_TEST_SOAK=1"
 	}

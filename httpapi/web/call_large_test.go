@@ -9,8 +9,8 @@ import (
 
 	"github.com/livekit/protocol/livekit"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 //go:embed testdata/gallery.js
@@ -19,7 +19,7 @@ var galleryProbes string
 // TestLargeCall has a user join more members than fit on a page. Those who joined last have their cameras on.
 func TestLargeCall(t *testing.T) {
 	t.Parallel()
-	size, cameras, frame := pgtest.Size(30, 50), pgtest.Size(10, 30), keyFrame(t)
+	size, cameras, frame := testenv.Size(30, 50), testenv.Size(10, 30), keyFrame(t)
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Window{Width: 1366, Height: 768})
 	bea.SetUpInstance("bea", "Heron & Hull")
@@ -78,7 +78,7 @@ func TestLargeCall(t *testing.T) {
 	bea.Until(`receivesVisible(0)`)
 	bea.Resize(webtest.Phone)
 	bea.Go("/call")
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		checkPages(t, bea, "phone-stream", size+1, hasVideo)
 	}
 	bea.Click("Enlarge member1's screen")

@@ -6,8 +6,8 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // listScript has functions that measure how far messages move. The position of a row is that of its text,
@@ -131,7 +131,7 @@ func TestMemoryOfSwitching(t *testing.T) {
 		}
 		return bea.Memory()
 	}
-	rounds := pgtest.Size(8, 50)
+	rounds := testenv.Size(8, 50)
 	before := visit(2)
 	grown := visit(rounds) - before
 	t.Logf("%d bytes at first, and %d more after %d rounds", before, grown, rounds)

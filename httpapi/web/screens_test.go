@@ -10,7 +10,6 @@ import (
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // screen is a part of the client that TestScreensAreAccessible and TestPseudoLocale check.
@@ -271,7 +270,7 @@ func checkAccessibility(t *testing.T, p *webtest.Person, s screen) {
 		webtest.Eval[bool](p, string(script)+"; true")
 	}
 	themes := []string{"light", "dark"}
-	if !pgtest.IsSoak() {
+	if !testenv.IsSoak() {
 		themes = []string{themes[len(s.name)%len(themes)]}
 	}
 	for _, theme := range themes {

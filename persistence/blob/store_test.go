@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
 	_ "github.com/rookery-chat/rookery/persistence/blob/buckets"
 	"github.com/rookery-chat/rookery/persistence/cloudtest"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -28,7 +28,7 @@ func onStorages(t *testing.T, f func(t *testing.T, s blobtest.Store)) {
 		url, dir := s3test.Start(t)
 		f(t, blobtest.Open(t, blob.Config{Dir: t.TempDir(), URL: url}, dir))
 	})
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		cloudtest.Run(t, func(t *testing.T, url string) {
 			dir := t.TempDir()
 			f(t, blobtest.Open(t, blob.Config{Dir: dir, URL: url}, dir))

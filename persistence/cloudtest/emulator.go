@@ -14,8 +14,8 @@ import (
 
 	"github.com/Azure/azure-sdk-for-go/sdk/storage/azblob"
 
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
 const bucket = "rookery"

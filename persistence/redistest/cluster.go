@@ -10,7 +10,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 )
 
 // slotCount is the number of hash slots in every Redis cluster. Each key belongs to one slot, and each slot to one server.

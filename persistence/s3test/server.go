@@ -10,8 +10,8 @@ import (
 
 	_ "gocloud.dev/blob/s3blob" // lets package blob open the bucket
 
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
 // Start starts a server with one bucket. It returns the URL of the bucket and the directory in which the server stores

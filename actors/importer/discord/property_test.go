@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/importer/markup"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // anyValue returns a generator of JSON values.
@@ -106,7 +106,7 @@ func TestDamageCostsOneMessage(t *testing.T) {
 	}
 	starts[len(ids)] = strings.Index(whole, `"messageCount"`) - len("\n  ],\n  ")
 	for damaged := range ids {
-		for at := starts[damaged] + 1 + pgtest.Size(damaged, 0); at < starts[damaged+1]-len(",\n    "); at += pgtest.Size(len(ids), 1) {
+		for at := starts[damaged] + 1 + testenv.Size(damaged, 0); at < starts[damaged+1]-len(",\n    "); at += testenv.Size(len(ids), 1) {
 			for _, replacement := range []byte("{}[]\",:\\\n x\x00") { // all bytes that the splitter distinguishes
 				text := []byte(whole)
 				text[at] = replacement

@@ -13,6 +13,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -130,7 +131,7 @@ func (r row) accessAttempts() (list []accessAttempt) {
 	for _, caller := range slices.Sorted(maps.Keys(accessPersonas)) {
 		for _, field := range slices.Sorted(maps.Keys(fields)) {
 			for _, kind := range wrongIDKinds {
-				isRepetition := caller != "admin" && kind != "foreign" && !pgtest.IsSoak()
+				isRepetition := caller != "admin" && kind != "foreign" && !testenv.IsSoak()
 				if !isRepetition && (caller != "owner" || kind != "foreign") && r.kindApplies(field, kind) {
 					list = append(list, accessAttempt{r, field, kind, caller})
 				}
@@ -272,7 +273,7 @@ func TestObjectAccess(t *testing.T) {
 	}
 	expectNoChange()
 	for _, e := range exceptions {
-		if !e.used && pgtest.IsSoak() {
+		if !e.used && testenv.IsSoak() {
 			t.Errorf("%s: the exception for %s of %s is not needed", accessFile, e.field, e.row)
 		}
 	}

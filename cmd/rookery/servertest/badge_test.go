@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -279,7 +280,7 @@ func TestBadges(t *testing.T) {
 	t.Parallel()
 	seed := testSeed(t)
 	// A round mostly waits for read positions to be stored, so several clusters take little longer than one.
-	for i := range uint64(pgtest.Size(1, 4)) {
+	for i := range uint64(testenv.Size(1, 4)) {
 		t.Run(fmt.Sprint("cluster ", i), func(t *testing.T) {
 			t.Parallel()
 			simulateBadges(t, rand.New(rand.NewPCG(seed, 2+i))) //nolint:gosec // a test
@@ -288,7 +289,7 @@ func TestBadges(t *testing.T) {
 }
 
 func simulateBadges(t *testing.T, random *rand.Rand) {
-	rounds, bursts := pgtest.Size(1, 15), pgtest.Size(2, 3)
+	rounds, bursts := testenv.Size(1, 15), testenv.Size(2, 3)
 	url := pgtest.URL(t)
 	stage := newStage(t, url, startCluster(t, url, 2)...)
 	for i := range rounds {

@@ -24,6 +24,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -126,7 +127,7 @@ func sendMutations(t *testing.T, n *node, db *pgx.Conn, request validRequest, us
 	}
 	sample := rand.New(rand.NewPCG(uint64(len(user)), uint64(len(request.path))))
 	for _, m := range append(request.singleMutations(), request.combinedMutations()...) {
-		if pgtest.IsSoak() || sample.IntN(10) == 0 {
+		if testenv.IsSoak() || sample.IntN(10) == 0 {
 			work <- m
 		}
 	}
@@ -280,7 +281,7 @@ func (t validRequest) encode(body map[string]any) []byte {
 
 // combinedMutations returns random combinations of mutations, with damaged bodies.
 func (t validRequest) combinedMutations() (list []mutation) {
-	tries := pgtest.Size(40, 1000)
+	tries := testenv.Size(40, 1000)
 	for seed := range uint64(tries) {
 		random := rand.New(rand.NewPCG(seed, 7))
 		m := mutation{path: t.path, contentType: append(badContentTypes, jsonContentType, jsonContentType, jsonContentType)[random.IntN(6)]}

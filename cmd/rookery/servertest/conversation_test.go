@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -301,7 +302,7 @@ func (s *messageSimulation) reconnect(i int, n *node) {
 // client does. ROOKERY_TEST_SEED repeats a failure.
 func TestConversations(t *testing.T) {
 	t.Parallel()
-	rounds := pgtest.Size(2, 60)
+	rounds := testenv.Size(2, 60)
 	seed := testSeed(t)
 	random := rand.New(rand.NewPCG(seed, 1)) //nolint:gosec // a test
 	url := pgtest.URL(t)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -32,7 +33,7 @@ var permissionVariants = []string{"above", "admin", "more", "hidden", "toHidden"
 
 // usesRow reports whether TestEvents performs this row. Only soak tests perform the permissionVariants.
 func (l staleViews) usesRow(r row) bool {
-	if _, variant, _ := strings.Cut(r.name, "/"); slices.Contains(permissionVariants, variant) && !pgtest.IsSoak() {
+	if _, variant, _ := strings.Cut(r.name, "/"); slices.Contains(permissionVariants, variant) && !testenv.IsSoak() {
 		return false
 	}
 	isChange := r.op.Method != http.MethodGet && len(r.allowed()) > 0 && r.status < 300
@@ -107,7 +108,7 @@ func (a *audience) isBarrier(e receivedEvent) bool {
 func (r row) viewerNames() []string {
 	names := []string{"me", "target"}
 	for _, name := range []string{"witness", "stranger"} {
-		if pgtest.IsSoak() || strings.Contains(r.request, "$"+name) {
+		if testenv.IsSoak() || strings.Contains(r.request, "$"+name) {
 			names = append(names, name)
 		}
 	}

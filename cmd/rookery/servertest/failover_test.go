@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -12,7 +13,7 @@ import (
 // synchronous standby. No acknowledged message may be lost, and the nodes must continue without a restart.
 func TestFailover(t *testing.T) {
 	t.Parallel()
-	clients := pgtest.Size(20, 64)
+	clients := testenv.Size(20, 64)
 	pair := pgtest.NewPair(t)
 	nodes := startCluster(t, pair.URL(), 2)
 	w := newWorkload(t, nodes[0], 20)

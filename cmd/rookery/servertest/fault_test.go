@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -21,7 +22,7 @@ import (
 func TestKill(t *testing.T) {
 	t.Parallel()
 	rounds, length := 2, 2*time.Second
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		rounds, length = 5, 10*time.Second
 	}
 	n := startNode(t)
@@ -56,7 +57,7 @@ func databaseURL(t *testing.T, n *node) string {
 func TestOutage(t *testing.T) {
 	t.Parallel()
 	outage := 3 * time.Second
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		outage = 10 * time.Second
 	}
 	pg := pgtest.NewServer(t)
@@ -168,7 +169,7 @@ func residentKiB(t *testing.T, n *node) int64 {
 func TestCluster(t *testing.T) {
 	t.Parallel()
 	channels, clients := 30, 10
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		channels, clients = 200, 64
 	}
 	database := pgtest.URL(t)

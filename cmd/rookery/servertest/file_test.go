@@ -23,6 +23,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
@@ -427,7 +428,7 @@ func TestFileAborted(t *testing.T) {
 func TestFileMemory(t *testing.T) {
 	t.Parallel()
 	size := int64(150 * mib)
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		size = 500 * mib
 	}
 	url := pgtest.URL(t)

@@ -13,7 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
 	"github.com/rookery-chat/rookery/cmd/load"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -361,7 +361,7 @@ func TestGatewayReportsEachMemberOfACrowd(t *testing.T) {
 
 func TestGatewayMemberChunks(t *testing.T) {
 	t.Parallel()
-	added := pgtest.Size(1100, 100_000)
+	added := testenv.Size(1100, 100_000)
 	stage := sharedStage(t)
 	scene := stage.newCommunity(t, personaOf('O')) // its actor has not loaded it yet
 	stage.exec(t, `WITH users AS (

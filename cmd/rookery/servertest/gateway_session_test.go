@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -94,7 +95,7 @@ func TestGatewaySession(t *testing.T) {
 // TestGatewayBurst sends messages as fast as the server takes them.
 func TestGatewayBurst(t *testing.T) {
 	t.Parallel()
-	count := pgtest.Size(300, 5000)
+	count := testenv.Size(300, 5000)
 	stage := sharedStage(t)
 	owner := stage.newOwner(t)
 	api := stage.nodes[0].api().WithToken(owner.Token)

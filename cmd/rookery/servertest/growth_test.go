@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load/large"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -37,7 +38,7 @@ func isNegligible(s large.Statement) bool {
 // TestOperationGrowth sends each request of the matrix in a community of both large.Sizes, and compares the buffers that
 // Postgres reads. Background jobs don't count.
 func TestOperationGrowth(t *testing.T) {
-	if !pgtest.IsSoak() {
+	if !testenv.IsSoak() {
 		t.Skip("only in make soak")
 	}
 	const maxFactor = 3

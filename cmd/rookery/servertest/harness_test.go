@@ -31,7 +31,8 @@ import (
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cmd/load"
-	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -82,7 +83,7 @@ func build(path string) error {
 func testSeed(t *testing.T) uint64 {
 	t.Helper()
 	seed := uint64(1)
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		seed = uint64(time.Now().UnixNano())
 	}
 	if value, err := strconv.ParseUint(os.Getenv("ROOKERY_TEST_SEED"), 10, 64); err == nil {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -15,7 +16,7 @@ import (
 func TestHiddenChannelLeaksNowhere(t *testing.T) {
 	t.Parallel()
 	cases, steps := 1, 5
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		cases, steps = 6, 30
 	}
 	seed := testSeed(t)
@@ -34,7 +35,7 @@ func TestHiddenChannelLeaksNowhere(t *testing.T) {
 				c.checkChange(change)
 			}
 			// Without this, a generator that never hides or never shows a channel would pass.
-			if !t.Failed() && (c.gains == 0 || c.losses == 0) && !pgtest.IsSoak() {
+			if !t.Failed() && (c.gains == 0 || c.losses == 0) && !testenv.IsSoak() {
 				t.Errorf("members gained a channel %d times and lost one %d times, want both", c.gains, c.losses)
 			}
 			expectCleanLogs(t, stage.nodes...)

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence/netns"
+	"github.com/rookery-chat/rookery/deploy/dev/netns"
 )
 
 func TestLauncherPassesOnSignalsAndStatus(t *testing.T) {

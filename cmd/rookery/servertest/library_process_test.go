@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/netns"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/netns"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 

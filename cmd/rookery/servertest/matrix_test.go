@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -265,7 +266,7 @@ func TestMatrixNative(t *testing.T) {
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
-	letters := "AnBOmt"[:pgtest.Size(3, 6)]
+	letters := "AnBOmt"[:testenv.Size(3, 6)]
 	for i, p := range personas {
 		if strings.IndexByte(letters, p.letter) < 0 {
 			continue
@@ -275,7 +276,7 @@ func TestMatrixNative(t *testing.T) {
 			shared := dialNative(t, n, scenes.byLetter[p.letter].token)
 			shared.awaitEvent("ready")
 			for id, r := range rows {
-				if r.noNativeForm() || r.changesData(i) && !pgtest.IsSoak() {
+				if r.noNativeForm() || r.changesData(i) && !testenv.IsSoak() {
 					continue
 				}
 				scene := scenes.forAttempt(t, r, i)
@@ -313,13 +314,13 @@ func TestMatrixOnTwoNodes(t *testing.T) {
 	events := readStaleViews(t, rows)
 	for rowIndex, r := range rows {
 		allowed := r.allowed()
-		if isVariant := r.name != r.op.Name; len(allowed) == 0 || isVariant && !pgtest.IsSoak() {
+		if isVariant := r.name != r.op.Name; len(allowed) == 0 || isVariant && !testenv.IsSoak() {
 			continue
 		}
 		t.Run(r.name, func(t *testing.T) {
 			i := slices.Index(personas, allowed[rowIndex%len(allowed)])
 			for nodeIndex, n := range nodes {
-				if events.usesRow(r) && (nodeIndex == rowIndex%2 || !pgtest.IsSoak()) {
+				if events.usesRow(r) && (nodeIndex == rowIndex%2 || !testenv.IsSoak()) {
 					continue // TestEvents sends such requests through one of two nodes
 				}
 				if got := r.perform(t, n, scenes.forAttempt(t, r, i)); got.status != r.status {

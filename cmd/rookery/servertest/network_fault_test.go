@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -130,7 +131,7 @@ func (h *history) expectReturn(excluded host) {
 func TestNetworkBriefFault(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(testSeed(t), 0))
-	for round := range pgtest.Size(2, 10) {
+	for round := range testenv.Size(2, 10) {
 		clientsMove := round%2 == 1
 		// The connections between nodes time out after about 3 s, and a node is out after about 7 s.
 		duration := 4*time.Second + time.Duration(random.IntN(3000))*time.Millisecond

@@ -8,12 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 func skipUnlessSoak(t *testing.T) {
 	t.Helper()
-	if !pgtest.IsSoak() {
+	if !testenv.IsSoak() {
 		t.Skip("it takes minutes, so only make soak runs it")
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence/netns"
+	"github.com/rookery-chat/rookery/deploy/dev/netns"
 )
 
 // host is a machine of a network. Node i runs on host i, and has the name "node<i>".

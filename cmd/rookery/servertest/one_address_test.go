@@ -14,8 +14,8 @@ import (
 
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/redistest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -127,14 +127,14 @@ func TestOneAddress(t *testing.T) {
 	everyone("log out", 0, logOut)
 
 	// Ten uncorrected typos look like guessing, and make everyone wait for up to a minute.
-	uncorrected := make(chan struct{}, pgtest.Size(5, schoolSize))
-	everyone("log in", pgtest.Size(0, 2*schoolSize), func(s *student) {
+	uncorrected := make(chan struct{}, testenv.Size(5, schoolSize))
+	everyone("log in", testenv.Size(0, 2*schoolSize), func(s *student) {
 		s.open("/")
 		if s.isCareless() {
 			uncorrected <- struct{}{}
 			defer func() { <-uncorrected }()
 			s.expect(401, "POST", "/api/auth/login", s.account("mistyped", ""), nil)
-			time.Sleep(time.Duration(pgtest.Size(0, 10)) * time.Second) // types it again
+			time.Sleep(time.Duration(testenv.Size(0, 10)) * time.Second) // types it again
 		}
 		s.enter("/api/auth/login", s.account(load.Password, ""))
 	})

@@ -28,7 +28,7 @@ func previousProgram(t *testing.T) string {
 func TestUpgradeNodeByNode(t *testing.T) {
 	t.Parallel()
 	count, messages, interval := 10, 20, 50*time.Millisecond
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		count, messages, interval = 100, 100, 200*time.Millisecond // the process of the stock clients cannot handle more events
 	}
 	program := previousProgram(t)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load/large"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -35,7 +36,7 @@ func TestPublicPageCost(t *testing.T) {
 	n.start()
 	stage := newStage(t, postgres.URL(), n)
 	var forums []publicForum
-	for _, posts := range []int{100, pgtest.Size(20_000, 100_000)} {
+	for _, posts := range []int{100, testenv.Size(20_000, 100_000)} {
 		f := publicForum{stage.newCommunity(t, anonymous), t}
 		f.vars["posts"] = strconv.Itoa(posts)
 		_, err := stage.db.Exec(t.Context(), f.expand(`

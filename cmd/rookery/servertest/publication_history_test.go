@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // checkPublicNames ends the nickname of the author, whose display name is Tamsin, in every way.
@@ -99,7 +99,7 @@ func checkPublicPeriods(f publicForum) {
 	var replies []reply
 	var reopenings []string
 	isPublished, includesEarlier, random := true, false, rand.New(rand.NewPCG(1, 2))
-	for step := range pgtest.Size(150, 1000) {
+	for step := range testenv.Size(150, 1000) {
 		var request string
 		switch choice := random.IntN(7); {
 		case choice == 0:

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -156,7 +157,7 @@ func (c *raidedCommunity) whileMembersTalk(nodes []*node, action func()) time.Du
 func TestRaidOnThreeNodes(t *testing.T) {
 	t.Parallel()
 	accounts, threshold := 250, 220
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		accounts, threshold = 500, 250
 	}
 	database := pgtest.URL(t)

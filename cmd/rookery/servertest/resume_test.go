@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -53,7 +54,7 @@ func TestResume(t *testing.T) {
 func testResumeAfterFaults(t *testing.T) {
 	t.Parallel()
 	count, interval := 30, 100*time.Millisecond
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		count, interval = 500, 200*time.Millisecond
 	}
 	nodes := startCluster(t, pgtest.URL(t), 3)
@@ -89,7 +90,7 @@ func testResumeAfterFaults(t *testing.T) {
 func testRollingRestart(t *testing.T) {
 	t.Parallel()
 	count, channels, interval := 20, 30, time.Second
-	if pgtest.IsSoak() {
+	if testenv.IsSoak() {
 		count, channels, interval = 200, 200, 5*time.Second
 	}
 	nodes := startCluster(t, pgtest.URL(t), 3)

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -43,7 +43,7 @@ func TestRightsEndAtOnce(t *testing.T) {
 	t.Parallel()
 	stage := sharedStage(t)
 	nodes := stage.nodes
-	rounds := pgtest.Size(2, 20)
+	rounds := testenv.Size(2, 20)
 	for _, r := range revocations {
 		t.Run(r.name, func(t *testing.T) {
 			for i := range rounds {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -16,7 +17,7 @@ import (
 // close the slow socket, and not keep the messages that it does not read.
 func TestSlowReader(t *testing.T) {
 	t.Parallel()
-	readers := pgtest.Size(4, 249)
+	readers := testenv.Size(4, 249)
 	const (
 		senders     = 8
 		rounds      = 100

@@ -13,6 +13,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
@@ -183,7 +184,7 @@ func (r resumable) checkTwoTabs() {
 
 func (r resumable) checkLikeWholeFile() {
 	const headerEnd = 33
-	video, _ := io.ReadAll(paddedTo(mp4, int64(pgtest.Size(9, 500))*mib))
+	video, _ := io.ReadAll(paddedTo(mp4, int64(testenv.Size(9, 500))*mib))
 	for name, content := range map[string][]byte{
 		"empty":    nil,
 		"video":    video,

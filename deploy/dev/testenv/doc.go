@@ -1,4 +1,4 @@
-// Package testenv decides what happens to a test that needs more than Go and Postgres.
+// Package testenv decides what happens to a test that needs more than Go and Postgres, and how large a test is.
 //
 //	ffmpeg := testenv.Program(t, "ffmpeg")
 //	pebble := testenv.File(t, "bin/pebble")

@@ -21,8 +21,8 @@ import (
 
 	"github.com/miekg/dns"
 
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/freeport"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 

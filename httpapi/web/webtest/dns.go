@@ -10,7 +10,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/rookery-chat/rookery/persistence/netns"
+	"github.com/rookery-chat/rookery/deploy/dev/netns"
 )
 
 // DNS is a name server with one IPv4 address for all names.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence/netns"
+	"github.com/rookery-chat/rookery/deploy/dev/netns"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 

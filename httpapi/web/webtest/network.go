@@ -13,8 +13,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/rookery-chat/rookery/deploy/dev/netns"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/netns"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 

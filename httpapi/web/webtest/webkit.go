@@ -12,8 +12,8 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
-	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
 //go:embed errors.js
