@@ -91,7 +91,7 @@ web: $(WEB)/node_modules ## build the web client into the files that the server 
 .PHONY: pictures
 pictures: test-tools ## take the screenshots of the guides again
 	shots=$$(mktemp -d) && trap 'rm -rf "$$shots"' EXIT && \
-		ROOKERY_TEST_PICTURES=$$shots bin/withpostgres go test -count=1 -vet=off ./httpapi/web -run TestBusyServer && \
+		ROOKERY_TEST_PICTURES=$$shots bin/withpostgres go test -count=1 -vet=off ./httpapi/web/browsertest -run TestBusyServer && \
 		cp $$shots/guide-*.png deploy/docs/images
 
 .PHONY: schema

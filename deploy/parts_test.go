@@ -24,7 +24,7 @@ func TestNewTestsLandInParts(t *testing.T) {
 		{"parts", servers, "novel", "", "server"},
 		{"parts", servers, "thread", "", "quick"},
 		{"parts", servers, "network_novel", "", "network"},
-		{"parts", "httpapi/web", "novel", "", "browser"},
+		{"parts", "httpapi/web/browsertest", "novel", "", "browser"},
 		{"soak", "actors/novel", "novel", "rapid" + ".Check(t, f)", "packages"},
 		{"soak", servers, "novel", "", "-"},
 		{"soak", servers, "novel", "skipUnless" + "Soak(t)", "server"},

@@ -3,7 +3,7 @@
 // its people wait, and what fails. The commands "bench crowd" and "rookery loadtest" both use it.
 //
 // A person stays in one channel, and never reconnects or retries, so that every failure is counted.
-// TestSimulatedPerson in httpapi/web compares a person's requests with those of the real client: change both together.
+// TestSimulatedPerson in package browsertest compares a person's requests with those of the real client: change both together.
 //
 // # Concurrency
 //

@@ -1,0 +1,62 @@
+package browsertest
+
+import (
+	"path"
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// TestReport has a member report a message, and a moderator work through the queue and the member page.
+func TestReport(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	general, invite := bea.PathOf("general"), bea.Invite()
+	noor := server.Join(t, webtest.Desktop, "noor", invite)
+	oskar := server.Join(t, webtest.Desktop, "oskar", invite)
+	webtest.Ask[any](noor, "POST", "/api/messages", map[string]any{
+		"channelId": path.Base(general), "spans": []any{map[string]string{"type": "PLAINTEXT", "text": "Cheap boats"}},
+		"attachments": []string{noor.Upload("boat.png", "image/png", picture(t))},
+	})
+	menu(oskar, "Cheap boats")
+	oskar.Click("Report message")
+	oskar.Fill("Details (optional)", "The third time today")
+	oskar.Screenshot("report-dialog")
+	oskar.Click("Send report")
+	oskar.See("Report sent")
+
+	confirm := func() {
+		bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
+		bea.Until(`!document.querySelector("dialog")`)
+	}
+	bea.Until(`find("control", "1 open report")`)
+	bea.Screenshot("report-badge")
+	bea.Click("1 open report")
+	bea.See("The third time today")
+	bea.Click("Delete message")
+	confirm()
+	oskar.SeeNot("Cheap boats")
+	bea.See("The message was deleted.")
+	bea.Until(`document.querySelector("blockquote img")?.naturalWidth > 0`)
+	bea.Screenshot("report-queue")
+	bea.Click("Ban")
+	confirm()
+
+	bea.Click("noor")
+	bea.See("Invited by")
+	bea.See("Unban")
+	bea.Fill("New note", "Sells boats everywhere")
+	bea.Click("Add note")
+	bea.Until(`find("control", "Delete note")`)
+	bea.Screenshot("member-page")
+	bea.Resize(webtest.Phone)
+	bea.Screenshot("member-page-phone")
+	bea.Go(path.Dir(general) + "/settings/reports")
+	bea.See("Dismissed")
+	bea.See("Cheap boats")
+	bea.Screenshot("report-queue-phone")
+	bea.Click("Resolve")
+	bea.See("No reports")
+}

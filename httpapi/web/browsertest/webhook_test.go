@@ -1,0 +1,59 @@
+package browsertest
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// TestWebhook has the owner create a webhook, see what a tool posts to it, and reset its URL.
+func TestWebhook(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	const shownURL = `document.querySelector("dialog input[name=copy]")?.value`
+	post := func(url, body string, want int) {
+		t.Helper()
+		res, err := http.Post(url, "application/json", strings.NewReader(body))
+		if err != nil || res.StatusCode != want {
+			t.Fatalf("%s: got %v, %v, want %d", body, res, err, want)
+		}
+		res.Body.Close()
+	}
+	general := bea.PathOf("general")
+
+	bea.Go("/c/" + webtest.Eval[string](bea, `localStorage.getItem("community")`) + "/settings/channels")
+	bea.Click("Settings for general")
+	bea.Click("Webhooks")
+	bea.See("No webhooks yet")
+	bea.Fill("Webhook name", "Alerts")
+	bea.Click("Create webhook")
+	bea.See("No deliveries yet")
+	bea.Until(`document.activeElement.matches("dialog div") && document.querySelector("dialog").scrollTop === 0`)
+	url := webtest.Eval[string](bea, shownURL)
+	post(url, `{"embeds":[{"title":"Disk full"}]}`, http.StatusNoContent)
+	post(url, `{}`, http.StatusBadRequest)
+	bea.Screenshot("webhook")
+	bea.Click("Send test message")
+	bea.See("Cannot send an empty message")
+	bea.Screenshot("webhook-deliveries")
+
+	bea.Click("Reset URL")
+	bea.See("will stop working")
+	webtest.Eval[bool](bea, `([...document.querySelectorAll("dialog form")].at(-1).requestSubmit(), true)`)
+	bea.Until(`document.querySelectorAll("dialog").length === 1 && ` + shownURL + ` !== "` + url + `"`)
+	post(url, `{"content":"late"}`, http.StatusUnauthorized)
+	bea.Click("All webhooks")
+	bea.Until(`find("control", "Edit Alerts")`)
+	bea.Screenshot("webhooks")
+	bea.Click("Edit Alerts")
+	bea.See("The URL was shown only once.")
+
+	bea.Go(general)
+	bea.See("Disk full")
+	bea.See("This is a test message.")
+	bea.Screenshot("webhook-messages")
+}
