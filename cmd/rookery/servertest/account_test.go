@@ -38,14 +38,6 @@ func TestAccount(t *testing.T) {
 	testAccountDeletion(t, n, owner, id, token)
 }
 
-// expectError checks that the text of an error contains want.
-func expectError(t *testing.T, request, want string, err error) {
-	t.Helper()
-	if err == nil || !strings.Contains(err.Error(), want) {
-		t.Errorf("%s: got error %v, want %s", request, err, want)
-	}
-}
-
 // testPasswordChange changes mia's password from a second login. The change ends the first login and
 // returns the token of a new one.
 func testPasswordChange(t *testing.T, n *node, firstToken string) (token string) {

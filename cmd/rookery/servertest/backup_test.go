@@ -22,16 +22,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// runCommand runs a command of the program and returns its output. It must succeed.
-func runCommand(t *testing.T, args ...string) string {
-	t.Helper()
-	out, err := exec.CommandContext(within(t), binary, args...).CombinedOutput()
-	if err != nil {
-		t.Fatalf("rookery %s: %v\n%s", strings.Join(args, " "), err, out)
-	}
-	return string(out)
-}
-
 // TestBackupUnderLoad backs up a server while clients send messages, upload files and delete them, and restores the
 // archive elsewhere. Everything that was acknowledged before the backup is there, all files are there, and the logins
 // are valid. The same works when the server is stopped.

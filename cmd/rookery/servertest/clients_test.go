@@ -2,7 +2,6 @@ package servertest
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -314,12 +313,4 @@ func countPresence(t *testing.T, events []event, user string) int {
 		}
 	}
 	return n
-}
-
-// status returns the HTTP status of an error from the API, or 0.
-func status(err error) int {
-	if e, ok := errors.AsType[*load.StatusError](err); ok {
-		return e.Status
-	}
-	return 0
 }

@@ -3,12 +3,14 @@
 //
 // # Where to start
 //
+// The files harness_*_test.go have what several features use. The others have the tests and helpers of one feature.
+//
 //   - startNode and startCluster (harness_test.go) start servers.
-//   - A scene (scene_test.go) is a community with users in every role, written directly into the
+//   - A scene (harness_scene_test.go) is a community with users in every role, written directly into the
 //     database. newSceneFor stores only the part that a request names. A stage creates scenes on
 //     running servers, and sharedStage returns one that many tests use at the same time.
-//   - load.API sends REST requests, a driver (driver_test.go) runs stock socket.io-client clients, and
-//     dialNative (native_test.go) connects a client of the native protocol.
+//   - load.API sends REST requests, a driver (harness_driver_test.go) runs stock socket.io-client clients, and
+//     dialNative (harness_native_test.go) connects a client of the native protocol.
 //   - startNetwork (network_test.go) starts nodes in network namespaces with firewalls. Its recordHistory runs clients during
 //     faults, and checks what they have sent and received.
 //

@@ -20,38 +20,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// response is an HTTP response whose body has been read.
-type response struct {
-	*http.Response
-	body string
-}
-
-// fetch sends a request without a body. Header lines have the form "Name: value".
-func fetch(t *testing.T, method, url, token string, header ...string) response {
-	t.Helper()
-	req, err := http.NewRequestWithContext(within(t), method, url, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	for _, line := range header {
-		name, value, _ := strings.Cut(line, ": ")
-		req.Header.Add(name, value)
-	}
-	res, err := http.DefaultTransport.RoundTrip(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer res.Body.Close()
-	body, err := io.ReadAll(res.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return response{res, string(body)}
-}
-
 // TestFileServing downloads files from a node that stores them on disk, with the ranges and
 // conditions of RFC 9110.
 func TestFileServing(t *testing.T) {

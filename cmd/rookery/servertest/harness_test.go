@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
 	protologger "github.com/livekit/protocol/logger"
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
@@ -434,4 +435,24 @@ func freeAddr(t testing.TB) string {
 		t.Fatal(err)
 	}
 	return addr
+}
+
+// runJob starts a scheduled job, and waits until it is done.
+func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
+	t.Helper()
+	id := startJob(t, db, kind)
+	await(t, "the job "+kind+" is done", func() bool {
+		var done bool
+		return db.QueryRow(within(t), `SELECT state = 'completed' FROM river.river_job WHERE id = $1`, id).Scan(&done) == nil && done
+	})
+}
+
+// runCommand runs a command of the program and returns its output. It must succeed.
+func runCommand(t *testing.T, args ...string) string {
+	t.Helper()
+	out, err := exec.CommandContext(within(t), binary, args...).CombinedOutput()
+	if err != nil {
+		t.Fatalf("rookery %s: %v\n%s", strings.Join(args, " "), err, out)
+	}
+	return string(out)
 }

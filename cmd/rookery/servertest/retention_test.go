@@ -26,16 +26,6 @@ func startJob(t *testing.T, db *pgxpool.Pool, kind string) (id int64) {
 	return id
 }
 
-// runJob starts a scheduled job, and waits until it is done.
-func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
-	t.Helper()
-	id := startJob(t, db, kind)
-	await(t, "the job "+kind+" is done", func() bool {
-		var done bool
-		return db.QueryRow(within(t), `SELECT state = 'completed' FROM river.river_job WHERE id = $1`, id).Scan(&done) == nil && done
-	})
-}
-
 // withoutRetentionWait precedes a statement whose shorter period must apply immediately.
 const withoutRetentionWait = `SET LOCAL rookery.apply_retention = on; `
 

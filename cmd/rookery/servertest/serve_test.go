@@ -2,9 +2,7 @@ package servertest
 
 import (
 	"bytes"
-	"context"
 	"net"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -113,21 +111,6 @@ func TestEmbedded(t *testing.T) {
 		t.Error("after the restart the message is missing")
 	}
 	expectCleanLogs(t, n)
-}
-
-// getStatus returns the status with which a URL answers.
-func getStatus(ctx context.Context, t *testing.T, url string) int {
-	t.Helper()
-	req, err := http.NewRequestWithContext(ctx, "GET", url, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer res.Body.Close()
-	return res.StatusCode
 }
 
 // TestUsage checks the exit codes of commands that only print text, and of unknown commands and flags.

@@ -298,3 +298,10 @@ func (s *stage) purgeDeleted(t *testing.T) {
 		}
 	}
 }
+
+func (s *stage) exec(t *testing.T, sql string, args ...any) {
+	t.Helper()
+	if _, err := s.db.Exec(within(t), sql, args...); err != nil {
+		t.Fatal(err)
+	}
+}
