@@ -11,7 +11,7 @@ const (
 	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release d4d70ccd.
 	OldestRevision Revision = 2
 	// CurrentRevision is the revision of this node.
-	CurrentRevision Revision = 3
+	CurrentRevision Revision = 4
 )
 
 // ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.
