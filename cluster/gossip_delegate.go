@@ -24,8 +24,6 @@ type gossipMeta struct {
 	Kinds    []string          `json:"k"`           // of actors that the node can run
 	Name     string            `json:"n,omitempty"` // Config.Name
 	Revision protocol.Revision `json:"r,omitempty"`
-
-	HasReferee bool `json:"e"` // always true; without it, nodes of revision 2 admit this one by gossip alone
 }
 
 func (m gossipMeta) member(id string) Member {
@@ -167,7 +165,7 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	d.membership.mu.Unlock()
 	b, err := json.Marshal(gossipMeta{
 		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name,
-		Revision: protocol.CurrentRevision, HasReferee: true,
+		Revision: protocol.CurrentRevision,
 	})
 	if err != nil || len(b) > limit {
 		d.membership.node.log.Error("the description of this node is too long for gossip, so other nodes ignore it; "+

@@ -97,7 +97,7 @@ func TestGossipMeta(t *testing.T) {
 	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Name: "holm"})
 	awaitMembers(t, n)
 	self, _ := n.View().Member(n.ID())
-	want := fmt.Sprintf(`{"h":"127.0.0.1","p":%d,"k":null,"n":"holm","r":%d,"e":true}`, self.Port, protocol.CurrentRevision)
+	want := fmt.Sprintf(`{"h":"127.0.0.1","p":%d,"k":null,"n":"holm","r":%d}`, self.Port, protocol.CurrentRevision)
 	other := startGossipOnlyNode(t, "other", protocol.OldestRevision, n.GossipAddr())
 	eventually(t, "gossip has "+want, func() bool {
 		return slices.ContainsFunc(other.gossip.Members(), func(m *memberlist.Node) bool { return string(m.Meta) == want })

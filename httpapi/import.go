@@ -28,7 +28,7 @@ func (s *Server) appendToImport(x *exchange) (state any, err error) {
 	return importdb.FindTask(ctx, db, task.ID)
 }
 
-// receiveImportPart is like appendToImport, for a numbered part. It stores the part where older nodes expect it.
+// receiveImportPart is like appendToImport, for a numbered part. Programs for earlier releases send these.
 func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 	// The operation ImportPart checks that the caller may upload. It sets grant.Size to 0 if this is not the next part.
 	grant, err := performAs[protocol.ImportPartGrant](x, &protocol.ImportPart.Operation)

@@ -38,7 +38,7 @@ func TestHEIC(t *testing.T) {
 			t.Errorf("%s is served as %q", brand, a.body)
 		}
 	}
-	if err := server.http.pictures.store(t.Context(), f.StorageType, blob.PreviewPath(f.ID, 96), nil); err != nil { // as older nodes do
+	if err := server.http.pictures.store(t.Context(), f.StorageType, blob.PreviewPath(f.ID, 96), nil); err != nil { // as d4d70ccd did
 		t.Fatal(err)
 	}
 	for requested, want := range map[string]int{"96": 96, "960": 500, "2000": 500} {

@@ -10,7 +10,7 @@ import (
 )
 
 // The columns *_retention_days always hold the period that applies. A trigger diverts a shorter one to the table
-// pending_retention, so no statement can skip the wait, not even one of an older node. Clients see the chosen period,
+// pending_retention, so no statement can skip the wait. Clients see the chosen period,
 // and cancel it by choosing the one that applies.
 const retentionDelay = 48 * time.Hour
 

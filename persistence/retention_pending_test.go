@@ -60,7 +60,7 @@ func (s retentionScene) write(count, age int) {
 		FROM generate_series(1, $2) AS n`, s.channel.ID, count, age)
 }
 
-// The test writes and reads the columns directly, as nodes of the previous release do.
+// The test writes and reads the columns directly, because no statement may skip the wait.
 func TestShorterRetentionWaits(t *testing.T) {
 	t.Parallel()
 	s := newRetentionScene(t)

@@ -433,7 +433,6 @@ CREATE TABLE community (
     banner_file_id uuid,
     description text,
     deleted_at timestamp(3) with time zone,
-    rooms_version bigint NOT NULL DEFAULT 0,
     message_retention_days integer,
     log_retention_days integer,
     file_retention_days integer,
@@ -2223,13 +2222,6 @@ CREATE TABLE webhook_delivery (
     sender_id text,
     PRIMARY KEY (webhook_id, id),
     FOREIGN KEY (webhook_id) REFERENCES webhook(id) ON DELETE CASCADE
-);
-
--- 00040_withdrawn_notification.sql
-CREATE TABLE withdrawn_notification (
-    id uuid NOT NULL,
-    user_id uuid NOT NULL,
-    PRIMARY KEY (id)
 );
 
 -- 00007_actor_lease.sql

@@ -12,7 +12,6 @@ type AskAccess struct {
 type Access struct {
 	User         UserID          `json:"u"`
 	Actions      ActionSet       `json:"a"`  // what the user may do; empty when the user cannot see the channel
-	HasReplies   bool            `json:"hr"` // always true; without it, nodes of revision 2 let everyone reply who may send
 	Mentionable  *[]RoleID       `json:"r"`  // roles that need no ActionMentionEveryone; a pointer keeps Access comparable
 	Member       bool            `json:"m"`  // the user is a member of the community
 	TimeoutUntil Instant         `json:"t"`  // a moderator forbids the user to write until this time; 0: no timeout

@@ -16,20 +16,20 @@ type DownloadCalendar struct {
 // Operations on calendar feeds.
 var (
 	CalendarFeedGet = Define[None, CalendarFeed](Operation{
-		Name: "calendarFeed.get", Method: "GET", Path: "/api/calendar-feed", Home: KindEdge, PeopleOnly: true, Revision: 3,
+		Name: "calendarFeed.get", Method: "GET", Path: "/api/calendar-feed", Home: KindEdge, PeopleOnly: true,
 	})
 	// CalendarFeedCreate revokes the caller's previous URL.
 	CalendarFeedCreate = Define[None, CalendarFeed](Operation{
 		Name: "calendarFeed.create", Method: "POST", Path: "/api/calendar-feed", Rate: RateCalendarFeed,
-		Home: KindEdge, PeopleOnly: true, Revision: 3,
+		Home: KindEdge, PeopleOnly: true,
 	})
 	CalendarFeedRevoke = Define[None, None](Operation{
 		Name: "calendarFeed.revoke", Method: "DELETE", Path: "/api/calendar-feed", Status: 204,
-		Home: KindEdge, PeopleOnly: true, Revision: 3,
+		Home: KindEdge, PeopleOnly: true,
 	})
 	CalendarFeedDownload = DefineGranted[DownloadCalendar, CalendarFile, None](Operation{
 		Name: "calendarFeed.download", Method: "GET", Path: "/api/calendar-feed/{secret}/events.ics", Serves: "text/calendar",
-		Home: KindEdge, Public: true, RESTOnly: true, Revision: 3,
+		Home: KindEdge, Public: true, RESTOnly: true,
 	})
 )
 

@@ -40,15 +40,6 @@ type CreateCommunity struct {
 	ID CommunityID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// NeededRevision implements RevisionDependent.
-func (c *CreateCommunity) NeededRevision() Revision {
-	language := ValueOr(c.Language, DefaultLanguage)
-	if ValueOr(c.Owned, false) || c.DiscordTemplate != nil || language != "en" && language != "de" {
-		return 3
-	}
-	return 0
-}
-
 // SetCommunityOwner makes a member the owner, and a Community Admin. Only the present owner and instance owners may do that.
 type SetCommunityOwner struct {
 	ID     CommunityID `path:"id" json:"id" rule:"pathUUID"`
@@ -74,14 +65,6 @@ type UpdateCommunity struct {
 	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 	LogRetentionDays     Patch[int] `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
-}
-
-// NeededRevision implements RevisionDependent.
-func (c *UpdateCommunity) NeededRevision() Revision {
-	if c.Language != nil {
-		return 3
-	}
-	return 0
 }
 
 // DeleteCommunity deletes a community with its channels and messages.
@@ -144,7 +127,7 @@ var (
 	})
 	CommunitySetOwner = Define[SetCommunityOwner, None](Operation{
 		Name: "community.setOwner", Method: "PUT", Path: "/api/community/{id}/owner", Status: 204,
-		Home: KindCommunity, Key: "id", PeopleOnly: true, Reauth: true, Revision: 3, Audit: Logged(),
+		Home: KindCommunity, Key: "id", PeopleOnly: true, Reauth: true, Audit: Logged(),
 	})
 	CommunityDelete = Define[DeleteCommunity, None](Operation{
 		Name: "community.delete", Method: "DELETE", Path: "/api/community/{id}", Status: 204,

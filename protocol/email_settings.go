@@ -30,7 +30,7 @@ type SaveEmailSettings struct {
 var (
 	EmailSaveSettings = Define[SaveEmailSettings, Success](Operation{
 		Name: "email.saveSettings", Method: "PUT", Path: "/api/instance/email", Home: KindEdge,
-		Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Revision: 3,
+		Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true,
 		Audit: LoggedChange(AuditEmailSettings),
 	})
 	EmailDeleteSettings = Define[None, Success](Operation{

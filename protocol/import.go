@@ -193,8 +193,8 @@ var (
 	ImportAppend = DefineGranted[AppendToImport, PartGrant, Import](Operation{
 		Name: "import.append", Method: "PUT", Path: "/api/instance/imports/{id}/content", RESTOnly: true, Rate: RateBurst,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
-		Receives: "application/octet-stream", Revision: 3,
-		Audit: NotLogged, // import.create stands for the whole upload
+		Receives: "application/octet-stream",
+		Audit:    NotLogged, // import.create stands for the whole upload
 	})
 	ImportPart = DefineGranted[SendImportPart, ImportPartGrant, Import](Operation{
 		Name: "import.part", Method: "PUT", Path: "/api/instance/imports/{id}/parts", RESTOnly: true, Rate: RateBurst,

@@ -75,11 +75,3 @@ var (
 
 	ReasonDiscordGuildUnknown = defineReason("DISCORD_GUILD_UNKNOWN")
 )
-
-// NeededRevision implements RevisionDependent, because any node may carry out the import.
-func (c *CreateDiscordImport) NeededRevision() Revision {
-	if c.SkipReactions || c.RemoveDeleted {
-		return 3
-	}
-	return 0
-}

@@ -51,14 +51,6 @@ type UpdateInstanceSettings struct {
 	VisitorsPerDay   *int    `json:"visitorsPerDay,omitempty" rule:"optional,max=10000,min=1,int"`
 }
 
-// NeededRevision implements RevisionDependent.
-func (u *UpdateInstanceSettings) NeededRevision() Revision {
-	if u.VisitorsPerDay != nil {
-		return 3
-	}
-	return 0
-}
-
 // InstanceStats contains counts for administrators.
 type InstanceStats struct {
 	TotalUsers       int64 `json:"totalUsers"`

@@ -23,14 +23,6 @@ type PublishChannel struct {
 	ShowsGuidelines *bool `json:"showsGuidelines,omitempty" rule:"optional,bool"` // at first true for a forum
 }
 
-// NeededRevision implements RevisionDependent.
-func (p *PublishChannel) NeededRevision() Revision {
-	if p.ShowsGuidelines != nil {
-		return 3
-	}
-	return 0
-}
-
 // MaxCountedPosts is how many of a forum's newest posts a PublicationStatus covers.
 const MaxCountedPosts = 10_000
 
@@ -70,7 +62,7 @@ var (
 	})
 	PublicationStatusGet = DefineGranted[GetPublicationStatus, TimedGrant, PublicationStatus](Operation{
 		Name: "publication.status", Method: "GET", Path: "/api/channels/{id}/publication",
-		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateCommunity, PeopleOnly: true, Revision: 3,
+		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateCommunity, PeopleOnly: true,
 	})
 	ConsentQuestionGet = Define[None, ConsentQuestion](Operation{
 		Name: "publication.question", Method: "GET", Path: "/api/privacy-settings/question", Home: KindEdge, PeopleOnly: true,

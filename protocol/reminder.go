@@ -47,19 +47,19 @@ type (
 // Operations on reminders that have fired.
 var (
 	ReminderList = Define[None, []Reminder](Operation{
-		Name: "reminder.list", Method: "GET", Path: "/api/reminders", Home: KindEdge, PeopleOnly: true, Revision: 3,
+		Name: "reminder.list", Method: "GET", Path: "/api/reminders", Home: KindEdge, PeopleOnly: true,
 	})
 	ReminderRead = Define[ReadReminder, None](Operation{
 		Name: "reminder.read", Method: "POST", Path: "/api/reminders/{id}/read", Status: 204,
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 3,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 	ReminderReadAll = Define[ReadAllReminders, None](Operation{
 		Name: "reminder.readAll", Method: "POST", Path: "/api/reminders/read-all", Status: 204,
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 3,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 	ReminderDismiss = Define[DismissReminder, None](Operation{
 		Name: "reminder.dismiss", Method: "DELETE", Path: "/api/reminders/{id}", Status: 204,
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 3,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 )
 

@@ -79,10 +79,10 @@ var (
 	})
 	RetentionPreviewCommunity = DefineGranted[PreviewCommunityRetention, TimedGrant, RetentionPreview](Operation{
 		Name: "retention.previewCommunity", Method: "GET", Path: "/api/retention/preview/community/{communityId}", Rate: RateDryRun,
-		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteCommunity, Revision: 3,
+		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteCommunity,
 	})
 	RetentionPreviewChannel = DefineGranted[PreviewChannelRetention, TimedGrant, RetentionPreview](Operation{
 		Name: "retention.previewChannel", Method: "GET", Path: "/api/retention/preview/channel/{channelId}", Rate: RateDryRun,
-		Home: KindCommunity, Key: "channelId", Locate: LocateChannel, Permission: ActionDeleteChannel, Revision: 3,
+		Home: KindCommunity, Key: "channelId", Locate: LocateChannel, Permission: ActionDeleteChannel,
 	})
 )

@@ -49,15 +49,15 @@ type (
 // Operations on saved messages.
 var (
 	SavedList = Define[ListSaved, []SavedMessage](Operation{
-		Name: "saved.list", Method: "GET", Path: "/api/saved-messages", Home: KindEdge, PeopleOnly: true, Revision: 3,
+		Name: "saved.list", Method: "GET", Path: "/api/saved-messages", Home: KindEdge, PeopleOnly: true,
 	})
 	SavedSet = Define[SaveMessage, SavedMessage](Operation{
 		Name: "saved.set", Method: "PUT", Path: "/api/saved-messages/{messageId}",
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 3,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 	SavedRemove = Define[RemoveSaved, None](Operation{
 		Name: "saved.remove", Method: "DELETE", Path: "/api/saved-messages/{messageId}", Status: 204,
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 3,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 )
 

@@ -90,39 +90,39 @@ const AuditScheduledEvent AuditSubject = "scheduledEvent"
 var (
 	ScheduledEventList = DefineGranted[ListEvents, TimedGrant, []ShownEvent](Operation{
 		Name: "scheduledEvent.list", Method: "GET", Path: "/api/events/community/{communityId}", Rate: RateBurst,
-		Home: KindCommunity, Key: "communityId", Revision: 3,
+		Home: KindCommunity, Key: "communityId",
 	})
 	ScheduledEventGet = DefineGranted[GetEvent, TimedGrant, ShownEvent](Operation{
 		Name: "scheduledEvent.get", Method: "GET", Path: "/api/events/community/{communityId}/{eventId}", Rate: RateBurst,
-		Home: KindCommunity, Key: "communityId", Revision: 3,
+		Home: KindCommunity, Key: "communityId",
 	})
 	ScheduledEventCreate = Define[CreateEvent, ScheduledEvent](Operation{
 		Name: "scheduledEvent.create", Method: "POST", Path: "/api/events/community/{communityId}", Rate: RateEventChange,
-		Home: KindCommunity, Key: "communityId", Revision: 3, Audit: LoggedChange(AuditScheduledEvent),
+		Home: KindCommunity, Key: "communityId", Audit: LoggedChange(AuditScheduledEvent),
 	})
 	ScheduledEventUpdate = Define[UpdateEvent, ScheduledEvent](Operation{
 		Name: "scheduledEvent.update", Method: "PATCH", Path: "/api/events/community/{communityId}/{eventId}", Rate: RateEventChange,
-		Home: KindCommunity, Key: "communityId", Revision: 3, Audit: LoggedChange(AuditScheduledEvent),
+		Home: KindCommunity, Key: "communityId", Audit: LoggedChange(AuditScheduledEvent),
 	})
 	ScheduledEventDelete = Define[DeleteEvent, None](Operation{
 		Name: "scheduledEvent.delete", Method: "DELETE", Path: "/api/events/community/{communityId}/{eventId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", Revision: 3, Audit: LoggedChange(AuditScheduledEvent),
+		Home: KindCommunity, Key: "communityId", Audit: LoggedChange(AuditScheduledEvent),
 	})
 	ScheduledEventSetOccurrence = Define[SetOccurrence, ScheduledEvent](Operation{
 		Name: "scheduledEvent.setOccurrence", Method: "PUT", Path: "/api/events/community/{communityId}/{eventId}/occurrence",
-		Home: KindCommunity, Key: "communityId", Revision: 3, Audit: LoggedChange(AuditScheduledEvent), Rate: RateEventChange,
+		Home: KindCommunity, Key: "communityId", Audit: LoggedChange(AuditScheduledEvent), Rate: RateEventChange,
 	})
 	ScheduledEventSetInterest = Define[SetInterest, Interest](Operation{
 		Name: "scheduledEvent.setInterest", Method: "PUT", Path: "/api/events/community/{communityId}/{eventId}/interest",
-		Home: KindCommunity, Key: "communityId", Revision: 3, PeopleOnly: true,
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true,
 	})
 	ScheduledEventInterested = DefineGranted[ListInterested, TimedGrant, InterestedPage](Operation{
 		Name: "scheduledEvent.interested", Method: "GET", Path: "/api/events/community/{communityId}/{eventId}/interested",
-		Home: KindCommunity, Key: "communityId", Revision: 3,
+		Home: KindCommunity, Key: "communityId",
 	})
 	FileForEvent = Define[UploadForEvent, None](Operation{
 		Name: "file.forEvent", Method: "GET", Path: "/api/file-upload/event/{communityId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", Revision: 3,
+		Home: KindCommunity, Key: "communityId",
 	})
 )
 

@@ -64,14 +64,6 @@ type UpdateThread struct {
 	AnswerID *MessageID `json:"answerId,omitempty" rule:"optional,uuid"` // accepts a reply to a post, which makes the post solved
 }
 
-// NeededRevision implements RevisionDependent.
-func (u *UpdateThread) NeededRevision() Revision {
-	if u.AnswerID != nil {
-		return 3
-	}
-	return 0
-}
-
 // RemoveThreadName removes the name of a thread or the title of a post. Those who can change the thread can do that, and
 // members with DELETE_ANY_MESSAGE.
 type RemoveThreadName struct {

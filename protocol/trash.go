@@ -66,7 +66,6 @@ type PurgeCommunity GetCommunity
 var (
 	TrashSettingsGet = Define[None, TrashSettings](Operation{
 		Name: "trash.settings", Method: "GET", Path: "/api/trash/settings", Home: KindEdge, PeopleOnly: true,
-		Revision: 3, // older nodes empty the trash, so clients must promise nothing
 	})
 	TrashSettingsSet = Define[TrashSettings, TrashSettings](Operation{
 		Name: "trash.configure", Method: "PUT", Path: "/api/trash/settings",
@@ -74,16 +73,16 @@ var (
 	})
 	TrashChannels = DefineGranted[ListTrashedChannels, TimedGrant, TrashPage](Operation{
 		Name: "trash.channels", Method: "GET", Path: "/api/trash/channels/{communityId}",
-		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteChannel, PeopleOnly: true, Revision: 3,
+		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteChannel, PeopleOnly: true,
 	})
 	ChannelRestore = Define[RestoreChannel, RestoredChannel](Operation{
 		Name: "channel.restore", Method: "POST", Path: "/api/trash/channels/{communityId}/{channelId}/restore", Status: 200,
-		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteChannel, PeopleOnly: true, Revision: 3,
+		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteChannel, PeopleOnly: true,
 		Audit: LoggedChange(AuditTrash),
 	})
 	ChannelPurge = Define[PurgeChannel, None](Operation{
 		Name: "channel.purge", Method: "DELETE", Path: "/api/trash/channels/{communityId}/{channelId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteChannel, PeopleOnly: true, Reauth: true, Revision: 3,
+		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteChannel, PeopleOnly: true, Reauth: true,
 		Audit: LoggedChange(AuditTrash),
 	})
 	TrashCommunities = Define[ListTrashedCommunities, TrashPage](Operation{
@@ -91,12 +90,12 @@ var (
 	})
 	CommunityRestore = Define[RestoreCommunity, Community](Operation{
 		Name: "community.restore", Method: "POST", Path: "/api/trash/communities/{id}/restore", Status: 200,
-		Home: KindCommunity, Key: "id", Locate: LocateTrash, PeopleOnly: true, Revision: 3,
+		Home: KindCommunity, Key: "id", Locate: LocateTrash, PeopleOnly: true,
 		Audit: &Audit{Subject: AuditTrash, OnServer: true},
 	})
 	CommunityPurge = Define[PurgeCommunity, None](Operation{
 		Name: "community.purge", Method: "DELETE", Path: "/api/trash/communities/{id}", Status: 204,
-		Home: KindCommunity, Key: "id", Locate: LocateTrash, PeopleOnly: true, Reauth: true, Revision: 3,
+		Home: KindCommunity, Key: "id", Locate: LocateTrash, PeopleOnly: true, Reauth: true,
 		Audit: &Audit{Subject: AuditTrash, OnServer: true},
 	})
 )

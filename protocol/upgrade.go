@@ -8,8 +8,8 @@ package protocol
 type Revision int
 
 const (
-	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release d4d70ccd.
-	OldestRevision Revision = 2
+	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1.0.0.
+	OldestRevision Revision = 3
 	// CurrentRevision is the revision of this node.
 	CurrentRevision Revision = 4
 )

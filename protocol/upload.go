@@ -53,20 +53,20 @@ type (
 	}
 )
 
-// Operations on uploads. Each can be repeated. Older nodes would not count unfinished uploads against the quota.
+// Operations on uploads. Each can be repeated.
 var (
 	UploadCreate = Define[CreateUpload, Upload](Operation{
-		Name: "upload.create", Method: "PUT", Path: "/api/uploads/{key}", Home: KindEdge, Revision: 3,
+		Name: "upload.create", Method: "PUT", Path: "/api/uploads/{key}", Home: KindEdge,
 	})
 	UploadAppend = DefineGranted[AppendToUpload, PartGrant, Upload](Operation{
 		Name: "upload.append", Method: "PUT", Path: "/api/uploads/{key}/content", RESTOnly: true, Rate: RateBurst,
-		Home: KindEdge, Revision: 3, Receives: "application/octet-stream",
+		Home: KindEdge, Receives: "application/octet-stream",
 	})
 	UploadFinish = DefineGranted[UploadKey, UploadKey, Upload](Operation{
 		Name: "upload.finish", Method: "POST", Path: "/api/uploads/{key}/finish", Status: 200, RESTOnly: true,
-		Home: KindEdge, Revision: 3,
+		Home: KindEdge,
 	})
 	UploadDiscard = Define[UploadKey, None](Operation{
-		Name: "upload.discard", Method: "DELETE", Path: "/api/uploads/{key}", Status: 204, Home: KindEdge, Revision: 3,
+		Name: "upload.discard", Method: "DELETE", Path: "/api/uploads/{key}", Status: 204, Home: KindEdge,
 	})
 )

@@ -182,7 +182,7 @@ func TestCheckOperation(t *testing.T) {
 		"read-only":        {set(read), set(send, reply), false, false},
 	} {
 		s := newStateWithoutDB(protocol.ChannelSettings{})
-		s.storeAccess(turn.Turn{}, alice, &protocol.Access{Actions: c.has, Denied: c.denied, HasReplies: true})
+		s.storeAccess(turn.Turn{}, alice, &protocol.Access{Actions: c.has, Denied: c.denied})
 		for op, want := range map[*protocol.Operation]bool{
 			&protocol.MessageEdit.Operation: c.mayEdit, &protocol.AttachmentAdd.Operation: c.mayEdit,
 			&protocol.ThreadUpdate.Operation: c.mayCreate, &protocol.FileForMessage.Operation: c.mayCreate,

@@ -49,7 +49,7 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 	}
 	access.Settings = *s.channelSettings(c)
 	access.Screened = s.autoMod.filter != nil
-	access.HasReplies, access.Mentionable = true, new(s.mentionableRoles())
+	access.Mentionable = new(s.mentionableRoles())
 	// Never as an instance owner: the channel learns that from each request, and its cache would outlast a demotion.
 	// Nor as timed out: a timeout ends without a message to the channel.
 	member, channel := s.callerAsMember(protocol.Caller{UserID: m.User}), s.channelFor(c, m.User)

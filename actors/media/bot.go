@@ -5,23 +5,16 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
-	"github.com/rookery-chat/rookery/actors/voiceroom"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// botRevision is the first revision whose voice rooms keep bots from listening.
-const botRevision protocol.Revision = 3
 
 var errVoiceOff = protocol.Conflict(protocol.ReasonCallsNotConfigured, "Calls are turned off on this server")
 
 // AdmitBot returns a ticket for the call of a channel, if the voice room lets the bot join.
 func (s *Servers) AdmitBot(ctx context.Context, bot protocol.Caller, channel protocol.ChannelID) (ticket string, err error) {
-	switch {
-	case !s.Configured():
+	if !s.Configured() {
 		return "", errVoiceOff
-	case s.node.View().LowestRevision() < botRevision:
-		return "", protocol.ErrUpgrading
 	}
 	prepare := &protocol.PrepareVoiceRoom{User: bot.UserID, Session: bot.Session}
 	grant, err := cluster.ReplyAs[protocol.VoiceGrant](s.node.Ask(ctx, string(protocol.KindVoiceRoom), channel.String(), prepare))
@@ -45,7 +38,6 @@ func (s *Servers) ConnectBot(
 	if t.Name, err = s.cfg.DB.DisplayNameOf(ctx, bot); err != nil {
 		return "", "", err
 	}
-	t.Blocked = t.Blocked.Union(voiceroom.BlockedForBots) // an older node may have joined since AdmitBot
 	s.OwnServer().ConnectDirectly(url)
 	token, err = s.OwnServer().Sign(t)
 	return url, token, err

@@ -10,8 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// BlockedForBots is what no permission lets a bot do in a call. It can only speak.
-var BlockedForBots = protocol.NewActionSet(
+// blockedForBots is what no permission lets a bot do in a call. It can only speak.
+var blockedForBots = protocol.NewActionSet(
 	protocol.Listening, protocol.ActionVideo, protocol.ActionScreenShare, protocol.ActionReadSoundboardSound)
 
 // allowedUser is a user who may be in the call.
@@ -28,7 +28,7 @@ func newAllowedUser(p persistence.VoiceProfile, answer *protocol.VoiceAllowed, i
 		u.blocked = answer.Blocked[i]
 	}
 	if p.IsBot {
-		u.blocked, u.User.IsDeafened = u.blocked.Union(BlockedForBots), true
+		u.blocked, u.User.IsDeafened = u.blocked.Union(blockedForBots), true
 	}
 	if !slices.Contains(answer.Movers, p.User.ID) {
 		u.limit = answer.UserLimit

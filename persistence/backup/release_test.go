@@ -62,6 +62,9 @@ func (r releasedArchive) check(t *testing.T) {
 		t.Fatalf("this is not the released archive: %+v", archive.Manifest)
 	}
 	for _, table := range archive.Tables {
+		if table.Rows == 0 { // a migration may have dropped it
+			continue
+		}
 		rows, _ := strconv.ParseInt(to.texts(`SELECT count(*)::text FROM ` + table.Name)[0], 10, 64)
 		if rows < table.Rows { // migrations may add rows
 			t.Errorf("table %s has %d rows, want %d", table.Name, rows, table.Rows)

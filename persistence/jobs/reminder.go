@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// The pushes of reminders have their own queue, so that a large event doesn't delay mentions, and older nodes don't take them.
+// The pushes of reminders have their own queue, so that a large event doesn't delay mentions.
 const (
 	reminderQueue      = "reminder"
 	reminderWorkers    = 4 // per node

@@ -108,15 +108,9 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	return &Runner{client: client, db: cfg.DB, thumbnails: cfg.Thumbnails}, nil
 }
 
-// A node takes every job of its queues, and fails those whose task it does not know. So a release that adds tasks needs
-// a new taskQueue, and works on the earlier ones too, which may still have jobs.
-const (
-	taskQueue           = "task3"
-	taskQueueOfd4d70ccd = "task2"
-	taskQueueOf1ae122e4 = "task"
-	taskQueueOf1fa4d355 = "chore"
-	taskQueueOf2671042  = river.QueueDefault
-)
+// TaskQueue names the queue in which nodes of a revision store the jobs of tasks. Each revision has its own, because a node
+// takes every job of its queues, and fails those whose task it does not know.
+func TaskQueue(revision protocol.Revision) string { return fmt.Sprintf("task%d", revision) }
 
 // queueWith gives each queue its own cooldown, so that the client's can be minimal. Within the client's cooldown, river
 // announces only one new job, and a push that closely follows another would wait for the next poll.
@@ -135,11 +129,8 @@ func riverConfig(cfg Config) *river.Config {
 		Logger:                      slog.New(slog.DiscardHandler), // the server logs the same problems itself
 		MaxAttempts:                 taskAttempts,
 		Queues: map[string]river.QueueConfig{
-			taskQueue:           queueWith(taskWorkers),
-			taskQueueOfd4d70ccd: queueWith(taskWorkers),
-			taskQueueOf1ae122e4: queueWith(taskWorkers),
-			taskQueueOf1fa4d355: queueWith(taskWorkers),
-			taskQueueOf2671042:  queueWith(taskWorkers),
+			TaskQueue(protocol.CurrentRevision): queueWith(taskWorkers),
+			TaskQueue(protocol.OldestRevision):  queueWith(taskWorkers),
 		},
 		RescueStuckJobsAfter: rescueAfter,
 		Schema:               schema,
@@ -175,7 +166,7 @@ func jobConstructor(task ScheduledTask, s schedule) river.PeriodicJobConstructor
 		// Look one second ahead, because river may call this function just before the due time.
 		due := s.lastDue(time.Now().Add(time.Second))
 		return taskJob{Due: due.UTC(), task: task.Name},
-			&river.InsertOpts{Queue: taskQueue, UniqueOpts: river.UniqueOpts{ByArgs: true}}
+			&river.InsertOpts{Queue: TaskQueue(protocol.CurrentRevision), UniqueOpts: river.UniqueOpts{ByArgs: true}}
 	}
 }
 
@@ -210,7 +201,7 @@ func (w *taskWorker) Work(ctx context.Context, _ *river.Job[taskJob]) error {
 // schema is the database schema with river's tables.
 const schema = persistence.JobSchema
 
-// Migrate creates river's tables, or updates them to the version of the library.
+// Migrate creates river's tables, or updates them to the version of the library, and takes over the jobs of earlier releases.
 func Migrate(ctx context.Context, db *persistence.DB) error {
 	err := db.LockMigrations(ctx, func() error {
 		if err := createSchema(ctx, db); err != nil {
@@ -221,13 +212,26 @@ func Migrate(ctx context.Context, db *persistence.DB) error {
 		if err != nil {
 			return err
 		}
-		_, err = m.Migrate(ctx, rivermigrate.DirectionUp, nil) // nil: to the newest version
-		return err
+		if _, err := m.Migrate(ctx, rivermigrate.DirectionUp, nil); err != nil { // nil: to the newest version
+			return err
+		}
+		return emptyRetiredQueues(ctx, db)
 	})
 	if err != nil {
 		return fmt.Errorf("migrate the job queue: %w", err)
 	}
 	return nil
+}
+
+// emptyRetiredQueues moves the unfinished jobs of queues that no node works on to the one that all nodes do.
+func emptyRetiredQueues(ctx context.Context, db *persistence.DB) error {
+	retired := []string{river.QueueDefault, "chore", "task"} // of the releases 2671042, 1fa4d355 and 1ae122e4
+	for revision := range protocol.OldestRevision {
+		retired = append(retired, TaskQueue(revision))
+	}
+	const move = `UPDATE ` + schema + `.river_job SET queue = $2 WHERE queue = ANY ($1) AND finalized_at IS NULL`
+	_, err := db.Pool().Exec(ctx, move, retired, TaskQueue(protocol.OldestRevision))
+	return err
 }
 
 // createSchema creates the schema unless it exists. CREATE SCHEMA IF NOT EXISTS would need the privilege CREATE on the

@@ -87,27 +87,32 @@ func TestMigrateConcurrently(t *testing.T) {
 	}
 }
 
-// Nodes of earlier releases must not get jobs of this one, whose tasks they may not know. Their own jobs are still done.
+// The jobs that any release has left behind still run. Nodes of the previous one must not get jobs of this one, whose tasks
+// they may not know.
 func TestQueuesOfEarlierReleases(t *testing.T) {
 	t.Parallel()
 	db := newDB(t)
-	done := make(chan struct{}, 3)
+	queues := []string{"default", "chore", "task", "task2", "task3"}
+	stored, err := db.Pool().Exec(t.Context(), `
+		INSERT INTO river.river_job (kind, args, max_attempts, queue, state)
+		SELECT 'test.queue', '{}', 10, queue, state
+		FROM unnest($1::text[]) AS queue, unnest('{available,scheduled,retryable}'::river.river_job_state[]) AS state`, queues)
+	if err := errors.Join(err, Migrate(t.Context(), db)); err != nil {
+		t.Fatal(err)
+	}
+	done := make(chan struct{}, stored.RowsAffected()+1) // the task is also due
 	r := startNode(t, Config{DB: db, Tasks: []ScheduledTask{{
 		Name: "test.queue", Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
 			done <- struct{}{}
 			return false, nil
 		},
 	}}})
-	receive(t, "the due task runs", done)
-	for _, queue := range []string{"task2", "task", "chore", "default"} {
-		found, err := r.client.JobList(t.Context(), river.NewJobListParams().Queues(queue))
-		if err != nil || len(found.Jobs) > 0 {
-			t.Fatalf("jobs in the queue %s: %+v, %v", queue, found, err)
-		}
-		if _, err := r.client.Insert(t.Context(), taskJob{task: "test.queue"}, &river.InsertOpts{Queue: queue}); err != nil {
-			t.Fatal(err)
-		}
-		receive(t, "a job of the queue "+queue+" runs", done)
+	for range cap(done) {
+		receive(t, "all jobs run", done)
+	}
+	found, err := r.client.JobList(t.Context(), river.NewJobListParams().Queues(queues...))
+	if err != nil || int64(len(found.Jobs)) != stored.RowsAffected() {
+		t.Errorf("jobs in the queues of earlier releases: %+v, %v", found, err)
 	}
 }
 

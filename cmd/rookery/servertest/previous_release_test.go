@@ -49,8 +49,6 @@ func TestUpgradeNodeByNode(t *testing.T) {
 	viaNew.awaitProgress(messages)
 
 	w.expectNewOperations(t, upgraded, false)
-	upload := resumable{T: t, stage: &stage{nodes: nodes}, token: w.owner.Token}.withNewKey()
-	upload.expect(upload.create(1), "NOT_FOUND") // on which the web client falls back to the old route
 	viaOld.stopAndWait()
 	before := s.sessions()
 	if err := old.stop(); err != nil {

@@ -9,16 +9,19 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // startJob has one of the nodes run a scheduled job now.
 func startJob(t *testing.T, db *pgxpool.Pool, kind string) (id int64) {
 	t.Helper()
+	queue := jobs.TaskQueue(protocol.CurrentRevision)
 	err := db.QueryRow(within(t), `INSERT INTO river.river_job (kind, args, max_attempts, state, queue, priority, scheduled_at)
-		VALUES ($1, jsonb_build_object('due', now()), 10, 'available', 'default', 1, now()) RETURNING id`, kind).Scan(&id)
+		VALUES ($1, jsonb_build_object('due', now()), 10, 'available', $2, 1, now()) RETURNING id`, kind, queue).Scan(&id)
 	if err == nil { // otherwise the job waits for the next poll
-		_, err = db.Exec(within(t), `SELECT pg_notify('river.river_insert', '{"queue":"default"}')`)
+		_, err = db.Exec(within(t), `SELECT pg_notify('river.river_insert', $1)`, `{"queue":"`+queue+`"}`)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+	"github.com/rookery-chat/rookery/persistence/jobs"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestSavedMessages has a member save messages on a laptop, and get the reminders of a message and an event on a phone too.
@@ -54,9 +56,10 @@ func TestSavedMessages(t *testing.T) {
 		const { id } = await ask("POST", events, { name: "Evening row", location: "North jetty", schedule });
 		return ask("PUT", events + "/" + id + "/interest", { isInterested: true });
 	})()`)
+	queue := jobs.TaskQueue(protocol.CurrentRevision)
 	server.ExecSQL(t, `UPDATE saved_message SET remind_at = now() - interval '1 second' WHERE remind_at IS NOT NULL;
-		INSERT INTO river.river_job (kind, args, max_attempts) VALUES ('reminder.fire', jsonb_build_object('due', now()), 10);
-		SELECT pg_notify('river.river_insert', '{"queue":"default"}')`)
+		INSERT INTO river.river_job (kind, args, max_attempts, queue) VALUES ('reminder.fire', '{}', 10, '`+queue+`');
+		SELECT pg_notify('river.river_insert', '{"queue":"`+queue+`"}')`)
 	bea.Until(`document.title.startsWith("(2)") && find("control", "Remind me") && !find("control", "Change reminder")`)
 	bea.Open("/inbox") // without the toasts, which would cover a row
 	bea.See("Event starting ·")

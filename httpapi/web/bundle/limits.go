@@ -17,7 +17,6 @@ const limitsFile = "client/wire/limits.ts"
 
 // limits has the limits that the client needs, by their name in TypeScript.
 var limits = map[string]int64{
-	"importPartSize":          protocol.ImportPartSize,
 	"savedPageSize":           protocol.SavedPageSize,
 	"maxReminderDays":         protocol.MaxReminderDays,
 	"ringTimeMs":              protocol.RingTime.Milliseconds(),

@@ -2,7 +2,6 @@ package translate
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"time"
 
@@ -27,9 +26,6 @@ func StatusOf(status discord.EventStatus) (string, error) {
 // OpenEvents returns the scheduled and active events that the caller sees.
 func (v *View) OpenEvents(community protocol.CommunityID) (discord.List[discord.ScheduledEvent], error) {
 	shown, err := Do[[]protocol.ShownEvent](v, protocol.ScheduledEventList, Fields{"communityId": community})
-	if e, isOurs := errors.AsType[*protocol.Error](err); isOurs && e.Reason == protocol.ReasonUpgradeInProgress {
-		return nil, nil // there are none yet, and bots must be able to connect
-	}
 	if err != nil || len(shown) == 0 {
 		return nil, err
 	}

@@ -66,7 +66,7 @@ function About({ community }: { community: Community }) {
     const retention = mayInCommunity("DELETE_COMMUNITY", id)
       ? { messageRetentionDays, fileRetentionDays, logRetentionDays }
       : {};
-    const { language } = draft; // only if it has changed, because a cluster refuses it during an upgrade
+    const { language } = draft; // a community has none until someone chooses one
     await command("community.update", { id, name: name.trim(), description, language, avatar, banner, ...retention });
     setDraft({});
   };

@@ -36,10 +36,3 @@ export function combine(conditions: Conditions, added: Conditions): Conditions |
   }
   return all.after && all.before && Date.parse(all.before) - Date.parse(all.after) <= 1 ? undefined : all;
 }
-
-/** Moves single IDs to the fields that nodes of earlier releases know too. Those ignore the lists. */
-export const withSingleIds = ({ channelIds, authorIds, ...others }: Conditions) => ({
-  ...others,
-  ...(channelIds?.includes(",") ? { channelIds } : { channelId: channelIds }),
-  ...(authorIds?.includes(",") ? { authorIds } : { authorId: authorIds }),
-});

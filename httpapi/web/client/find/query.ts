@@ -5,7 +5,7 @@ import { startOfDay } from "../text/format";
 import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Channel, Message, SearchPage } from "../wire/types";
-import { type Conditions, withSingleIds } from "./combine";
+import type { Conditions } from "./combine";
 import { type Files, filesCondition, type RefusedFilter, resolveFilters } from "./conditions";
 import { parseSearch } from "./typed-filters";
 
@@ -118,7 +118,7 @@ async function load(position: Position) {
     const page = await read("search.messages", {
       ...(communityId ? { communityId } : { groupId: where.id }),
       ...position,
-      ...withSingleIds(conditions),
+      ...conditions,
       q: query,
       exclude,
       limit: pageSize,

@@ -86,11 +86,8 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
   const save = async () => {
     if (!name.trim()) return void document.querySelector<HTMLInputElement>("input[name=role]")?.reportValidity();
     const change = { communityId, name: name.trim(), ...edited };
-    // The field is refused during an upgrade, so it is sent only if replies don't simply follow sending.
-    const follows = (all: ReadonlySet<Action>) => all.has("REPLY_IN_THREADS") === all.has("CREATE_MESSAGE");
-    const replyInThreads = follows(actions) && follows(savedActions) ? undefined : actions.has("REPLY_IN_THREADS");
-    // A role without a position comes from a node that doesn't know all actions, so the list lacks some.
-    const whole = { ...change, actions: [...actions], exactActions: role?.position !== 0, replyInThreads };
+    const replyInThreads = actions.has("REPLY_IN_THREADS");
+    const whole = { ...change, actions: [...actions], exactActions: true, replyInThreads };
     if (role) await command("role.update", { roleId: role.id, ...(changedPermissions > 0 ? whole : change) });
     else onCreate((await createRole({ ...newSettings, ...whole })).id);
     await rolesIn(communityId).reload();

@@ -1,11 +1,10 @@
 import { signal } from "@preact/signals";
 import { command, connectionState } from "../wire/connection";
 import { Failure } from "../wire/failure";
-import { importPartSize, maxExportFileName } from "../wire/limits";
+import { maxExportFileName } from "../wire/limits";
 import { refusals } from "../wire/refusal";
-import { transfer } from "../wire/transfer";
 import type { CreateImport, CreateSemaphoreImport, Import } from "../wire/types";
-import { isUpgrading, readPart, sendParts } from "../wire/upload-part";
+import { sendParts } from "../wire/upload-part";
 import { imports, showImport } from "./import";
 
 /**
@@ -28,9 +27,9 @@ const running = new Map<string, AbortController>();
 
 export const exportUploadOf = (importId: string) => uploads.value.get(importId);
 
-/** How many bytes of an export the server has. Nodes of the previous release only count numbered parts. */
-export const receivedOf = ({ state, receivedBytes, receivedParts, fileSize }: Import) =>
-  state === "UPLOADING" ? (receivedBytes ?? receivedParts * importPartSize) : fileSize;
+/** How many bytes of an export the server has. */
+export const receivedOf = ({ state, receivedBytes, fileSize }: Import) =>
+  state === "UPLOADING" ? receivedBytes : fileSize;
 
 const longestDelay = 60_000;
 
@@ -117,21 +116,11 @@ async function uploadParts(entry: Import, file: File, stop: AbortSignal) {
     failedAttempts = 0;
     return receivedOf(answer);
   };
-  const sendNumberedParts = async () => {
-    while (latest.state === "UPLOADING") {
-      const start = latest.receivedParts * importPartSize;
-      const part = await readPart(file, start, importPartSize);
-      const options = { signal: stop, isLong: true, progress: (sent: number) => progress(start + sent) };
-      onAnswer(await transfer("PUT", `${path}/parts?number=${latest.receivedParts}`, part, options));
-    }
-  };
   for (;;) {
     const sent = receivedOf(latest);
     change(id, { state: "sending", sent, sentBefore: sent, since: Date.now(), failure: undefined });
     try {
-      return await sendParts(path, file, sent, onAnswer, { progress, signal: stop }).catch((reason) =>
-        isUpgrading(reason) ? sendNumberedParts() : Promise.reject(reason),
-      );
+      return await sendParts(path, file, sent, onAnswer, { progress, signal: stop });
     } catch (reason) {
       if (stop.aborted || !(reason instanceof Failure && reason.temporary)) throw reason;
       if (reason.code !== "rate_limited") change(id, { state: "waiting", failure: reason });

@@ -11,13 +11,13 @@ import {
 } from "../state/import-upload";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
-import { importPartSize as partSize } from "../wire/limits";
 import type { Import } from "../wire/types";
 import { FakeRequest, until } from "./fake-request";
 import { FakeSocket } from "./server";
 
 declare const setImmediate: (run: (value: unknown) => void) => void;
 
+const partSize = 4 << 20;
 const file = new File(["PK", new Uint8Array(2 * partSize)], "Garden Club export.zip", {
   lastModified: 1_700_000_000_123,
 });
@@ -46,7 +46,7 @@ const entry = (id: string, more: Partial<Import> = {}): Import => ({
 /** The next request with a part. */
 const nextPart = () => until(() => FakeRequest.sent.shift());
 
-test("the upload of the same file continues, with numbered parts during an upgrade", async () => {
+test("the upload of the same file continues", async () => {
   imports.set([entry("other", { fileSize: 5 }), entry("garden", { receivedParts: 1 })]);
   assert.equal(interruptedImportOf(new File(["PK"], file.name)), undefined);
   const interrupted = interruptedImportOf(file);
@@ -54,16 +54,13 @@ test("the upload of the same file continues, with numbered parts during an upgra
   continueUpload(entry("garden", { receivedParts: 1 }), file);
   continueUpload(entry("garden", { receivedParts: 1 }), file); // has no effect, because the upload runs
 
-  const refused = await nextPart();
-  assert.equal(refused.path, `/api/instance/imports/garden/content?offset=${partSize}`);
-  refused.answer(409, { errorCode: "UPGRADE_IN_PROGRESS" });
   const second = await nextPart();
-  assert.deepEqual([second.path, second.size], ["/api/instance/imports/garden/parts?number=1", partSize]);
+  assert.equal(second.path, `/api/instance/imports/garden/content?offset=${partSize}`);
   second.upload.onprogress?.({ loaded: 1000 });
   assert.equal(exportUploadOf("garden")?.sent, partSize + 1000);
   second.answer(200, entry("garden", { receivedParts: 2 }));
   const third = await nextPart();
-  assert.deepEqual([third.path, third.size], ["/api/instance/imports/garden/parts?number=2", 2]);
+  assert.deepEqual([third.path, third.size], [`/api/instance/imports/garden/content?offset=${2 * partSize}`, 2]);
   third.answer(200, entry("garden", { receivedParts: partCount, state: "CHECKING" }));
   await until(() => !exportUploadOf("garden"));
   assert.equal(imports.value?.find(({ id }) => id === "garden")?.state, "CHECKING");

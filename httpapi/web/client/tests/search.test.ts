@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type Conditions, combine, withSingleIds } from "../find/combine";
+import { type Conditions, combine } from "../find/combine";
 import { findNamed, openFilter, parseSearch, periodOf, type TypedSearch } from "../find/typed-filters";
 
 test("typed filters are separated from the words", () => {
@@ -150,9 +150,4 @@ test("every word, exclusion and filter is kept, in any order", () => {
     );
   });
   fc.assert(property, { seed: 1, numRuns: 500 });
-});
-
-test("only several IDs are sent as a list", () => {
-  assert.deepEqual(withSingleIds({ channelIds: "a", authorIds: "b,c" }), { channelId: "a", authorIds: "b,c" });
-  assert.deepEqual(withSingleIds({ channelIds: "a,b", authorIds: "c" }), { channelIds: "a,b", authorId: "c" });
 });

@@ -117,19 +117,13 @@ test("parts suit the speed, and neither a slow connection nor slow processing is
   }
 });
 
-test("during an upgrade, the file goes in one request, whose answer may take long", async () => {
-  for (const [status, errorCode] of [
-    [404, "NOT_FOUND"],
-    [409, "UPGRADE_IN_PROGRESS"],
-  ] as const) {
-    const result = start(fileOf(10));
-    (await creation()).answer(status, { errorCode });
-    const whole = await next("POST /api/file-upload");
-    whole.upload.onprogress?.({ loaded: 200, total: 200 });
-    clock.advance(60_000);
-    whole.answer(201, stored);
-    assert.equal(await result, stored.id);
-  }
+test("without a key, the file goes in one request, whose answer may take long", async () => {
+  const result = start(fileOf(10), { key: "" });
+  const whole = await next("POST /api/file-upload");
+  whole.upload.onprogress?.({ loaded: 200, total: 200 });
+  clock.advance(60_000);
+  whole.answer(201, stored);
+  assert.equal(await result, stored.id);
 });
 
 test("a refused file frees its parts", async () => {

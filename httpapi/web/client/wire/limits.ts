@@ -1,7 +1,6 @@
 // Written by `make web` from the limits of package protocol (bundle/limits.go). Do not edit.
 
 export const iconSize = 512;
-export const importPartSize = 4194304;
 export const maxAliasName = 50;
 export const maxAssigned = 250;
 export const maxAttachments = 10;

@@ -43,14 +43,10 @@ export async function sendParts<Answer>(
 }
 
 /** Copies a part into memory. Otherwise a file that has changed on the disk would look like a lost connection. */
-export async function readPart(file: Blob, start: number, size: number): Promise<Blob> {
+async function readPart(file: Blob, start: number, size: number): Promise<Blob> {
   try {
     return new Blob([await file.slice(start, start + size).arrayBuffer()], { type: "application/octet-stream" });
   } catch {
     throw new Failure("unreadable", 400, "The browser can't read the file.");
   }
 }
-
-/** Whether a request has failed because this node, or another one, is too old for its route. */
-export const isUpgrading = (reason: unknown) =>
-  reason instanceof Failure && (reason.errorCode === "UPGRADE_IN_PROGRESS" || reason.errorCode === "NOT_FOUND");

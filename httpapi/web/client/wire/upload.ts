@@ -3,7 +3,7 @@ import { Failure, offline } from "./failure";
 import { rest } from "./rest";
 import { type TransferOptions, transfer } from "./transfer";
 import type { Memo, File as StoredFile, Upload } from "./types";
-import { isUpgrading, sendParts } from "./upload-part";
+import { sendParts } from "./upload-part";
 
 interface UploadOptions extends TransferOptions, Partial<Memo> {
   /** "MESSAGE_ATTACHMENT", "USER_AVATAR" ... */
@@ -31,7 +31,6 @@ export async function upload(file: File, options: UploadOptions): Promise<Stored
     return await uploadInParts(file, pathOf(options.key), options);
   } catch (reason) {
     if (!(reason instanceof Failure) || reason.temporary) throw reason;
-    if (isUpgrading(reason)) return uploadWhole(file, options);
     // The upload has expired, or another tab has started over. The next attempt finds out where to continue.
     if (reason.errorCode === "UPLOAD_NOT_FOUND" || reason.errorCode === "UPLOAD_INCOMPLETE") throw offline();
     rest("DELETE", pathOf(options.key)).catch(() => undefined); // the parts also expire
