@@ -33,7 +33,7 @@ var (
 			OR EXISTS (SELECT FROM channel ch JOIN community o ON o.id = ch.community_id AND o.deleted_at IS NULL
 				WHERE ch.deleted_at IS NULL AND ch.id NOT IN (SELECT id FROM readable_channels($1)) AND ch.id IN (
 					SELECT channel_id FROM channel_membership WHERE user_id = $2
-					UNION SELECT channel_id FROM permission_override WHERE user_id = $2 AND 'READ_CHANNEL' = ANY (allow)
+					UNION SELECT channel_id FROM permission_override WHERE user_id = $2 AND allow && '{READ_CHANNEL,JOIN_CHANNEL}'
 					UNION SELECT id FROM readable_channels($2) WHERE EXISTS (SELECT FROM app_user WHERE id = $2 AND NOT placeholder)
 					UNION SELECT channel_id FROM message WHERE author_id = $2))
 			OR EXISTS (SELECT FROM channel c WHERE c.deleted_at IS NOT NULL AND c.kept_until IS NOT NULL

@@ -10,7 +10,9 @@ import (
 
 var (
 	selectFromDiscord = query(`SELECT from_discord FROM community WHERE id = $1`)
-	markFromDiscord   = query(`UPDATE community SET from_discord = true WHERE id = $1 AND NOT from_discord`)
+	markFromDiscord   = query(`
+		WITH marked AS (UPDATE community SET from_discord = true WHERE id = $1 AND NOT from_discord RETURNING id)
+		UPDATE channel c SET view_overridden = true FROM marked WHERE c.community_id = marked.id AND c.type = 'VOICE'`)
 )
 
 // MarkFromDiscord sets CommunityRows.FromDiscord. Until then, a trigger makes any role named Member the default one.

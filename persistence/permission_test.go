@@ -23,17 +23,20 @@ import (
 // communityModel is a community with all that may matter for permissions. Users who have not joined can have roles and
 // channels, as after an import.
 type communityModel struct {
-	id       protocol.CommunityID
-	deleted  bool
-	roles    []protocol.Role
-	channels []channelModel
-	users    []userModel
+	id          protocol.CommunityID
+	deleted     bool
+	fromDiscord bool
+	roles       []protocol.Role
+	channels    []channelModel
+	users       []userModel
 }
 
 type channelModel struct {
 	id               protocol.ChannelID
 	private, deleted bool
 	view             map[int]bool // overrides that allow or deny READ_CHANNEL, by the index of the target in communityModel.overrides
+	join             map[int]bool // the same for JOIN_CHANNEL
+	voice            bool
 	viewChanged      bool
 }
 
@@ -44,7 +47,7 @@ type userModel struct {
 }
 
 func (m *communityModel) member(u userModel) rules.Member {
-	member := rules.Member{User: u.id, Joined: u.joined, InstanceOwner: u.instanceOwner}
+	member := rules.Member{User: u.id, Joined: u.joined, InstanceOwner: u.instanceOwner, FromDiscord: m.fromDiscord}
 	for _, i := range u.roles {
 		member.Roles = append(member.Roles, m.roles[i].ID)
 		member.RoleActions = member.RoleActions.Union(protocol.ParseActionSet(m.roles[i].Actions))
@@ -53,7 +56,10 @@ func (m *communityModel) member(u userModel) rules.Member {
 }
 
 func (m *communityModel) channel(u userModel, i int) rules.Channel {
-	return rules.Channel{Private: m.channels[i].private, Entered: slices.Contains(u.entered, i), Overrides: rules.NewOverrides(m.overrides(i))}
+	return rules.Channel{
+		Private: m.channels[i].private, Entered: slices.Contains(u.entered, i), Voice: m.channels[i].voice,
+		Overrides: rules.NewOverrides(m.overrides(i)),
+	}
 }
 
 // overrides returns those of a channel for everyone, each role and each user. All also name an action that doesn't matter.
@@ -67,10 +73,13 @@ func (m *communityModel) overrides(channel int) []protocol.Override {
 	}
 	for i := range list {
 		list[i].Allow = []string{"SPEAK"}
-		if allows, isNamed := m.channels[channel].view[i]; allows {
-			list[i].Allow = append(list[i].Allow, "READ_CHANNEL")
-		} else if isNamed {
-			list[i].Deny = []string{"READ_CHANNEL"}
+		c := m.channels[channel]
+		for action, verdicts := range map[string]map[int]bool{"READ_CHANNEL": c.view, "JOIN_CHANNEL": c.join} {
+			if allows, isNamed := verdicts[i]; allows {
+				list[i].Allow = append(list[i].Allow, action)
+			} else if isNamed {
+				list[i].Deny = append(list[i].Deny, action)
+			}
 		}
 	}
 	return list
@@ -84,17 +93,18 @@ func (m *communityModel) reads(u userModel, i int) bool {
 // store inserts the community or updates it. The only rows that it deletes are those that the model has lost.
 func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 	b := &pgx.Batch{}
-	b.Queue(`INSERT INTO community (id, name, deleted_at) VALUES ($1::uuid, $1::text, CASE WHEN $2 THEN now() END)
-		ON CONFLICT (id) DO UPDATE SET deleted_at = excluded.deleted_at`, m.id, m.deleted)
+	b.Queue(`INSERT INTO community (id, name, deleted_at, from_discord) VALUES ($1::uuid, $1::text, CASE WHEN $2 THEN now() END, $3)
+		ON CONFLICT (id) DO UPDATE SET deleted_at = excluded.deleted_at`, m.id, m.deleted, m.fromDiscord)
 	for _, r := range m.roles {
 		b.Queue(`INSERT INTO role (id, name, community_id, actions) VALUES ($1::uuid, $1::text, $2, coalesce($3::text[], '{}'))
 			ON CONFLICT (id) DO UPDATE SET actions = excluded.actions`, r.ID, m.id, r.Actions)
 	}
 	for _, c := range m.channels {
-		b.Queue(`INSERT INTO channel (id, name, community_id, is_private, deleted_at) VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN now() END)
+		b.Queue(`INSERT INTO channel (id, name, community_id, is_private, deleted_at, type)
+			VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN now() END, CASE WHEN $5 THEN 'VOICE' ELSE 'TEXT' END)
 			ON CONFLICT (id) DO UPDATE SET is_private = excluded.is_private OR channel.private_by_override,
 				private_by_override = channel.private_by_override AND NOT excluded.is_private, deleted_at = excluded.deleted_at`,
-			c.id, m.id, c.private, c.deleted)
+			c.id, m.id, c.private, c.deleted, c.voice)
 	}
 	for _, u := range m.users {
 		roles, channels := []protocol.RoleID{}, []protocol.ChannelID{}
@@ -128,7 +138,7 @@ func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 
 const modelSize = 3 // roles, channels and users of a random community
 
-var modelActions = []string{"READ_MESSAGE", "READ_CHANNEL", "UPDATE_CHANNEL"}
+var modelActions = []string{"READ_MESSAGE", "READ_CHANNEL", "UPDATE_CHANNEL", "JOIN_CHANNEL"}
 
 // randomFacts returns a function for each fact of the model that draws the fact anew.
 func (m *communityModel) randomFacts(t *rapid.T) (facts []func()) {
@@ -150,6 +160,7 @@ func (m *communityModel) randomFacts(t *rapid.T) (facts []func()) {
 			},
 			func() {
 				c.view, c.viewChanged = rapid.MapOfN(rapid.IntRange(0, 2*modelSize), rapid.Bool(), 0, 4).Draw(t, "overrides"), true
+				c.join = rapid.MapOfN(rapid.IntRange(0, 2*modelSize), rapid.Bool(), 0, 4).Draw(t, "overrides of joining")
 			},
 			func() { u.roles = indexes.Draw(t, "roles") },
 			func() { u.entered = indexes.Draw(t, "channels") })
@@ -183,6 +194,8 @@ func TestPermissionsAgreeWithRules(t *testing.T) {
 			}
 		}
 		m := newCommunityModel(modelSize, make([]channelModel, modelSize), make([]userModel, modelSize))
+		m.fromDiscord = rapid.Bool().Draw(t, "from Discord")
+		m.channels[0].voice, m.channels[1].voice = true, true
 		facts := m.randomFacts(t)
 		for _, draw := range facts {
 			draw()

@@ -353,6 +353,7 @@ CREATE UNIQUE INDEX channel_community_id_name_key ON channel USING btree (commun
 CREATE TRIGGER channel_opened BEFORE UPDATE OF is_private, private_by_override ON channel FOR EACH ROW WHEN (old.is_private AND NOT old.private_by_override AND (NOT new.is_private OR new.private_by_override)) EXECUTE FUNCTION channel_opened();
 CREATE TRIGGER channel_periods AFTER INSERT OR UPDATE OF publication, is_private, private_by_override ON channel FOR EACH ROW EXECUTE FUNCTION channel_access_changed();
 CREATE TRIGGER channel_unhidden BEFORE UPDATE OF is_private ON channel FOR EACH ROW WHEN (old.is_private AND NOT new.is_private) EXECUTE FUNCTION channel_unhidden();
+CREATE TRIGGER channel_voice_chat BEFORE INSERT OR UPDATE OF view_overridden ON channel FOR EACH ROW WHEN (new.type = 'VOICE'::text AND NOT new.view_overridden) EXECUTE FUNCTION channel_voice_chat();
 CREATE TRIGGER file_retention BEFORE UPDATE OF file_retention_days ON channel FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('file');
 CREATE TRIGGER message_retention BEFORE UPDATE OF message_retention_days ON channel FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('message');
 CREATE TRIGGER notification_review AFTER UPDATE OF is_private, deleted_at ON channel FOR EACH ROW WHEN (new.is_private AND NOT old.is_private AND NOT lost_sight_is_known() OR new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION notification_review_channel();
@@ -1803,6 +1804,7 @@ CREATE UNIQUE INDEX role_instance_name_key ON role USING btree (name COLLATE "C"
 CREATE CONSTRAINT TRIGGER deleted_role_periods AFTER DELETE ON role DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION role_access_changed();
 CREATE TRIGGER member_role_periods AFTER INSERT OR UPDATE OF actions, kind ON role FOR EACH ROW WHEN (new.kind = 'MEMBER'::text) EXECUTE FUNCTION role_access_changed();
 CREATE TRIGGER notification_review AFTER UPDATE OF actions ON role FOR EACH ROW WHEN (new.community_id IS NOT NULL AND ('READ_MESSAGE'::text = ANY (old.actions)) AND ('READ_MESSAGE'::text <> ALL (new.actions)) AND NOT lost_sight_is_known()) EXECUTE FUNCTION notification_review_role();
+CREATE TRIGGER notification_review_join AFTER UPDATE OF actions ON role FOR EACH ROW WHEN (new.community_id IS NOT NULL AND ('JOIN_CHANNEL'::text = ANY (old.actions)) AND ('JOIN_CHANNEL'::text <> ALL (new.actions)) AND NOT lost_sight_is_known()) EXECUTE FUNCTION notification_review_role();
 CREATE TRIGGER role_kind_from_name BEFORE INSERT OR UPDATE OF is_default ON role FOR EACH ROW EXECUTE FUNCTION role_kind_from_name();
 
 -- 00002_community.sql
@@ -2277,7 +2279,7 @@ BEGIN
     RETURN NEW;
 END $function$;
 
--- 00091_override.sql
+-- 00163_voice_chat.sql
 CREATE FUNCTION channel_permission(of_user uuid, permission text, in_community uuid, in_channel uuid, gated boolean, view_overridden boolean)
  RETURNS TABLE(granted boolean)
  LANGUAGE sql
@@ -2286,6 +2288,9 @@ AS $function$
     SELECT true FROM community_permission(of_user, permission) AS p
     WHERE p.community_id = in_community
         AND coalesce(CASE WHEN view_overridden THEN coalesce(
+            CASE WHEN permission = 'READ_MESSAGE' THEN (
+                SELECT nullif(voice_chat_permission(of_user, in_community, in_channel), true)
+                FROM channel v WHERE v.id = in_channel AND v.type = 'VOICE') END,
             (SELECT true FROM app_user u WHERE u.id = of_user AND u.role = 'OWNER'),
             (SELECT 'READ_CHANNEL' = ANY (o.allow) FROM permission_override o
                 WHERE o.channel_id = in_channel AND o.target_id = of_user AND 'READ_CHANNEL' = ANY (o.allow || o.deny)),
@@ -2312,6 +2317,16 @@ BEGIN
         NEW.view_changed_at := now();
     END IF;
     NEW.private_by_override := false;
+    RETURN NEW;
+END $function$;
+
+-- 00163_voice_chat.sql
+CREATE FUNCTION channel_voice_chat()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    NEW.view_overridden := EXISTS (SELECT FROM community c WHERE c.id = NEW.community_id AND c.from_discord);
     RETURN NEW;
 END $function$;
 
@@ -2567,7 +2582,7 @@ AS $function$
     FROM (SELECT '"userId":' || coalesce('"' || mentioned || '"', 'null')) AS id (field)
 $function$;
 
--- 00091_override.sql
+-- 00163_voice_chat.sql
 CREATE FUNCTION notification_review_assigned()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -2575,7 +2590,7 @@ AS $function$
 BEGIN
     INSERT INTO notification_review (user_id)
     SELECT DISTINCT a.user_id FROM assigned a
-    WHERE EXISTS (SELECT FROM permission_override o WHERE o.role_id = a.role_id AND 'READ_CHANNEL' = ANY (o.deny))
+    WHERE EXISTS (SELECT FROM permission_override o WHERE o.role_id = a.role_id AND o.deny && '{READ_CHANNEL,JOIN_CHANNEL}')
         AND EXISTS (SELECT FROM notification n WHERE n.user_id = a.user_id);
     RETURN NULL;
 END $function$;
@@ -2852,3 +2867,25 @@ CREATE FUNCTION username_hash(account uuid, username text)
 AS $function$
     SELECT sha256(uuid_send(account) || convert_to(username, 'UTF8'))
 $function$;
+
+-- 00163_voice_chat.sql
+CREATE FUNCTION voice_chat_permission(of_user uuid, in_community uuid, in_channel uuid)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+    RETURN coalesce(
+        (SELECT true FROM community c WHERE c.id = in_community AND NOT c.from_discord),
+        (SELECT true FROM app_user u WHERE u.id = of_user AND u.role = 'OWNER'),
+        (SELECT 'JOIN_CHANNEL' = ANY (o.allow) FROM permission_override o
+            WHERE o.channel_id = in_channel AND o.target_id = of_user AND 'JOIN_CHANNEL' = ANY (o.allow || o.deny)),
+        (SELECT bool_or('JOIN_CHANNEL' = ANY (o.allow)) FROM role_assignment a
+            JOIN permission_override o ON o.channel_id = in_channel AND o.target_id = a.role_id
+            WHERE a.user_id = of_user AND a.community_id = in_community AND 'JOIN_CHANNEL' = ANY (o.allow || o.deny)),
+        (SELECT 'JOIN_CHANNEL' = ANY (o.allow) FROM permission_override o
+            WHERE o.channel_id = in_channel AND o.target_id = '00000000-0000-0000-0000-000000000000'
+                AND 'JOIN_CHANNEL' = ANY (o.allow || o.deny)),
+        (SELECT p.granted FROM community_permission(of_user, 'JOIN_CHANNEL') AS p WHERE p.community_id = in_community),
+        false);
+END $function$;

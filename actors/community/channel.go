@@ -94,7 +94,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	}
 	out := turn.Outcome{Reply: &c}
 	switch {
-	case !c.IsPrivate && s.overridesOf(c.ID).NameView():
+	case !c.IsPrivate && s.isViewOverridden(c):
 		out.MoveSockets = s.addReadersToOverriddenTopics(c.ID)
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicTopics(c.ID)
@@ -241,7 +241,7 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 func (s *State) channelUpdated(
 	t turn.Turn, old, updated protocol.Channel, members []protocol.UserID,
 ) (turn.Outcome, error) {
-	if updated.IsPrivate != old.IsPrivate && s.overridesOf(old.ID).NameView() {
+	if updated.IsPrivate != old.IsPrivate && s.isViewOverridden(old) {
 		return s.gateChanged(t, updated, members)
 	}
 	s.replaceChannels(updated)

@@ -188,7 +188,19 @@ const maxObservers = 1024
 
 // observerTopics returns the topics of the observers of a channel.
 func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
-	return s.topicsOfPossibleObservers(func(u protocol.UserID) bool { return s.observes(u, c) })
+	if !s.readingNeedsJoining(c) {
+		return s.topicsOfPossibleObservers(func(u protocol.UserID) bool { return s.observes(u, c) })
+	}
+	var topics []protocol.Topic // here any member can be an observer
+	unseen := sightFacts{channels: make([]channelFacts, 1)}
+	for _, g := range s.compareSight(unseen, s.sightFacts([]protocol.ChannelID{c.ID}), anyRoles) {
+		if g.after[0] == listed {
+			for _, u := range g.users[:min(len(g.users), maxObservers)] {
+				topics = append(topics, protocol.UserTopic(u))
+			}
+		}
+	}
+	return topics
 }
 
 func (s *State) topicsOfPossibleObservers(matches func(protocol.UserID) bool) []protocol.Topic {

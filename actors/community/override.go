@@ -296,6 +296,9 @@ func (s *State) requestedOverrides(
 	})
 	next := rules.NewOverrides(rules.PresetOverrides(preset, s.roles, exempt...))
 	if preset == protocol.PresetReadOnly || preset == protocol.PresetAnnouncement || preset == protocol.PresetStage {
+		if s.fromDiscord { // see rules.ReadingNeedsJoining
+			next = rules.NewOverrides(append(next.List(), current.ListAbout(protocol.ActionJoinChannel)...))
+		}
 		return next.WithViewOf(current), nil
 	}
 	return next, nil
@@ -306,7 +309,7 @@ func (s *State) requestedOverrides(
 func (s *State) planOverrides(
 	caller protocol.Caller, c protocol.Channel, old, next *rules.Overrides, keepAccess bool,
 ) (persistence.OverrideChange, error) {
-	change := persistence.OverrideChange{Overrides: next.List(), ViewChanged: !old.EqualView(next)}
+	change := persistence.OverrideChange{Overrides: next.List(), ViewChanged: !old.EqualView(next, s.readingNeedsJoining(c))}
 	if old.Equal(next) {
 		return change, nil
 	}
@@ -325,7 +328,7 @@ func (s *State) planOverrides(
 	if err := s.overrideEditor(caller, c).CheckChange(old, next); err != nil {
 		return change, err
 	}
-	return change, s.checkSightWithOverrides(caller, old, next, keepAccess)
+	return change, s.checkSightWithOverrides(caller, c, old, next, keepAccess)
 }
 
 // checkOverrideTargets refuses unknown roles, and users who are not members unless they have an override already.

@@ -159,6 +159,17 @@ func TestSyncedChannelsFollowTheirCategory(t *testing.T) {
 func TestRandomChangesOfSight(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
+	changeSightRandomly(t, w, admin, protocol.ChannelText, view)
+}
+
+func TestRandomChangesOfVoiceChats(t *testing.T) {
+	t.Parallel()
+	w, admin := newWorldFromDiscord(t)
+	w.newChannel(admin, "lounge", protocol.ChannelVoice, public)
+	changeSightRandomly(t, w, admin, protocol.ChannelVoice, slices.Concat(view, joinCalls))
+}
+
+func changeSightRandomly(t *testing.T, w *world, admin protocol.Caller, channelType string, overridden []string) {
 	owner, category := w.newInstanceOwner("olga"), w.addCategory(admin)
 	w.createCustomRole("Guest", "READ_COMMUNITY")
 	w.createCustomRole("Reader", "READ_MESSAGE")
@@ -176,11 +187,13 @@ func TestRandomChangesOfSight(t *testing.T) {
 			list = append(list, protocol.Override{TargetType: "ROLE", RoleID: &r.ID})
 		}
 		for i := range list {
-			switch random.IntN(5) {
-			case 0:
-				list[i].Allow = view
-			case 1:
-				list[i].Deny = view
+			for _, action := range overridden {
+				switch random.IntN(5) {
+				case 0:
+					list[i].Allow = append(list[i].Allow, action)
+				case 1:
+					list[i].Deny = append(list[i].Deny, action)
+				}
 			}
 		}
 		return &list
@@ -214,15 +227,16 @@ func TestRandomChangesOfSight(t *testing.T) {
 		case 6, 7:
 			w.unassign(owner, target, role.ID)
 		case 8:
-			actions := slices.DeleteFunc([]string{"READ_CHANNEL", "READ_MESSAGE", "UPDATE_CHANNEL"}, func(string) bool { return random.IntN(2) == 0 })
+			actions := slices.Concat(overridden, []string{"READ_MESSAGE", "UPDATE_CHANNEL"})
+			actions = slices.DeleteFunc(actions, func(string) bool { return random.IntN(2) == 0 })
 			w.mustSucceed(w.updateRole(owner, role.ID, "", append(actions, "READ_COMMUNITY")...))
 		case 9:
 			w.update(owner, protocol.UpdateChannel{ID: c.ID, IsPrivate: new(!c.IsPrivate)})
-			isExact = w.s.overridesOf(c.ID).NameView()
+			isExact = w.s.isViewOverridden(c)
 		case 10:
 			if len(w.s.channels) < 6 {
 				w.mustSucceed(w.run(w.s.createChannel(w.turn(owner), protocol.CreateChannel{
-					ID: newChannelID(), Name: fmt.Sprintf("c%d", i), Type: protocol.ChannelText, CategoryID: &category,
+					ID: newChannelID(), Name: fmt.Sprintf("c%d", i), Type: channelType, CategoryID: &category,
 				})))
 			}
 		case 11:

@@ -28,7 +28,18 @@ func (s *State) callerAsMember(caller protocol.Caller) rules.Member {
 func (s *State) channelFor(c protocol.Channel, user protocol.UserID) rules.Channel {
 	return rules.Channel{
 		Private: c.IsPrivate, Entered: s.privateMembers[c.ID][user], Archived: c.ArchivedAt != nil, Overrides: s.overridesOf(c.ID),
+		Voice: c.Type == protocol.ChannelVoice,
 	}
+}
+
+// readingNeedsJoining takes the zero channel for a category, whose overrides may be those of voice channels.
+func (s *State) readingNeedsJoining(c protocol.Channel) bool {
+	return rules.ReadingNeedsJoining(s.fromDiscord, c.Type == protocol.ChannelVoice || c.Type == "")
+}
+
+// isViewOverridden reports whether more than privacy and the roles' permission to read decides who reads a channel.
+func (s *State) isViewOverridden(c protocol.Channel) bool {
+	return s.overridesOf(c.ID).NameView() || s.readingNeedsJoining(c)
 }
 
 // isRestricted reports whether a channel is private or hidden from anyone. Events about it must not go to all members.

@@ -78,12 +78,13 @@ type sightFacts struct {
 
 type channelFacts struct {
 	exists, private bool
+	voice           bool
 	entered         map[protocol.UserID]bool
-	overrides       *rules.Overrides // nil unless they are about seeing the channel
+	overrides       *rules.Overrides // nil unless State.isViewOverridden
 }
 
 var sightActions = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage, protocol.ActionUpdateChannel,
-	protocol.ActionCreateMember /* see rules.Member.IsConfined */)
+	protocol.ActionJoinChannel, protocol.ActionCreateMember /* see rules.Member.IsConfined */)
 
 func (s *State) sightFacts(channels []protocol.ChannelID) sightFacts {
 	f := sightFacts{make([]channelFacts, len(channels)), make(map[*roleSet]protocol.ActionSet, len(s.roster.sets)), s.fromDiscord}
@@ -94,8 +95,9 @@ func (s *State) sightFacts(channels []protocol.ChannelID) sightFacts {
 	for _, c := range s.channels {
 		if i, isWatched := index[c.ID]; isWatched {
 			f.channels[i] = channelFacts{exists: true, private: c.IsPrivate, entered: maps.Clone(s.privateMembers[c.ID])}
-			if o := s.overridesOf(c.ID); o.NameView() {
-				f.channels[i].overrides = o
+			if s.isViewOverridden(c) {
+				f.channels[i].overrides = s.overridesOf(c.ID)
+				f.channels[i].voice = c.Type == protocol.ChannelVoice
 			}
 		}
 	}
@@ -115,14 +117,14 @@ func (f sightFacts) sight(m rules.Member, set *roleSet) []sight {
 		case i > 0 && c.isLike(f.channels[i-1]): // such as the synced channels of a category
 			list[i] = list[i-1]
 		default:
-			list[i] = sightOf(m, rules.Channel{Private: c.private, Entered: c.entered[m.User], Overrides: c.overrides})
+			list[i] = sightOf(m, rules.Channel{Private: c.private, Entered: c.entered[m.User], Voice: c.voice, Overrides: c.overrides})
 		}
 	}
 	return list
 }
 
 func (c channelFacts) isLike(other channelFacts) bool {
-	return other.exists && !c.private && !other.private && c.overrides == other.overrides
+	return other.exists && !c.private && !other.private && c.voice == other.voice && c.overrides == other.overrides
 }
 
 // named returns the roles and the members that the facts single out.
@@ -135,7 +137,7 @@ func named(facts ...sightFacts) (map[protocol.RoleID]bool, map[protocol.UserID]b
 				continue
 			}
 			seen[c.overrides] = true
-			for _, o := range c.overrides.ViewList() {
+			for _, o := range c.overrides.ListAbout(protocol.ActionReadChannel, protocol.ActionJoinChannel) {
 				if o.RoleID != nil {
 					roles[*o.RoleID] = true
 				} else if o.UserID != nil {

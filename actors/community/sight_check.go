@@ -18,14 +18,14 @@ var (
 )
 
 // viewActions leaves out managing channels, which lists a channel without opening it.
-var viewActions = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage)
+var viewActions = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage, protocol.ActionJoinChannel)
 
 // draft returns a copy of what decides who sees some channels. Its roster has only the caller. It shares each channel's
 // map in privateMembers with s, so replace that map instead of modifying it.
 func (s *State) draft(caller protocol.Caller, channels ...protocol.Channel) *State {
 	d := &State{
 		id: s.id, channels: channels, roles: s.roles, roster: newRoster(s.roles, nil, nil),
-		overrides: maps.Clone(s.overrides), privateMembers: maps.Clone(s.privateMembers),
+		overrides: maps.Clone(s.overrides), privateMembers: maps.Clone(s.privateMembers), fromDiscord: s.fromDiscord,
 	}
 	d.roster.put(caller.UserID, s.roster.rolesOf(caller.UserID))
 	return d
@@ -76,9 +76,18 @@ func (s *State) attainableSight(user protocol.UserID) []sight {
 				roles = append(roles, id)
 			}
 		}
-		list[i] = sightOf(rules.Member{User: user, Joined: true, Roles: roles, RoleActions: s.viewActionsOf(roles)}, facts)
+		list[i] = s.sightWithRoles(user, roles, facts)
+		if s.readingNeedsJoining(c) {
+			list[i] |= s.sightWithRoles(user, slices.DeleteFunc(roles, func(id protocol.RoleID) bool {
+				return slices.Contains(optional, id) && facts.Overrides.DeniedTo(id).Has(protocol.ActionJoinChannel)
+			}), facts)
+		}
 	}
 	return list
+}
+
+func (s *State) sightWithRoles(user protocol.UserID, roles []protocol.RoleID, c rules.Channel) sight {
+	return sightOf(rules.Member{User: user, Joined: true, Roles: roles, RoleActions: s.viewActionsOf(roles), FromDiscord: s.fromDiscord}, c)
 }
 
 func (s *State) viewActionsOf(roles []protocol.RoleID) protocol.ActionSet {
@@ -135,19 +144,25 @@ func (s *State) checkSightWithRoles(caller protocol.Caller, user protocol.UserID
 
 // checkSightWithOverrides is checkSight for replacing overrides. It tries them on a public channel, which also stands for
 // the future channels of a category and the future members of a private channel.
-func (s *State) checkSightWithOverrides(caller protocol.Caller, old, next *rules.Overrides, keepAccess bool) error {
+func (s *State) checkSightWithOverrides(caller protocol.Caller, c protocol.Channel, old, next *rules.Overrides, keepAccess bool) error {
 	sees := func(o *rules.Overrides) bool {
 		return rules.ChannelActions(s.callerAsMember(caller), rules.Channel{Overrides: o}).Has(protocol.ActionReadChannel)
 	}
 	switch {
-	case old.EqualView(next):
+	case old.EqualView(next, s.readingNeedsJoining(c)):
 		return nil
 	case old.Hide() && !sees(old) && !s.decidesSight(caller): // not for others either
 		return errHiddenFromEditor
 	}
-	before := s.draft(caller, protocol.Channel{})
-	before.putOverrides(protocol.AnyID{}, old)
-	err := s.checkSight(caller, before, func(draft *State) { draft.putOverrides(protocol.AnyID{}, next) })
+	tryOn := func(channelType string) error {
+		before := s.draft(caller, protocol.Channel{Type: channelType})
+		before.putOverrides(protocol.AnyID{}, old)
+		return s.checkSight(caller, before, func(draft *State) { draft.putOverrides(protocol.AnyID{}, next) })
+	}
+	err := tryOn(protocol.ChannelText)
+	if err == nil && s.readingNeedsJoining(c) {
+		err = tryOn(protocol.ChannelVoice)
+	}
 	if err == nil && keepAccess && sees(old) && !sees(next) {
 		return errLocksOut
 	}

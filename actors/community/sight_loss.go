@@ -29,10 +29,11 @@ func (s *State) lostSight(channels []protocol.Channel, change func(draft *State)
 	return lost
 }
 
-// lostSightByRoles is lostSight for replacing roles. It returns nil if none of them loses the permission to read.
+// lostSightByRoles is lostSight for replacing roles. It returns nil if none of them loses a permission that reading can need.
 func (s *State) lostSightByRoles(changed []protocol.Role) *persistence.LostSight {
 	losesReading := func(r protocol.Role) bool {
-		return s.roster.rights[r.ID].actions.Without(protocol.ParseActionSet(r.Actions)).Has(protocol.ActionReadMessage)
+		lost := s.roster.rights[r.ID].actions.Without(protocol.ParseActionSet(r.Actions))
+		return lost.Has(protocol.ActionReadMessage) || lost.Has(protocol.ActionJoinChannel)
 	}
 	if !slices.ContainsFunc(changed, losesReading) {
 		return nil

@@ -59,7 +59,7 @@ func (s *State) nonReaders() []protocol.UserID {
 // channelsByView separates the channels with overrides about seeing them from those where roles and membership decide.
 func (s *State) channelsByView() (plain []protocol.Channel, overridden []protocol.ChannelID) {
 	for _, c := range s.channels {
-		if s.overridesOf(c.ID).NameView() {
+		if s.isViewOverridden(c) {
 			overridden = append(overridden, c.ID)
 		} else {
 			plain = append(plain, c)

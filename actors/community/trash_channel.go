@@ -51,8 +51,7 @@ func (s *State) readersOf(c protocol.Channel) persistence.Readers {
 
 func (s *State) newMembersRead(c rules.Channel) bool {
 	role, _ := s.defaultRole(protocol.RoleMember)
-	roles := []protocol.RoleID{role.ID}
-	return sightOf(rules.Member{Joined: true, Roles: roles, RoleActions: s.viewActionsOf(roles)}, c)&reads != 0
+	return s.sightWithRoles(protocol.UserID{}, []protocol.RoleID{role.ID}, c)&reads != 0
 }
 
 // grantTrash is for those who decide who sees any channel, because the trash has hidden ones too.
@@ -98,7 +97,7 @@ func (s *State) restoreChannel(t turn.Turn, req protocol.RestoreChannel) (turn.O
 // joined since don't count as new if the channel was open to new members.
 func (s *State) limitToFormerReaders(c *persistence.TrashedChannel, overrides *rules.Overrides) {
 	former, isException, entered := c.FormerReaders, setOf(c.FormerReaders.Exceptions), setOf(c.Members)
-	facts := rules.Channel{Private: c.IsPrivate, Overrides: overrides}
+	facts := rules.Channel{Private: c.IsPrivate, Voice: c.Type == protocol.ChannelVoice, Overrides: overrides}
 	hasNewReaders := !former.NewMembers && s.newMembersRead(facts)
 	var remaining []protocol.UserID
 	for user := range s.roster.members {

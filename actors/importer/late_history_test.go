@@ -104,7 +104,7 @@ func TestSampleHasTheNewestMessages(t *testing.T) {
 
 func TestPreviewWarnsOfOrderInVoiceChat(t *testing.T) {
 	m := newMove(t)
-	m.Edit(func() { m.Channel("Porch").Overwrites = []fake.Overwrite{{ID: m.ID, Deny: fake.Connect}} })
+	m.Edit(func() { m.Channel("Porch").Overwrites = []fake.Overwrite{{ID: m.ID, Deny: fake.History}} })
 	m.post("Porch", &fake.Message{ID: fake.IDAt(5000), Author: fake.Mia, Content: "on the porch"})
 	m.run(withHistory)
 	m.want(`SELECT c.type FROM channel c JOIN message m ON m.channel_id = c.id WHERE search_text = 'on the porch'`, "TEXT")

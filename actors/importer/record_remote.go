@@ -58,7 +58,7 @@ type ChannelDetails struct {
 
 // VoiceChat is the text chat of a voice channel at the origin.
 type VoiceChat struct {
-	IsPrivate   bool // some who see the channel may not read it
+	IsPrivate   bool // some who see the channel may not read its history
 	HasMessages bool
 	Overrides   []protocol.Override // for a channel that has these messages
 }

@@ -42,11 +42,14 @@ func neededBits(c *fake.Channel) map[string]uint64 {
 	case fake.PrivateThread:
 		send, reply = fake.SendInThreads, fake.SendInThreads
 	}
+	view := read
 	if c.Type == fake.Voice || c.Type == fake.Stage {
+		read |= fake.Connect
 		send, reply = send|fake.Connect, reply|fake.Connect
 	}
 	return expand(map[string]uint64{
-		"READ_CHANNEL READ_MESSAGE": read, "CREATE_MESSAGE": send, "REPLY_IN_THREADS": reply, "EMBED_LINKS": fake.Embed, "ATTACH_FILES": fake.Attach,
+		"READ_CHANNEL": view, "READ_MESSAGE": read,
+		"CREATE_MESSAGE": send, "REPLY_IN_THREADS": reply, "EMBED_LINKS": fake.Embed, "ATTACH_FILES": fake.Attach,
 		"CREATE_POLL": fake.Polls, "MENTION_EVERYONE": fake.MentionEveryone, "CREATE_REACTION": fake.React, "PIN_MESSAGE UNPIN_MESSAGE": fake.Pin,
 		"DELETE_ANY_MESSAGE": fake.ManageMessages, "MANAGE_THREADS": fake.ManageThreads, "JOIN_CHANNEL": fake.Connect, "SPEAK": fake.Speak | stage,
 		"VIDEO SCREEN_SHARE": fake.Stream | stage, "MUTE_PARTICIPANT": fake.Mute | fake.Deafen, "MOVE_PARTICIPANT": fake.Move,
@@ -193,7 +196,8 @@ func comparePermissions(t *rapid.T, g *fake.Guild, stored persistence.CommunityR
 
 // actionsIn includes the actions that work without seeing the channel.
 func actionsIn(stored persistence.CommunityRows, id protocol.ChannelID, m rules.Member) protocol.ActionSet {
-	c := rules.Channel{Private: stored.Channels[slices.IndexFunc(stored.Channels, func(c protocol.Channel) bool { return c.ID == id })].IsPrivate}
+	row := stored.Channels[slices.IndexFunc(stored.Channels, func(c protocol.Channel) bool { return c.ID == id })]
+	c := rules.Channel{Private: row.IsPrivate, Voice: row.Type == protocol.ChannelVoice}
 	c.Entered = slices.ContainsFunc(stored.PrivateChannels, func(p persistence.PrivateChannel) bool { return p.Channel == id && slices.Contains(p.Users, m.User) })
 	for _, list := range stored.Overrides {
 		if slices.Contains(list.Of, protocol.AnyID(id)) {

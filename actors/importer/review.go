@@ -175,13 +175,13 @@ func (c *comparison) protect(channel *Channel, here, there audience) (isExposed 
 	there.overrides = wanted.withAccounts()
 	here.overrides = there.overrides
 	stored, exists := c.overrides[wanted.ID]
-	isHeld, isExposed := c.w.review.held[stateKey{stateOverrides, wanted.ID}], here.exceeds(there)
+	isHeld, isExposed := c.w.review.held[stateKey{stateOverrides, wanted.ID}], here.exceeds(there, channel.Voice)
 	if exists { // what was opened here on purpose counts only if the origin has changed since
 		here.overrides = stored
-		return (isHeld || isExposed) && here.exceeds(there) || isHeld && wanted.IsPrivate && !c.isPrivate[wanted.ID]
+		return (isHeld || isExposed) && here.exceeds(there, channel.Voice) || isHeld && wanted.IsPrivate && !c.isPrivate[wanted.ID]
 	}
 	if category := protocol.AnyID(wanted.SyncedWith); c.w.review.held[stateKey{stateOverrides, category}] {
-		if channel.Details.IsSynced = c.overrides[category].EqualView(there.overrides); channel.Details.IsSynced {
+		if channel.Details.IsSynced = c.overrides[category].EqualView(there.overrides, channel.Voice); channel.Details.IsSynced {
 			channel.Details.Overrides = c.overrides[category].List() // without the lock
 		}
 	}

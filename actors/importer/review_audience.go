@@ -30,11 +30,18 @@ func (a audience) actionsOf(user protocol.UserID, roles ...protocol.RoleID) prot
 	return rules.ChannelActions(m, rules.Channel{Overrides: a.overrides})
 }
 
-// exceeds reports whether any member could read in a, but not in other. Two roles suffice to show that: one that opens the
-// channel in a, and one that hides it in other.
-func (a audience) exceeds(other audience) bool {
-	users, hiding, views := []protocol.UserID{{}}, []protocol.RoleID{a.everyone}, other.overrides.ViewList()
-	own := a.overrides.ViewList()
+// exceeds reports whether any member could read in a, but not in other. In a voice channel, that also needs joining.
+func (a audience) exceeds(other audience, voice bool) bool {
+	return a.exceedsIn(other, protocol.ActionReadChannel, protocol.ActionReadMessage) ||
+		voice && a.exceedsIn(other, protocol.ActionJoinChannel, protocol.ActionJoinChannel)
+}
+
+// exceedsIn reports whether roles and the overrides that name an action could grant a member something in a, but not in
+// other. Two roles suffice to show that: one that allows it in a, and one that denies it in other.
+func (a audience) exceedsIn(other audience, named, granted protocol.Action) bool {
+	users, hiding, views := []protocol.UserID{{}}, []protocol.RoleID{a.everyone}, other.overrides.ListAbout(named)
+	own := a.overrides.ListAbout(named)
+	a.overrides, other.overrides = rules.NewOverrides(own), rules.NewOverrides(views)
 	for _, o := range slices.Concat(own, views) {
 		allowed, denied := effectOn(o, own)
 		switch allow, deny := effectOn(o, views); {
@@ -47,7 +54,7 @@ func (a audience) exceeds(other audience) bool {
 	for opening := range a.actions {
 		for _, second := range hiding {
 			if slices.ContainsFunc(users, func(user protocol.UserID) bool {
-				return a.actionsOf(user, opening, second).Without(other.actionsOf(user, opening, second)).Has(protocol.ActionReadMessage)
+				return a.actionsOf(user, opening, second).Without(other.actionsOf(user, opening, second)).Has(granted)
 			}) {
 				return true
 			}

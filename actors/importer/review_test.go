@@ -115,7 +115,7 @@ func TestUsualRoles(t *testing.T) {
 	s.Edit(func() {
 		s.Roles[1].Name, s.Roles[2].Name = "Member", "Moderator"
 		porch := s.Channel("Porch")
-		porch.Overwrites = slices.Concat(s.Channel("staff").Overwrites, []fake.Overwrite{{ID: fake.MutedRole, Deny: fake.Connect}})
+		porch.Overwrites = slices.Concat(s.Channel("staff").Overwrites, []fake.Overwrite{{ID: fake.MutedRole, Deny: fake.History}})
 		say(porch, 5000)
 	})
 	for range 2 {
@@ -132,4 +132,20 @@ func TestUsualRoles(t *testing.T) {
 	})
 	run(t, to, openGuild(t, s, removingDeleted))
 	wantRows(t, to, selectFresh, "Porch TEXT")
+}
+
+func TestVoiceChatOfStaff(t *testing.T) {
+	t.Parallel()
+	to, s := newTarget(t), startDiscord(t)
+	s.Edit(func() {
+		s.Channel("Porch").Overwrites = []fake.Overwrite{{ID: s.ID, Deny: fake.Connect}, {ID: fake.StaffRole, Allow: fake.Connect}}
+		say(s.Channel("Porch"), 5000)
+	})
+	runAccepting(t, to, s)
+	wantRows(t, to, selectFresh, "Porch VOICE")
+	for action, users := range map[string][]string{"READ_CHANNEL": {"Leo", "Mia.k", "Olga", "Tom"}, "READ_MESSAGE": {"Mia.k", "Olga"}} {
+		wantRows(t, to, `SELECT u.display_name FROM app_user u, channel c,
+			channel_permission(u.id, '`+action+`', c.community_id, c.id, false, c.view_overridden)
+			WHERE c.name = 'Porch' ORDER BY 1`, users...)
+	}
 }

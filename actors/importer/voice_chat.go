@@ -6,8 +6,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// On Discord, the chat of a voice channel needs Connect. Here, everyone who sees the channel reads it. Where that makes a
-// difference, the imported messages get a text channel with the stricter permissions, and stay with it in later imports.
+// On Discord, the chat of a voice channel can hide its history. Here, everyone who can join the call reads it. Where that makes
+// a difference, the imported messages get a text channel with the stricter permissions, and stay with it in later imports.
 
 func chatKey(voice Key) Key { return voice + " chat" }
 
@@ -41,7 +41,7 @@ func (w *recordWriter) withChat(c Channel) ([]Channel, error) {
 	}
 	if hasHistory {
 		c.Details.Overrides, c.Details.IsSynced = chat.Overrides, false
-		w.Repaired("#"+c.Name, KindChannelPermissions, "the voice channel has messages of an earlier import: seeing it needs Connect")
+		w.Repaired("#"+c.Name, KindChannelPermissions, "the voice channel has messages of an earlier import: only their readers see it")
 	}
 	needsChannel := chat.IsPrivate && !hasHistory
 	if key == c.Key && (!needsChannel || !chat.HasMessages) {

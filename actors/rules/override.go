@@ -22,9 +22,9 @@ func (e effect) says(a protocol.Action, allowed bool) bool {
 	return allowed && e.allow.Has(a) || !allowed && e.deny.Has(a)
 }
 
-// view returns the part of the effect that is about seeing the channel.
-func (e effect) view() effect {
-	others := protocol.EveryAction().Without(protocol.NewActionSet(protocol.ActionReadChannel))
+// about returns the part of the effect that names some actions.
+func (e effect) about(actions ...protocol.Action) effect {
+	others := protocol.EveryAction().Without(protocol.NewActionSet(actions...))
 	return effect{e.allow.Without(others), e.deny.Without(others)}
 }
 
@@ -79,7 +79,12 @@ func (o *Overrides) ofRoles(roles []protocol.RoleID) (all effect) {
 func (o *Overrides) List() []protocol.Override { return o.listOf(func(e effect) effect { return e }) }
 
 // ViewList is like List, but has only what decides who sees the channel.
-func (o *Overrides) ViewList() []protocol.Override { return o.listOf(effect.view) }
+func (o *Overrides) ViewList() []protocol.Override { return o.ListAbout(protocol.ActionReadChannel) }
+
+// ListAbout is like List, but has only some actions.
+func (o *Overrides) ListAbout(actions ...protocol.Action) []protocol.Override {
+	return o.listOf(func(e effect) effect { return e.about(actions...) })
+}
 
 func (o *Overrides) listOf(part func(effect) effect) []protocol.Override {
 	o, list := o.orEmpty(), []protocol.Override{}
@@ -105,9 +110,13 @@ func (o *Overrides) Equal(other *Overrides) bool {
 	return o == other || o.everyone == other.everyone && maps.Equal(o.roles, other.roles) && maps.Equal(o.members, other.members)
 }
 
-// EqualView reports whether both show and hide the channel alike.
-func (o *Overrides) EqualView(other *Overrides) bool {
-	return NewOverrides(o.ViewList()).Equal(NewOverrides(other.ViewList()))
+// EqualView reports whether both show and hide the channel and its messages alike. For needsJoining, see ReadingNeedsJoining.
+func (o *Overrides) EqualView(other *Overrides, needsJoining bool) bool {
+	actions := []protocol.Action{protocol.ActionReadChannel}
+	if needsJoining {
+		actions = append(actions, protocol.ActionJoinChannel)
+	}
+	return NewOverrides(o.ListAbout(actions...)).Equal(NewOverrides(other.ListAbout(actions...)))
 }
 
 // NameView reports whether an override allows or denies seeing the channel.

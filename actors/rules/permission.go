@@ -16,7 +16,7 @@ type Member struct {
 	InstanceOwner bool
 	Roles         []protocol.RoleID
 	RoleActions   protocol.ActionSet // of all the user's roles in the community
-	FromDiscord   bool               // the community's roles come from there; see IsConfined
+	FromDiscord   bool               // the community's roles come from there; see IsConfined and ReadingNeedsJoining
 
 	// These never take away reading.
 	Pending  bool // the member has not accepted the community's rules
@@ -29,11 +29,15 @@ type Channel struct {
 	Private   bool
 	Entered   bool // the user is a member of the channel; matters only if it is private
 	Archived  bool
+	Voice     bool
 	Overrides *Overrides
 }
 
 // Excludes reports whether the channel is closed to the user, whatever their roles.
 func (c Channel) Excludes() bool { return c.Private && !c.Entered }
+
+// ReadingNeedsJoining reports whether a channel's messages are only for those who can join its call, as on Discord.
+func ReadingNeedsJoining(fromDiscord, voice bool) bool { return fromDiscord && voice }
 
 var (
 	viewing = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage)
@@ -50,6 +54,9 @@ var (
 	timeoutMask = protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionCreateReaction).Union(replying).Union(partsOfMessages).Union(speaking)
 	archiveMask = timeoutMask.Union(partsOfCalls).Union(protocol.NewActionSet(protocol.ActionJoinChannel,
 		protocol.ActionPinMessage, protocol.ActionUnpinMessage))
+	chatMask = timeoutMask.Without(speaking).Union(protocol.NewActionSet(protocol.ActionReadMessage, protocol.ActionPinMessage,
+		protocol.ActionUnpinMessage, protocol.ActionDeleteMessage, protocol.ActionDeleteAnyMessage, protocol.ActionDeleteReaction,
+		protocol.ActionManageThreads))
 	pendingMask = protocol.EveryAction().Without(reading).Without(protocol.NewActionSet(protocol.ActionJoinChannel))
 )
 
@@ -103,6 +110,8 @@ func (d *decision) decide(m Member, c Channel) {
 		d.note(protocol.RuleOwner, d.actions)
 	} else {
 		d.applyOverrides(m, c.Overrides)
+		isChatClosed := ReadingNeedsJoining(m.FromDiscord, c.Voice) && !d.actions.Has(protocol.ActionJoinChannel)
+		d.removeIf(isChatClosed, protocol.RuleImplied, chatMask)
 		d.removeIf(m.TimedOut, protocol.RuleTimeout, timeoutMask)
 		d.removeIf(m.Pending, protocol.RulePending, pendingMask)
 		d.removeIf(m.Held, protocol.RuleHold, pendingMask)

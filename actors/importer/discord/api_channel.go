@@ -108,7 +108,7 @@ func (w *structureWriter) chatOf(c *discord.Channel) *importer.VoiceChat {
 	chat := &importer.VoiceChat{IsPrivate: w.access.HasPrivateChat(withHistory), HasMessages: c.LastMessageID != 0}
 	chat.Overrides, _ = w.access.Overrides(withHistory)
 	w.reportIf(chat.IsPrivate, locationOf(c), importer.KindChannelPermissions,
-		"here, all who see a voice channel read its chat, even without Connect: any messages from Discord get a text channel of their own")
+		"here, all who can join a voice channel read the history of its chat: any messages from Discord get a text channel of their own")
 	if chat.IsPrivate && chat.HasMessages {
 		w.reportLockedOut(c, withHistory, chat.Overrides)
 	}

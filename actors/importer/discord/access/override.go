@@ -27,7 +27,7 @@ type translation struct {
 // Overrides returns the overrides of a channel. lost is what some member can do there only on Discord.
 func (g *Guild) Overrides(c Channel) (list []protocol.Override, lost protocol.ActionSet) {
 	t := &translation{overwrites: g.overwritesOf(c), everyone: verdicts{}, toRead: c.bitsToRead()}
-	if g.HasPrivateChat(c) && !c.HasHistory {
+	if g.viewersMayLack(c, chatting) && !c.HasHistory {
 		t.toChat = discord.Connect
 	}
 	t.decideEveryone()
