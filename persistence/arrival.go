@@ -34,9 +34,12 @@ var (
 	setFirstNickname = query(`
 		UPDATE membership SET nickname = $3, folded_nickname = $4 WHERE user_id = $1 AND community_id = $2 AND nickname IS NULL AND $3 <> ''`)
 
-	// recordArrival also lists the membership $3 as imported, so that no import brings it back after a kick.
+	// recordArrival also lists the membership $3 as imported, so that no import brings it back after a kick. An entry
+	// with an earlier run than its community's would not count: see importdb.Import.Forget.
 	recordArrival = query(`
-		INSERT INTO import_row (kind, id, run_id) VALUES ('arrival in ' || $2::uuid, $1, 0), ('membership', $3, 0) ON CONFLICT DO NOTHING`)
+		INSERT INTO import_row (kind, id, run_id) VALUES ('arrival in ' || $2::uuid, $1, 0),
+			('membership', $3, coalesce((SELECT run_id FROM import_row WHERE kind = 'community' AND id = $2::uuid), 0))
+		ON CONFLICT (kind, id) DO UPDATE SET run_id = greatest(import_row.run_id, excluded.run_id)`)
 	// preventArrival makes the removal of the user $2 from the community $1 last, although they haven't arrived yet.
 	preventArrival = query(`
 		INSERT INTO import_row (kind, id, run_id) SELECT 'arrival in ' || $1::uuid, id, 0 FROM import_row

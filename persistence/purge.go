@@ -25,6 +25,7 @@ type purge struct {
 
 // purges run in this order. Notifications are deleted before messages: otherwise a foreign key would delete all
 // notifications of a message in one huge step. The newest messages are deleted first, so replies go before their parent.
+// A step locks its channel or community, because an import can reuse the ID as soon as another node has ended the purge.
 var purges = []purge{
 	{
 		// The table removed_thread lists threads with over 500 replies that a moderator has removed. Their messages
@@ -40,7 +41,8 @@ var purges = []purge{
 	},
 	{
 		kind: "channel",
-		next: query(`SELECT id FROM channel WHERE deleted_at IS NOT NULL AND kept_until IS NULL ORDER BY deleted_at, id LIMIT 1`),
+		next: query(`SELECT id FROM channel WHERE deleted_at IS NOT NULL AND kept_until IS NULL
+			ORDER BY deleted_at, id LIMIT 1 FOR NO KEY UPDATE`),
 		rows: []string{
 			withdrawBatch(`SELECT id FROM notification WHERE channel_id = $1 LIMIT $2`),
 			deleteRows("read_receipt", "channel_id"),
@@ -63,7 +65,8 @@ var purges = []purge{
 	},
 	{
 		kind: "community", // has no messages any more, because its deleted channels are purged first
-		next: query(`SELECT id FROM community WHERE deleted_at IS NOT NULL AND kept_until IS NULL ORDER BY deleted_at, id LIMIT 1`),
+		next: query(`SELECT id FROM community WHERE deleted_at IS NOT NULL AND kept_until IS NULL
+			ORDER BY deleted_at, id LIMIT 1 FOR NO KEY UPDATE`),
 		rows: []string{
 			query(`UPDATE file SET deleted_at = coalesce(deleted_at, now()), community_id = NULL
 				WHERE id IN (SELECT id FROM file WHERE community_id = $1 LIMIT $2)`),
@@ -118,12 +121,14 @@ func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error
 		return err == nil, TranslateError(err, "purge thread") // after a successful step, there may be more
 	}
 	for _, p := range purges {
-		id, err := readValueOrZero[protocol.AnyID](ctx, db, "look for a deleted "+p.kind, p.next)
-		if err != nil {
-			return false, err
-		}
-		if !id.IsZero() {
-			err = db.purgeStep(ctx, p, id, limit)
+		var id protocol.AnyID
+		err := pgx.BeginFunc(ctx, db.pool, func(tx pgx.Tx) error {
+			if err := tx.QueryRow(ctx, p.next).Scan(&id); err != nil {
+				return replaceNoRows(err, nil)
+			}
+			return purgeStep(ctx, tx, p, id, limit)
+		})
+		if err != nil || !id.IsZero() {
 			return err == nil, TranslateError(err, "purge "+p.kind)
 		}
 	}
@@ -131,26 +136,26 @@ func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error
 }
 
 // purgeStep deletes some of the rows or messages of an object or, when there are none left, the object itself.
-func (db *DB) purgeStep(ctx context.Context, p purge, id protocol.AnyID, limit int) error {
+func purgeStep(ctx context.Context, tx pgx.Tx, p purge, id protocol.AnyID, limit int) error {
 	for _, sql := range p.rows {
-		tag, err := db.pool.Exec(ctx, sql, id, limit)
+		tag, err := tx.Exec(ctx, sql, id, limit)
 		if err != nil || tag.RowsAffected() > 0 { // a step ends with the first statement that changes rows
 			return err
 		}
 	}
 	if p.messages != "" {
-		messages, err := Collect(ctx, db.pool, pgx.RowTo[protocol.MessageID], p.messages, id, limit)
+		messages, err := Collect(ctx, tx, pgx.RowTo[protocol.MessageID], p.messages, id, limit)
 		if err != nil {
 			return err
 		}
 		if len(messages) > 0 {
-			b := &pgx.Batch{} // Postgres runs a batch as one transaction
+			b := &pgx.Batch{}
 			b.Queue(purgeMessageFiles, messages)
 			b.Queue(purgeMessages, messages)
-			return db.pool.SendBatch(ctx, b).Close()
+			return tx.SendBatch(ctx, b).Close()
 		}
 	}
-	_, err := db.pool.Exec(ctx, p.self, id)
+	_, err := tx.Exec(ctx, p.self, id)
 	return err
 }
 

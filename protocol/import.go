@@ -64,7 +64,16 @@ type ImportPreview struct {
 	Reasons     []ImportReason `json:"reasons"`     // why records will be repaired or left out
 	Expiring    ImportExpiry   `json:"expiring,omitzero"`
 
-	Permissions *PermissionReview `json:"permissions,omitempty"`
+	Permissions *PermissionReview  `json:"permissions,omitempty"`
+	Deleted     []DeletedCommunity `json:"deleted,omitempty"`
+}
+
+// DeletedCommunity is a community of an export that was imported earlier, and then deleted here.
+type DeletedCommunity struct {
+	ID   CommunityID `json:"id"`
+	Name string      `json:"name"`
+	// IsTrashed means that the import fails until the community is restored or purged. A purged one is imported anew.
+	IsTrashed bool `json:"isTrashed"`
 }
 
 // ImportExpiry estimates how much of an import is older than the retention periods here, which will delete it.

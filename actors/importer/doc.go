@@ -65,7 +65,7 @@
 // A message keeps its time even if newer ones are already in its channel, but may be appended after them: see
 // persistence/importdb/order.go. Files pass the checks of uploads: see Store.StoreContent. Nothing may be dropped or changed
 // without a line in the report. merge.go decides what a repeated import changes in a stored message. A dry run
-// runs the same steps with a Store that only predicts: see dryrun.go.
+// runs the same steps with a Store that only predicts: see dryrun.go. deleted.go handles what was deleted here.
 //
 // # Concurrency
 //

@@ -21,6 +21,7 @@ type fileCopy struct {
 	File
 	id       protocol.AnyID
 	resource string
+	parent   protocol.AnyID // its channel or community, if it has one
 
 	storagePath string
 	content     Content
@@ -33,6 +34,12 @@ func (w *recordWriter) copyOnce(f File, meta fileMetadata) (*fileCopy, error) {
 		return c, nil
 	}
 	c := &fileCopy{File: f, id: meta.id, resource: meta.resource}
+	if meta.community != nil {
+		c.parent, _ = protocol.ParseID[protocol.AnyID](*meta.community) // from idOf
+	}
+	if err := w.forgetFiles(c); err != nil {
+		return nil, err
+	}
 	needed, err := w.needingContent([]*fileCopy{c})
 	if err != nil || len(needed) == 0 {
 		return c, err
@@ -40,8 +47,22 @@ func (w *recordWriter) copyOnce(f File, meta fileMetadata) (*fileCopy, error) {
 	return c, w.copyFile(w.ctx, c)
 }
 
-// prefetch copies the files of the next records of a Remote, several at a time.
+// forgetFiles must precede needingContent: see importdb.Import.Forget.
+func (w *recordWriter) forgetFiles(files ...*fileCopy) error {
+	var offers []importdb.Offer
+	for _, c := range files {
+		if !c.parent.IsZero() {
+			offers = append(offers, importdb.Offer{ID: c.id, Parent: c.parent})
+		}
+	}
+	return w.Import.Forget(w.ctx, "file", offers...)
+}
+
+// prefetch prepares the files of the next records. For a Remote, it copies them, several at a time.
 func (w *recordWriter) prefetch(files []*fileCopy) error {
+	if err := w.forgetFiles(files...); err != nil {
+		return err
+	}
 	if w.prefetched = map[protocol.AnyID]*fileCopy{}; w.remote == nil || len(files) == 0 {
 		return nil
 	}
@@ -97,15 +118,18 @@ func (w *recordWriter) prefetchFilesOf(entries []spooled) error {
 	var files []*fileCopy
 	for i := range entries {
 		m := entries[i].Message
-		if w.remote == nil || m == nil || w.erased[w.userOf(m.Author)] {
+		if m == nil || w.postponed[m.Channel] || w.erased[w.userOf(m.Author)] {
 			continue
 		}
+		add := func(f File, id protocol.AnyID, resource string) {
+			files = append(files, &fileCopy{File: f, id: id, resource: resource, parent: w.idOf("channel", m.Channel)})
+		}
 		for _, a := range attachmentsOf(&entries[i]) {
-			files = append(files, &fileCopy{File: a.File, id: w.idOf("file", m.Key, a.key), resource: protocol.FileAttachment})
+			add(a.File, w.idOf("file", m.Key, a.key), protocol.FileAttachment)
 		}
 		for _, p := range m.Pictures {
 			if isOfPreview(m.Extra, p) {
-				files = append(files, &fileCopy{File: p.File, id: w.previewImageID(m, p.Index), resource: protocol.FilePreview})
+				add(p.File, w.previewImageID(m, p.Index), protocol.FilePreview)
 			}
 		}
 	}

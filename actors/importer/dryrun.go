@@ -34,7 +34,11 @@ type dryRun struct {
 
 	channelCommunities map[string]*string
 	isSampled          bool // see protocol.ImportPreview
+	deleted            []protocol.DeletedCommunity
 }
+
+// previewsDeleted reports whether this is a dry run for a deleted community. It predicts an import anew.
+func (s *Store) previewsDeleted() bool { return s.IsDryRun() && len(s.dryRun.deleted) > 0 }
 
 // doubt is about records that require a row which has not come yet. It may still come, because messages are in any order.
 type doubt struct {
@@ -94,6 +98,8 @@ func (s *Store) lookUp(ctx context.Context, table string, ids []string) (known m
 	for id, exists := range known {
 		if exists {
 			s.dryRun.remember(table, id, false /* not added */)
+		} else if s.previewsDeleted() && table != importdb.Users.Name() {
+			delete(known, id)
 		}
 	}
 	return known, err

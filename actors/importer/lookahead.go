@@ -58,23 +58,24 @@ func (l *lookahead) flush(last ...update) error {
 
 // fileOf returns the file that Add will copy for a record, or nil.
 func (w *recordWriter) fileOf(r Record) *fileCopy {
-	own := func(owner Key, f File, resource string) *fileCopy {
-		return &fileCopy{File: f, id: w.ownFileID(owner, resource), resource: resource}
+	own := func(owner Key, f File, resource string, community protocol.AnyID) *fileCopy {
+		return &fileCopy{File: f, id: w.ownFileID(owner, resource), resource: resource, parent: community}
 	}
 	switch r := r.(type) {
 	case User:
 		if w.needsAvatar(r) && !w.seen[w.idOf("app_user", r.Key)] {
-			return own(r.Key, *r.Avatar, protocol.FileUserAvatar)
+			return own(r.Key, *r.Avatar, protocol.FileUserAvatar, protocol.AnyID{})
 		}
 	case Emoji:
-		return own(r.Key, r.Image, protocol.FileEmoji)
+		return own(r.Key, r.Image, protocol.FileEmoji, w.idOf("community", r.Community))
 	case Sound:
-		return own(r.Key, r.Audio, protocol.FileSound)
+		return own(r.Key, r.Audio, protocol.FileSound, w.idOf("community", r.Community))
 	case Message:
 		if r.Avatar != nil {
 			id := w.messageAvatarID(r.Avatar)
 			if _, isKnown := w.avatarHasContent[id]; !isKnown {
-				return &fileCopy{File: r.Avatar.File, id: id, resource: protocol.FileMessageAvatar}
+				community := w.idOf("community", r.Avatar.Community)
+				return &fileCopy{File: r.Avatar.File, id: id, resource: protocol.FileMessageAvatar, parent: community}
 			}
 		}
 	}

@@ -54,6 +54,11 @@ type mirrored struct {
 func (m mirrored) Store(ctx context.Context, tx pgx.Tx) error {
 	digest := digestOf(m.value)
 	last, isOfThisRun, err := m.store.Import.State(ctx, m.name, m.id)
+	if err == nil && digest != last {
+		if isDeleted, err := m.store.Import.IsChannelDeleted(ctx, m.id); isDeleted || err != nil {
+			return err // after a restore, the change is still new
+		}
+	}
 	switch {
 	case m.kind == uncounted || isOfThisRun:
 	case digest == last:

@@ -23,6 +23,7 @@ func Preview(ctx context.Context, target Target, job Job, options Options) (prot
 	}
 	preview := protocol.ImportPreview{Reasons: s.report.result().Reasons, Expiring: s.report.expiring(), IsSampled: s.dryRun.isSampled}
 	preview.Misplaced, preview.MisplacedIn = s.dryRun.misplacedSummary()
+	preview.Deleted = s.dryRun.deleted
 	preview.Permissions = job.permissionReview()
 	if damage := job.damage(); damage != nil {
 		preview.Damage = damage.Error()
@@ -36,6 +37,9 @@ func runDry(ctx context.Context, target Target, job Job, options Options) (s *St
 		return nil, errNothingFound
 	}
 	s = &Store{Target: target, dryRun: newDryRun(), report: report{}, details: options.Details}
+	if s.dryRun.deleted, err = job.DeletedCommunities(ctx, target.DB); err != nil {
+		return nil, err
+	}
 	if target.DB != nil {
 		if s.Import, err = importdb.Inspect(ctx, target.DB); err != nil {
 			return nil, err

@@ -50,8 +50,9 @@ type recordWriter struct {
 	communityClaims map[protocol.AnyID]bool
 	erased          map[protocol.UserID]bool
 	hasRefusedRole  bool
-	review          review      // zero unless w reads the structure of a Remote
-	chats           map[Key]Key // see chatOf
+	review          review       // zero unless w reads the structure of a Remote
+	chats           map[Key]Key  // see chatOf
+	postponed       map[Key]bool // channels; see postpone
 
 	emojiNames map[protocol.AnyID]string // of the imported emoji that exist here; only while messages leave the spool
 
@@ -79,7 +80,7 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWri
 	now := protocol.InstantOf(time.Now())
 	w = &recordWriter{
 		Store: s, ctx: ctx, source: source, now: now, importStarted: now,
-		rows: map[*importdb.Table][]*Row{}, seen: map[protocol.AnyID]bool{}, chats: map[Key]Key{},
+		rows: map[*importdb.Table][]*Row{}, seen: map[protocol.AnyID]bool{}, chats: map[Key]Key{}, postponed: map[Key]bool{},
 		avatarHasContent: map[protocol.AnyID]bool{}, spooledIDs: map[protocol.MessageID]bool{},
 	}
 	if w.remote, _ = source.(Remote); s.Import == nil {
@@ -154,6 +155,9 @@ func (w *recordWriter) Add(location string, r Record) error {
 	case Category:
 		w.addCategory(location, r)
 	case Channel:
+		if r.Voice {
+			err = w.forget("channel", chatKey(r.Key), r.Community)
+		}
 		for _, c := range w.review.channelsFor(r) {
 			w.addChannel(location, c)
 		}

@@ -78,13 +78,16 @@ func (w *recordWriter) reviewPermissions(source Remote, p Part) (protocol.Permis
 		c.compareRoles(community)
 		c.comparePlaces()
 		c.decide(source.Consent())
+		if c.err == nil {
+			c.err = w.withholdDeleted(c.there.channels)
+		}
 	}
 	source.Withhold(w.review.withheld)
 	return c.result, c.err
 }
 
 func (c *comparison) lastDigest(key stateKey) (digest string) {
-	if c.err == nil && c.w.Import != nil {
+	if c.err == nil && c.w.Import != nil && !c.w.previewsDeleted() {
 		digest, _, c.err = c.w.Import.State(c.w.ctx, key.name, key.id)
 	}
 	return digest

@@ -53,6 +53,9 @@ func (w *recordWriter) addRole(location string, r Role) error {
 		}
 	}
 	if id := w.idOf("role", r.Key); spareNames[*name] != "" && !w.seen[id] {
+		if err := w.forget("role", r.Key, r.Community); err != nil {
+			return err
+		}
 		w.queueUpdate(freedName{w.communityOf(r.Community), *name, id})
 		if err := w.flush(); err != nil {
 			return err

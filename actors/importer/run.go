@@ -35,6 +35,8 @@ type Job struct {
 	Found  []Found  // what the source has
 	Notes  []string // what people should know before the import
 	Steps  []Step
+	// Communities has the names of the communities that must exist afterwards.
+	Communities map[protocol.CommunityID]string
 	// Damage is optional. It does what Damageable.Damage does.
 	Damage func() error
 
@@ -114,6 +116,9 @@ func Copy(ctx context.Context, target Target, job Job, options Options) (protoco
 		return protocol.ImportResult{}, err
 	}
 	defer run.Close()
+	if err := job.renewPurged(ctx, target.DB, run); err != nil {
+		return protocol.ImportResult{}, err
+	}
 	if job.isReread {
 		if err := run.BeginReread(ctx, job.Origin, storeStep); err != nil {
 			return protocol.ImportResult{}, err
@@ -128,7 +133,13 @@ func Copy(ctx context.Context, target Target, job Job, options Options) (protoco
 	}
 	result := fullReport.result()
 	result.Permissions = job.permissionReview()
-	return result, run.Finish(ctx)
+	if err := run.Finish(ctx); err != nil {
+		return result, err
+	}
+	if err := job.checkNoneDeleted(ctx, target.DB); err != nil {
+		return result, errors.Join(err, target.Reload(ctx)) // for the rest of the import
+	}
+	return result, nil
 }
 
 // runSteps runs the steps that are not done yet, and those that repeat. It returns the report of all steps.

@@ -16,7 +16,7 @@ type Sampler interface {
 }
 
 func (s *Store) sampleOrder(ctx context.Context, source Remote) error {
-	if s.Import == nil {
+	if s.Import == nil || s.previewsDeleted() {
 		return nil
 	}
 	s.dryRun.isSampled = true

@@ -160,6 +160,7 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 // storeBatch stores messages with everything that belongs to them, and deletes them from the spool, in one transaction.
 func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 	var messages []*MessageRow
+	var records []*Message // one for each of messages
 	var pins []importdb.Pin
 	defer func() { w.updates = nil }()
 	pinRows := Rows{} // only for the report, so it has no Table
@@ -180,6 +181,11 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 			pinRows.Rows = append(pinRows.Rows, &Row{Location: entry.Location, Kind: KindPin})
 			continue
 		}
+		if w.postponed[entry.Message.Channel] {
+			w.LeaveOut(entry.Location, KindMessage, importdb.ReasonNoChannel)
+			w.postpone(entry.Message)
+			continue
+		}
 		if w.erased[w.userOf(entry.Message.Author)] {
 			w.LeaveOut(entry.Location, KindMessage, importdb.ReasonErased)
 			if entry.Message = entry.Message.standIn(); entry.Message == nil {
@@ -197,12 +203,18 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 			return err
 		}
 		messages = append(messages, w.convertMessage(entry, spoolRow))
+		records = append(records, entry.Message)
 		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, spoolRow)...)
 	}
 	afterMessages := func(tx pgx.Tx) error {
 		for _, rows := range []Rows{files, attachments, altTexts, previewImages, reactions} {
 			if err := w.InsertIn(w.ctx, tx, rows); err != nil {
 				return err
+			}
+		}
+		for i, m := range messages {
+			if w.remote != nil && m.Reason == importdb.ReasonNoChannel {
+				w.postpone(records[i])
 			}
 		}
 		for _, u := range w.updates {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -48,6 +49,10 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	}
 	if err := tally.checkUsable(job.damage()); err != nil {
 		return job, err
+	}
+	job.Communities = map[protocol.CommunityID]string{}
+	for _, c := range tally.communities {
+		job.Communities[protocol.CommunityID(persistence.ImportedID(source.Origin(), "community", c.Key))] = c.Name
 	}
 	if options.OpenChannels {
 		job.Steps = append(job.Steps, Step{Name: "public channels", Run: openChannels(source, tally.publicChannels), Repeats: true})
@@ -109,6 +114,7 @@ type survey struct {
 	problems report         // what is left out
 
 	publicChannels, forums, otherChannels []Key // the last are all channels that are no forums
+	communities                           []Community
 
 	records  int64           // calls of Add and LeaveOut, including duplicates; it measures the work of reading
 	seen     map[uint64]bool // hashes of the keys of records, because sources may add the same record repeatedly
@@ -140,8 +146,11 @@ func (s *survey) Add(location string, r Record) error {
 		s.seen[hash] = true
 	}
 	s.counts[r.kind()]++
-	if c, isChannel := r.(Channel); isChannel {
-		s.addChannel(c)
+	switch r := r.(type) {
+	case Channel:
+		s.addChannel(r)
+	case Community:
+		s.communities = append(s.communities, r)
 	}
 	return nil
 }

@@ -9,7 +9,9 @@ import (
 // On Discord, the chat of a voice channel can hide its history. Here, everyone who can join the call reads it. Where that makes
 // a difference, the imported messages get a text channel with the stricter permissions, and stay with it in later imports.
 
-func chatKey(voice Key) Key { return voice + " chat" }
+const chatSuffix = " chat"
+
+func chatKey(voice Key) Key { return voice + chatSuffix }
 
 // chatOf returns the channel that gets the messages of a channel at the origin.
 func (w *recordWriter) chatOf(channel Key) (Key, error) {
@@ -33,6 +35,9 @@ func (w *recordWriter) withChat(c Channel) ([]Channel, error) {
 	chat := c.Details.Chat
 	if chat == nil {
 		return []Channel{c}, nil
+	}
+	if err := w.forget("channel", chatKey(c.Key), c.Community); err != nil {
+		return nil, err
 	}
 	key, err := w.chatOf(c.Key)
 	hasHistory := false

@@ -64,6 +64,8 @@ func importCommand() *cli.Command {
 func newImport(name, usage string, open openSource, flags ...cli.Flag) *cli.Command {
 	importFlags := slices.Concat(flags, []cli.Flag{
 		&cli.BoolFlag{Name: "dry-run", Usage: "only show what would be imported, skipped or out of order"},
+		&cli.StringFlag{Name: "if-deleted", Validator: importcli.CheckIfDeleted,
+			Usage: "`action` if you deleted the community after an earlier import: restore, purge (and import anew) or skip"},
 		&cli.StringFlag{Name: "report", Usage: "append a line for each repaired or skipped record to this `file`"},
 	})
 	run := func(ctx context.Context, cfg *config, command *cli.Command) error {
@@ -131,7 +133,7 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 	}
 	defer source.close()
 	out := admin.EscapingWriter{Writer: command.Root().Writer}
-	terminal := importcli.Command{Out: out, Status: os.Stderr, DryRun: command.Bool("dry-run")}
+	terminal := importcli.Command{Out: out, Status: os.Stderr, DryRun: command.Bool("dry-run"), IfDeleted: command.String("if-deleted")}
 	if err := cmp.Or(cfg.requireDataDir(), cfg.requireLastBucket()); err != nil && !terminal.DryRun {
 		return err
 	}

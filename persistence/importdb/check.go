@@ -106,13 +106,16 @@ func appendIfSet[T any](list []protocol.AnyID, ids ...*protocol.ID[T]) []protoco
 	return list
 }
 
+// ReasonNoChannel is why a message is refused whose channel is missing or in the trash.
+const ReasonNoChannel = "its channel does not exist"
+
 // RequiredPlace returns the channel or group that a message needs. refusal is not empty if it names both or neither.
 func (m *Message) RequiredPlace() (place Requirement, refusal string) {
 	switch {
 	case (m.ChannelID == nil) == (m.DirectMessageGroupID == nil):
 		return place, "it is not in exactly one channel or direct conversation"
 	case m.ChannelID != nil:
-		return Requirement{"channel", m.ChannelID.String(), "its channel does not exist"}, ""
+		return Requirement{"channel", m.ChannelID.String(), ReasonNoChannel}, ""
 	}
 	return Requirement{"direct_message_group", m.DirectMessageGroupID.String(), "its direct conversation does not exist"}, ""
 }

@@ -3,7 +3,7 @@
 //
 //   - An Import stores rows and messages. The other server is its origin, and a run is one import, across any interruptions.
 //     The table import_row lists every imported row, so that a later run adds nothing twice and restores nothing that was
-//     deleted here.
+//     deleted here, unless its whole community was purged: see renewal.go.
 //   - A task is an import from the web client: its upload, its state, and the claim of the worker that carries it out.
 //
 // An export may be forged, so the statements refuse references to rows that no import has stored: see Logins.

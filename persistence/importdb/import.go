@@ -49,7 +49,8 @@ type Import struct {
 	conn *pgx.Conn
 	run  int32 // ID of the row in import_run
 
-	order Order // a cache
+	order       Order // a cache
+	hasRenewals bool
 
 	Started   protocol.Instant // when the run began, maybe before an interruption
 	Continued bool             // an earlier call of Start has begun this run
@@ -78,6 +79,9 @@ func (i *Import) start(ctx context.Context, origin string) error {
 		return ErrRunning
 	}
 	if err != nil {
+		return err
+	}
+	if err := i.conn.QueryRow(ctx, selectHasRenewals).Scan(&i.hasRenewals); err != nil {
 		return err
 	}
 	err = i.conn.QueryRow(ctx, selectUnfinishedRun, origin).Scan(&i.run, &i.Started)

@@ -50,8 +50,15 @@ var (
 // InsertMessages takes the leases of the places on another connection, and then locks them in tx. So call it only once in a
 // transaction: a second call would wait for that lock. persistence.ErrFenced means that an actor took a lease back: retry in a new tx.
 func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*Message, merge Merge) error {
+	var offers []Offer
 	for _, m := range messages {
 		m.Outcome, m.Reason = Pending, "" // an earlier call may have set them
+		if m.ChannelID != nil {
+			offers = append(offers, Offer{protocol.AnyID(m.ID), protocol.AnyID(*m.ChannelID)})
+		}
+	}
+	if err := i.Forget(ctx, "message", offers...); err != nil {
+		return err
 	}
 	leases := map[protocol.Place]persistence.Lease{} // the leases taken so far
 	// If Postgres refuses a value, storeOrRefuse splits the list into parts, to leave out only the bad message.

@@ -39,6 +39,13 @@ type Interest struct {
 
 // Store adds the interest of each member once, so that it doesn't come back after they have removed it.
 func (i Interest) Store(ctx context.Context, tx pgx.Tx) error {
+	offers := make([]Offer, len(i.IDs))
+	for n, id := range i.IDs {
+		offers[n] = Offer{id, i.Event}
+	}
+	if err := i.Run.Forget(ctx, "event_interest", offers...); err != nil {
+		return err
+	}
 	_, err := tx.Exec(ctx, insertInterest, i.Run.run, i.Event, i.IDs, i.Users)
 	return persistence.TranslateError(err, "store interest in event")
 }

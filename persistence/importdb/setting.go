@@ -74,6 +74,7 @@ var isInDefaultOrder = fmt.Sprintf(`NOT EXISTS (
 
 // newSetting declares a setting of the rows of a table. Databases have the name, so it must not change.
 func newSetting(name, table, assignments string, unchanged rowCheck, columns ...tableColumn) *Table {
+	detailKinds[table] = append(detailKinds[table], name)
 	id := "i." + table + "_id"
 	unchanged.condition = `EXISTS (
 		SELECT FROM ` + table + ` t WHERE t.id = ` + id + ` AND ` + persistence.IsImported(table, "t.id") + ` AND ` + unchanged.condition + `)`

@@ -229,6 +229,9 @@ func importedUnused(id string) string {
 
 // Insert stores rows with different IDs and sets their outcomes. An error means that the whole transaction has failed.
 func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *Table, rows []*Row) error {
+	if err := i.forgetRows(ctx, t, rows); err != nil {
+		return err
+	}
 	if err := i.insertAll(ctx, tx, t, rows); err != nil {
 		return err
 	}

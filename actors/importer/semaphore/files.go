@@ -96,6 +96,9 @@ func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
 			to.LeaveOut(f.Name, archive.KindExport, f.Reason)
 		}
 	}
+	if err := s.forgetFiles(ctx, to); err != nil {
+		return err
+	}
 	done := int64(0)
 	return s.readBatches(ctx, s.selectTable(fileTable, "deletedAt"), batchFiles, func(rows [][]*string) error {
 		batch := importer.Rows{Table: fileTable.into}

@@ -185,7 +185,9 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 	if s.files != nil {
 		job.Damage = s.files.Damage
 	}
-	return job, nil
+	var err error
+	job.Communities, err = s.communityNames(ctx)
+	return job, err
 }
 
 func quote(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

@@ -154,9 +154,13 @@ func (t *task) explain(err error) error {
 	_, isExplained := errors.AsType[*failure](err)
 	_, isAboutFile := errors.AsType[*fs.PathError](err)
 	_, hasPanicked := errors.AsType[*panics.Error](err)
+	trashed, isTrashed := errors.AsType[*importer.TrashedError](err)
 	switch {
 	case err == nil, isExplained, hasPanicked:
 		return err
+	case isTrashed:
+		return &failure{trashed.Name + " was deleted. Restore it or delete it permanently under This server → Communities, " +
+			"and start the import again.", err}
 	case errors.Is(err, protocol.ErrDiscordToken):
 		return &failure{"Discord no longer accepts the bot's token. Enter a new one to continue.", err}
 	case errors.Is(err, protocol.ErrNoDiskSpace), errors.Is(err, syscall.ENOSPC), persistence.IsDiskFull(err):

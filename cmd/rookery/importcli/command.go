@@ -20,6 +20,9 @@ type Command struct {
 	Out    io.Writer // for the plan and the result
 	Status *os.File  // for the progress; nil: none
 	DryRun bool      // store nothing, and print what an import would do
+
+	// IfDeleted says what to do with a community that was deleted since an earlier import. Empty: fail if it is in the trash.
+	IfDeleted string
 }
 
 // NewJob is importer.NewJob, and shows its progress.
@@ -37,6 +40,9 @@ func (c Command) Run(ctx context.Context, target importer.Target, job importer.J
 		details := &detailsWriter{to: c.Details}
 		c.Details = details
 		defer func() { err = errors.Join(err, details.err) }()
+	}
+	if err := c.settleDeleted(ctx, target, &job); err != nil {
+		return err
 	}
 	if c.DryRun {
 		return c.preview(ctx, target, job)

@@ -80,3 +80,43 @@ func TestImportBeforeFirstStartAndAgain(t *testing.T) {
 	}
 	expectCleanLogs(t, n)
 }
+
+func TestImportAfterDeletingCommunity(t *testing.T) {
+	t.Parallel()
+	settings := []string{"--data", t.TempDir(), "--database-url", pgtest.FewConnections(pgtest.URL(t))}
+	command := func(day int, flags ...string) []string {
+		return append(append([]string{"import", "discord", discordChannel(day).Zip(t, "export.zip")}, settings...), flags...)
+	}
+	n := startNode(t, settings...)
+	n.data = settings[1]
+	owner, err := n.api().Setup(within(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	api := n.api().WithToken(owner.Token)
+	call := func(method, path string, reply any) {
+		t.Helper()
+		if err := api.Call(within(t), method, path, nil, reply); err != nil {
+			t.Fatal(err)
+		}
+	}
+	runCommand(t, command(10)...)
+	var channel struct{ ID, CommunityID string }
+	call("GET", "/api/channels/"+findChannel(t, api, "Boat House", "quay"), &channel)
+	for _, step := range []struct{ action, want string }{{"restore", "[{[{day 11}]} {[{day 10}]}]"}, {"purge", "[{[{day 11}]}]"}} {
+		call("DELETE", "/api/community/"+channel.CommunityID, nil)
+		runCommand(t, command(11, "--if-deleted", step.action, "--dry-run")...)
+		out, err := exec.CommandContext(within(t), binary, command(11)...).CombinedOutput()
+		if err == nil || !strings.Contains(string(out), "--if-deleted "+step.action) {
+			t.Fatalf("an import into the trash: %v\n%s", err, out)
+		}
+		runCommand(t, command(11, "--if-deleted", step.action)...)
+		var page struct {
+			Messages []struct{ Spans []struct{ Text string } }
+		}
+		if call("GET", "/api/messages/channel/"+channel.ID, &page); fmt.Sprint(page.Messages) != step.want {
+			t.Errorf("after %s: %v", step.action, page.Messages)
+		}
+	}
+	expectCleanLogs(t, n)
+}

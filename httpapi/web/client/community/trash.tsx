@@ -45,11 +45,19 @@ export function TrashedChannels({ communityId }: { communityId: string }) {
 }
 
 /** The deleted communities that the user may restore. Shows nothing if there are none. */
-export function TrashedCommunities({ onRestored }: { onRestored?: () => void }) {
+export const TrashedCommunities = ({ onRestored }: { onRestored?: () => void }) => (
+  <TrashedCommunityList list={useTrashedCommunities()} onRestored={onRestored} />
+);
+
+export function useTrashedCommunities() {
   const list = usePages<TrashItem>("communities", "", (continuationToken) =>
     read("trash.communities", { continuationToken }).then(asPage),
   );
   useReloadWith(communities.value?.length, list);
+  return list;
+}
+
+export function TrashedCommunityList({ list, onRestored }: { list: ItemsProps["list"]; onRestored?: () => void }) {
   const restore = async (id: string) => {
     toast(text.trash.restored((await command("community.restore", { id })).name));
     onRestored?.();

@@ -5,6 +5,7 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { number, percent } from "../text/format";
 import type { Import, StartImport } from "../wire/types";
+import { AfterTrash } from "./deleted";
 import * as css from "./entry.module.css";
 import { isContent, kindName } from "./kind";
 import { noServer, OldServerFields } from "./old-server-fields";
@@ -41,6 +42,11 @@ export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
   const [consent, setConsent] = useState<Consent>({});
   const present = found.filter(({ count }) => count > 0);
   if (present.length === 0) return <p>{text.imports.empty}</p>;
+  const start = (
+    <Start id={id} request={consent} note={text.imports.backUp}>
+      {text.imports.start}
+    </Start>
+  );
   return (
     <>
       {preview && <Warnings preview={preview} />}
@@ -56,9 +62,7 @@ export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
       {preview?.permissions && (
         <PermissionQuestion review={preview.permissions} consent={consent} onChange={setConsent} />
       )}
-      <Start id={id} request={consent} note={text.imports.backUp}>
-        {text.imports.start}
-      </Start>
+      {preview?.deleted ? <AfterTrash deleted={preview.deleted}>{start}</AfterTrash> : start}
     </>
   );
 }

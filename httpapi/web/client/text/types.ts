@@ -2293,6 +2293,8 @@ export type Texts = {
     "queued": string;
     "someMisplaced": (channels: Value) => string;
     "misplaced": (values: { channels: Value; count: number }) => string;
+    "trashed": string;
+    "anew": (name: Value) => string;
     "damaged": string;
     "willBeLeftOut": string;
     "willBeRepaired": string;

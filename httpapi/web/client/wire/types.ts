@@ -2060,6 +2060,12 @@ export interface DeleteWebhook {
   webhookId: string;
 }
 
+export interface DeletedCommunity {
+  id: string;
+  name: string;
+  isTrashed: boolean;
+}
+
 export interface DeletionPause {
   reason: "RESTORE" | "CLOCK_JUMP" | "CLOCK_SKEW";
   until: string;
@@ -2879,6 +2885,7 @@ export interface ImportPreview {
   reasons: ImportReason[];
   expiring?: ImportExpiry;
   permissions?: PermissionReview;
+  deleted?: DeletedCommunity[];
 }
 
 export interface ImportProgress {
