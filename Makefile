@@ -31,7 +31,7 @@ PRELOAD := cmd/rookery/launcher/preload
 # A shallow clone lacks older commits.
 has-commit = $(shell git rev-parse -q --verify '$1^{commit}' 2>/dev/null)
 # The commit from which a cluster upgrades node by node.
-PREVIOUS_RELEASE := d4d70ccd
+PREVIOUS_RELEASE := 7659a20f
 # The linter holds lines that were written after this commit to 140 columns.
 LONG_LINES_UNTIL := f2e9c24b
 test test-all soak pictures: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery

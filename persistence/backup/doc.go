@@ -15,7 +15,7 @@
 //	missing/000001.txt          files that the database names, but the storage did not have
 //	checksums/000001.sha256     as sha256sum writes them; each list covers the entries since the previous list
 //
-// Every later release must read format 1. testdata has archives of it, which earlier releases wrote.
+// Every later release must read this format, 1, and format 2 below. testdata has backups in both, which releases wrote.
 //
 // # Scheduled backups
 //

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -30,6 +31,7 @@ var releasedArchives = []releasedArchive{
 	{"1fa4d355", 51, 77, 15, "tab\t, line\n, \\N and Łódź 👋"},
 	{"1ae122e4", 87, 108, 10, "Grüße aus Łódź 👋 v1.2.3"},
 	{"d4d70ccd", 87, 124, 11, "Grüße aus Łódź 👋 v1.2.3"},
+	{"7659a20f", 87, 133, 12, "Grüße aus Łódź 👋 v1.2.3"},
 }
 
 // TestReleasedArchive restores each archive into a database with the newest schema, as a newer package leaves it, and
@@ -38,26 +40,35 @@ var releasedArchives = []releasedArchive{
 func TestReleasedArchive(t *testing.T) {
 	t.Parallel()
 	for _, r := range releasedArchives {
-		t.Run(r.release, r.check)
+		t.Run(r.release, func(t *testing.T) { r.check(t, r.path()) })
 	}
 }
 
-func (r releasedArchive) check(t *testing.T) {
+// TestReleasedScheduledBackup does the same with the destination of scheduled backups, which has the same data as the archive.
+func TestReleasedScheduledBackup(t *testing.T) {
 	t.Parallel()
-	name := r.path()
+	for _, r := range releasedArchives[3:] { // 1.0.0 introduced them
+		t.Run(r.release, func(t *testing.T) { r.check(t, filepath.Join("testdata", r.release+"-scheduled")) })
+	}
+}
+
+func (r releasedArchive) check(t *testing.T, source string) {
+	t.Parallel()
+	archive, err := backup.Find(t.Context(), blob.Address(source), "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer archive.Close()
 	to := newInstance(t, pgtest.New(t))
 	newestSchema := to.schema()
-	to.mustRestore(name)
+	if err := archive.Restore(t.Context(), to.db, to.blobs); err != nil {
+		t.Fatal(err)
+	}
 	if err := to.db.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	expectSame(t, "schema", to.schema(), newestSchema)
 
-	archive, err := backup.Open(name, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer archive.Close()
 	if archive.Users() != r.users || archive.Rows("message") != r.messages {
 		t.Fatalf("this is not the released archive: %+v", archive.Manifest)
 	}
@@ -76,7 +87,7 @@ func (r releasedArchive) check(t *testing.T) {
 	if !slices.Contains(to.texts(`SELECT coalesce(spans->0->>'text', '') FROM message`), r.text) {
 		t.Errorf("there is no message %q", r.text)
 	}
-	files := archivedFiles(t, name)
+	files := archivedFiles(t, r.path())
 	if len(files) != r.files {
 		t.Errorf("the archive has %d files", len(files))
 	}

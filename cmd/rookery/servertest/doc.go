@@ -35,10 +35,12 @@
 //	ROOKERY_TEST_RECORD=DIRECTORY go test -v -run 'TestRecord(Release|Queries|WireTypes)$|TestEvents$|TestReleasedBot' \
 //		./cmd/rookery/servertest ./persistence ./protocol
 //
-// Move wire.txt to protocol/testdata, queries.json.gz to persistence/testdata/release, and backup.tar.zst to
-// persistence/backup/testdata. Add the release to the lists in release_test.go, here and in package backup. Set
-// PREVIOUS_RELEASE in the Makefile. Raise both revisions in protocol/upgrade.go and the oldest compatible schema in a migration,
-// and delete what only nodes of the dropped revision needed: its gates and comments name it. Keep what reads its data.
+// Move wire.txt to protocol/testdata, and queries.json.gz to persistence/testdata/release. In persistence/backup/testdata,
+// backup.tar.zst becomes COMMIT.tar.zst, and the folder scheduled becomes COMMIT-scheduled.
+//
+// Add the release to the lists in release_test.go, here and in package backup. Set PREVIOUS_RELEASE in the Makefile.
+// Raise both revisions in protocol/upgrade.go and the oldest compatible schema in a migration, and delete what only
+// nodes of the dropped revision needed: its gates and comments name it. Keep what reads its data.
 //
 // # Environment
 //

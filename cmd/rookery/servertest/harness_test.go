@@ -186,11 +186,9 @@ func (n *node) start() {
 			args = append(args, arg)
 		}
 	}
-	if program == binary { // released versions refuse unknown variables
-		env = append(discordtest.Variables(discordtest.Nowhere), env...)
-		env = append(env, "ROOKERY_BACKUP_TO=off") // the default differs between a single node and a cluster
-	}
-	_, _ = os.Stat(binary) // so that go test does not reuse the results of an older server
+	env = append(discordtest.Variables(discordtest.Nowhere), env...)
+	env = append(env, "ROOKERY_BACKUP_TO=off") // the default differs between a single node and a cluster
+	_, _ = os.Stat(binary)                     // so that go test does not reuse the results of an older server
 	n.cmd = exec.Command(program, args...)
 	n.cmd.Env = env
 	n.cmd.SysProcAttr = endWithTests(syscall.SIGKILL) // a paused node would ignore any other

@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
@@ -29,6 +30,7 @@ type recordedCredentials struct {
 	ResetToken    string // from an email
 	Webhook       string // a path
 	WebhookSecret string
+	CalendarFeed  string // a path; empty before 1.0.0
 }
 
 // addCredentials gives a new server owner second factors, an email address and a linked account. In the script, that
@@ -64,7 +66,7 @@ func (s *script) addCredentials(smtp *emailtest.Server) recordedCredentials {
 	u.fails(protocol.ReasonCodeIncorrect, "session.secondFactor", "ticket", u.ticket(), "code", "wrong")
 	return recordedCredentials{
 		User: u.id("me"), Username: u.vars["me.name"], AppSecret: u.secret, BackupCode: u.backupCode(),
-		PasskeyID: key.id, Passkey: key.private, ResetToken: resetToken,
+		PasskeyID: key.id, Passkey: key.private, ResetToken: resetToken, CalendarFeed: s.vars["calendar"],
 		Webhook: s.expand("/api/webhooks/$signedHook/$signedHook.token/github"), WebhookSecret: s.vars["hookSecret"],
 	}
 }
@@ -82,6 +84,9 @@ func (s *stage) checkCredentials(t *testing.T, r release) {
 	u.does("session.passkey", "passkey", key.sign(u.does("session.passkeyChallenge")))
 	u.does("email.resetPassword", "token", c.ResetToken, "newPassword", "another long one")
 	c.postToWebhook(t, s.nodes[0])
+	if c.CalendarFeed != "" && !strings.Contains(getOK(t, s.nodes[0].url()+c.CalendarFeed), "Regatta") {
+		t.Error("the calendar feed lacks its event")
+	}
 }
 
 func (c recordedCredentials) postToWebhook(t *testing.T, n *node) {

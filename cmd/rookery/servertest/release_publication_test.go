@@ -25,6 +25,7 @@ func (s *script) recordPublicPages() (answers []recordedAnswer) {
 	for _, page := range []string{
 		"channels/$questions", "channels/$questions/feed.xml", "channels/$bulletin", "channels/$withdrawn",
 		"posts/$publicPost", "posts/$earlierPost", "posts/$privatePost", "posts/$withdrawnPost", "files/$publicPost/$hull",
+		"posts/$orphanedPost",
 	} {
 		path := s.expand("/public/" + page)
 		answers = append(answers, newRecordedAnswer("", path, readAsVisitor(s.t, s.stage.nodes[0], path)))

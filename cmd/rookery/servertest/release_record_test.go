@@ -17,6 +17,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -50,10 +51,15 @@ func TestRecordRelease(t *testing.T) {
 	}
 	s := newScript(t, scenes[0])
 	s.vars["hookSecret"], s.vars["serverIcon"] = unique("secret"), encodedIcon(t)
+	s.vars["nextWeek"] = time.Now().AddDate(0, 0, 7).UTC().Format(time.RFC3339)
+	s.vars["smtpPort"] = strconv.Itoa(smtp.Port)
 	s.run("bot.txt")
 	s.run("public.txt")
 	s.addBroadcast()
 	s.run("content.txt")
+	stage.exec(t, `UPDATE saved_message SET remind_at = now() - interval '1 second' WHERE message_id = $1`, s.id("greeting"))
+	runJob(t, stage.db, "reminder.fire")
+	writeJSON(t, filepath.Join(dir, unfinishedFile), s.addUnfinished())
 	s.perform(scriptStep{user: "dice", verb: "GET", object: "/channels/1"}) // the refusal is stored
 	credentials := s.addCredentials(smtp)
 	credentials.postToWebhook(t, n)
@@ -83,8 +89,13 @@ func TestRecordRelease(t *testing.T) {
 	stop()
 	recordData(t, dir, url, files)
 
+	backups := t.TempDir()
+	n.args = append(n.args, "--backup-to", backups)
 	n.start()
 	s.run("backup.txt")
+	if err := os.CopyFS(filepath.Join(dir, "scheduled"), os.DirFS(backups)); err != nil {
+		t.Fatal(err)
+	}
 	// The files of scenes have no content.
 	runCommand(t, append([]string{"backup", "--allow-missing", "1000", filepath.Join(dir, "backup.tar.zst")}, storage...)...)
 	stage.logEmptyColumns(t)
@@ -134,12 +145,15 @@ func (s *script) addImports(storage []string) {
 	})
 }
 
+// aboutTheMachine matches the operations whose answers don't move with the data.
+var aboutTheMachine = regexp.MustCompile(`^(backup\.|doctor\.run|storage\.health|voice\.checkAddress)`)
+
 // recordMatrix performs the GET rows of the matrix in each scene.
 func recordMatrix(t *testing.T, scenes []*scene) (answers []recordedAnswer) {
 	rows := readMatrix(t)
 	for _, s := range scenes {
 		for _, r := range rows {
-			if r.op.Method == http.MethodGet && !r.op.Public && !strings.HasPrefix(r.op.Name, "backup.") { // a restore changes those
+			if r.op.Method == http.MethodGet && !r.op.Public && !aboutTheMachine.MatchString(r.op.Name) {
 				answers = append(answers, recordAnswer(s.vars["me.name"], func() answer { return r.perform(t, s.stage.nodes[0], s) }))
 			}
 		}

@@ -32,11 +32,12 @@ const (
 	firstRelease    release = "2671042"
 	secondRelease   release = "1fa4d355"
 	thirdRelease    release = "1ae122e4"
-	previousRelease release = "d4d70ccd" // from which clusters are upgraded node by node
+	fourthRelease   release = "d4d70ccd"
+	previousRelease release = "7659a20f" // 1.0.0, from which clusters are upgraded node by node
 )
 
 // releases lists all releases whose data and programs must keep working.
-var releases = []release{firstRelease, secondRelease, thirdRelease, previousRelease}
+var releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease, previousRelease}
 
 // path returns the path of a file that was recorded with the release.
 func (r release) path(name string) string {
@@ -147,6 +148,9 @@ func checkReleasedData(t *testing.T, r release) {
 		}
 		r.compareAnswer(t, was, sendJSON(t, method, n.url()+was.Path, was.Request, "Authorization: Bearer "+tokens[was.As]))
 	}
+	if r.has(unfinishedFile) {
+		stage.checkUnfinished(t, r)
+	}
 	if r.has(credentialsFile) {
 		stage.checkCredentials(t, r)
 	}
@@ -171,10 +175,10 @@ func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 	if r == thirdRelease {
 		dropNewerActions(now)
 	}
-	if r == thirdRelease || r == previousRelease {
+	if r == thirdRelease || r == fourthRelease {
 		dropEventPermissions(now)
+		dropOverwriteEntries(now)
 	}
-	dropOverwriteEntries(now)
 	lost := lostValues(before, now, was.Path)
 	if is.Sum != was.Sum {
 		lost = append(lost, was.Path+" has another content")
@@ -247,7 +251,7 @@ func dropEventPermissions(value any) any {
 	return value
 }
 
-// dropOverwriteEntries removes the entries from a bot's audit log that no release had.
+// dropOverwriteEntries removes the entries from a bot's audit log that no release before 1.0.0 had.
 func dropOverwriteEntries(answer any) {
 	log, _ := answer.(map[string]any)
 	if entries, isLog := log["audit_log_entries"].([]any); isLog {
@@ -294,7 +298,7 @@ var correctedValues = map[release][]string{
 		`^/api/channel-membership/channel/\S+ has the status 200, was 403`,
 		`/permissions/me\S*actions is another list: .*, was \["MANAGE_CHANNEL_PERMISSIONS"\]$`,
 	},
-	previousRelease: {
+	fourthRelease: {
 		fmt.Sprintf(`\.permissions is "%d"`, discord.AllPermissions), // a bot with every permission is an administrator
 	},
 }
@@ -339,7 +343,7 @@ func shiftTimes(text []byte, age time.Duration) []byte {
 	text = timestampPattern.ReplaceAllFunc(text, func(old []byte) []byte {
 		layout := time.DateOnly + string(old[10:11]) + time.TimeOnly
 		at, err := time.Parse(layout, string(old))
-		if err != nil {
+		if err != nil || at.Year() > 2070 { // the dates of an event must agree with its schedule
 			return old
 		}
 		return at.Add(age).AppendFormat(nil, layout)
