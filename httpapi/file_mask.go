@@ -9,6 +9,8 @@ import (
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
+	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 )
 
@@ -16,6 +18,9 @@ const (
 	maxCachedMasks = 1 << 13
 	maxCachedEdits = 1 << 20 // in all cached masks: 32 MiB
 
+	memberScans = 2 // at a time
+
+	// Limits for visitors:
 	scanShare       = 10              // scans take one part in this many of the time of one core
 	scanBurst       = 2 * time.Second // of scanning without a pause
 	scanWaitTimeout = 5 * time.Second
@@ -23,10 +28,13 @@ const (
 
 // videoMasks finds and remembers the masks of stored videos, because a player requests many ranges of one file.
 type videoMasks struct {
-	cache    *lru.Cache[string, scanResult] // by path in the storage
-	edits    atomic.Int64
-	slot     chan struct{} // the limits on downloads bound how many wait for it
-	nextScan time.Time     // guarded by slot
+	cache *lru.Cache[string, scanResult] // by path in the storage
+	edits atomic.Int64
+
+	// The limits on downloads bound how many wait for a slot.
+	memberSlots chan struct{}
+	visitorSlot chan struct{}
+	nextScan    time.Time // for a visitor; guarded by visitorSlot
 }
 
 type scanResult struct {
@@ -35,37 +43,53 @@ type scanResult struct {
 }
 
 func newVideoMasks() *videoMasks {
-	m := &videoMasks{slot: make(chan struct{}, 1)}
+	m := &videoMasks{memberSlots: make(chan struct{}, memberScans), visitorSlot: make(chan struct{}, 1)}
 	onEvict := func(_ string, r scanResult) { m.edits.Add(-int64(len(r.mask))) }
 	m.cache, _ = lru.NewWithEvict(maxCachedMasks, onEvict) // fails only if the size is not positive
 	return m
 }
 
-// find returns the mask of a file. It may move the offset of content.
-func (m *videoMasks) find(ctx context.Context, f *storedFile, content io.ReadSeeker) (video.Mask, error) {
-	if r, ok := m.cache.Get(f.path); ok {
-		return r.mask, r.refusal
+// clean returns the content of a file without metadata. content must be at its start.
+func (m *videoMasks) clean(ctx context.Context, f *storedFile, content io.ReadSeeker, isVisitor bool) (io.ReadSeeker, error) {
+	if !f.mayHaveMetadata {
+		return content, nil
 	}
-	if _, err := content.Seek(0, io.SeekStart); err != nil {
-		return nil, err
-	}
-	head, err := io.ReadAll(io.LimitReader(content, 16))
-	if err != nil {
-		return nil, err
-	}
-	if !video.NeedsScan(head) { // so that other files never wait for videos
-		m.cache.Add(f.path, scanResult{})
-		return nil, nil
-	}
-	return m.scanInTurn(ctx, f, content)
+	return filecheck.CleanStored(content, f.size, func() (video.Mask, error) {
+		if r, ok := m.cache.Get(f.path); ok {
+			return r.mask, r.refusal
+		}
+		if isVisitor {
+			return m.scanForVisitor(ctx, f, content)
+		}
+		return m.scanForMember(ctx, f, content)
+	})
 }
 
-func (m *videoMasks) scanInTurn(ctx context.Context, f *storedFile, content io.ReadSeeker) (video.Mask, error) {
+// isUncleanable reports whether clean has failed for a file that would be refused as an upload.
+func isUncleanable(err error) bool {
+	return errors.Is(err, video.ErrTooComplex) || errors.Is(err, picture.ErrFormat)
+}
+
+// scanForMember waits as long as the client does, because players don't retry.
+func (m *videoMasks) scanForMember(ctx context.Context, f *storedFile, content io.ReadSeeker) (video.Mask, error) {
+	select {
+	case m.memberSlots <- struct{}{}:
+		defer func() { <-m.memberSlots }()
+	case <-ctx.Done():
+		return nil, errManyDownloads
+	}
+	if r, ok := m.cache.Get(f.path); ok { // another request has found it meanwhile
+		return r.mask, r.refusal
+	}
+	return m.scan(f, content)
+}
+
+func (m *videoMasks) scanForVisitor(ctx context.Context, f *storedFile, content io.ReadSeeker) (video.Mask, error) {
 	ctx, cancel := context.WithTimeout(ctx, scanWaitTimeout)
 	defer cancel()
 	select {
-	case m.slot <- struct{}{}:
-		defer func() { <-m.slot }()
+	case m.visitorSlot <- struct{}{}:
+		defer func() { <-m.visitorSlot }()
 	case <-ctx.Done():
 		return nil, errManyDownloads
 	}
@@ -79,26 +103,21 @@ func (m *videoMasks) scanInTurn(ctx context.Context, f *storedFile, content io.R
 	}
 	start := time.Now()
 	credit := min(start.Sub(m.nextScan), scanShare*scanBurst)
-	mask, err := video.Scan(content, f.size)
+	mask, err := m.scan(f, content)
 	m.nextScan = start.Add(scanShare*time.Since(start) - credit) // also if the visitor has left
-	if errors.Is(err, video.ErrTooComplex) {
-		err = f.errMissing
-	} else if err != nil {
+	return mask, err
+}
+
+func (m *videoMasks) scan(f *storedFile, content io.ReadSeeker) (video.Mask, error) {
+	mask, err := video.Scan(content, f.size)
+	if err != nil && !isUncleanable(err) {
 		return nil, err
 	}
-	m.cache.Add(f.path, scanResult{mask, err})
-	m.edits.Add(int64(len(mask)))
+	if wasCached, _ := m.cache.ContainsOrAdd(f.path, scanResult{mask, err}); !wasCached {
+		m.edits.Add(int64(len(mask)))
+	}
 	for m.edits.Load() > maxCachedEdits {
 		m.cache.RemoveOldest()
 	}
 	return mask, err
-}
-
-// maskOf returns what to overwrite in a visitor's download. Earlier releases stored videos with their metadata, and nothing marks
-// those files. A mask doesn't change a video that is already clean. Members get the stored bytes, which match the checksum.
-func (s *Server) maskOf(x *exchange, f *storedFile, content io.ReadSeeker) (video.Mask, error) {
-	if x.Caller.UserID != allVisitors || !f.mayBeVideo {
-		return nil, nil
-	}
-	return s.publicMasks.find(x.r.Context(), f, content)
 }

@@ -1,12 +1,12 @@
 package httpapi
 
 import (
+	"archive/zip"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"net/http/httptest"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -36,7 +36,7 @@ func TestVideoLosesPosition(t *testing.T) {
 		t.Fatalf("upload: %d %s", a.status, a.body)
 	}
 	var path string
-	const showToAll = `UPDATE file SET resource_type = 'USER_AVATAR' RETURNING storage_path`
+	const showToAll = `UPDATE file SET resource_type = 'USER_AVATAR', may_have_metadata = true RETURNING storage_path`
 	if err := server.db.Pool().QueryRow(t.Context(), showToAll).Scan(&path); err != nil {
 		t.Fatal(err)
 	}
@@ -51,16 +51,21 @@ func TestVideoLosesPosition(t *testing.T) {
 	}
 	for _, from := range []int{30, 0, 35} {
 		a = call(t, server.addr, "GET", "/api/file/"+f.ID.String(), "", withToken, fmt.Sprintf("Range: bytes=%d-", from))
-		if a.body != videoWithPosition[from:] {
+		if a.status != 206 || a.body != cleanVideo[from:] {
 			t.Errorf("from byte %d: %d %q", from, a.status, a.body)
 		}
 	}
-	x := &exchange{r: httptest.NewRequest("GET", "/", nil)}
-	x.Caller.UserID = allVisitors
-	unknown := originalOf(&protocol.FileGrant{File: protocol.File{MimeType: protocol.TypeUnknown, Size: f.Size}})
-	mask, err := server.http.maskOf(x, &unknown, strings.NewReader(videoWithPosition))
-	if len(mask) == 0 {
-		t.Errorf("visitors get the position in a file of unknown type: %v", err)
+	a = call(t, server.addr, "GET", "/api/file/"+f.ID.String(), "", withToken, "Range: bytes=30-", `If-Range: "`+f.Checksum+`"`)
+	if a.body != cleanVideo {
+		t.Errorf("resuming a download of the stored bytes: %d %q", a.status, a.body)
+	}
+	a = call(t, server.addr, "GET", protocol.AccountExport.Path, "", withToken)
+	archive, err := zip.NewReader(strings.NewReader(a.body), int64(len(a.body)))
+	if err != nil {
+		t.Fatal(a.status, err)
+	}
+	if got, err := fs.ReadFile(archive, "files/"+f.ID.String()+"/notes.txt"); string(got) != cleanVideo {
+		t.Errorf("exported %q: %v", got, err)
 	}
 }
 
@@ -81,12 +86,15 @@ func TestRefusedVideos(t *testing.T) {
 	}
 }
 
-func TestVisitorsGetNoComplexVideo(t *testing.T) {
+func TestComplexVideoIsNotServed(t *testing.T) {
 	t.Parallel()
-	masks, f := newVideoMasks(), &storedFile{size: int64(len(complexVideo)), errMissing: protocol.ErrFileNotFound}
-	for _, content := range []string{complexVideo, "not read again"} {
-		if _, err := masks.find(t.Context(), f, strings.NewReader(content)); !errors.Is(err, protocol.ErrFileNotFound) {
-			t.Errorf("got %v", err)
+	f := &storedFile{size: int64(len(complexVideo)), mayHaveMetadata: true}
+	for _, isVisitor := range []bool{false, true} {
+		masks := newVideoMasks()
+		for _, content := range []string{complexVideo, videoStart + "not scanned again"} {
+			if _, err := masks.clean(t.Context(), f, strings.NewReader(content), isVisitor); !isUncleanable(err) {
+				t.Errorf("got %v", err)
+			}
 		}
 	}
 }
@@ -106,8 +114,8 @@ func TestVideoScansGetTheirShare(t *testing.T) {
 		masks, end := newVideoMasks(), time.Now().Add(1000*time.Second)
 		var files, scans atomic.Int64
 		find := func(content string) error {
-			f := &storedFile{path: fmt.Sprintf("file-%d", files.Add(1)), size: int64(len(content))}
-			_, err := masks.find(t.Context(), f, slowVideo{strings.NewReader(content)})
+			f := &storedFile{path: fmt.Sprintf("file-%d", files.Add(1)), size: int64(len(content)), mayHaveMetadata: true}
+			_, err := masks.clean(t.Context(), f, slowVideo{strings.NewReader(content)}, true /* for a visitor */)
 			return err
 		}
 		var visitors sync.WaitGroup

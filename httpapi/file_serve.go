@@ -37,9 +37,10 @@ type storedFile struct {
 	tag           string // strong entity tag
 	cacheControl  string
 	disposition   string // Content-Disposition; empty: none
-	mayBeVideo    bool
 	isHEIC        bool
 	errMissing    error // the error for the client if the storage has no content
+
+	mayHaveMetadata bool // see protocol.FileGrant
 }
 
 // serveFile sends the content of a file, scaled if the request asks for it.
@@ -65,11 +66,11 @@ func originalOf(grant *protocol.FileGrant) storedFile {
 	if strings.HasPrefix(mimeType, "text/") { // by default browsers expect Latin-1
 		mimeType += "; charset=utf-8"
 	}
-	isHEIC := filecheck.IsHEIC(f.FileType, f.MimeType) // a motion photo contains a video
 	return storedFile{
 		storage: f.StorageType, path: grant.Path, size: f.Size, errMissing: protocol.ErrFileNotFound,
 		mimeType: mimeType, tag: `"` + f.Checksum + `"`, cacheControl: fileCacheControl,
-		disposition: contentDisposition(disposition, f.Filename), mayBeVideo: f.FileType != "IMAGE" || isHEIC, isHEIC: isHEIC,
+		disposition: contentDisposition(disposition, f.Filename), isHEIC: filecheck.IsHEIC(f.FileType, f.MimeType),
+		mayHaveMetadata: grant.MayHaveMetadata,
 	}
 }
 
@@ -96,6 +97,9 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	h := x.w.Header()
 	allowEmbedding(h)             // pages of other origins may show the file
 	r := x.r.Clone(x.r.Context()) // because its headers change below
+	if f.mayHaveMetadata {
+		f.tag = strings.TrimSuffix(f.tag, `"`) + `-clean"` // so that no client resumes or keeps a download of the stored bytes
+	}
 	if isCachedByClient(r, f.tag) {
 		h["Etag"], h["Cache-Control"] = []string{f.tag}, []string{f.cacheControl}
 		x.w.WriteHeader(http.StatusNotModified)
@@ -112,9 +116,9 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 		return err
 	}
 	defer func() { _ = content.close() }() // in case of a panic; normally it is closed below
-	mask, err := s.maskOf(x, &f, content)
+	cleaned, err := s.masks.clean(r.Context(), &f, content, x.Caller.UserID == allVisitors)
 	if err != nil {
-		return err
+		return f.storageError(err)
 	}
 	h["Content-Type"], h["Etag"], h["Cache-Control"] = []string{f.mimeType}, []string{f.tag}, []string{f.cacheControl}
 	if f.mimeType != "application/pdf" { // Safari shows an empty page instead of a PDF in a sandbox
@@ -126,7 +130,7 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	r.Header.Del("If-None-Match")     // isCachedByClient has checked it
 	r.Header.Del("If-Modified-Since") // files have no modification times here
 	r.Header.Del("If-Unmodified-Since")
-	http.ServeContent(newFileWriter(x, f.size), r, "" /* no name */, time.Time{} /* no modification time */, mask.Apply(content))
+	http.ServeContent(newFileWriter(x, f.size), r, "" /* no name */, time.Time{} /* no modification time */, cleaned)
 	readErr := content.close()
 	isClientConnected := x.r.Context().Err() == nil
 	if readErr != nil && isClientConnected {
@@ -140,7 +144,8 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 // start is only a hint: if it is wrong, http.ServeContent seeks to the right offset.
 func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent, error) {
 	ctx := x.r.Context()
-	if start >= f.size { // a bucket cannot open the file there; http.ServeContent will refuse the range with 416
+	// A bucket cannot open a file after its end; http.ServeContent will refuse that range with 416.
+	if start >= f.size || f.mayHaveMetadata {
 		start = 0
 	}
 	reader, err := s.cfg.Blobs.Open(ctx, f.storage, f.path, start, f.size)
@@ -152,7 +157,7 @@ func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent
 
 // storageError translates an error of the storage for the client.
 func (f *storedFile) storageError(err error) error {
-	if errors.Is(err, blob.ErrNotFound) {
+	if errors.Is(err, blob.ErrNotFound) || isUncleanable(err) {
 		return f.errMissing
 	}
 	return err

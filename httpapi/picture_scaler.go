@@ -85,6 +85,7 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 		return original
 	}
 	chosen := original
+	chosen.mayHaveMetadata = false // it was encoded here
 	chosen.path, chosen.size, chosen.mimeType = path, scaled.size, scaled.mimeType
 	if original.isHEIC {
 		chosen.disposition = contentDisposition("inline", f.Filename+".jpg")

@@ -14,7 +14,7 @@ const (
 	f.deleted_at, f.resource_type, f.user_id, f.community_id, f.message_id, f.storage_type, f.width, f.height, f.memo, f.description`
 
 	// grantColumns are the columns of protocol.FileGrant: a file with the paths of its bytes and of its thumbnail.
-	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, '')`
+	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, ''), f.may_have_metadata`
 )
 
 // FileAccess is a file with all facts that decide whether a user may read it.

@@ -762,6 +762,7 @@ CREATE TABLE file (
     thumbnail_revision smallint NOT NULL DEFAULT 1,
     memo jsonb,
     description text NOT NULL DEFAULT ''::text,
+    may_have_metadata boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE,

@@ -13,6 +13,8 @@ type FileGrant struct {
 	File      File
 	Path      string // in the storage
 	Thumbnail string // path of the thumbnail; empty: none
+
+	MayHaveMetadata bool // an earlier release stored the content, so it must be cleaned on its way out
 }
 
 // FileChanged makes a conversation read a message from Postgres again, because one of the message's files has got a

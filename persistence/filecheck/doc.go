@@ -1,6 +1,6 @@
 // Package filecheck decides what the server stores of a new file, whether a user uploads it or an import copies it: its type,
 // its name, and its content without metadata. Every new file passes Clean on its way into the storage, and then CheckImage.
-// The packages picture, video and audio know the formats.
+// Files of earlier releases pass CleanStored on their way out. The packages picture, video and audio know the formats.
 //
 // # Concurrency
 //

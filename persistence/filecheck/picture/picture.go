@@ -31,24 +31,21 @@ type Reader struct {
 	metadata       []span // HEIC and AVIF: the byte ranges that the index lists as metadata, ordered by offset
 }
 
+// firstParts has the first value of Reader.next for each media type.
+var firstParts = map[string]func(*Reader) error{
+	"image/jpeg": jpegStart, "image/jpg": jpegStart, "image/png": pngStart, "image/webp": webpStart, "image/gif": gifStart,
+}
+
+// CanStrip reports whether Strip supports a media type.
+func CanStrip(mimeType string) bool { return firstParts[mimeType] != nil }
+
 // Strip returns a Reader that removes the metadata of a picture. It returns nil if it does not
 // support the media type. The Reader reads its input to the end, also after the end of the picture.
 func Strip(mimeType string, in io.Reader) *Reader {
-	r := &Reader{}
-	switch mimeType {
-	case "image/jpeg", "image/jpg":
-		r.next = jpegStart
-	case "image/png":
-		r.next = pngStart
-	case "image/webp":
-		r.next = webpStart
-	case "image/gif":
-		r.next = gifStart
-	default:
+	if !CanStrip(mimeType) {
 		return nil
 	}
-	r.in = bufio.NewReaderSize(in, bufferSize)
-	return r
+	return &Reader{in: bufio.NewReaderSize(in, bufferSize), next: firstParts[mimeType]}
 }
 
 // Read implements io.Reader. It returns ErrFormat if the picture has another format.

@@ -20,6 +20,22 @@ func Filter(head []byte, in io.Reader) io.Reader {
 	return in
 }
 
+// FilterStart returns where in a file Filter must begin, so that its result is right from offset on.
+func FilterStart(head []byte, offset int64) int64 {
+	const (
+		longestMetadata = 65 << 10 // in a frame, with its signature
+		longestUnit     = 4 << 20  // a transport stream is emptied up to the start of a frame
+		wholePackets    = packetSize * (packetSize + timestampSize)
+	)
+	switch {
+	case NeedsScan(head):
+		return max(0, offset-longestMetadata)
+	case isTransportStream(head, 0), isTransportStream(head, timestampSize):
+		return max(0, offset-longestUnit) / wholePackets * wholePackets
+	}
+	return offset
+}
+
 type frameReader struct {
 	in io.Reader
 	frameCleaner
