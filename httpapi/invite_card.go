@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,11 +35,12 @@ func (s *Server) addInvitePages() {
 // tryPublic runs a public operation within its own rate limit, so that pages are no faster way to guess codes.
 func tryPublic[T any](x *exchange, op *protocol.Operation) *T {
 	call := x.Call
-	call.Name = op.Name + " page"
+	call.Name = op.Name + operation.PageSuffix
 	if _, err := x.s.cfg.Service.Count(x.r.Context(), &call, op.Rate); err != nil {
 		return nil
 	}
-	reply, _ := performAs[T](x, op) // the client explains what is wrong
+	reply, err := performAs[T](x, op) // the client explains what is wrong
+	x.s.cfg.Service.Finish(x.r.Context(), &call, err)
 	return reply
 }
 

@@ -83,6 +83,7 @@ func (s *Server) submitResetPage(x *exchange) error {
 }
 
 func writeLinkResult(x *exchange, layout *template.Template, err error) error {
+	x.s.cfg.Service.Finish(x.r.Context(), &x.Call, err) // the handler returns nil for a refusal too
 	if err == nil {
 		return writeLinkPage(x, layout, http.StatusOK, linkView{Done: true})
 	}

@@ -145,10 +145,10 @@ func (s *Server) addRoutes() {
 		s.router.add(op.Method, op.Path, r)
 	}
 	s.router.add("POST", "/reset", &route{
-		name: "POST /reset", handler: s.submitResetPage, rate: protocol.RateReset, public: true,
+		name: operation.ResetForm, handler: s.submitResetPage, rate: protocol.RateReset, public: true,
 	})
 	s.router.add("POST", "/confirm-email", &route{
-		name: "POST /confirm-email", handler: s.submitConfirmEmailPage, rate: protocol.RateReset, public: true,
+		name: operation.ConfirmEmailForm, handler: s.submitConfirmEmailPage, rate: protocol.RateReset, public: true,
 	})
 	s.router.add("POST", "/unsubscribe", &route{name: "POST /unsubscribe", handler: s.serveUnsubscribePage, public: true})
 	addPage := func(path string, rate protocol.RateClass, h handler) {

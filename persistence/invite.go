@@ -54,7 +54,7 @@ func selectInvitesWhere(condition string) string {
 			(SELECT coalesce(json_agg(json_build_object('id', s.id, 'inviteId', i.id, 'userId', s.user_id, 'usedAt', ` + iso("s.used_at") + `)
 				ORDER BY s.used_at, s.id), '[]') FROM (
 					SELECT * FROM instance_invite_usage WHERE invite_id = i.id ORDER BY used_at DESC, id DESC LIMIT $3) AS s),
-			u.username, u.display_name
+			u.username, u.display_name, ` + accountsPerDay + `
 		FROM (SELECT * FROM instance_invite WHERE ` + condition + ` ORDER BY created_at DESC, id DESC LIMIT $2) AS i
 		LEFT JOIN app_user u ON u.id = i.created_by ORDER BY i.created_at DESC, i.id DESC`)
 }
@@ -150,7 +150,7 @@ var (
 func scanInvite(row pgx.CollectableRow) (i protocol.Invite, err error) {
 	var username, displayName *string
 	err = row.Scan(&i.ID, &i.Code, &i.CreatedByID, &i.MaxUses, &i.Uses, &i.ValidUntil, &i.CreatedAt, &i.Disabled,
-		&i.DefaultCommunities, &i.Usages, &username, &displayName)
+		&i.DefaultCommunities, &i.Usages, &username, &displayName, &i.AccountsPerDay)
 	var by *protocol.InviteCreator
 	if i.CreatedByID != nil && username != nil {
 		by = &protocol.InviteCreator{ID: *i.CreatedByID, Username: *username, DisplayName: displayName}
@@ -185,6 +185,7 @@ func (db *DB) CreateInvite(ctx context.Context, lease Lease, i protocol.Invite,
 		}
 		b := &pgx.Batch{}
 		queueInvite(b, i)
+		queueRowOrZero(b, &i.AccountsPerDay, selectAccountsPerDay, i.ID)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	if err != nil || existingCode == "" {

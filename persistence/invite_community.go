@@ -27,7 +27,8 @@ var (
 		SELECT i.id, CASE WHEN $3 OR i.created_by = $2 OR i.code = $4 OR NOT (` + leadsElsewhere + ` OR ` + invitesToInstance + `) THEN i.code
 				ELSE ` + shortenedCode("i.code") + ` END,
 			i.created_by, i.max_uses, i.uses, i.valid_until, i.created_at, i.disabled OR NOT ` + creatorMayStillInvite + `,
-			json_build_array(json_build_object('id', i.entry_id, 'inviteId', i.id, 'communityId', $1::uuid)), '[]'::json, i.username, i.display_name
+			json_build_array(json_build_object('id', i.entry_id, 'inviteId', i.id, 'communityId', $1::uuid)),
+			'[]'::json, i.username, i.display_name, ` + accountsPerDay + `
 		FROM (
 			SELECT i.*, here.id AS entry_id, maker.username, maker.display_name
 			FROM ` + communityInvites + ` LEFT JOIN app_user maker ON maker.id = i.created_by

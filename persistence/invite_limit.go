@@ -8,13 +8,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// How many accounts may be created in 24 hours only because the setting member_invites allows it. Each new account may be
-// able to invite others, so the limit for each inviter would not be enough.
-// The invites of published channels count separately, with the setting visitors_per_day in place of maxInvitedPerMember.
-const (
-	maxInvitedPerMember = "20"
-	allInvitersFactor   = "10" // all members together can invite this many times as many
-)
+// The setting invited_per_day limits the accounts that one member's invites create only because member_invites allows it. The
+// invites of published channels count separately, against visitors_per_day. Each new account may be able to invite others, so
+// all members together can invite only allInvitersFactor times as many.
+const allInvitersFactor = "10"
+
+// dailyLimit returns an SQL expression on the instance_settings s. isVisitor is an SQL condition.
+func dailyLimit(isVisitor string) string {
+	return `CASE WHEN ` + isVisitor + ` THEN s.visitors_per_day ELSE s.invited_per_day END`
+}
+
+// accountsPerDay is an SQL expression: protocol.Invite.AccountsPerDay of the invite i.
+var accountsPerDay = `coalesce((SELECT ` + dailyLimit(isVisitorInvite) + ` FROM instance_settings s
+	WHERE s.member_invites AND s.registration_mode <> 'CLOSED' AND ` + hasDailyLimit + `), 0)`
 
 // SQL conditions on the invite i and the instance_settings s.
 var (
@@ -30,7 +36,7 @@ func reachedDailyLimit(at string) string {
 	return `(SELECT count(*) FILTER (WHERE inviter_id = i.created_by) >= min(daily_limit)
 			OR count(*) >= ` + allInvitersFactor + ` * min(daily_limit)
 		FROM (
-			SELECT inviter_id, CASE WHEN is_visitor THEN s.visitors_per_day ELSE ` + maxInvitedPerMember + ` END AS daily_limit
+			SELECT inviter_id, ` + dailyLimit("is_visitor") + ` AS daily_limit
 			FROM invite_registration WHERE is_visitor = ` + isVisitorInvite + ` AND ` + isWithinDay(at) + `
 		) AS today) IS TRUE`
 }
@@ -59,10 +65,12 @@ var (
 		SELECT gen_random_uuid(), i.created_by, $2, ` + isVisitorInvite + ` FROM instance_invite i, instance_settings s
 		WHERE i.id = $1 AND NOT ` + reachedDailyLimit("$2"))
 
+	selectAccountsPerDay = query(`SELECT ` + accountsPerDay + ` FROM instance_invite i WHERE i.id = $1`)
+
 	selectIsPrivateInvite = query(`
-		SELECT EXISTS (SELECT FROM instance_invite i WHERE i.code = $1
-			AND (` + invitesToInstance + ` OR (SELECT registration_mode <> $2 FROM instance_settings))
-			AND NOT ` + isVisitorInvite + `)`)
+		SELECT (` + invitesToInstance + ` OR (SELECT registration_mode <> $2 FROM instance_settings)) AND NOT ` + isVisitorInvite + `
+		FROM instance_invite i WHERE i.code = $1
+		UNION ALL SELECT true FROM placeholder_claim WHERE token_hash = $3`)
 
 	selectHasTooManyInvites = query(`
 		SELECT count(*) >= $4 FROM instance_invite i JOIN instance_invite_default_community d ON d.invite_id = i.id
@@ -90,8 +98,9 @@ func (db *DB) CheckOpenInvites(ctx context.Context, community protocol.Community
 	return err
 }
 
-// IsPrivateInvite reports whether an invite exists, and strangers can't simply get it. They can if public pages show it,
-// or if registration is open and any account could have created it.
+// IsPrivateInvite reports whether strangers can't simply get an invite or claim link. They can if public pages show it,
+// or if registration is open and any account could have created it. For an unknown code, it returns NotFound.
 func (db *DB) IsPrivateInvite(ctx context.Context, code string) (bool, error) {
-	return readRowOrZero(ctx, db, "check invite", pgx.RowTo[bool], selectIsPrivateInvite, code, RegistrationOpen)
+	return readRowOrError(ctx, db, "check invite", errNoSuchInvite, pgx.RowTo[bool], selectIsPrivateInvite,
+		code, RegistrationOpen, hashToken(code))
 }

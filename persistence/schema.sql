@@ -994,6 +994,7 @@ CREATE TABLE instance_settings (
     trash_days integer NOT NULL DEFAULT 14,
     backs_up_to_data_folder boolean NOT NULL DEFAULT true,
     visitors_per_day integer NOT NULL DEFAULT 20,
+    invited_per_day integer NOT NULL DEFAULT 50,
     PRIMARY KEY (id),
     UNIQUE (singleton),
     CHECK (default_storage_quota_bytes >= 0),

@@ -22,6 +22,8 @@ type InstanceSettings struct {
 	AllowsPublishing bool   `json:"allowsPublishing,omitempty"` // communities can publish channels on the web
 	PublicContact    string `json:"publicContact,omitempty"`    // where visitors of those pages report abuse
 	VisitorsPerDay   int    `json:"visitorsPerDay,omitempty"`   // see PublicationStatus
+
+	InvitedPerDay int `json:"invitedPerDay,omitempty"` // see Invite.AccountsPerDay
 }
 
 // GetInstanceSettings returns the settings of the instance.
@@ -49,6 +51,15 @@ type UpdateInstanceSettings struct {
 	AllowsPublishing *bool   `json:"allowsPublishing" rule:"optional,bool"`
 	PublicContact    *string `json:"publicContact" rule:"optional,name,max=200,string"`
 	VisitorsPerDay   *int    `json:"visitorsPerDay,omitempty" rule:"optional,max=10000,min=1,int"`
+	InvitedPerDay    *int    `json:"invitedPerDay,omitempty" rule:"optional,max=10000,min=1,int"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (u *UpdateInstanceSettings) NeededRevision() Revision {
+	if u.InvitedPerDay != nil {
+		return 4
+	}
+	return 0
 }
 
 // InstanceStats contains counts for administrators.

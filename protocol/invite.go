@@ -20,6 +20,9 @@ type Invite struct {
 	// users who have an account. It is present only in the answer of InvitePublic.
 	AllowsRegistration *bool `json:"allowsRegistration,omitempty" cbor:"-"`
 
+	// AccountsPerDay is how many accounts all such invites of its creator can create in 24 hours. Absent: no such limit applies.
+	AccountsPerDay int `json:"accountsPerDay,omitempty"`
+
 	LackedFactor bool `json:"-" cbor:"-"` // Caller.LacksFactor of the request that creates it
 }
 

@@ -70,7 +70,7 @@ func TestMemberInvitesFriendWithoutAccount(t *testing.T) {
 
 func TestMemberInvitesAreLimited(t *testing.T) {
 	t.Parallel()
-	const perMember, perServer, day = 20, 200, 24 * 60 * 60 * 1000
+	const perMember, perServer, day = 50, 500, 24 * 60 * 60 * 1000
 	s := newMemberScene(t)
 	code := s.newInvite(s.mia, s.into).Code
 	var ben protocol.Caller
@@ -86,6 +86,19 @@ func TestMemberInvitesAreLimited(t *testing.T) {
 	s.newUser("last", other)
 	s.wantRefusal("all members together", other, protocol.ReasonInviteLimitReached)
 	s.newUser("guest", s.newInvite(s.owner, s.into).Code)
+
+	if r := s.run(s.s.updateSettings(s.turn(s.owner), protocol.UpdateInstanceSettings{InvitedPerDay: new(perMember + 1)})); r.err != nil {
+		t.Fatal(r.err)
+	}
+	s.newUser("latecomer", code)
+	s.wantRefusal("the raised limit", code, protocol.ReasonInviteLimitReached)
+	for want, creator := range map[int]protocol.Caller{perMember + 1: s.mia, 0: s.owner} {
+		created := s.newInvite(creator, s.into)
+		read, err := s.db.Invite(t.Context(), created.Code)
+		if created.AccountsPerDay != want || read.AccountsPerDay != want {
+			t.Errorf("an invite shows the limit %d, and later %d, want %d: %v", created.AccountsPerDay, read.AccountsPerDay, want, err)
+		}
+	}
 
 	s.now += day
 	s.newUser("tomorrow", code)

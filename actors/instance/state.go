@@ -59,7 +59,8 @@ func (s *State) settingsForClients() *protocol.InstanceSettings {
 	return &protocol.InstanceSettings{
 		ID: rows.ID, Name: rows.Name, Description: rows.Description, RegistrationMode: rows.RegistrationMode, MemberInvites: rows.MemberInvites,
 		AllowsPublishing: rows.AllowsPublishing, PublicContact: rows.PublicContact, VisitorsPerDay: rows.VisitorsPerDay,
-		CreatedAt: rows.CreatedAt, UpdatedAt: rows.UpdatedAt, DefaultStorageQuotaBytes: rows.DefaultQuota, MaxFileSizeBytes: rows.MaxFileSize,
+		InvitedPerDay: rows.InvitedPerDay,
+		CreatedAt:     rows.CreatedAt, UpdatedAt: rows.UpdatedAt, DefaultStorageQuotaBytes: rows.DefaultQuota, MaxFileSizeBytes: rows.MaxFileSize,
 		VapidPublicKey: rows.VapidKey, VapidSubject: rows.VapidSubject, // for web push
 		MessageRetentionDays: rows.MessageRetentionDays, FileRetentionDays: rows.FileRetentionDays, LogRetentionDays: rows.LogRetentionDays,
 	}
@@ -95,6 +96,7 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 		rows.AllowsPublishing = protocol.ValueOr(change.AllowsPublishing, rows.AllowsPublishing)
 		rows.PublicContact = protocol.ValueOr(change.PublicContact, rows.PublicContact)
 		rows.VisitorsPerDay = protocol.ValueOr(change.VisitorsPerDay, rows.VisitorsPerDay)
+		rows.InvitedPerDay = protocol.ValueOr(change.InvitedPerDay, rows.InvitedPerDay)
 		rows.DefaultQuota = protocol.ValueOr(change.DefaultStorageQuotaBytes, rows.DefaultQuota)
 		rows.MaxFileSize = protocol.ValueOr(change.MaxFileSizeBytes, rows.MaxFileSize)
 		rows.MessageRetentionDays = change.MessageRetentionDays.Or(rows.MessageRetentionDays)

@@ -6,9 +6,11 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -25,7 +27,26 @@ var refundable = []string{
 	protocol.SessionLogin.Name, protocol.SessionSecondFactor.Name, protocol.SessionPasskeyChallenge.Name, protocol.SessionPasskey.Name,
 	protocol.DesktopRedeem.Name, protocol.SSOStart.Name, protocol.SSOLogin.Name, protocol.ArrivalInviteGet.Name,
 	protocol.InvitePublic.Name, protocol.PlaceholderGet.Name, protocol.UserRegister.Name, protocol.AccountReset.Name,
+	protocol.EmailResetPassword.Name, ResetForm, ConfirmEmailForm,
 }
+
+// Names of the calls that pages make.
+const (
+	ResetForm        = "POST /reset"
+	ConfirmEmailForm = "POST /confirm-email"
+	// PageSuffix follows the name of an operation. The page then has the same limits, but counts separately.
+	PageSuffix = " page"
+)
+
+// reasonsWithoutGuess refuse a caller whose password, code or ticket was right.
+var reasonsWithoutGuess = []protocol.Reason{
+	protocol.ReasonAccountBanned, protocol.ReasonBannedFromCommunity, protocol.ReasonRegistrationClosed, protocol.ReasonEmailOtherAccount,
+	protocol.ReasonInviteDisabled, protocol.ReasonInviteExhausted, protocol.ReasonInviteExpired, protocol.ReasonInviteLimitReached,
+	protocol.ReasonInvitesPaused, protocol.ReasonSSORequired, protocol.ReasonSSODenied, protocol.ReasonSSONotAllowed,
+	protocol.ReasonSSONotLinked, protocol.ReasonSSOAccountExists,
+}
+
+const inviteLookupTimeout = 5 * time.Second
 
 // IsTrusted reports whether an address is exempt from the limits per network.
 func (s *Service) IsTrusted(address netip.Addr) bool {
@@ -43,8 +64,17 @@ func (s *Service) countAnonymous(ctx context.Context, c *Call, limits []ratelimi
 	switch {
 	case s.IsTrusted(address):
 		return usage, nil
-	case slices.Contains(refundable, c.Name):
+	case slices.Contains(refundable, strings.TrimSuffix(c.Name, PageSuffix)):
 		c.attempt, usage, err = s.cfg.Limiter.Begin(ctx, key, c.target(), limits)
+		if err != nil || c.Name != protocol.UserRegister.Name {
+			return usage, err
+		}
+		var isPublic bool
+		c.isInvited, isPublic = s.classifyRegistration(ctx, c)
+		if isPublic { // anyone can repeat it, so it is limited too, but must not hold up those with an invite
+			c.attempt.Cancel(ctx)
+			c.attempt, usage, err = s.cfg.Limiter.Begin(ctx, key+"|public", "", limits)
+		}
 		return usage, err
 	case slices.Contains(unguessable, c.Name):
 		limits = ratelimit.Visits
@@ -61,7 +91,7 @@ func (c *Call) target() string {
 }
 
 // Finish takes the result of a call that Count has allowed, and refunds the call if it was no guess. It may wait for
-// Postgres and Redis.
+// Redis. Only the first result of a call counts.
 func (s *Service) Finish(ctx context.Context, c *Call, err error) {
 	if c.attempt == nil {
 		return
@@ -72,26 +102,35 @@ func (s *Service) Finish(ctx context.Context, c *Call, err error) {
 		reason, wasTurnedAway = refusal.Reason, refusal.Reason == protocol.ReasonServerBusy && refusal.RetryAfter > 0
 	}
 	hasSucceeded := err == nil || reason == protocol.ErrSecondFactorRequired.Reason
-	isFormError := reason == protocol.ReasonUsernameTaken || protocol.HasCode(err, protocol.CodeInvalid)
-	isRegistration := c.Name == protocol.UserRegister.Name
+	isTaken := reason == protocol.ReasonUsernameTaken || reason == protocol.ReasonEmailTaken
+	wasNotChecked := protocol.HasCode(err, protocol.CodeInvalid) || protocol.HasCode(err, protocol.CodeRateLimited)
 	switch {
-	case isRegistration && (hasSucceeded || isFormError) && s.isInvited(ctx, c):
-		c.attempt.Refund(ctx, ratelimit.RefundedRegistrations, hasSucceeded)
-	case !isRegistration && hasSucceeded && !c.hasRegistered:
-		c.attempt.Refund(ctx, ratelimit.Refunds, true)
 	case wasTurnedAway:
 		c.attempt.Cancel(ctx)
+	case c.isInvited && (hasSucceeded || isTaken):
+		c.attempt.Refund(ctx, ratelimit.RefundedRegistrations, hasSucceeded)
+	case c.isInvited, persistence.IsUnreachable(err):
+		c.attempt.RefundRefusal(ctx)
+	case c.Name == protocol.UserRegister.Name, c.hasRegistered:
+		c.attempt.Keep(ctx)
+	case hasSucceeded:
+		c.attempt.Refund(ctx, ratelimit.Refunds, true)
+	case wasNotChecked, slices.Contains(reasonsWithoutGuess, reason):
+		c.attempt.RefundRefusal(ctx)
 	default:
 		c.attempt.Keep(ctx)
 	}
+	c.attempt = nil
 }
 
-// isInvited reports whether a registration has a code that not everybody can get.
-func (s *Service) isInvited(ctx context.Context, c *Call) bool {
+// classifyRegistration reports whether a registration has a private code, or else a public one or none. A guess is neither.
+func (s *Service) classifyRegistration(ctx context.Context, c *Call) (isPrivate, isPublic bool) {
 	code, _ := c.Input.BodyFields()["code"].(string)
 	if code = strings.TrimSpace(code); code == "" {
-		return false
+		return false, true
 	}
+	ctx, cancel := context.WithTimeout(ctx, inviteLookupTimeout)
+	defer cancel()
 	isPrivate, err := s.cfg.IsPrivateInvite(ctx, code)
-	return err == nil && isPrivate
+	return err == nil && isPrivate, err == nil && !isPrivate
 }

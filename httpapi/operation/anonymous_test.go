@@ -2,6 +2,7 @@ package operation
 
 import (
 	"context"
+	"io"
 	"net/netip"
 	"testing"
 	"time"
@@ -29,7 +30,14 @@ func TestCallsOfOneNetworkInAMinute(t *testing.T) {
 		{preview, "", unknown, 20},
 		{register, "private", nil, 310},
 		{register, "private", taken, 310},
-		{register, "private", &protocol.Error{Code: protocol.CodeInvalid}, 310},
+		{register, "private", &protocol.Error{Code: protocol.CodeInvalid}, 1010},
+		{register, "private", protocol.Forbidden(protocol.ReasonInviteLimitReached, ""), 1010},
+		{register, "private", protocol.ErrInvitesPaused, 1010},
+		{logIn, "", protocol.Unauthorized(protocol.ReasonAccountBanned, ""), 1010},
+		{logIn, "", protocol.Forbidden(protocol.ReasonSSORequired, ""), 1010},
+		{logIn, "", protocol.ErrRateLimited, 1010},
+		{logIn, "", io.ErrUnexpectedEOF, 1010},
+		{&protocol.EmailResetPassword.Operation, "", &protocol.Error{Code: protocol.CodeInvalid}, 1010},
 		{register, "public", nil, 10},
 		{register, " ", nil, 10},
 		{register, "", taken, 10},

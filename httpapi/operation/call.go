@@ -21,6 +21,7 @@ type Call struct {
 	Device       login.Device // only for login operations over HTTP
 
 	attempt       *ratelimit.Attempt // nil unless the call is refundable
+	isInvited     bool               // a registration with a code that not everyone can get
 	hasRegistered bool               // see login.Reply
 }
 

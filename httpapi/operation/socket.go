@@ -28,7 +28,7 @@ func (s *Service) Start(op *protocol.Operation, caller protocol.Caller, in proto
 		go func() { onDone(s.runLogin(c, op, handler)) }()
 		return nil
 	}
-	return func() { // counting may wait for Redis
+	return func() { // counting may wait for Redis and Postgres
 		if _, err := s.Count(context.Background(), c, op.Rate); err != nil {
 			onDone(nil, err)
 		} else if waitAndSend := s.cfg.Start(op, c.Caller, c.Input, s.finishBefore(c, onDone)); waitAndSend != nil {

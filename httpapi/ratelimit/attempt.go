@@ -8,7 +8,7 @@ import (
 )
 
 // Attempt is a request that may be a guess, such as a login. It counts from its start, so that parallel guesses can't
-// exceed a limit, and stops counting if it turns out to be none. End it with Keep, Cancel or Refund.
+// exceed a limit, and stops counting if it turns out to be none. End it with Keep, Cancel, Refund or RefundRefusal.
 type Attempt struct {
 	limiter *Limiter
 	key     string
@@ -69,6 +69,16 @@ func (a *Attempt) Refund(ctx context.Context, allowance []Limit, hasSucceeded bo
 		end = refundTarget
 	}
 	l.counter.end(ctx, a.key, a.entry, end)
+}
+
+// RefundRefusal ends an attempt that has failed, but was no guess. These have their own allowance, so that retries don't use up
+// that of successes.
+func (a *Attempt) RefundRefusal(ctx context.Context) {
+	if _, err := a.limiter.Hit(ctx, "refusals|"+a.key, Refunds); err != nil {
+		a.Keep(ctx)
+		return
+	}
+	a.Cancel(ctx)
 }
 
 // checkAttempt decides whether the limits allow another attempt. Of several full limits, the one with the longest wait refuses.

@@ -176,3 +176,49 @@ func TestPrivateInvites(t *testing.T) {
 		}
 	}
 }
+
+func TestValidCodeIsNoGuess(t *testing.T) {
+	t.Parallel()
+	url := pgtest.URL(t)
+	n := startNode(t, "--database-url", url, "--rate-limits", "on")
+	s := ssoStage{T: t, db: connectPool(t, url)}
+	owner, err := n.api().Setup(within(t))
+	s.must(err)
+	var accounts int
+	register := func(code string) error {
+		accounts++
+		account := map[string]string{"username": fmt.Sprint("user", accounts), "password": load.Password, "code": code}
+		return n.api().Call(within(t), "POST", "/api/users", account, nil)
+	}
+	s.must(register(owner.Invite))
+	_, err = s.db.Exec(t.Context(), `UPDATE role SET actions = actions || '{CREATE_INVITE}' WHERE community_id IS NOT NULL;
+		INSERT INTO instance_invite (id, code, created_by) SELECT id, 'class', id FROM app_user WHERE username = 'user1';
+		INSERT INTO instance_invite_default_community (id, invite_id, community_id)
+			SELECT i.id, i.id, c.id FROM instance_invite i, community c WHERE i.code = 'class'`)
+	s.must(err)
+	for range 30 {
+		s.must(register("class"))
+	}
+	_, err = s.db.Exec(t.Context(), `UPDATE instance_settings SET invited_per_day = 30`)
+	s.must(err)
+	for range 12 {
+		if err := register("class"); status(err) != http.StatusForbidden {
+			t.Fatalf("over the daily limit: %v", err)
+		}
+	}
+	s.must(register(owner.Invite))
+
+	_, err = s.db.Exec(t.Context(), `UPDATE instance_settings SET registration_mode = 'OPEN'`) // makes the member's invite public
+	s.must(err)
+	exhaust := func(code string) {
+		for range 11 {
+			if status(register(code)) == http.StatusTooManyRequests {
+				return
+			}
+		}
+		t.Errorf("registrations with the code %q have no limit", code)
+	}
+	exhaust("class")
+	s.must(register(owner.Invite))
+	exhaust("guess")
+}

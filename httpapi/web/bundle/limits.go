@@ -59,6 +59,7 @@ var limits = map[string]int64{
 	"maxInstanceName":         maximumOf[protocol.UpdateInstanceSettings]("Name"),
 	"maxPublicContact":        maximumOf[protocol.UpdateInstanceSettings]("PublicContact"),
 	"maxVisitorsPerDay":       maximumOf[protocol.UpdateInstanceSettings]("VisitorsPerDay"),
+	"maxInvitedPerDay":        maximumOf[protocol.UpdateInstanceSettings]("InvitedPerDay"),
 	"maxListedPrivateAnswers": protocol.MaxListedPrivateAnswers,
 	"maxMemberNote":           maximumOf[protocol.CreateMemberNote]("Text"),
 	"maxMessageText":          protocol.MaxMessageText,

@@ -78,6 +78,7 @@ function InvitePeople({ communityId, onClose }: { communityId: string; onClose: 
             onChange={(value) => changeTerms({ days: value || undefined })}
           />
           {!allowsRegistration() && <p class={css.note}>{text.invite.accountsOnly}</p>}
+          {invite?.accountsPerDay && <p class={css.note}>{text.invite.dailyLimitNote(invite.accountsPerDay)}</p>}
           <p class={css.note}>
             {invite?.validUntil ? text.invite.validUntil(moment(invite.validUntil)) : text.invite.validAlways}
             {(mayInCommunity("CREATE_INVITE", communityId) || mayOnServer("READ_INSTANCE_INVITE")) && (

@@ -116,6 +116,7 @@ function InviteRow({ invite, onDelete }: { invite: Invite; onDelete?: () => Prom
     invite.maxUses
       ? text.invite.usesOfLimit({ count: invite.uses, limit: invite.maxUses })
       : text.invite.uses(invite.uses),
+    valid && invite.accountsPerDay && text.invite.dailyLimit(invite.accountsPerDay),
     valid ? until : text.invite.invalid,
   ];
   return (

@@ -17,7 +17,13 @@ import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { gigabyte, megabyte } from "../text/format";
 import { command } from "../wire/connection";
-import { maxInstanceDescription, maxInstanceName, maxPublicContact, maxVisitorsPerDay } from "../wire/limits";
+import {
+  maxInstanceDescription,
+  maxInstanceName,
+  maxInvitedPerDay,
+  maxPublicContact,
+  maxVisitorsPerDay,
+} from "../wire/limits";
 import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
 import { ServerIcon } from "./server-icon";
@@ -56,6 +62,7 @@ function SettingsForm({
     description: settings.description ?? "",
     allowsPublishing: !!settings.allowsPublishing,
     publicContact: settings.publicContact ?? "",
+    invited: String(settings.invitedPerDay ?? ""),
     visitors: String(settings.visitorsPerDay ?? ""),
     quota: String(Math.round(settings.defaultStorageQuotaBytes / gigabyte)),
     largest: String(Math.round(settings.maxFileSizeBytes / megabyte)),
@@ -63,9 +70,10 @@ function SettingsForm({
   const mode = draft.values.registrationMode;
   const save = async () => {
     // The fields show rounded sizes. A size that the user does not change keeps its exact value.
-    const { quota, largest, visitors, ...changes } = draft.changes;
+    const { quota, largest, invited, visitors, ...changes } = draft.changes;
     const saved = await command("instance.update", {
       ...changes,
+      invitedPerDay: invited ? Number(invited) : undefined,
       visitorsPerDay: visitors ? Number(visitors) : undefined,
       defaultStorageQuotaBytes: quota ? Math.round(Number(quota) * gigabyte) : undefined,
       maxFileSizeBytes: largest ? Number(largest) * megabyte : undefined,
@@ -122,6 +130,18 @@ function SettingsForm({
                 disabled={isReadOnly}
               />
             </Rows>
+          )}
+          {mode === "INVITE_ONLY" && draft.values.memberInvites && (
+            <TextField
+              {...draft.field("invited")}
+              type="number"
+              label={text.instance.invitedPerDay}
+              hint={text.instance.invitedPerDayHint}
+              error={errors.invited ?? errors.invitedPerDay}
+              min={1}
+              max={maxInvitedPerDay}
+              disabled={isReadOnly}
+            />
           )}
           <TextField
             {...draft.field("quota")}
