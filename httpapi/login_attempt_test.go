@@ -44,6 +44,16 @@ func TestLoginAttempts(t *testing.T) {
 		}
 	}
 	want("the first login", login("ada", password, "10.0.0.1"), 200)
+	server.exec(`UPDATE app_user SET email = 'ada@bücher.test'`)
+	want("an unconfirmed address", login("ada@bücher.test", password, "10.0.0.1"), 401)
+	server.exec(`INSERT INTO confirmed_email (user_id, address, folded_address, language)
+		SELECT id, email, 'ada@xn--bcher-kva.test', 'en' FROM app_user`)
+	for _, address := range []string{" Ada@BÜCHER.test ", "ada@xn--bcher-kva.test"} {
+		want(address, login(address, password, "10.0.0.1"), 200)
+	}
+	for i, malformed := range []string{"@", "ada@", "@>", ">", strings.Repeat("ü@", 2000)} {
+		want("a malformed address", login(malformed, password, fmt.Sprint("10.0.1.", i)), 401)
+	}
 	// One network, but slowly enough for the rate limit of the operation.
 	for range 20 {
 		server.advanceClock(7 * time.Second)
@@ -54,6 +64,14 @@ func TestLoginAttempts(t *testing.T) {
 	want("an attempt over the limit", res, 429)
 	if res.Header.Get("Retry-After-medium") != "600" || res.Header.Get("X-RateLimit-Limit-short") != "" {
 		t.Errorf("headers = %v, want Retry-After-medium: 600 and no X-RateLimit-Limit-short", res.Header)
+	}
+	// The address shares the exhausted limit, and gets the same answers as one without an account.
+	for _, address := range []string{"ada@bücher.test", "nobody@bücher.test"} {
+		for range 20 {
+			server.advanceClock(7 * time.Second)
+			want(address, login(address, password, "10.0.0.2"), 401)
+		}
+		want(address+" over its own limit", login(address, password, "10.0.0.2"), 429)
 	}
 	want("another account", login("bob", "wrong", "10.0.0.2"), 401)
 	for _, name := range []string{"ada", "nobody"} {
@@ -66,5 +84,7 @@ func TestLoginAttempts(t *testing.T) {
 		}
 	}
 	want("the owner from a new network", login("ada", password, "10.0.0.3"), 429)
+	want("the address from a new network", login("ada@bücher.test", password, "10.0.0.3"), 401)
+	want("the address from a known network", login("ada@bücher.test", password, "10.0.0.1"), 200)
 	want("the owner from a known network", login("ada", password, "10.0.0.1"), 200)
 }

@@ -10,8 +10,11 @@ import (
 )
 
 var (
-	selectLoginByName = query(`SELECT ` + loginColumns + ` FROM app_user WHERE username = $1`)
-	selectLoginByID   = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = $1`)
+	// selectLoginByName takes both forms of an address, like selectResetRecipient.
+	selectLoginByName = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = coalesce(
+		(SELECT id FROM app_user WHERE username = $1),
+		(SELECT user_id FROM confirmed_email WHERE folded_address IN ($1, $2) ORDER BY folded_address = $1 DESC LIMIT 1))`)
+	selectLoginByID = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = $1`)
 
 	// selectAccountStates reads the account of each user $1[i], with its revoked tokens that expire after the time $2[i].
 	// Both arrays are wrapped in subqueries (usersArg wraps $1). That hides their length, so Postgres reuses one plan.
@@ -55,10 +58,15 @@ type LoginRow struct {
 
 const loginColumns = `id, username, password_hash, role, banned`
 
-// LoginByUsername finds an account by its lower-case name. It returns NotFound if there is none. Do not send this error
-// to clients, because it reveals which accounts exist.
+// LoginByUsername finds an account by its lower-case name or confirmed email address. It returns NotFound if there is none.
+// Do not send this error to clients, because it reveals which accounts exist.
 func (db *DB) LoginByUsername(ctx context.Context, username string) (LoginRow, error) {
-	return readRowOrError(ctx, db, "read account for login", errNoUser, scanStruct[LoginRow], selectLoginByName, username)
+	const maxAddress = 1024 // bytes; Punycode takes quadratic time
+	address := username
+	if len(address) <= maxAddress {
+		address = foldAddress(address)
+	}
+	return readRowOrError(ctx, db, "read account for login", errNoUser, scanStruct[LoginRow], selectLoginByName, username, address)
 }
 
 // LoginByID finds an account by its ID. It returns NotFound if there is none.

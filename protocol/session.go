@@ -12,7 +12,7 @@ const (
 // Login logs a user in. An unknown username and a wrong password get the same error, so that callers cannot find out
 // which usernames exist.
 type Login struct {
-	Username string `json:"username" required:"true"`
+	Username string `json:"username" required:"true"` // or a confirmed email address
 	Password string `json:"password" required:"true"`
 	// RefreshToken is the token of an earlier login on the same device, which this login replaces.
 	// Browsers send it as a cookie instead.

@@ -1,52 +1,74 @@
 package login
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"strings"
 
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// attemptKeys has the keys under which the limiter counts the attempts at an account.
-type attemptKeys struct {
-	newNetworksKey string // for attempts from all new networks
-	networkKey     string // for attempts from one network
+// attempt is a try of a password. An account's username and email address share its limits. But if tries with one caused a 429
+// for the other, anyone could find out whose address it is. So each name is also counted by itself, and only those limits are shown.
+type attempt struct {
+	nameKey, accountKey string // for the caller's network
+	// hiddenRefusal is a limit of the account. To anonymous callers, it must look like a wrong password.
+	hiddenRefusal error
+}
+
+// guessKey hashes a name, because clients may send long ones.
+func guessKey(name string) string {
+	sum := sha256.Sum256([]byte(name))
+	return "guess|" + hex.EncodeToString(sum[:16])
 }
 
 // countAttempt counts an attempt to log in, and returns an error if there were too many. It must be called before
-// the password is checked, because otherwise parallel attempts would exceed the limits. If no account has the user
-// name, the parameter user must be zero. Such attempts are counted too, so that the errors do not reveal which accounts
-// exist.
-func (s *Service) countAttempt(
-	ctx context.Context, r *Request, username string, user protocol.UserID,
-) (attemptKeys, error) {
-	sum := sha256.Sum256([]byte(username))                // keeps the keys short, because clients may send long names
-	accountKey := "guess|" + hex.EncodeToString(sum[:16]) // password guesses; other limits have other prefixes
-	network := r.Caller.Network()
-	a := attemptKeys{newNetworksKey: accountKey, networkKey: accountKey + "|" + network}
+// the password is checked, because otherwise parallel attempts would exceed the limits. If no account has the
+// name, account must be zero. Such attempts are counted too, so that the errors do not reveal which accounts exist.
+func (s *Service) countAttempt(ctx context.Context, r *Request, name string, account persistence.LoginRow) (attempt, error) {
+	nameKey := guessKey(name)
+	accountKey := "account " + guessKey(cmp.Or(account.Username, name))
+	network := "|" + r.Caller.Network()
+	a := attempt{nameKey: nameKey + network, accountKey: accountKey + network}
 	if s.cfg.Limiter == nil { // rate limits are switched off
 		return a, nil
 	}
-	if _, err := s.cfg.Limiter.Hit(ctx, a.networkKey, ratelimit.LoginAttempts); err != nil {
+	if _, err := s.cfg.Limiter.Hit(ctx, a.nameKey, ratelimit.LoginAttempts); err != nil {
 		return a, err
 	}
-	isKnown, err := s.cfg.DB.IsKnownNetwork(ctx, user, network)
+	isKnown, err := s.isKnownClient(ctx, r, account.ID)
 	if err != nil {
 		return a, err
 	}
-	// A refresh token, even one whose session has ended, proves that this browser has logged in before. Such a
-	// browser is treated as if it came from a known network. It may send two tokens, because the cookie has two names.
-	for _, token := range r.Cookies.Refresh {
-		tokenUser, _, err := s.cfg.Auth.ReadRefresh(token)
-		if err == nil && tokenUser == user {
-			isKnown = true
+	if !isKnown && !strings.Contains(name, "@") { // being exempt from this limit would show that an address has an account
+		if _, err := s.cfg.Limiter.Hit(ctx, nameKey, ratelimit.LoginAttemptsFromNewNetworks); err != nil {
+			return a, err
 		}
 	}
-	if isKnown {
-		return a, nil
+	_, a.hiddenRefusal = s.cfg.Limiter.Hit(ctx, a.accountKey, ratelimit.LoginAttempts)
+	if !isKnown && a.hiddenRefusal == nil {
+		_, a.hiddenRefusal = s.cfg.Limiter.Hit(ctx, accountKey, ratelimit.LoginAttemptsFromNewNetworks)
 	}
-	_, err = s.cfg.Limiter.Hit(ctx, a.newNetworksKey, ratelimit.LoginAttemptsFromNewNetworks)
-	return a, err
+	return a, nil
+}
+
+// isKnownClient reports whether a user has logged in from the caller's network or browser before. A refresh token proves the
+// latter, even if its session has ended. A browser may send two, because the cookie has two names.
+func (s *Service) isKnownClient(ctx context.Context, r *Request, user protocol.UserID) (bool, error) {
+	for _, token := range r.Cookies.Refresh {
+		if tokenUser, _, err := s.cfg.Auth.ReadRefresh(token); err == nil && tokenUser == user {
+			return true, nil
+		}
+	}
+	return s.cfg.DB.IsKnownNetwork(ctx, user, r.Caller.Network())
+}
+
+// clearAttempts resets the limits of the caller's network after the right password.
+func (s *Service) clearAttempts(ctx context.Context, a attempt) {
+	s.cfg.Limiter.Clear(ctx, a.nameKey)
+	s.cfg.Limiter.Clear(ctx, a.accountKey)
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// logInWithPassword starts a session for a user name and a password. An unknown user, a wrong password and a malformed
+// logInWithPassword starts a session for a username or email address. An unknown user, a wrong password and a malformed
 // request get the same error. The first two also take the same time, so that nobody can find out which users exist.
 func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, error) {
 	username := UsernameOf(r.Input)
@@ -23,9 +23,12 @@ func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, er
 	if err != nil && !isNotFound(err) {
 		return nil, err
 	}
-	attempt, err := s.countAttempt(ctx, r, username, account.ID)
+	attempt, err := s.countAttempt(ctx, r, username, account)
 	if err != nil {
 		return nil, err
+	}
+	if attempt.hiddenRefusal != nil {
+		account = persistence.LoginRow{} // fails like an unknown user
 	}
 	typed, isHashOutdated, err := s.matchPassword(ctx, account, password)
 	if err != nil {
@@ -36,6 +39,7 @@ func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, er
 			return nil, err
 		}
 	}
+	s.clearAttempts(ctx, attempt)
 	reply, err := s.finishLogin(ctx, r, account, proof{method: byPassword, isMultiFactor: typed.Code != ""})
 	if err != nil && !errors.Is(err, protocol.ErrSecondFactorRequired) {
 		return nil, err
@@ -43,11 +47,10 @@ func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, er
 	if isHashOutdated {
 		s.renewPasswordHash(ctx, r, account, typed.Password)
 	}
-	s.cfg.Limiter.Clear(ctx, attempt.networkKey)
 	return reply, err
 }
 
-// UsernameOf returns the account that a login with a password names.
+// UsernameOf returns the username or email address of a login with a password.
 func UsernameOf(in protocol.Input) string {
 	username, _ := in.BodyFields()["username"].(string)
 	return strings.ToLower(strings.TrimSpace(username)) // phone keyboards append a space

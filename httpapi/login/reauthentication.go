@@ -1,6 +1,7 @@
 package login
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/rookery-chat/rookery/httpapi/login/passkey"
@@ -34,8 +35,8 @@ func (s *Service) confirmPassword(ctx context.Context, r *Request, password stri
 	if err != nil {
 		return err
 	}
-	attempt, err := s.countAttempt(ctx, r, account.Username, account.ID)
-	if err != nil {
+	attempt, err := s.countAttempt(ctx, r, account.Username, account)
+	if err := cmp.Or(err, attempt.hiddenRefusal); err != nil {
 		return err
 	}
 	isCorrect, _, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
@@ -45,6 +46,6 @@ func (s *Service) confirmPassword(ctx context.Context, r *Request, password stri
 	if !isCorrect {
 		return protocol.ErrPasswordIncorrect
 	}
-	s.cfg.Limiter.Clear(ctx, attempt.networkKey)
+	s.clearAttempts(ctx, attempt)
 	return nil
 }

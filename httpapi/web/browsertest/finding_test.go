@@ -21,7 +21,7 @@ func TestKeyboardNavigation(t *testing.T) {
 	oskar := server.NewVisitor(t, webtest.Desktop)
 	oskar.Open("/login")
 	oskar.See("Log in")
-	tabTo(oskar, "Username")
+	tabTo(oskar, "Username or email")
 	typeText(oskar, "oskar")
 	tabTo(oskar, "Password")
 	typeText(oskar, webtest.Password)

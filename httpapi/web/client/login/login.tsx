@@ -78,7 +78,7 @@ const PasswordLogin = () => (
       <>
         <TextField
           name="username"
-          label={text.login.username}
+          label={text.login.usernameOrEmail}
           error={errors.username}
           autocomplete="username"
           autocapitalize="none"
