@@ -59,10 +59,10 @@ func (s *State) settingsForClients() *protocol.InstanceSettings {
 	return &protocol.InstanceSettings{
 		ID: rows.ID, Name: rows.Name, Description: rows.Description, RegistrationMode: rows.RegistrationMode, MemberInvites: rows.MemberInvites,
 		AllowsPublishing: rows.AllowsPublishing, PublicContact: rows.PublicContact, VisitorsPerDay: rows.VisitorsPerDay,
-		InvitedPerDay: rows.InvitedPerDay,
-		CreatedAt:     rows.CreatedAt, UpdatedAt: rows.UpdatedAt, DefaultStorageQuotaBytes: rows.DefaultQuota, MaxFileSizeBytes: rows.MaxFileSize,
+		CreatedAt: rows.CreatedAt, UpdatedAt: rows.UpdatedAt, DefaultStorageQuotaBytes: rows.DefaultQuota, MaxFileSizeBytes: rows.MaxFileSize,
 		VapidPublicKey: rows.VapidKey, VapidSubject: rows.VapidSubject, // for web push
 		MessageRetentionDays: rows.MessageRetentionDays, FileRetentionDays: rows.FileRetentionDays, LogRetentionDays: rows.LogRetentionDays,
+		InvitedPerDay: rows.InvitedPerDay,
 	}
 }
 

@@ -65,6 +65,11 @@ func TestEmail(t *testing.T) {
 	phone.Fill("New password", "a new password")
 	phone.Press("Enter")
 	phone.See("Password changed")
+	phone.Open("/")
+	phone.Fill("Username or email", address)
+	phone.Fill("Password", "a new password")
+	phone.Press("Enter")
+	phone.See("general")
 }
 
 func TestEmailSetup(t *testing.T) {

@@ -66,3 +66,28 @@ func TestJoining(t *testing.T) {
 	bea.See("1 message")
 	bea.Screenshot("joining-channel")
 }
+
+func TestInviteShowsDailyLimit(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	community := webtest.Eval[string](bea, `localStorage.getItem("community")`)
+	bea.Go("/instance/settings")
+	bea.Fill("New accounts per member per day", "120")
+	bea.Click("Save")
+	bea.SeeNot("unsaved change")
+
+	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
+	type created struct{ ID string }
+	roles := "/api/roles/community/" + community
+	role := webtest.Ask[created](bea, "POST", roles, map[string]any{"name": "Teacher", "actions": []string{"CREATE_INVITE"}})
+	user := webtest.Ask[created](oskar, "GET", "/api/users/profile", nil)
+	webtest.Ask[any](bea, "POST", roles+"/assign", map[string]any{"userId": user.ID, "roleId": role.ID})
+	oskar.Open("/c/" + community + "/settings/invites")
+	oskar.Click("Invite people")
+	oskar.See("Daily limit for new accounts from your invites: 120.")
+	oskar.Screenshot("invite-limit")
+	oskar.Press("Escape")
+	oskar.See("New accounts per day: up to 120")
+}

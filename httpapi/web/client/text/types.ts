@@ -483,6 +483,7 @@ export type Texts = {
       "logRetentionDays": string;
       "maxFileSizeBytes": string;
       "maxUses": string;
+      "invitedPerDay": string;
       "memberInvites": string;
       "members": string;
       "mentionable": string;
@@ -2478,6 +2479,8 @@ export type Texts = {
     };
     "memberInvites": string;
     "memberInvitesHint": string;
+    "invitedPerDay": string;
+    "invitedPerDayHint": string;
     "quota": string;
     "quotaHint": string;
     "largest": string;
@@ -2561,6 +2564,8 @@ export type Texts = {
     "deleteInviteNote": string;
     "inviteCreator": (name: Value) => string;
     "accountsOnly": string;
+    "dailyLimit": (limit: Value) => string;
+    "dailyLimitNote": (limit: Value) => string;
     "noInvites": string;
     "uses": (count: number) => string;
     "usesOfLimit": (values: { count: number; limit: Value }) => string;
@@ -2646,6 +2651,7 @@ export type Texts = {
     "setupLinkInvalid": string;
     "you": string;
     "username": string;
+    "usernameOrEmail": string;
     "usernameHint": string;
     "displayName": string;
     "displayNameHint": string;

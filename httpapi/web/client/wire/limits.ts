@@ -40,6 +40,7 @@ export const maxImports = 10;
 export const maxInputText = 4000;
 export const maxInstanceDescription = 500;
 export const maxInstanceName = 100;
+export const maxInvitedPerDay = 10000;
 export const maxListedPrivateAnswers = 50;
 export const maxMemberNote = 2000;
 export const maxMessageText = 20000;

@@ -2946,6 +2946,7 @@ export interface InstanceSettings {
   allowsPublishing?: boolean;
   publicContact?: string;
   visitorsPerDay?: number;
+  invitedPerDay?: number;
 }
 
 export interface InstanceStats {
@@ -3046,6 +3047,7 @@ export interface Invite {
   defaultCommunities: InviteCommunity[];
   usages: InviteUsage[];
   allowsRegistration?: boolean;
+  accountsPerDay?: number;
 }
 
 export interface InviteCommunity {
@@ -6275,6 +6277,7 @@ export interface UpdateInstanceSettings {
   allowsPublishing?: boolean | null;
   publicContact?: string | null;
   visitorsPerDay?: number | null;
+  invitedPerDay?: number | null;
 }
 
 export interface UpdateJoining {
