@@ -63,14 +63,18 @@ func (db *DB) ClipToPost(ctx context.Context, clip protocol.AnyID, user protocol
 	return readRowOrNil(ctx, db, "read clip "+clip.String(), pgx.RowToStructByPos[ClipToPost], selectClipToPost, clip, user)
 }
 
-const clipColumns = `r.id, r.file_id, r.channel_id, r.duration_seconds, r.is_public, r.captured_at, f.size, f.filename`
+const (
+	clipColumnsAfterChannel = `r.id, r.file_id, r.duration_seconds, r.is_public, r.captured_at, f.size, f.filename`
+	clipColumns             = `r.channel_id, ` + clipColumnsAfterChannel
+)
 
 var (
-	// selectClips returns the clips of the user $1 that follow the clip $4, or only the public ones if $2 is true.
-	selectClips = query(`
-		SELECT ` + clipColumns + ` FROM replay_clip r JOIN file f ON f.id = r.file_id
-		WHERE r.user_id = $1 AND (r.is_public OR NOT $2) AND f.deleted_at IS NULL
-			AND ($4::uuid IS NULL OR (r.captured_at, r.id) < (SELECT p.captured_at, p.id FROM replay_clip p WHERE p.id = $4 AND p.user_id = $1))
+	// selectClips returns the clips of the user $5 that follow the clip $4, or only the public ones if $2 is true. $1 is the reader.
+	selectClips = query(withReadable + `
+		SELECT CASE WHEN r.user_id = $1 OR r.channel_id IN (SELECT id FROM readable) THEN r.channel_id END, ` + clipColumnsAfterChannel + `
+		FROM replay_clip r JOIN file f ON f.id = r.file_id
+		WHERE r.user_id = $5 AND (r.is_public OR NOT $2) AND f.deleted_at IS NULL
+			AND ($4::uuid IS NULL OR (r.captured_at, r.id) < (SELECT p.captured_at, p.id FROM replay_clip p WHERE p.id = $4 AND p.user_id = $5))
 		ORDER BY r.captured_at DESC, r.id DESC LIMIT $3`)
 
 	selectClip = query(`
@@ -89,14 +93,14 @@ var (
 )
 
 func scanClip(row pgx.CollectableRow) (c protocol.Clip, err error) {
-	err = row.Scan(&c.ID, &c.FileID, &c.ChannelID, &c.Seconds, &c.IsPublic, &c.CapturedAt, &c.Size, &c.Filename)
+	err = row.Scan(&c.ChannelID, &c.ID, &c.FileID, &c.Seconds, &c.IsPublic, &c.CapturedAt, &c.Size, &c.Filename)
 	c.DownloadURL = protocol.ClipURL(c.FileID)
 	return c, err
 }
 
 // Clips lists a page of a user's clips, newest first; with publicOnly only those that all users may see.
-func (db *DB) Clips(ctx context.Context, user protocol.UserID, publicOnly bool, after protocol.AnyID) ([]protocol.Clip, error) {
-	return listRows(ctx, db, "list clips", scanClip, selectClips, user, publicOnly, protocol.MaxClips, after)
+func (db *DB) Clips(ctx context.Context, reader, user protocol.UserID, publicOnly bool, after protocol.AnyID) ([]protocol.Clip, error) {
+	return listRows(ctx, db, "list clips", scanClip, selectClips, reader, publicOnly, protocol.MaxClips, after, user)
 }
 
 // Clip reads a clip of the user. It returns ErrNoClip if the user has no such clip.

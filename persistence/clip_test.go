@@ -150,7 +150,7 @@ func TestClipLibrary(t *testing.T) {
 	old, young := m.mustClip(10, 1_700_000_000_000), m.mustClip(20, 1_700_000_001_000)
 	ids := func(public bool) (list []protocol.AnyID) {
 		t.Helper()
-		clips, err := m.db.Clips(ctx, m.user, public, protocol.AnyID{})
+		clips, err := m.db.Clips(ctx, m.user, m.user, public, protocol.AnyID{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -162,7 +162,7 @@ func TestClipLibrary(t *testing.T) {
 	if got := ids(false); len(got) != 2 || got[0] != young.ID || got[1] != old.ID {
 		t.Errorf("clips %v", got)
 	}
-	if next, err := m.db.Clips(ctx, m.user, false, young.ID); err != nil || len(next) != 1 || next[0].ID != old.ID {
+	if next, err := m.db.Clips(ctx, m.user, m.user, false, young.ID); err != nil || len(next) != 1 || next[0].ID != old.ID {
 		t.Errorf("next page = %v, %v", next, err)
 	}
 	if got := ids(true); len(got) != 0 {
@@ -266,7 +266,7 @@ func TestDeleteClip(t *testing.T) {
 	if _, err := m.db.DeleteClip(ctx, kept.ID, m.user, 1); !isNoClip(err) {
 		t.Errorf("delete a clip without a file: %v", err)
 	}
-	if list, err := m.db.Clips(ctx, m.user, false, protocol.AnyID{}); err != nil || len(list) != 0 {
+	if list, err := m.db.Clips(ctx, m.user, m.user, false, protocol.AnyID{}); err != nil || len(list) != 0 {
 		t.Errorf("clips = %+v, %v, want none", list, err)
 	}
 }

@@ -47,7 +47,7 @@ type (
 	Clip struct {
 		ID          AnyID      `json:"id"`
 		FileID      FileID     `json:"fileId"`
-		ChannelID   *ChannelID `json:"channelId"` // the channel whose call was recorded; null: the channel was deleted
+		ChannelID   *ChannelID `json:"channelId"` // the channel whose call was recorded; null: it is deleted or hidden
 		Seconds     int        `json:"durationSeconds"`
 		IsPublic    bool       `json:"isPublic"`
 		CapturedAt  Instant    `json:"capturedAt"`

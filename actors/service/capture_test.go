@@ -108,7 +108,7 @@ func TestCaptureSendFails(t *testing.T) {
 			if want == nil && (err != nil || made.MessageID == nil) || want != nil && (got == nil || got.Code != want.Code || got.Message != want.Message) {
 				t.Errorf("%s, sending fails with %v: %+v, %v", to.destination, c.post, made, err)
 			}
-			list, err := s.cfg.DB.Clips(t.Context(), ada.UserID, false, protocol.AnyID{})
+			list, err := s.cfg.DB.Clips(t.Context(), ada.UserID, ada.UserID, false, protocol.AnyID{})
 			if err != nil || len(list) != wantClips || s.made != wantClips || s.sent != wantClips {
 				t.Errorf("%s: %d clips in the library, %d created, %d messages sent, %v", to.destination, len(list), s.made, s.sent, err)
 			}

@@ -18,13 +18,13 @@ func init() {
 
 func (s *Service) ownClips(c command[protocol.ListClips]) ([]protocol.Clip, error) {
 	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Clip, error) {
-		return s.cfg.DB.Clips(c, c.Caller.UserID, false /* publicOnly */, after)
+		return s.cfg.DB.Clips(c, c.Caller.UserID, c.Caller.UserID, false /* publicOnly */, after)
 	})
 }
 
 func (s *Service) publicClipsOf(c command[protocol.ListUserClips]) ([]protocol.Clip, error) {
 	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Clip, error) {
-		return s.cfg.DB.Clips(c, c.Req.UserID, true /* publicOnly */, after)
+		return s.cfg.DB.Clips(c, c.Caller.UserID, c.Req.UserID, true /* publicOnly */, after)
 	})
 }
 
