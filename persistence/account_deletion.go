@@ -108,11 +108,7 @@ var detachStatements = []string{
 	setNull("moderation_log", "moderator_id"),
 	setNull("moderation_log", "target_user_id"),
 	setNull("audit_entry", "actor_id"),
-	// Entries about the user also lose the names that the user chose.
-	query(`
-		UPDATE audit_entry SET user_id = NULL,
-			changes = jsonb_path_query_array(changes, '$[*] ? (@.field != "nickname" && @.field != "threadName")')
-		WHERE id = ANY (ARRAY (SELECT id FROM audit_entry WHERE user_id = $1 LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))`),
+	setNull("audit_entry", "user_id"), // for both columns, a trigger removes the user's texts: see audit_forget_authors
 	setNull("app_user", "banned_by"),
 }
 

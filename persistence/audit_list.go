@@ -31,9 +31,9 @@ func (q AuditQuery) args(further ...any) []any {
 	return append([]any{q.Reader.UserID, q.Grant.Listed, q.Reader.Owner, q.Grant.Readable, q.Grant.ListsAll, q.Community}, further...)
 }
 
-// unauditedModeration has the columns of audit_entry for the entries that only the moderation log has. Imported
+// moderationAsAudit selects the columns of audit_entry for the entry l of the moderation log, with its message m. Imported
 // metadata can be anything.
-const unauditedModeration = `(
+const moderationAsAudit = `
 	SELECT l.id, l.community_id, l.created_at, CASE l.action
 			WHEN 'BAN_USER' THEN 'moderation.ban' WHEN 'UNBAN_USER' THEN 'moderation.unban' WHEN 'KICK_USER' THEN 'moderation.kick'
 			WHEN 'TIMEOUT_USER' THEN CASE WHEN l.metadata ? 'voiceMute' THEN 'voice.mute' ELSE 'moderation.timeout' END
@@ -42,17 +42,23 @@ const unauditedModeration = `(
 			ELSE CASE WHEN l.metadata ? 'reactionCount' THEN 'reaction.clear' WHEN l.metadata ? 'messageCount' THEN 'message.removeMany'
 				ELSE 'message.remove' END END AS kind,
 		'USER' AS source, l.moderator_id AS actor_id, coalesce(l.target_user_id, m.author_id) AS user_id,
-		l.action NOT LIKE '%MESSAGE' AS had_user, m.channel_id, true AS was_private, l.target_message_id AS target_id,
+		l.action NOT LIKE '%MESSAGE' AS had_user, coalesce(m.channel_id, l.channel_id) AS channel_id,
+		coalesce(l.was_private, l.action LIKE '%MESSAGE') AS was_private, l.target_message_id AS target_id,
 		NULL AS target_name, l.reason,
 		(SELECT coalesce(jsonb_agg(jsonb_build_object('field', field, 'after', l.metadata -> field)), '[]')
 			FROM unnest(ARRAY['durationSeconds', 'expiresAt', 'deleteMessageSeconds', 'messageCount', 'reactionCount']) AS field
-			WHERE jsonb_typeof(l.metadata -> field) IN ('number', 'string')) AS changes
+			WHERE jsonb_typeof(l.metadata -> field) IN ('number', 'string')) AS changes`
+
+// unauditedModeration has the entries that only the moderation log has.
+const unauditedModeration = `(` + moderationAsAudit + `
 	FROM moderation_log l LEFT JOIN message m ON m.id = l.target_message_id WHERE NOT l.audited)`
 
 // isHiddenEntry is an SQL condition about the entry e, with the arguments of AuditQuery.args. A channel's settings are
 // for those who list it, and what happens inside is for its readers. The deletion of a private channel reveals nothing.
+// An old or imported entry about a message can lack its channel, which then counts as private and deleted.
 const isHiddenEntry = `(NOT $3::boolean AND CASE
-	WHEN e.channel_id IS NULL THEN (SELECT true FROM category k WHERE k.id = e.target_id AND k.id <> ALL (coalesce($2::uuid[], '{}'))) IS NOT NULL
+	WHEN e.channel_id IS NULL AND NOT e.was_private
+		THEN (SELECT true FROM category k WHERE k.id = e.target_id AND k.id <> ALL (coalesce($2::uuid[], '{}'))) IS NOT NULL
 	WHEN e.channel_id = ANY ($4::uuid[]) THEN false
 	WHEN split_part(e.kind, '.', 1) IN ('channel', 'forum', 'override') AND ($5::boolean OR e.channel_id = ANY ($2)) THEN false
 	ELSE coalesce((SELECT true FROM channel c WHERE c.id = e.channel_id AND c.deleted_at IS NULL),

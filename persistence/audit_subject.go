@@ -16,6 +16,7 @@ var auditSubjects = map[protocol.AuditSubject]string{}
 // The query selects one row, or none if the subject doesn't exist. It finds that row with the table "target", which has
 // the fields of the protocol.AuditRecord. The column "name" is the target's name, and diffValues compares all columns.
 // Lists need a fixed order. Select the IDs of users and channels, never their names, which can be erased or hidden later.
+// Personal texts need a case in the SQL function audit_forget_authors.
 func auditSubject(subject protocol.AuditSubject, sql string) protocol.AuditSubject { //nolint:unparam // a variable needs a result
 	auditSubjects[subject] = query(`
 		SELECT to_jsonb(subject) FROM (VALUES ($1::uuid, $2::uuid, $3::uuid, $4::text)) AS target (id, community_id, user_id, code)

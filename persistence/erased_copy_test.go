@@ -34,3 +34,45 @@ func TestMigrationRemovesErasedCopies(t *testing.T) {
 		}
 	}
 }
+
+func TestMigrationCleansLogs(t *testing.T) {
+	t.Parallel()
+	m := &messages{t: t, db: pgtest.Empty(t)}
+	if err := m.db.MigrateTo(t.Context(), 157); err != nil {
+		t.Fatal(err)
+	}
+	user, community := protocol.UserID{1}, protocol.CommunityID{1}
+	m.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', 'x')`, user)
+	m.exec(`INSERT INTO community (id, name) VALUES ($1, 'Nest')`, community)
+	m.exec(`INSERT INTO audit_entry (id, kind, source, actor_id, target_id, target_name, changes)
+		SELECT gen_random_uuid(), kind, 'USER', actor, md5(word)::uuid, CASE WHEN field = 'location' THEN word END,
+			jsonb_build_array(jsonb_build_object('field', field, side, word))
+		FROM (VALUES ('scheduledEvent.create', NULL, 'location', 'after', 'erased'),
+			('scheduledEvent.delete', $1::uuid, 'location', 'before', 'erased'),
+			('scheduledEvent.create', $1, 'location', 'after', 'kept'), ('scheduledEvent.delete', NULL, 'location', 'before', 'kept'),
+			('thread.update', NULL, 'threadName', 'after', 'erased'), ('thread.update', $1, 'threadName', 'after', 'kept')
+		) AS entry (kind, actor, field, side, word)`, user)
+	m.exec(`WITH removal (channel, reason) AS (VALUES ($3::uuid, 'readable'), ($4::uuid, 'hidden'), ($3, 'ambiguous'), ($4, 'ambiguous')),
+		audited AS (INSERT INTO audit_entry (id, community_id, kind, source, actor_id, channel_id, was_private, reason)
+			SELECT gen_random_uuid(), $1, 'message.removeMany', 'USER', $2, channel, true, reason FROM removal)
+		INSERT INTO moderation_log (id, community_id, moderator_id, action, reason, audited)
+		SELECT gen_random_uuid(), $1, $2, 'DELETE_MESSAGE', reason, true FROM removal`,
+		community, user, protocol.ChannelID{1}, protocol.ChannelID{2})
+	if err := m.db.Migrate(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	for word, want := range map[string]int64{"erased": 0, "kept": 3} {
+		if got := m.count(`SELECT count(*) FROM audit_entry x WHERE x::text ~ '` + word + `'`); got != want {
+			t.Errorf("%d entries have %q, want %d", got, word, want)
+		}
+	}
+	log, err := m.db.ModerationLog(t.Context(), protocol.ListModerationLog{CommunityID: community, Limit: 10},
+		protocol.Caller{UserID: protocol.UserID{2}}, protocol.AuditGrant{Readable: []protocol.ChannelID{{1}}})
+	reasons := ""
+	for _, e := range log.Logs {
+		reasons += protocol.ValueOr(e.Reason, "")
+	}
+	if err != nil || len(log.Logs) != 4 || reasons != "readable" {
+		t.Errorf("got %d entries with the reasons %q, %v, want 4 with only the readable one", len(log.Logs), reasons, err)
+	}
+}

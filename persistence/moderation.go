@@ -192,14 +192,15 @@ var (
 	selectTimeoutList   = sanctionListQuery("community_timeout", "b.reason, b.expires_at, ", "b.reason", `b.expires_at > $2`)
 	selectTimeoutReason = query(`SELECT reason FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 
-	// In selectModerationLog, u is the target user and o the moderator. Either user may be missing.
+	// In selectModerationLog, u is the target user and o the moderator. Either user may be missing. See AuditQuery.args.
 	selectModerationLog = query(`
 		SELECT l.id, l.community_id, l.moderator_id, l.target_user_id, l.target_message_id, l.action, l.reason, coalesce(l.metadata, 'null'), l.created_at,
+			(SELECT ` + isHiddenEntry + ` FROM (` + moderationAsAudit + `) AS e),
 			m.channel_id, m.parent_message_id, m.author_id, coalesce(m.seq, 0), m.sent_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
 		FROM moderation_log l LEFT JOIN app_user u ON u.id = l.target_user_id LEFT JOIN app_user o ON o.id = l.moderator_id
 		LEFT JOIN message m ON m.id = l.target_message_id
-		WHERE l.community_id = $1 AND ($2 = '' OR l.action = $2)
-		ORDER BY l.created_at DESC, l.id DESC LIMIT $3 OFFSET $4`)
+		WHERE l.community_id = $6 AND ($7 = '' OR l.action = $7)
+		ORDER BY l.created_at DESC, l.id DESC LIMIT $8 OFFSET $9`)
 
 	countModerationLog = query(`SELECT count(*) FROM moderation_log WHERE community_id = $1 AND ($2 = '' OR action = $2)`)
 )
@@ -239,8 +240,15 @@ func scanTimeout(row pgx.CollectableRow) (t protocol.Timeout, err error) {
 
 func scanModerationEntry(row pgx.CollectableRow) (e protocol.ModerationEntry, err error) {
 	var m protocol.MessageRef
+	var isHidden bool
 	err = scanWithUsers(row, &e.TargetUser, &e.Moderator, &e.ID, &e.CommunityID, &e.ModeratorID, &e.TargetUserID, &e.TargetMessageID,
-		&e.Action, &e.Reason, &e.Metadata, &e.CreatedAt, &m.ChannelID, &m.ParentMessageID, &m.AuthorID, &m.Seq, &m.SentAt)
+		&e.Action, &e.Reason, &e.Metadata, &e.CreatedAt, &isHidden, &m.ChannelID, &m.ParentMessageID, &m.AuthorID, &m.Seq, &m.SentAt)
+	if isHidden {
+		e = protocol.ModerationEntry{
+			ID: e.ID, CommunityID: e.CommunityID, ModeratorID: e.ModeratorID, Moderator: e.Moderator,
+			Action: e.Action, CreatedAt: e.CreatedAt,
+		}
+	}
 	if e.TargetMessageID != nil {
 		m.ID, e.TargetMessage = *e.TargetMessageID, &m
 	}
@@ -262,15 +270,17 @@ func (db *DB) Timeouts(ctx context.Context, page SanctionPage) ([]protocol.Timeo
 	return listRows(ctx, db, "list timeouts", scanTimeout, selectTimeoutList, page.args()...)
 }
 
-// ModerationLog reads a page of the moderation log, newest first, and counts the entries of all pages. If action is not
-// empty, it reads and counts only entries with this action.
-func (db *DB) ModerationLog(ctx context.Context, community protocol.CommunityID, action string, limit, offset int) (protocol.ModerationLog, error) {
+// ModerationLog reads a page of the moderation log, newest first, and counts the entries of all pages. It hides the same
+// details as AuditLog.
+func (db *DB) ModerationLog(ctx context.Context, req protocol.ListModerationLog, reader protocol.Caller,
+	grant protocol.AuditGrant) (protocol.ModerationLog, error) {
 	var log protocol.ModerationLog
+	q := AuditQuery{Community: req.CommunityID, Reader: reader, Grant: grant}
 	b := &pgx.Batch{}
-	queueRowOrZero(b, &log.Total, countModerationLog, community, action)
-	queueList(b, &log.Logs, scanModerationEntry, selectModerationLog, community, action, limit, offset)
+	queueRowOrZero(b, &log.Total, countModerationLog, req.CommunityID, req.Action)
+	queueList(b, &log.Logs, scanModerationEntry, selectModerationLog, q.args(req.Action, req.Limit, req.Offset)...)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return log, TranslateError(err, "read moderation log of "+community.String())
+	return log, TranslateError(err, "read moderation log of "+req.CommunityID.String())
 }
 
 // TimeoutReason returns why a member is timed out. It returns nil if no reason was given or there is no timeout.

@@ -70,16 +70,18 @@ type ModerationRow struct {
 	Reason    *string
 	Metadata  json.RawMessage // a JSON object; nil: none
 	At        protocol.Instant
+	Channel   protocol.ChannelID
 }
 
 var insertModeration = newStatement(Statement{
 	Name: "insert moderation log",
 	SQL: `
-	INSERT INTO moderation_log (id, community_id, moderator_id, target_message_id, action, reason, metadata, created_at, audited)
+	INSERT INTO moderation_log (id, community_id, moderator_id, target_message_id, action, reason, metadata, created_at, audited,
+		channel_id, was_private)
 	SELECT n.id, c.id, (SELECT u.id FROM app_user u WHERE u.id = n.moderator_id), (SELECT m.id FROM message m WHERE m.id = n.message_id),
-		n.action, n.reason, n.metadata::jsonb, n.at, true
-	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::uuid[], $5::text[], $6::text[], $7::json[], $8::timestamptz[])
-		AS n (id, community_id, moderator_id, message_id, action, reason, metadata, at)
+		n.action, n.reason, n.metadata::jsonb, n.at, true, n.channel_id, (SELECT ch.is_private FROM channel ch WHERE ch.id = n.channel_id)
+	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::uuid[], $5::text[], $6::text[], $7::json[], $8::timestamptz[], $9::uuid[])
+		AS n (id, community_id, moderator_id, message_id, action, reason, metadata, at, channel_id)
 	JOIN community c ON c.id = n.community_id
 	ON CONFLICT (id) DO NOTHING`,
 })

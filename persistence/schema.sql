@@ -158,6 +158,7 @@ CREATE INDEX audit_entry_kind_idx ON audit_entry USING btree (community_id, kind
 CREATE INDEX audit_entry_server_idx ON audit_entry USING btree (created_at, id) WHERE community_id IS NULL;
 CREATE INDEX audit_entry_target_id_idx ON audit_entry USING btree (target_id, created_at) WHERE target_name IS NOT NULL;
 CREATE INDEX audit_entry_user_id_idx ON audit_entry USING btree (user_id, created_at) WHERE user_id IS NOT NULL;
+CREATE TRIGGER copies_forget_authors AFTER UPDATE OF actor_id, user_id ON audit_entry FOR EACH ROW EXECUTE FUNCTION copies_forget_authors();
 
 -- 00110_automod.sql
 CREATE TABLE automod_rule (
@@ -1292,6 +1293,8 @@ CREATE TABLE moderation_log (
     metadata jsonb,
     created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     audited boolean NOT NULL DEFAULT false,
+    channel_id uuid,
+    was_private boolean,
     PRIMARY KEY (id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
     FOREIGN KEY (moderator_id) REFERENCES app_user(id) ON DELETE SET NULL,
@@ -1864,6 +1867,7 @@ CREATE TABLE scheduled_event (
     updated_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     rescheduled_at timestamp(3) with time zone,
     call_seen_at timestamp(3) with time zone,
+    has_deleted_author boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (channel_id) REFERENCES channel(id) ON DELETE CASCADE,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -1877,6 +1881,7 @@ CREATE INDEX scheduled_event_cover_id_idx ON scheduled_event USING btree (cover_
 CREATE INDEX scheduled_event_creator_id_idx ON scheduled_event USING btree (creator_id) WHERE creator_id IS NOT NULL;
 CREATE INDEX scheduled_event_open_idx ON scheduled_event USING btree (community_id) WHERE status = ANY (ARRAY['scheduled'::text, 'active'::text]);
 CREATE INDEX scheduled_event_starts_at_idx ON scheduled_event USING btree (starts_at) WHERE status = ANY (ARRAY['scheduled'::text, 'active'::text]);
+CREATE CONSTRAINT TRIGGER copies_forget_event AFTER DELETE OR UPDATE OF creator_id, name, description, location ON scheduled_event DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION copies_forget_event();
 CREATE TRIGGER record_event_change AFTER UPDATE OF rescheduled_at ON scheduled_event FOR EACH ROW WHEN (old.rescheduled_at IS DISTINCT FROM new.rescheduled_at) EXECUTE FUNCTION record_event_change();
 
 CREATE TABLE schema_migration (
@@ -2252,6 +2257,28 @@ BEGIN
 END
 $function$;
 
+-- 00166_audit_erasure.sql
+CREATE FUNCTION audit_forget_authors(e audit_entry)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    actor_is_deleted boolean := e.source = 'USER' AND e.actor_id IS NULL;
+    user_is_deleted  boolean := e.had_user AND e.user_id IS NULL;
+BEGIN
+    IF user_is_deleted AND e.changes @? '$[*] ? (@.field == "nickname" || @.field == "threadName")'
+        OR actor_is_deleted AND e.changes @? '$[*] ? (@.field == "threadName" && @.after != "")' THEN
+        UPDATE audit_entry SET changes = jsonb_path_query_array(changes, '$[*] ? (@.field != "nickname" && @.field != "threadName")')
+        WHERE id = e.id;
+    END IF;
+    -- The entry of a move between channels has no name, and doesn't say whether texts have changed too.
+    IF e.kind LIKE 'scheduledEvent.%' AND (user_is_deleted OR actor_is_deleted AND (e.target_name IS NULL
+        OR e.changes @? '$[*] ? (@.field == "name" || @.field == "description" || @.field == "location").after')) THEN
+        UPDATE scheduled_event SET has_deleted_author = true WHERE id = e.target_id AND NOT has_deleted_author;
+        PERFORM audit_forget_event(e.target_id);
+    END IF;
+END $function$;
+
 -- 00119_erased_copy.sql
 CREATE FUNCTION audit_forget_community(deleted uuid)
  RETURNS void
@@ -2259,6 +2286,16 @@ CREATE FUNCTION audit_forget_community(deleted uuid)
 AS $function$
     UPDATE audit_entry SET changes = jsonb_path_query_array(changes, '$[*] ? (@.field == "name")')
     WHERE target_id = deleted AND target_name IS NOT NULL AND community_id IS NULL AND kind LIKE 'community.%'
+$function$;
+
+-- 00166_audit_erasure.sql
+CREATE FUNCTION audit_forget_event(event uuid)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+    UPDATE audit_entry SET target_name = NULL,
+        changes = jsonb_path_query_array(changes, '$[*] ? (@.field != "name" && @.field != "description" && @.field != "location")')
+    WHERE target_id = event AND target_name IS NOT NULL AND kind LIKE 'scheduledEvent.%'
 $function$;
 
 -- 00138_public_history.sql
@@ -2345,6 +2382,16 @@ AS $function$
     FROM membership m WHERE m.user_id = of_user
 $function$;
 
+-- 00166_audit_erasure.sql
+CREATE FUNCTION copies_forget_authors()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    PERFORM audit_forget_authors(NEW);
+    RETURN NULL;
+END $function$;
+
 -- 00119_erased_copy.sql
 CREATE FUNCTION copies_forget_community()
  RETURNS trigger
@@ -2352,6 +2399,18 @@ CREATE FUNCTION copies_forget_community()
 AS $function$
 BEGIN
     PERFORM audit_forget_community(OLD.id);
+    RETURN NULL;
+END $function$;
+
+-- 00166_audit_erasure.sql
+CREATE FUNCTION copies_forget_event()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF OLD.has_deleted_author OR OLD.creator_id IS NULL OR TG_OP = 'UPDATE' AND NEW.creator_id IS NULL THEN
+        PERFORM audit_forget_event(OLD.id);
+    END IF;
     RETURN NULL;
 END $function$;
 

@@ -150,7 +150,7 @@ type TimeoutStatus struct {
 	Reason     *string  `json:"reason,omitempty"` // the edge adds it, and only if the caller is the timed-out member
 }
 
-// ModerationEntry is an entry of the moderation log.
+// ModerationEntry is an entry of the moderation log. For a channel that the caller can't read, it has no target, reason or metadata.
 type ModerationEntry struct {
 	ID              AnyID           `json:"id"`
 	CommunityID     CommunityID     `json:"communityId"`
@@ -164,7 +164,7 @@ type ModerationEntry struct {
 	Moderator       *PublicUser     `json:"moderator"`
 	TargetUser      *PublicUser     `json:"targetUser"`
 
-	// TargetMessage is only for the edge, because the caller may be unable to see its channel. It is nil if the message is purged.
+	// TargetMessage is only for the edge. It is nil if the message is purged or hidden.
 	TargetMessage *MessageRef `json:"-"`
 }
 

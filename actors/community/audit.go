@@ -11,6 +11,14 @@ func (s *State) grantAudit(t turn.Turn, _ protocol.ListAudit) (turn.Outcome, err
 	if s.notFound {
 		return turn.Outcome{}, errNoCommunity
 	}
+	return turn.Outcome{Reply: s.auditGrant(t)}, nil
+}
+
+func (s *State) grantModerationLog(t turn.Turn, _ protocol.ListModerationLog) (turn.Outcome, error) {
+	return turn.Outcome{Reply: &protocol.TimedGrant{Audit: s.auditGrant(t)}}, nil
+}
+
+func (s *State) auditGrant(t turn.Turn) *protocol.AuditGrant {
 	grant := &protocol.AuditGrant{ListsAll: rules.ListsChannel(s.callerAsMember(t.Caller), rules.Channel{Private: true})}
 	for _, c := range s.listedChannels(t.Caller) {
 		grant.Listed = append(grant.Listed, protocol.AnyID(c.ID))
@@ -21,7 +29,7 @@ func (s *State) grantAudit(t turn.Turn, _ protocol.ListAudit) (turn.Outcome, err
 	for _, k := range s.listedCategories(t.Caller) {
 		grant.Listed = append(grant.Listed, protocol.AnyID(k.ID))
 	}
-	return turn.Outcome{Reply: grant}, nil
+	return grant
 }
 
 func (s *State) afterAudit() []turn.Message { return turn.NotifyBotsOfAudit(s.id, s.hasBots()) }

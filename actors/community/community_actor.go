@@ -157,7 +157,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ModerationTimeouts, grantWithCurrentTime[protocol.ListTimeouts])
 	turn.On(k, protocol.ModerationTimeoutStatus, (*State).timeoutStatus)
 	turn.On(k, protocol.AuditList, (*State).grantAudit)
-	turn.On(k, protocol.ModerationLogs, grantWithCurrentTime[protocol.ListModerationLog])
+	turn.On(k, protocol.ModerationLogs, (*State).grantModerationLog)
 	turn.On(k, protocol.ModerationMutes, grantWithCurrentTime[protocol.ListMemberMutes])
 	turn.On(k, protocol.ModerationUnmute, (*State).unmuteMember, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.OnMessage(k, (*State).setMemberMuted, turn.Structural, turn.NeedsAcknowledgement) // from channel actors

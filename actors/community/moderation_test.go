@@ -38,7 +38,8 @@ func (w *world) endTimeout(by, target protocol.Caller) result {
 // lastEntry returns the newest entry of the moderation log.
 func (w *world) lastEntry() protocol.ModerationEntry {
 	w.t.Helper()
-	log, err := w.db.ModerationLog(w.t.Context(), w.s.id, "", 1, 0)
+	page := protocol.ListModerationLog{CommunityID: w.s.id, Limit: 1}
+	log, err := w.db.ModerationLog(w.t.Context(), page, protocol.Caller{Owner: true}, protocol.AuditGrant{})
 	if err != nil || len(log.Logs) != 1 {
 		w.t.Fatalf("log = %+v, %v", log, err)
 	}
@@ -293,12 +294,14 @@ func TestModerationLog(t *testing.T) {
 		limit, offset int
 		rows, total   int
 	}{{"", 50, 0, 4, 4}, {"", 2, 1, 2, 4}, {"", 50, 4, 0, 4}, {protocol.LogTimeout, 2, 0, 2, 3}, {protocol.LogBan, 50, 0, 0, 0}} {
-		log, err := w.db.ModerationLog(t.Context(), w.s.id, c.action, c.limit, c.offset)
+		page := protocol.ListModerationLog{CommunityID: w.s.id, Action: c.action, Limit: c.limit, Offset: c.offset}
+		log, err := w.db.ModerationLog(t.Context(), page, protocol.Caller{Owner: true}, protocol.AuditGrant{})
 		if err != nil || len(log.Logs) != c.rows || log.Total != c.total {
 			t.Errorf("%+v: %d of %d, %v", c, len(log.Logs), log.Total, err)
 		}
 	}
-	log, err := w.db.ModerationLog(t.Context(), w.s.id, "", 50, 0)
+	page := protocol.ListModerationLog{CommunityID: w.s.id, Limit: 50}
+	log, err := w.db.ModerationLog(t.Context(), page, protocol.Caller{Owner: true}, protocol.AuditGrant{})
 	if err != nil || log.Logs[0].Action != protocol.LogKick || len([]rune(*log.Logs[1].Reason)) != protocol.MaxReason {
 		t.Errorf("log = %+v, %v", log, err)
 	}

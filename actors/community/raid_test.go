@@ -233,7 +233,9 @@ func TestBanRaiders(t *testing.T) {
 		w.activate(w.s.id)
 	}
 	wantError(t, w.add(admin, gone).err, errBanned)
-	if log, err := w.db.ModerationLog(t.Context(), w.s.id, protocol.LogBan, 10, 0); err != nil || log.Total != len(want) {
+	page := protocol.ListModerationLog{CommunityID: w.s.id, Action: protocol.LogBan, Limit: 10}
+	log, err := w.db.ModerationLog(t.Context(), page, protocol.Caller{Owner: true}, protocol.AuditGrant{})
+	if err != nil || log.Total != len(want) {
 		t.Errorf("%d entries in the log, want %d; %v", log.Total, len(want), err)
 	}
 	if cleanups, err := w.db.BanCleanups(t.Context(), 10); err != nil || len(cleanups) != 1 || len(cleanups[0].Users) != len(want) {

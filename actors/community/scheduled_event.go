@@ -59,7 +59,7 @@ func (s *State) setOccurrence(t turn.Turn, req protocol.SetOccurrence) (turn.Out
 func (s *State) editEvent(
 	t turn.Turn, id protocol.AnyID, edit func(protocol.ScheduledEvent) (protocol.ScheduledEvent, error),
 ) (turn.Outcome, error) {
-	return s.withManagedEvent(t.Caller, id, func(before protocol.ScheduledEvent) (turn.Outcome, error) {
+	return s.withManagedEvent(t, id, func(before protocol.ScheduledEvent) (turn.Outcome, error) {
 		if !before.IsOpen() {
 			return turn.Outcome{}, protocol.ErrEventEnded
 		}
@@ -124,7 +124,7 @@ func announceEventChange(c *persistence.EventChange) []protocol.Event {
 }
 
 func (s *State) deleteEvent(t turn.Turn, req protocol.DeleteEvent) (turn.Outcome, error) {
-	return s.withManagedEvent(t.Caller, req.EventID, func(e protocol.ScheduledEvent) (turn.Outcome, error) {
+	return s.withManagedEvent(t, req.EventID, func(e protocol.ScheduledEvent) (turn.Outcome, error) {
 		limitEventAudit(t.Audit, channelOfEvent(&e), protocol.ChannelID{})
 		return turn.Await(func(ctx context.Context) error {
 			return s.db.DeleteEvent(ctx, t.Lease, e.ID)

@@ -80,12 +80,13 @@ func (s *State) withVisibleEvent(user protocol.UserID, id protocol.AnyID, next e
 }
 
 // withManagedEvent calls next if an organizer may change the event.
-func (s *State) withManagedEvent(caller protocol.Caller, id protocol.AnyID, next eventHandler) (turn.Outcome, error) {
-	return s.withVisibleEvent(caller.UserID, id, func(e protocol.ScheduledEvent) (turn.Outcome, error) {
-		isOwn := e.CreatorID != nil && *e.CreatorID == caller.UserID
-		if err := s.checkManagesEvents(caller); err != nil && !isOwn {
+func (s *State) withManagedEvent(t turn.Turn, id protocol.AnyID, next eventHandler) (turn.Outcome, error) {
+	return s.withVisibleEvent(t.Caller.UserID, id, func(e protocol.ScheduledEvent) (turn.Outcome, error) {
+		isOwn := e.CreatorID != nil && *e.CreatorID == t.Caller.UserID
+		if err := s.checkManagesEvents(t.Caller); err != nil && !isOwn {
 			return turn.Outcome{}, err
 		}
+		t.Audit.SetUser(protocol.ValueOr(e.CreatorID, protocol.UserID{})) // the entry loses the texts with that account
 		return next(e)
 	})
 }

@@ -24,7 +24,7 @@ func (s *State) moderationOutcome(id protocol.MessageID, text string, rows []per
 
 func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string, reason *string, metadata json.RawMessage) *persistence.ModerationRow {
 	return &persistence.ModerationRow{
-		ID: newRowID(), Community: s.rules.Community(), Moderator: t.Caller.UserID, Message: id,
+		ID: newRowID(), Community: s.rules.Community(), Channel: s.place.Channel, Moderator: t.Caller.UserID, Message: id,
 		Action: action, Reason: rules.TruncateReason(reason), Metadata: metadata, At: t.Now,
 	}
 }

@@ -12,7 +12,8 @@ import (
 func (conv *testConversation) moderationLog(env *environment) []protocol.ModerationEntry {
 	conv.t.Helper()
 	conv.flush()
-	log, err := env.db.ModerationLog(context.Background(), conv.rules.Community(), "", 10, 0)
+	page := protocol.ListModerationLog{CommunityID: conv.rules.Community(), Limit: 10}
+	log, err := env.db.ModerationLog(context.Background(), page, protocol.Caller{Owner: true}, protocol.AuditGrant{})
 	if err != nil {
 		conv.t.Fatalf("log: %v", err)
 	}

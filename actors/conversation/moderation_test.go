@@ -11,7 +11,8 @@ import (
 // moderationLog returns the log of the community, newest entry first.
 func moderationLog(t *testing.T, env *environment) []protocol.ModerationEntry {
 	t.Helper()
-	log, err := env.db.ModerationLog(t.Context(), env.community, "", 50, 0)
+	page := protocol.ListModerationLog{CommunityID: env.community, Limit: 50}
+	log, err := env.db.ModerationLog(t.Context(), page, protocol.Caller{Owner: true}, protocol.AuditGrant{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -74,8 +74,8 @@ func (s *Service) listTimeouts(c command[protocol.ListTimeouts], g *protocol.Tim
 	return s.cfg.DB.Timeouts(c, sanctionPage(protocol.ListBans(c.Req), g))
 }
 
-func (s *Service) moderationLog(c command[protocol.ListModerationLog], _ *protocol.TimedGrant) (protocol.ModerationLog, error) {
-	return s.cfg.DB.ModerationLog(c, c.Req.CommunityID, c.Req.Action, c.Req.Limit, c.Req.Offset)
+func (s *Service) moderationLog(c command[protocol.ListModerationLog], g *protocol.TimedGrant) (protocol.ModerationLog, error) {
+	return s.cfg.DB.ModerationLog(c, c.Req, c.Caller, protocol.ValueOr(g.Audit, protocol.AuditGrant{}))
 }
 
 // timeoutStatus adds the reason for the caller's own timeout to the reply of the community actor, which keeps no reasons.

@@ -113,7 +113,7 @@ func (o *Outline) auditEntries(log []protocol.ModerationEntry, users map[discord
 			entry.Changes = []discord.AuditChange{{Key: "mute", NewValue: e.Action == protocol.LogTimeout}}
 		case entry.Action == discord.AuditMemberUpdate:
 			entry.Changes = []discord.AuditChange{{Key: "communication_disabled_until", NewValue: discord.TimeOf(details.ExpiresAt)}}
-		case details.MessageCount > 0: // the log doesn't record the channel
+		case details.MessageCount > 0: // the entry doesn't name the channel
 			entry.Action, entry.TargetID, entry.Options = discord.AuditBulkDelete, 0, map[string]string{"count": strconv.Itoa(details.MessageCount)}
 		case details.ReactionCount > 0 || m == nil || !slices.ContainsFunc(readable, func(c protocol.Channel) bool { return c.ID == m.Place().Channel }):
 			continue
