@@ -16,6 +16,7 @@
 //
 // testdata/matrix.txt lists who may perform each operation. testdata/access.txt and
 // testdata/events.txt list exceptions, with reasons, for foreign ids and for changes without events.
+// testdata/hidden.txt and testdata/texts.txt do so for hidden channels and for erasure.
 //
 // # Time
 //

@@ -81,3 +81,36 @@ func TestErasedWordsStayNowhere(t *testing.T) {
 		t.Errorf("the community's words stay in %v", tables)
 	}
 }
+
+// TestErasedEventLeavesAuditLog has a moderator's entries repeat the texts of an event, before and after its author is erased.
+func TestErasedEventLeavesAuditLog(t *testing.T) {
+	t.Parallel()
+	database := pgtest.URL(t)
+	stage := newStage(t, database, startWalkedNode(t, database))
+	s := stage.newCommunity(t, personaOf('M'))
+	it := &interactionTest{scene: s, t: t, tokens: map[string]string{"me": s.token, "founder": stage.token(t, s.id("founder"), newID())}}
+	create := func(caller, name, text string) (event string) {
+		it.vars[name] = it.must(caller, "scheduledEvent.create",
+			`{"communityId":"$community","name":"`+text+`","description":"`+text+`","location":"`+text+`",`+eventTimes+`}`).Get("id").Str
+		return `{"communityId":"$community","eventId":"$` + name + `"`
+	}
+	old := create("me", "old", "zorble")
+	stage.exec(t, `DELETE FROM audit_entry`) // as if they had expired
+	it.must("founder", "scheduledEvent.delete", old+`}`)
+	it.must("me", "scheduledEvent.delete", create("me", "own", "zorble")+`}`)
+	it.must("me", "scheduledEvent.delete", create("founder", "foreign", "quaffle")+`}`)
+	upcoming, edited := create("me", "upcoming", "zorble"), create("founder", "edited", "Quiz")
+	it.must("me", "scheduledEvent.update", edited+`,"location":"zorble"}`)
+	if !slices.Contains(stage.tablesWith(t, "zorble"), "audit_entry") {
+		t.Fatal("the audit log lacks the texts before the erasure")
+	}
+
+	stage.eraseAccounts(t, it.vars["me"])
+	it.must("founder", "scheduledEvent.delete", upcoming+`}`)
+	it.must("founder", "scheduledEvent.update", edited+`,"location":"Pub"}`)
+	if tables := stage.tablesWith(t, "zorble"); len(tables) > 0 {
+		t.Errorf("the user's words stay in %v", tables)
+	}
+	it.expect(it.must("founder", "audit.list", `{"communityId":"$community"}`),
+		"entries.#", "10", `entries.#(targetId=="$foreign").targetName`, "quaffle")
+}
