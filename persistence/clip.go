@@ -74,7 +74,8 @@ var (
 		SELECT CASE WHEN r.user_id = $1 OR r.channel_id IN (SELECT id FROM readable) THEN r.channel_id END, ` + clipColumnsAfterChannel + `
 		FROM replay_clip r JOIN file f ON f.id = r.file_id
 		WHERE r.user_id = $5 AND (r.is_public OR NOT $2) AND f.deleted_at IS NULL
-			AND ($4::uuid IS NULL OR (r.captured_at, r.id) < (SELECT p.captured_at, p.id FROM replay_clip p WHERE p.id = $4 AND p.user_id = $5))
+			AND ($4::uuid IS NULL
+				OR (r.captured_at, r.id) < (SELECT p.captured_at, p.id FROM replay_clip p WHERE p.id = $4 AND p.user_id = $5))
 		ORDER BY r.captured_at DESC, r.id DESC LIMIT $3`)
 
 	selectClip = query(`

@@ -57,7 +57,11 @@ SELECT audit_forget_event(id) FROM scheduled_event WHERE creator_id IS NULL;
 UPDATE moderation_log l SET (channel_id, was_private) = (
     SELECT (array_agg(e.channel_id))[1], bool_or(e.was_private) FROM audit_entry e
     WHERE e.community_id = l.community_id AND e.created_at BETWEEN l.created_at - interval '1 second' AND l.created_at + interval '5 seconds'
-        AND e.channel_id IS NOT NULL AND split_part(e.kind, '.', 1) IN ('message', 'thread', 'reaction')
+        AND e.channel_id IS NOT NULL AND CASE
+            WHEN l.action <> 'DELETE_MESSAGE' THEN e.kind IN ('message.pin', 'message.unpin')
+            WHEN l.metadata ? 'reactionCount' THEN e.kind = 'reaction.clear'
+            WHEN l.metadata ? 'messageCount' AND l.metadata ? 'authorId' THEN e.kind = 'message.removeMany'
+            ELSE e.kind IN ('message.remove', 'message.removeMany', 'thread.remove') END
         AND e.actor_id IS NOT DISTINCT FROM l.moderator_id AND (coalesce(l.reason, '') = '' OR e.reason = btrim(l.reason))
         AND (l.target_message_id IS NULL OR e.target_id = l.target_message_id)
     HAVING count(DISTINCT e.channel_id) = 1)

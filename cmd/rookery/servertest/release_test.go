@@ -301,6 +301,9 @@ var correctedValues = map[release][]string{
 	fourthRelease: {
 		fmt.Sprintf(`\.permissions is "%d"`, discord.AllPermissions), // a bot with every permission is an administrator
 	},
+	previousRelease: {
+		`^/api/livekit/clips/user/\S+\.channelId is null`, // the caller can't read that channel
+	},
 }
 
 // expectsLoss reports whether a difference from an answer of the release is no loss.
