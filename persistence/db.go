@@ -50,6 +50,8 @@ type DB struct {
 	health   healthChecks
 	isCopy   atomic.Bool // set by LoadRestoreOptions
 
+	processTag string // random; in the names of this process's sessions
+
 	dataKey     []byte                                                              // set by UnlockSecrets
 	addEmailJob atomic.Pointer[func(context.Context, pgx.Tx, protocol.AnyID) error] // set by EnableEmail
 
@@ -79,6 +81,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	}
 	db := &DB{log: cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)), searchSlots: make(chan struct{}, maxSearches)}
 	db.searchSoftTimeout = searchSoftTimeout
+	db.processTag = randomHex(6)
 	db.setBatchers()
 	if err := db.configure(pc, cfg); err != nil {
 		return nil, err
@@ -125,7 +128,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	}
 	db.pingIdleConnsAfterBreak(pc) // once one connection has broken, the pool pings the idle ones before it uses them
 	db.failover.configure(pc)
-	configureSessions(pc)
+	configureSessions(pc, db.processTag)
 	pc.ConnConfig.ConnectTimeout = cmp.Or(pc.ConnConfig.ConnectTimeout, connectTimeout)
 	pc.ConnConfig.Tracer = cfg.Tracer
 	pc.AfterConnect = func(ctx context.Context, c *pgx.Conn) error {
@@ -136,7 +139,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 }
 
 // configureSessions sets what the pools of the primary and of the replicas have in common.
-func configureSessions(pc *pgxpool.Config) {
+func configureSessions(pc *pgxpool.Config, processTag string) {
 	pc.PingTimeout = pingTimeout
 	// The jitter keeps the pool from renewing all connections at once.
 	pc.MaxConnLifetimeJitter = cmp.Or(pc.MaxConnLifetimeJitter, pc.MaxConnLifetime/10)
@@ -144,16 +147,16 @@ func configureSessions(pc *pgxpool.Config) {
 	pc.ConnConfig.RuntimeParams["client_encoding"] = "UTF8" // pgx requires it for the simple protocol
 	// Each connection gets a unique name, by which it can be found in pg_stat_activity.
 	pc.BeforeConnect = func(_ context.Context, cc *pgx.ConnConfig) error {
-		cc.RuntimeParams["application_name"] = connectionName(cc.RuntimeParams["application_name"])
+		cc.RuntimeParams["application_name"] = connectionName(cc.RuntimeParams["application_name"], processTag)
 		return nil
 	}
 }
 
-// connectionName adds a random suffix to the application_name of the URL. An example is "rookery/9f3a61c0".
-func connectionName(application string) string {
+// connectionName adds the process tag and a random suffix to the application_name of the URL, as in "rookery/5be07d1c44a2-9f3a61c0".
+func connectionName(application, processTag string) string {
 	const maxLength = 40 // leaves enough space for the suffix: Postgres cuts names after 63 bytes
 	application = cmp.Or(application, "rookery")
-	return application[:min(len(application), maxLength)] + "/" + randomHex(4)
+	return application[:min(len(application), maxLength)] + "/" + processTag + "-" + randomHex(4)
 }
 
 func checkServer(ctx context.Context, pool *pgxpool.Pool) error {

@@ -56,7 +56,7 @@ func openReplicas(url string, times replicaTimes) ([]*replica, error) {
 	}
 	replicas := make([]*replica, len(configs))
 	for i, pc := range configs {
-		configureSessions(pc)
+		configureSessions(pc, "replica")
 		pc.MaxConns, pc.MinConns, pc.MinIdleConns = replicaConns, 0, 0
 		pc.ConnConfig.ConnectTimeout = times.answer
 		// Without its timeouts, the transaction of a lost node would hold up the replay.

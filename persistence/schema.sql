@@ -1929,6 +1929,15 @@ CREATE TABLE search_state (
     PRIMARY KEY (context_id)
 );
 
+-- 00159_server_registration.sql
+CREATE TABLE server_registration (
+    process_tag text COLLATE "C" NOT NULL,
+    name text NOT NULL,
+    is_clustered boolean NOT NULL,
+    heartbeat_at timestamp with time zone NOT NULL DEFAULT now(),
+    PRIMARY KEY (process_tag)
+);
+
 -- 00103_snowflake.sql
 CREATE TABLE snowflake (
     id bigint NOT NULL,

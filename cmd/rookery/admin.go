@@ -17,7 +17,6 @@ import (
 	"github.com/rookery-chat/rookery/actors/media/sfu"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -115,9 +114,12 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 		return nil, err
 	}
 	started = append(started, db.Close)
-	if err := refuseSecondServer(ctx, &cfg, db); err != nil {
+	registration := db.NewRegistration("a command on " + cfg.displayName())
+	if err := register(ctx, registration, refuseRival); err != nil {
 		return nil, err
 	}
+	ctx, endRegistration := keepRegistered(ctx, registration)
+	started = append(started, endRegistration)
 	keys, err := loadSecrets(ctx, &cfg, db)
 	if err != nil {
 		return nil, err
@@ -129,23 +131,6 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 	stopAdmin := s.serveAdmin(ctx, socketDir, addr)
 	started = append(started, s.stop, stopAdmin)
 	return started.close, nil
-}
-
-// refuseSecondServer returns an error if a running server uses the database and this process is not set to join its
-// cluster. That server would not notice what a command changes. For example, a user whom the command logs out would stay
-// connected.
-func refuseSecondServer(ctx context.Context, cfg *config, db *persistence.DB) error {
-	joinsCluster := cfg.join != ""
-	usesEmbeddedPostgres := cfg.databaseURL == "" // only one process at a time can use it
-	if joinsCluster || usesEmbeddedPostgres {
-		return nil
-	}
-	running, err := jobs.HasLeader(ctx, db) // running servers elect a leader for background jobs
-	if err == nil && running {
-		err = errors.New("a server with another data directory uses this database: run the command there, " +
-			"or wait 15 seconds if that server has crashed")
-	}
-	return err
 }
 
 // adminSettings returns the settings that the commands of package admin need.

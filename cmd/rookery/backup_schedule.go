@@ -46,7 +46,7 @@ func (c *config) backupPlan() backup.Plan {
 	plan := backup.Plan{Keep: c.backup.keep}
 	plan.Schedule, _ = backup.ParseSchedule(c.backup.schedule) // check has parsed it
 	// Any other data directory may be in a container without a volume, or one of many.
-	isDataDirLasting := c.databaseURL == "" || c.clusterListen == "" && c.filesDir == "" && c.blobURL == ""
+	isDataDirLasting := c.databaseURL == "" || c.join == "" && c.filesDir == "" && c.blobURL == ""
 	switch to := blob.Address(c.backup.to); {
 	case to == "off":
 		plan.IsOff = true

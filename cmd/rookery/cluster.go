@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -25,9 +24,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/user"
 	"github.com/rookery-chat/rookery/actors/voiceroom"
 	"github.com/rookery-chat/rookery/cluster"
-	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/textfile"
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 // joinCluster starts the cluster node with all kinds of actors. A single server is a cluster of one node.
@@ -106,28 +103,6 @@ func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 		return err
 	}
 	s.relay, err = relay.Start(n, relay.Config{Log: s.log, ResumeWindow: s.cfg.eventWindow(), MaxHistoryBytes: s.cfg.resumeMemory << 20})
-	return err
-}
-
-// refuseRunningCluster returns an error if a server without --cluster-listen would run beside the nodes of a cluster.
-func refuseRunningCluster(ctx context.Context, cfg *config, db *persistence.DB) error {
-	if cfg.clusterListen != "" {
-		return nil
-	}
-	const crashedAfter = 3 * time.Second // without a heartbeat
-	before, err := db.NodeTable(ctx)
-	if err != nil || !slices.ContainsFunc(before.Nodes, func(n protocol.NodeRecord) bool { return n.IsMember && n.Age < time.Minute }) {
-		return err
-	}
-	time.Sleep(crashedAfter)
-	after, err := db.NodeTable(ctx)
-	for i := range after.Nodes {
-		node := &after.Nodes[i]
-		isUnchanged := func(n protocol.NodeRecord) bool { return n.ID == node.ID && n.HeartbeatAt.Equal(node.HeartbeatAt) }
-		if node.IsMember && !slices.ContainsFunc(before.Nodes, isUnchanged) {
-			return fmt.Errorf("the node %s at %s uses this database: set --cluster-listen to join its cluster", node.Name, node.GossipAddress)
-		}
-	}
 	return err
 }
 

@@ -49,7 +49,7 @@ func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) 
 	if !persistence.IsDown(err) {
 		return db, err
 	}
-	defer refuseClients(l, cfg.Log)()
+	defer refuseClients(l, unavailable("the server is waiting for its database"), cfg.Log)()
 	var loggedAt time.Time
 	for persistence.IsDown(err) && ctx.Err() == nil {
 		if time.Since(loggedAt) >= databaseLogInterval {
@@ -65,8 +65,15 @@ func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) 
 	return db, err
 }
 
-// refuseClients answers all requests on l with status 503, until stop is called. l stays open.
-func refuseClients(l net.Listener, log *slog.Logger) (stop func()) {
+func unavailable(reason string) http.HandlerFunc {
+	return func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Retry-After", "5")
+		http.Error(w, reason, http.StatusServiceUnavailable)
+	}
+}
+
+// refuseClients answers all requests on l with refusal, until stop is called. l stays open.
+func refuseClients(l net.Listener, refusal http.Handler, log *slog.Logger) (stop func()) {
 	tcp, ok := l.(*listener)
 	if !ok {
 		return func() {}
@@ -83,10 +90,7 @@ func refuseClients(l net.Listener, log *slog.Logger) (stop func()) {
 			default:
 			}
 		},
-		Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-			w.Header().Set("Retry-After", "5")
-			http.Error(w, "the server is waiting for its database", http.StatusServiceUnavailable)
-		}),
+		Handler: refusal,
 	}
 	server.SetKeepAlivesEnabled(false)
 	stopped := make(chan struct{})

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
+	"net"
 	"os"
 	"path/filepath"
 
@@ -64,9 +66,21 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 		return err
 	}
 	defer db.Close()
-	if err := refuseRunningCluster(ctx, cfg, db); err != nil {
+	registration := db.NewRegistration(cfg.displayName() + " at " + listener.Addr().String())
+	if err := awaitRegistration(ctx, registration, listener, log); err != nil {
+		if errors.Is(ctx.Err(), context.Canceled) {
+			return nil // the operator has asked the server to stop
+		}
 		return err
 	}
+	ctx, endRegistration := keepRegistered(ctx, registration)
+	defer endRegistration()
+	return runServer(ctx, cfg, db, listener, https, command.Root().Writer, log)
+}
+
+// runServer serves clients on a database that this server is registered in, until the context ends.
+func runServer(ctx context.Context, cfg *config, db *persistence.DB, listener net.Listener, https *httpsPorts,
+	out io.Writer, log *slog.Logger) error {
 	if cfg.replicaURL != "" {
 		if err := db.UseReplicas(cfg.replicaURL); err != nil {
 			return err
@@ -100,10 +114,13 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 	// temporary server while this one still runs.
 	defer stopAdmin()
 	log.Info("listening", "address", listener.Addr().String())
-	s.greet(ctx, command.Root().Writer, listener.Addr()) // prints the URL of the server and the next steps
+	s.greet(ctx, out, listener.Addr()) // prints the URL of the server and the next steps
 	select {
 	case <-ctx.Done():
 		log.Info("stopping")
+		if errors.Is(context.Cause(ctx), persistence.ErrReplaced) {
+			err = persistence.ErrReplaced
+		}
 		if cfg.databaseURL == "" && len(s.node.View().Members) > 1 {
 			log.Warn("the embedded Postgres stops with this node, so the other nodes can't work until it starts again")
 		}

@@ -281,7 +281,7 @@ func TestObjectAccess(t *testing.T) {
 }
 
 // changingTables are tables that the server changes without a request.
-var changingTables = []string{"change_mark", "actor_lease", "goose_db_version", "storage_claim"}
+var changingTables = []string{"change_mark", "actor_lease", "goose_db_version", "storage_claim", "server_registration"}
 
 // tableContents returns the rows of each table. It leaves out rows of the deleted scene, because
 // the server purges them in the background.

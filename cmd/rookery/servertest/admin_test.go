@@ -195,9 +195,7 @@ func TestCommandsInWrongPlaces(t *testing.T) {
 	if err := other.stop(); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "the server has become the leader", func() bool {
-		return strings.Contains(other.admin("user", "list", "--database-url", url).errors, "another data directory uses this database")
-	})
+	other.refuse(1, "another data directory uses this database", "user", "list", "--database-url", url)
 }
 
 // TestDrainCommand drains one of two nodes: its actors and clients move, requests to it still succeed.

@@ -163,18 +163,31 @@ const (
 // arguments override all defaults.
 func startNode(t testing.TB, args ...string) *node {
 	t.Helper()
+	n := newNode(t, args...)
+	n.start()
+	return n
+}
+
+// newNode is like startNode, but starts nothing.
+func newNode(t testing.TB, args ...string) *node {
+	t.Helper()
 	n := &node{t: t, data: t.TempDir(), profile: freeAddr(t)}
 	n.args = append([]string{"--listen", freeAddr(t), "--data", n.data, "--rate-limits", "off", "--profile-listen", n.profile}, args...)
 	if i := slices.Index(n.args, "--database-url"); i >= 0 {
 		n.args[i+1] = pgtest.FewConnections(n.args[i+1])
 	}
-	n.start()
 	t.Cleanup(n.cleanUp)
 	return n
 }
 
 // start runs the process with the same arguments each time.
 func (n *node) start() {
+	n.t.Helper()
+	n.awaitListening(n.launch())
+}
+
+// launch starts the process. The channel receives its address when it serves.
+func (n *node) launch() <-chan string {
 	n.t.Helper()
 	program, args, env := binary, []string{"serve", "--log-format", "json"}, os.Environ()
 	for _, arg := range n.args {
@@ -198,6 +211,7 @@ func (n *node) start() {
 	}
 	n.cmd.Stdout = io.Discard
 	if err := n.cmd.Start(); err != nil {
+		n.cmd = nil
 		n.t.Fatal(err)
 	}
 	listening := make(chan string, 1)
@@ -210,6 +224,11 @@ func (n *node) start() {
 		n.cpuTime.Add(int64(cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()))
 		exited <- err
 	}(n.cmd, n.exited)
+	return listening
+}
+
+func (n *node) awaitListening(listening <-chan string) {
+	n.t.Helper()
 	select {
 	case n.addr = <-listening:
 	case err := <-n.exited:

@@ -4,11 +4,14 @@ the chart would set.
 */}}
 {{- define "rookery.variables" }}
 {{- $variables := dict }}
-{{- if gt (int .Values.replicas) 1 }}
+{{- /* Also for one replica: added pods would wait for it to stop, and Kubernetes replaces it only after they are ready. */}}
+{{- if or (has "DATABASE_URL" (.Values.secret.keys | default list)) (get (.Values.settings | default dict) "DATABASE_URL") }}
 {{- /* Kubernetes expands $(POD_IP) only in later variables. */}}
 - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
 {{- $_ := set $variables "ROOKERY_CLUSTER_LISTEN" (dict "value" "$(POD_IP):7946") }}
-{{- $_ = set $variables "ROOKERY_JOIN" (dict "value" (printf "%s-nodes:7946" .Release.Name)) }}
+{{- end }}
+{{- if gt (int .Values.replicas) 1 }}
+{{- $_ := set $variables "ROOKERY_JOIN" (dict "value" (printf "%s-nodes:7946" .Release.Name)) }}
 {{- end }}
 
 {{- if .Values.botVoicePort }}

@@ -18,12 +18,12 @@ import (
 	"helm.sh/helm/v3/pkg/engine"
 	"helm.sh/helm/v3/pkg/lint"
 	"helm.sh/helm/v3/pkg/lint/support"
-	apps "k8s.io/api/apps/v1"
-	networking "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/kubernetes/scheme"
+	apps "k8s.io/api/apps/v1"
+	networking "k8s.io/api/networking/v1"
 )
 
 const chartFolder = "../../helm"
@@ -191,6 +191,23 @@ settings:
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+func TestOneReplicaCanBeJoined(t *testing.T) {
+	for _, c := range []struct {
+		values values
+		want   bool
+	}{
+		{oneNode, false},
+		{values{"image": "x", "secret": values{"name": "s", "keys": []any{"DATABASE_URL"}}}, true},
+		{values{"image": "x", "settings": values{"DATABASE_URL": "postgres://db"}}, true},
+	} {
+		files, err := render(t, c.values)
+		nodes := files["rookery/templates/nodes.yaml"]
+		if err != nil || strings.Contains(nodes, "ROOKERY_CLUSTER_LISTEN") != c.want || strings.Contains(nodes, "ROOKERY_JOIN") {
+			t.Errorf("%v: %v\n%s", c.values, err, nodes)
+		}
 	}
 }
 
