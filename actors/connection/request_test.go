@@ -32,7 +32,8 @@ func (env *environment) expectSent(names ...string) {
 	}
 }
 
-// ping returns when the connection has handled all earlier frames.
+// ping returns when the connection has read all earlier frames. Their requests may not have started: they wait until the
+// connection learns that the greeting was sent, which can be after the client has read it.
 func (c *client) ping() {
 	c.t.Helper()
 	c.send(`{"op":"ping"}`)
@@ -58,7 +59,7 @@ func TestRequestOrder(t *testing.T) {
 		c.sendNamed(i+1, "message.send", name)
 	}
 	c.sendNamed(5, "community.update", "other kind")
-	c.ping()
+	env.waitFor("the requests without a lookup", func() bool { return len(env.sentBodies) >= 3 })
 	env.expectSent("first", "second", "other kind")
 	close(lookedUp)
 	env.waitFor("all requests", func() bool { return len(env.sentBodies) == 5 })
