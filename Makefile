@@ -147,7 +147,7 @@ test-tools: ## install and build what all tests need, to run some of them with g
 	@deploy/dev/install.sh run server network bots media browser packaging race
 	@$(MAKE) --no-print-directory runner build $(addprefix tools-,client server network bots media browser race)
 tools-client: $(WEB)/node_modules
-tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(EXAMPLES)/tickets/node_modules
+tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-network: programs-network previous-release $(STOCK_CLIENTS) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-bots: programs-bots bots $(WEB)/node_modules
 tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -43,6 +44,17 @@ func TestNewTestsLandInParts(t *testing.T) {
 		got, err := plan.CombinedOutput()
 		if want := c.want + " " + c.dir + " TestNovel\n"; err != nil || string(got) != want {
 			t.Errorf("%+v: got %q, %v", c, got, err)
+		}
+	}
+}
+
+func TestOldNodeIsRefused(t *testing.T) {
+	t.Parallel()
+	for version, isAccepted := range map[string]bool{"v8.17.0": false, "v18.20.4": false, "v20.0.0": true, "v100.1.0": true} {
+		script := `node() { echo ` + version + `; }; npm() { :; }; export -f node npm; dev/install.sh web`
+		out, err := exec.Command("bash", "-c", script).CombinedOutput()
+		if (err == nil) != isAccepted || strings.Contains(string(out), "Node.js 20 or newer") == isAccepted {
+			t.Errorf("%s: %v, %s", version, err, out)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Installs the programs that the jobs need and this machine lacks, in one step, and lists those that it can't install.
 #   deploy/dev/install.sh JOB...
+#   deploy/dev/install.sh --list JOB...    only prints the programs of the jobs
 set -uo pipefail
 
 # Each row has the jobs; a program in the PATH, or patterns of files that do as well; and the Debian packages.
@@ -18,6 +19,7 @@ optional='
 server media race    | redis-server                          | redis-server
 server race          | pgbouncer /usr/sbin/pgbouncer         | pgbouncer
 server               | prometheus-alertmanager alertmanager  | prometheus-alertmanager
+server bots          | python3                               | python3
 server               | promtool                              | prometheus
 bots                 | /usr/lib/python3/dist-packages/discord | python3-discord
 media browser race   | ffmpeg                                | ffmpeg
@@ -31,6 +33,7 @@ network browser      | nft /usr/sbin/nft                     | nftables
 network bots media browser | ip /usr/sbin/ip                 | iproute2
 packaging            | systemd-nspawn                        | systemd-container
 '
+oldest_node=20
 wanted=$*
 
 is_installed() {
@@ -40,20 +43,41 @@ is_installed() {
 	return 1
 }
 
-# missing prints the packages of a table that the jobs lack.
-missing() {
-	while IFS='|' read -r jobs candidates packages; do
+# rows prints the rows of a table that the jobs need, without the first column.
+rows() {
+	while IFS='|' read -r jobs row; do
 		for job in $wanted; do
-			# shellcheck disable=SC2086 # the patterns must expand
-			if [[ " $jobs " == *" $job "* ]] && ! is_installed $candidates; then printf %s "$packages" && break; fi
+			if [[ " $jobs " == *" $job "* ]]; then echo "$row" && break; fi
 		done
 	done <<<"$1"
 }
 
+# missing prints the packages of a table that the jobs lack.
+missing() {
+	rows "$1" | while IFS='|' read -r candidates packages; do
+		# shellcheck disable=SC2086 # the patterns must expand
+		is_installed $candidates || printf %s "$packages"
+	done
+}
+
+check_node() {
+	[[ $(rows "$required") == *nodejs* ]] || return 0
+	local version
+	version=$(node --version)
+	[[ $version =~ ^v([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge $oldest_node ] && return 0
+	echo "Please install Node.js $oldest_node or newer: this machine has ${version:-none}. Debian 12's package is too old." >&2
+	return 1
+}
+
 is_available() { apt-cache show "$1" 2>/dev/null | grep '^Filename:' >/dev/null; }
 
+if [ "${1:-}" = --list ]; then
+	rows "$required$optional" | awk '{print $1}'
+	exit
+fi
+
 packages=$(missing "$required$optional")
-[ -n "$packages" ] || exit 0
+[ -n "$packages" ] || { check_node; exit; }
 sudo=$([ "$(id -u)" = 0 ] || echo sudo)
 if command -v apt-get >/dev/null && command -v "${sudo:-true}" >/dev/null; then
 	is_available bash || $sudo apt-get update -qq # a new machine has no lists of packages
@@ -70,3 +94,4 @@ packages=$(missing "$optional")
 [ -z "$packages" ] || echo "Some tests will skip without these Debian packages, or their equivalents:$packages" >&2
 packages=$(missing "$required")
 [ -z "$packages" ] || { echo "Please install these Debian packages, or their equivalents:$packages" >&2; exit 1; }
+check_node

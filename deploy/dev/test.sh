@@ -17,6 +17,14 @@ mkdir -p "$results"
 files=$(go list -f '{{range .TestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}' ./...) || exit
 awk -f deploy/dev/plan.awk "$table" $(sed "s|$(go list -m)/||g" <<<"$files") >"$results/plan.txt" || exit
 
+# prerequisites prints the files and programs that make targets provide on a new machine.
+prerequisites() {
+	local recipes
+	recipes=$(make --dry-run --always-make runner "$@")
+	grep -oE 'bin/[a-z0-9-]+|[a-z/]+/node_modules' <<<"$recipes"
+	deploy/dev/install.sh --list $(sed -n 's|^deploy/dev/install.sh||p' <<<"$recipes")
+}
+
 run() (
 	rm -f "$results/$1.json"
 	targets='' flags=''
@@ -28,7 +36,9 @@ run() (
 		esac
 	done
 	make --no-print-directory runner build $targets || exit
-	export TEST_PLAN=$PWD/$results/$1.txt
+	# What another part has left behind must not hide that this one fails in a clone of its own.
+	ROOKERY_TEST_UNPREPARED=$(prerequisites test-tools | grep -vxF "$(prerequisites $targets)")
+	export ROOKERY_TEST_UNPREPARED TEST_PLAN=$PWD/$results/$1.txt
 	sed -n "s/^$1 //p" "$results/plan.txt" >"$TEST_PLAN"
 	race=$(grep -ow -- -race <<<"$flags")
 	if [ -n "$race" ]; then

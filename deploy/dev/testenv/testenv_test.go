@@ -43,3 +43,15 @@ func TestMissingSkipsExceptInCI(t *testing.T) {
 		}
 	}
 }
+
+func TestPartMustInstallWhatItUses(t *testing.T) {
+	t.Setenv(quickVariable, "")
+	t.Setenv(unpreparedVariable, "go\ndeploy/dev")
+	for path, mustFail := range map[string]bool{"deploy/dev": true, "deploy/dev/parts.txt": true, "go.mod": false} {
+		r := &recorder{TB: t}
+		File(r, path)
+		if strings.HasPrefix(r.outcome, "fail") != (mustFail && !testing.Short()) {
+			t.Errorf("%s: got %q", path, r.outcome)
+		}
+	}
+}
