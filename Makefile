@@ -79,6 +79,10 @@ test-client: $(WEB)/node_modules
 	go run ./httpapi/web/bundle -tests bin/webtests
 	node --test --test-reporter=dot bin/webtests/*.test.mjs $(WEB)/tests/*/*.test.mjs
 
+.PHONY: test-repeatedly
+test-repeatedly:
+	deploy/dev/repeat.sh
+
 # The Helm chart and the compose file.
 .PHONY: test-manifests
 test-manifests:

@@ -20,7 +20,7 @@ awk -f deploy/dev/plan.awk "$table" $(sed "s|$(go list -m)/||g" <<<"$files") >"$
 # prerequisites prints the files and programs that make targets provide on a new machine.
 prerequisites() {
 	local recipes
-	recipes=$(make --dry-run --always-make runner "$@")
+	recipes=$(make --dry-run --always-make runner build "$@")
 	grep -oE 'bin/[a-z0-9-]+|[a-z/]+/node_modules' <<<"$recipes"
 	deploy/dev/install.sh --list $(sed -n 's|^deploy/dev/install.sh||p' <<<"$recipes")
 }
@@ -40,6 +40,7 @@ run() (
 	ROOKERY_TEST_UNPREPARED=$(prerequisites test-tools | grep -vxF "$(prerequisites $targets)")
 	export ROOKERY_TEST_UNPREPARED TEST_PLAN=$PWD/$results/$1.txt
 	sed -n "s/^$1 //p" "$results/plan.txt" >"$TEST_PLAN"
+	grep -A1 "^$1:" "$table" | grep -q $'^\t' || exit 0 # without patterns, its targets are the whole part
 	race=$(grep -ow -- -race <<<"$flags")
 	if [ -n "$race" ]; then
 		export CGO_ENABLED=1 GORACE="suppressions='$PWD/deploy/dev/races.txt'"
