@@ -55,7 +55,7 @@ func TestOtherStorage(t *testing.T) {
 	if summary.Files != 3 || summary.Missing != 0 {
 		t.Errorf("the bucket has %d files, %d are missing", summary.Files, summary.Missing)
 	}
-	third := empty(t)
+	third := migrated(t)
 	third.mustRestore(again)
 	expectSame(t, "content after the way back", third.content(), from.content())
 }
@@ -80,7 +80,7 @@ func TestBrokenBucketConnection(t *testing.T) {
 	if broken != 2 || summary.Missing != 0 {
 		t.Errorf("%d connections were broken, %d files are missing", broken, summary.Missing)
 	}
-	to := empty(t)
+	to := migrated(t)
 	to.mustRestore(name)
 	expectSame(t, "content", to.content(), from.content())
 }
@@ -144,7 +144,7 @@ func unpack(archive []byte) ([]byte, error) {
 // TestInterruptedRestore: after an interruption at any time the database is empty, and restore can begin again.
 func TestInterruptedRestore(t *testing.T) {
 	t.Parallel()
-	from, to := newInstance(t, pgtest.New(t)), empty(t)
+	from, to := newInstance(t, pgtest.New(t)), migrated(t)
 	from.fill(2000)
 	name, _ := from.backUp(nil)
 	for _, step := range []string{"checking the archive", "restoring", "building indexes"} {
@@ -187,7 +187,7 @@ func TestNothingIsOverwritten(t *testing.T) {
 	}
 	expectSame(t, "schema", old.texts(`SELECT max(version_id)::text FROM schema_migration`), []string{"1"})
 	for _, other := range []string{"other", "SMALL"} {
-		to := empty(t)
+		to := migrated(t)
 		path := from.texts(`SELECT storage_path FROM file WHERE size = 5`)[0]
 		to.write(path, []byte(other))
 		if err := to.restore(t.Context(), name, nil); err == nil || !strings.Contains(err.Error(), "another file") {
@@ -203,7 +203,7 @@ func TestNothingIsOverwritten(t *testing.T) {
 // archive, and its bytes are deleted after the backup. A file that the storage has lost is listed.
 func TestFilesDuringBackup(t *testing.T) {
 	t.Parallel()
-	from, to := newInstance(t, pgtest.New(t)), empty(t)
+	from, to := newInstance(t, pgtest.New(t)), migrated(t)
 	from.fill(10)
 	before := from.texts(`SELECT storage_path FROM file ORDER BY 1`)
 	lost := from.texts(`SELECT storage_path FROM file WHERE size = 0`)[0]

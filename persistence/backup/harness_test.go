@@ -209,3 +209,9 @@ func empty(t testing.TB) *instance {
 	t.Helper()
 	return newInstance(t, pgtest.Empty(t))
 }
+
+// migrated returns an unused instance with the newest schema, which spares a restore all migrations.
+func migrated(t testing.TB) *instance {
+	t.Helper()
+	return newInstance(t, pgtest.New(t))
+}

@@ -18,5 +18,5 @@ func TestBackupHasDeletedFilesOfReports(t *testing.T) {
 	if summary.Files != 1 {
 		t.Errorf("the backup has %d files, want only the evidence", summary.Files)
 	}
-	empty(t).mustRestore(name)
+	migrated(t).mustRestore(name)
 }

@@ -85,7 +85,7 @@ func (s scheduled) expectEntries(pattern string, want int) []string {
 
 func restoreFrom(t *testing.T, source, name string, options persistence.RestoreOptions) (*instance, *backup.Archive) {
 	t.Helper()
-	to := empty(t)
+	to := migrated(t)
 	archive, err := backup.Find(t.Context(), blob.Address(source), name, nil)
 	to.must(err)
 	defer archive.Close()
