@@ -106,7 +106,7 @@ func (g *membership) openGossip() error {
 	c.ProbeInterval, c.ProbeTimeout = 300*time.Millisecond, 150*time.Millisecond
 	c.GossipInterval, c.PushPullInterval = 50*time.Millisecond, 10*time.Second // PushPull compares all nodes over TCP
 	c.TCPTimeout = 2 * time.Second
-	c.SecretKey = g.node.cfg.Secret
+	c.Keyring = &g.node.keys.gossip
 	c.Label = "rookery" // refuses the gossip of other programs
 	delegate := newGossipDelegate(g)
 	c.Delegate, c.Events = delegate, delegate

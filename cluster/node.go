@@ -18,6 +18,7 @@ import (
 // Node is this process as a member of the cluster.
 type Node struct {
 	cfg       Config
+	keys      keyring
 	log       *slog.Logger
 	kinds     map[string]*hostedKind // by name
 	kindNames []string               // in the order of Config.Kinds

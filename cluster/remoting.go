@@ -22,11 +22,11 @@ import (
 // startRemoting starts remoting and records the port to advertise. If gossip listens on 7946, it tries 7947, 7948 and
 // so on. If Config.Advertise has a port, it tries only 7947, because other nodes expect remoting one port above gossip.
 func (n *Node) startRemoting() error {
-	mutualTLS, err := n.cfg.mutualTLS()
+	err := n.ReplaceSecret(n.cfg.Secret) // gossip starts later
 	if err != nil {
 		return err
 	}
-	creds := credentials.NewTLS(mutualTLS)
+	creds := credentials.NewTLS(n.mutualTLS())
 	m := n.membership
 	isPortMapped := m.advertisedGossipPort != 0 // other nodes connect through NAT or a published container port
 	portsToTry := 64

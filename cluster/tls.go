@@ -12,17 +12,17 @@ import (
 )
 
 // mutualTLS returns the TLS configuration of remoting, which serves for both ends of a connection.
-func (c *Config) mutualTLS() (*tls.Config, error) {
-	if c.TLS == nil {
-		return deriveTLS(c.Secret)
+func (n *Node) mutualTLS() *tls.Config {
+	if n.cfg.TLS == nil {
+		return n.keys.currentTLS()
 	}
-	config := c.TLS.Clone()
+	config := n.cfg.TLS.Clone()
 	config.ClientAuth = tls.RequireAndVerifyClientCert
 	if config.ClientCAs == nil {
 		config.ClientCAs = config.RootCAs
 	}
 	config.MinVersion = max(config.MinVersion, tls.VersionTLS12)
-	return config, nil
+	return config
 }
 
 // keyPurpose must never change, because nodes of different releases must derive the same key.

@@ -111,6 +111,19 @@ func TestDerivedTLS(t *testing.T) {
 	checkAsks(t, a, b)
 }
 
+func TestReplaceSecret(t *testing.T) {
+	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Prepare: spawnEcho})
+	if err := a.ReplaceSecret(otherSecret); err != nil {
+		t.Fatal(err)
+	}
+	b := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: otherSecret, Prepare: spawnEcho, Join: []string{a.GossipAddr()}})
+	checkAsks(t, a, b)
+	old := credentials.NewTLS(&tls.Config{Certificates: derivedTLS(t, clusterSecret).Certificates, InsecureSkipVerify: true})
+	if _, err := openStream(t, dialRemoting(t, a, old), remotingAddr(b), b.ID()); err == nil {
+		t.Error("the old secret is accepted")
+	}
+}
+
 // A node checks the key of the node to which it connects, too.
 func TestDerivedTLSChecksServer(t *testing.T) {
 	for _, row := range []struct {

@@ -67,7 +67,7 @@ func newFileServer(t *testing.T) *fileServer {
 	if _, err := server.db.Pool().Exec(t.Context(), `INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', 'x')`, adaCaller.UserID); err != nil {
 		t.Fatal(err)
 	}
-	key := protocol.FileSigner("key of links")
+	key := protocol.FileSigner(func() []byte { return []byte("key of links") })
 	ops := dispatch.New(dispatch.Config{Cluster: noActors{}, DB: server.db})
 	service.New(ops, service.Config{Cluster: noActors{}, DB: server.db, Files: key})
 	cfg := Config{Service: serviceOf(ops.Do), Auth: testAuthenticator{}, DB: server.db, Blobs: blobs, Files: key}

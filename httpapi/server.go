@@ -111,7 +111,9 @@ func New(cfg Config) *Server {
 	s.pictures, s.publicPictures = newPictureScaler(cfg.Blobs), newPictureScaler(cfg.Blobs)
 	s.masks = newVideoMasks()
 	s.handshakes = newHandshakeLog()
-	s.public = public.New(public.Config{DB: cfg.DB, Key: cfg.Files, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn()})
+	s.public = public.New(public.Config{
+		DB: cfg.DB, Key: cfg.Files.Key, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn(),
+	})
 	s.addRoutes()
 	s.pending.requestTimeout = firstRequestTimeout // how long a shutdown waits for the first request of a new connection
 	s.pending.accepted = map[net.Conn]time.Time{}

@@ -16,7 +16,7 @@ var (
 		SELECT left(encode(sha256(convert_to(concat_ws('/', s.id, s.tableoid, d.oid), 'UTF8')), 'hex'), 12), s.location, s.other_series,
 			coalesce((SELECT backs_up_to_data_folder FROM instance_settings), true),
 			now(), s.created_at, (SELECT min(created_at) FROM app_user WHERE role = 'OWNER'),
-			coalesce((SELECT ended_at FROM backup_run WHERE kind = 'SCHEDULED' ORDER BY id DESC LIMIT 1), now())
+			coalesce((SELECT ended_at FROM backup_run WHERE kind = 'SCHEDULED' ORDER BY id DESC LIMIT 1), now()), ` + keyID + `
 		FROM backup_series s JOIN pg_database d ON d.datname = current_database()`)
 	selectBackupRuns = query(`
 		SELECT kind, name, started_at, is_running, error, files, missing_files, is_stored FROM backup_run ORDER BY id DESC`)
@@ -45,6 +45,7 @@ type BackupState struct {
 	Location            string // where the runs that are marked as stored were found
 	OtherSeries         int
 	BacksUpToDataFolder bool
+	KeyID               string // see KeyState
 
 	Now        time.Time  // by the clock of Postgres, like the other times
 	FirstStart time.Time  // since the server was created, restored, or upgraded to a release with scheduled backups
@@ -59,7 +60,8 @@ func (db *DB) BackupState(ctx context.Context) (s BackupState, err error) {
 	b := &pgx.Batch{}
 	b.Queue(ensureBackupSeries)
 	b.Queue(selectBackupState).QueryRow(func(row pgx.Row) error {
-		return row.Scan(&s.Series, &s.Location, &s.OtherSeries, &s.BacksUpToDataFolder, &s.Now, &s.FirstStart, &s.SetUpAt, &s.LastEnd)
+		return row.Scan(&s.Series, &s.Location, &s.OtherSeries, &s.BacksUpToDataFolder, &s.Now, &s.FirstStart, &s.SetUpAt, &s.LastEnd,
+			&s.KeyID)
 	})
 	queueList(b, &s.Runs, scanStruct[protocol.Backup], selectBackupRuns)
 	err = db.pool.SendBatch(ctx, b).Close()

@@ -66,7 +66,7 @@ func (o RestoreOptions) Apply(ctx context.Context, tx pgx.Tx) error {
 	return tx.SendBatch(ctx, b).Close()
 }
 
-// LoadRestoreOptions reads what RestoreOptions.Apply has stored. That changes only while no node is running.
+// LoadRestoreOptions reads what RestoreOptions.Apply has stored. ReplaceKeys also changes KeySalts.Access.
 func (db *DB) LoadRestoreOptions(ctx context.Context) (KeySalts, error) {
 	salts, err := CollectMap[string, string](ctx, db.pool, selectSalts, accessSalt, copySalt)
 	db.isCopy.Store(salts[copySalt] != "")

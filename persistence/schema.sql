@@ -150,7 +150,7 @@ CREATE TABLE audit_entry (
     FOREIGN KEY (actor_id) REFERENCES app_user(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE SET NULL,
-    CHECK (source = ANY (ARRAY['USER'::text, 'COMMAND_LINE'::text, 'AUTOMOD'::text, 'RAID_PROTECTION'::text, 'SSO'::text]))
+    CHECK (source = ANY (ARRAY['USER'::text, 'COMMAND_LINE'::text, 'AUTOMOD'::text, 'RAID_PROTECTION'::text, 'SSO'::text, 'SERVER'::text])) NOT VALID
 );
 CREATE INDEX audit_entry_actor_id_idx ON audit_entry USING btree (actor_id, created_at) WHERE actor_id IS NOT NULL;
 CREATE INDEX audit_entry_community_id_idx ON audit_entry USING btree (community_id, created_at, id);
@@ -159,6 +159,7 @@ CREATE INDEX audit_entry_server_idx ON audit_entry USING btree (created_at, id) 
 CREATE INDEX audit_entry_target_id_idx ON audit_entry USING btree (target_id, created_at) WHERE target_name IS NOT NULL;
 CREATE INDEX audit_entry_user_id_idx ON audit_entry USING btree (user_id, created_at) WHERE user_id IS NOT NULL;
 CREATE TRIGGER copies_forget_authors AFTER UPDATE OF actor_id, user_id ON audit_entry FOR EACH ROW EXECUTE FUNCTION copies_forget_authors();
+CREATE TRIGGER record_key_holder AFTER INSERT ON audit_entry FOR EACH ROW WHEN (new.kind = 'backup.download'::text) EXECUTE FUNCTION record_key_holder();
 
 -- 00110_automod.sql
 CREATE TABLE automod_rule (
@@ -1047,6 +1048,14 @@ CREATE TABLE invite_registration (
 );
 CREATE INDEX invite_registration_inviter_id_idx ON invite_registration USING btree (inviter_id);
 
+-- 00161_key_replacement.sql
+CREATE TABLE key_holder (
+    id uuid NOT NULL,
+    user_id uuid,
+    downloaded_at timestamp with time zone NOT NULL,
+    PRIMARY KEY (id)
+);
+
 -- 00105_email.sql
 CREATE TABLE known_device (
     user_id uuid NOT NULL,
@@ -1644,6 +1653,7 @@ CREATE TABLE refresh_token (
     ip_address text,
     device_id uuid,
     request_hash bytea,
+    has_nonce boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     UNIQUE (token_hash),
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,
@@ -2827,6 +2837,16 @@ AS $function$
 BEGIN
     INSERT INTO event_reminder AS p (event_id, former_start, changed_at) VALUES (OLD.id, OLD.starts_at, now())
     ON CONFLICT (event_id) DO UPDATE SET former_start = coalesce(p.former_start, OLD.starts_at), changed_at = now();
+    RETURN NULL;
+END $function$;
+
+-- 00161_key_replacement.sql
+CREATE FUNCTION record_key_holder()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    INSERT INTO key_holder VALUES (new.id, new.actor_id, new.created_at);
     RETURN NULL;
 END $function$;
 

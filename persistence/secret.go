@@ -2,10 +2,44 @@ package persistence
 
 import (
 	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
+)
+
+// The names of the secrets that all nodes share.
+const (
+	SecretAccess  = "jwt"
+	SecretRefresh = "jwt-refresh"
+	SecretCluster = "cluster"
+	SecretVoice   = "voice"
+	SecretCookies = "cookies"
+)
+
+// Prefixes of names in instance_secret, which also has secrets of other kinds, such as the set-up token.
+const (
+	sharedPrefix  = "shared/"
+	retiredPrefix = "retired/" // followed by the SHA-256 of a replaced secret
+)
+
+// IsDownloadableSecret is an SQL condition for the rows of instance_secret that a downloaded backup has. SecretRefresh is
+// useless without the nonce of a token, and keeps users logged in after a restore, but an operator may have reused it as SecretAccess.
+const IsDownloadableSecret = `starts_with(name, '` + retiredPrefix + `') OR name IN ('encryption', 'clock', '` + accessSalt + `',
+	'` + sharedPrefix + SecretRefresh + `', '` + sharedPrefix + SecretCookies + `')
+	AND value IS DISTINCT FROM (SELECT value FROM instance_secret WHERE name = '` + sharedPrefix + SecretAccess + `')`
+
+var (
+	replaceSecret = query(`
+		WITH retired AS (
+			INSERT INTO instance_secret (name, value)
+			SELECT '` + retiredPrefix + `' || encode(sha256(convert_to(value, 'UTF8')), 'hex'), '' FROM instance_secret WHERE name = $1
+			ON CONFLICT DO NOTHING)
+		UPDATE instance_secret SET value = $2, created_at = now() WHERE name = $1`)
+	selectRetiredSecrets = query(`SELECT name FROM instance_secret WHERE starts_with(name, '` + retiredPrefix + `')`)
 )
 
 // agreeSecret stores $2 as the value of the secret $1, unless it has a value already, and returns the stored value.
@@ -31,8 +65,28 @@ func (db *DB) SweepSecrets(ctx context.Context, now protocol.Instant) error {
 	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "sweep secrets and commands")
 }
 
-// AgreeSecret returns the value of a secret that all nodes share. If none is stored yet, it stores the offered value.
-func (db *DB) AgreeSecret(ctx context.Context, name, offered string) (string, error) {
-	const prefix = "shared/" // the table also has secrets of other kinds, such as the set-up token
-	return readValueOrZero[string](ctx, db, "agree on secret "+name, agreeSecret, prefix+name, offered)
+// AgreeSecret returns the value of a secret that all nodes share: the operator's setting, or else the stored value. If none
+// is stored yet, it stores the offered value. It ignores values that ReplaceKeys has replaced, because backups have them.
+func (db *DB) AgreeSecret(ctx context.Context, name, setting, offered string) (string, error) {
+	value, err := chooseSecret(ctx, db.pool, name, setting, offered)
+	return value, TranslateError(err, "agree on secret "+name)
+}
+
+func chooseSecret(ctx context.Context, q querier, name, setting, offered string) (value string, err error) {
+	retired, err := Collect(ctx, q, pgx.RowTo[string], selectRetiredSecrets)
+	if err != nil {
+		return "", err
+	}
+	isUsable := func(secret string) bool {
+		isRetired := slices.Contains(retired, fmt.Sprintf("%s%x", retiredPrefix, sha256.Sum256([]byte(secret))))
+		return secret != "" && (!isRetired || name == SecretRefresh) // which is never replaced, but may equal another secret
+	}
+	if isUsable(setting) {
+		return setting, nil
+	}
+	if !isUsable(offered) {
+		offered = NewEncryptionKey()
+	}
+	err = q.QueryRow(ctx, agreeSecret, sharedPrefix+name, offered).Scan(&value)
+	return value, err
 }

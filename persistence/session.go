@@ -77,8 +77,8 @@ var (
 
 	insertRefreshToken = query(`
 		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at,
-			device_name, user_agent, ip_address, device_id, request_hash)
-		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10, $11)`)
+			device_name, user_agent, ip_address, device_id, request_hash, has_nonce)
+		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10, $11, true)`)
 
 	deleteRefreshTokens = query(`DELETE FROM refresh_token WHERE user_id = $1 AND family_id = ANY ($2::uuid[])`)
 

@@ -30,8 +30,8 @@ var (
 			WHERE t.id = $1 AND t.user_id = account.id AND t.token_hash = ANY ($3::bytea[]) AND t.consumed_at IS NULL AND t.expires_at > $4
 			RETURNING t.user_id, t.family_id)
 		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at,
-			device_name, user_agent, ip_address, device_id, request_hash)
-		SELECT $5, user_id, family_id, $6, $4, $4, $7, $8, $9, $10, $11, $12 FROM used
+			device_name, user_agent, ip_address, device_id, request_hash, has_nonce)
+		SELECT $5, user_id, family_id, $6, $4, $4, $7, $8, $9, $10, $11, $12, true FROM used
 		RETURNING family_id`)
 
 	// lockUsedRefreshToken locks a consumed token, so that only one of several requests reports it as stolen.

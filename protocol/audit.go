@@ -12,6 +12,7 @@ const (
 	AuditByAutoMod        AuditSource = "AUTOMOD"
 	AuditByRaidProtection AuditSource = "RAID_PROTECTION"
 	AuditBySSO            AuditSource = "SSO"
+	AuditByServer         AuditSource = "SERVER"
 )
 
 // AuditChange is the change of one field. For a list, Before has the removed items and After the added ones, unless
@@ -33,7 +34,7 @@ type AuditEntry struct {
 	ID        AnyID       `json:"id"`
 	CreatedAt Instant     `json:"createdAt"`
 	Kind      string      `json:"kind"` // usually the name of an operation, such as role.update
-	Source    AuditSource `json:"source" enum:"USER,COMMAND_LINE,AUTOMOD,RAID_PROTECTION,SSO"`
+	Source    AuditSource `json:"source" enum:"USER,COMMAND_LINE,AUTOMOD,RAID_PROTECTION,SSO,SERVER"`
 	ActorID   *UserID     `json:"actorId"` // null unless the source is a user whose account still exists
 	// The entry is about a channel or category that the caller can't see, so all fields below are empty.
 	Hidden      bool          `json:"hidden"`

@@ -51,12 +51,22 @@ type BackupStatus struct {
 	LastSuccess  *Backup      `json:"lastSuccess"`  // of any kind
 	Stored       []Backup     `json:"stored"`       // newest first
 	OtherSeries  int          `json:"otherSeries"`  // folders in the destination that this server never deletes from
+	KeyID        string       `json:"keyId"`        // changes when the server's keys are replaced
 }
 
 // ScheduleBackups turns the scheduled backups into the data folder on or off.
 type ScheduleBackups struct {
 	Enabled bool `json:"enabled" rule:"bool"`
 }
+
+// ReplaceKeys makes the keys in all existing backups useless on this server.
+type ReplaceKeys struct {
+	// KeyID is from BackupStatus, so that a repeated request doesn't disconnect everyone again.
+	KeyID string `json:"keyId" rule:"max=64,string,nonempty"`
+}
+
+// ErrKeysReplaced refuses to replace keys that aren't the current ones.
+var ErrKeysReplaced = Conflict(ReasonConflict, "The keys with this keyId have already been replaced")
 
 // ErrBackupSetting refuses a request that the operator's settings rule out.
 var ErrBackupSetting = Conflict(ReasonBackupSetting, "The server's --backup-to setting doesn't allow this")
@@ -84,12 +94,17 @@ var (
 		Name: "backup.deleteAll", Method: "DELETE", Path: "/api/instance/backups",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),
 	})
+	// BackupReplaceKeys ends all access tokens and closes all sockets, including the caller's.
+	BackupReplaceKeys = Define[ReplaceKeys, BackupStatus](Operation{
+		Name: "backup.replaceKeys", Method: "POST", Path: "/api/instance/backups/replace-keys", Status: 200, Revision: 4,
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),
+	})
 	// BackupCheckDownload fails if BackupDownload would be refused. A page can't see the errors of a download.
 	BackupCheckDownload = Define[None, Success](Operation{
 		Name: "backup.checkDownload", Method: "GET", Path: "/api/instance/backups/download/check",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true,
 	})
-	// BackupDownload sends a new archive with all files. The HTTP server writes it.
+	// BackupDownload sends a new archive with all files, but without the signing keys. The HTTP server writes it.
 	BackupDownload = Define[None, None](Operation{
 		Name: "backup.download", Method: "GET", Path: "/api/instance/backups/download",
 		Rate: RateExport, RESTOnly: true, Serves: "application/zstd",

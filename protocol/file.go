@@ -168,8 +168,16 @@ var (
 // SignedURLSeconds is how long a signed link works.
 const SignedURLSeconds = 3600
 
-// FileSigner signs links to files. It is a secret key, which is the same on all nodes.
-type FileSigner []byte
+// FileSigner signs links to files. It returns the current secret key, which is the same on all nodes.
+type FileSigner func() []byte
+
+// Key returns the current key. A nil FileSigner has an empty one.
+func (k FileSigner) Key() []byte {
+	if k == nil {
+		return nil
+	}
+	return k()
+}
 
 // Sign returns the signature of a link. Until the time exp (Unix seconds), anybody who has the link can read the file
 // with the permissions of this user.
@@ -181,12 +189,12 @@ func (k FileSigner) Sign(file FileID, user UserID, exp int64) string {
 // passed. With an empty key it always returns false, because anybody could sign with that key.
 func (k FileSigner) Verify(signature, file, user, exp string) bool {
 	got, err := hex.DecodeString(signature)
-	return err == nil && len(k) > 0 && hmac.Equal(got, k.sum(file, user, exp))
+	return err == nil && len(k.Key()) > 0 && hmac.Equal(got, k.sum(file, user, exp))
 }
 
 // sum returns the signature as bytes: an HMAC of the three parts.
 func (k FileSigner) sum(file, user, exp string) []byte {
-	mac := hmac.New(sha256.New, k)
+	mac := hmac.New(sha256.New, k.Key())
 	mac.Write([]byte(file + ":" + user + ":" + exp))
 	return mac.Sum(nil)
 }

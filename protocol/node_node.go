@@ -33,3 +33,6 @@ type StartDrain struct{}
 // ReloadData asks a node to reload all data that it has in memory, because an import has changed the database.
 // The answer is *Done when it has done so.
 type ReloadData struct{}
+
+// ReloadKeys asks a node to load the keys that another one has replaced. The answer is *Done when it uses them.
+type ReloadKeys struct{}

@@ -1,6 +1,10 @@
 package protocol
 
-import "crypto/sha256"
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+)
 
 // WebhookGrant lets the edge read the webhooks of some channels.
 type WebhookGrant struct {
@@ -13,6 +17,13 @@ type WebhookToken struct {
 	Text string `json:"-" cbor:"-"` // stays on the edge's node
 	Hash []byte `json:"h"`
 	Salt []byte `json:"s"` // from which the server can derive Text again; nil: it can't
+}
+
+// DeriveWebhookToken returns the token that follows from the server's key and a WebhookToken.Salt.
+func DeriveWebhookToken(key, salt []byte) string {
+	mac := hmac.New(sha256.New, key)
+	mac.Write(salt)
+	return WebhookTokenPrefix + hex.EncodeToString(mac.Sum(nil))
 }
 
 // HashWebhookToken returns what is stored of a token. Semaphore Chat has the same hash, so imported URLs keep working.

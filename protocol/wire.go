@@ -125,6 +125,7 @@ var wireTypes = typesOf(map[string]any{
 	"recordingNews":       RecorderReport{},
 	"refreshRefusals":     RefreshRefusals{},
 	"reloadData":          ReloadData{},
+	"reloadKeys":          ReloadKeys{},
 	"registerBySSO":       RegisterBySSO{},
 	"arrive":              Arrive{},
 	"reloadMember":        ReloadMember{},

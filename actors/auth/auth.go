@@ -50,6 +50,7 @@ type Authenticator struct {
 	accounts *accounts
 	verified *expirable.LRU[tokenHash, accessToken] // valid access tokens, for verifyAccess
 
+	accessSecret atomic.Pointer[[]byte]
 	importedKeys atomic.Pointer[[]string] // the keys with which other chat servers signed imported refresh tokens
 }
 
@@ -65,6 +66,7 @@ func New(cfg Config) (*Authenticator, error) {
 	}
 	passwordsAtOnce := max(1, runtime.GOMAXPROCS(0)/2) // other requests need processors, too
 	a := &Authenticator{cfg: cfg, Passwords: newPasswords(passwordsAtOnce)}
+	a.ReplaceAccessSecret(cfg.AccessSecret)
 	a.accounts = newAccounts(cfg.Now, a.loadAccount)
 	a.verified = expirable.NewLRU[tokenHash, accessToken](maxVerifiedTokens, nil /* onEvict */, verifiedLifetime)
 	cfg.Node.OnLoss(a.accounts.invalidateAll) // messages to this node were lost, perhaps invalidations

@@ -2,6 +2,7 @@ package auth
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -24,20 +25,30 @@ type accessClaims struct {
 	jwt.RegisteredClaims
 }
 
+// refreshClaims is the JSON payload of a refresh token.
+type refreshClaims struct {
+	Nonce string `json:"nonce"` // never stored, so that no one can compute the token from a backup
+	jwt.RegisteredClaims
+}
+
 // accessToken is an access token whose signature was verified.
 type accessToken struct {
 	caller  protocol.Caller // without rights, which authorize adds
 	expires time.Time
+	secret  *[]byte // that has signed it
 }
 
 // tokenHash is the SHA-256 of a whole token, including its signature.
 type tokenHash [sha256.Size]byte
 
+// ReplaceAccessSecret replaces Config.AccessSecret, which ends all access tokens. It doesn't affect Recheck.
+func (a *Authenticator) ReplaceAccessSecret(secret []byte) { a.accessSecret.Store(&secret) }
+
 // IssueAccess returns a new access token for a session.
 func (a *Authenticator) IssueAccess(
 	user protocol.UserID, username, role string, session protocol.SessionID, usesFlags bool,
 ) (string, error) {
-	return sign(a.cfg.AccessSecret, accessClaims{
+	return sign(*a.accessSecret.Load(), accessClaims{
 		Username: username, Role: role, Session: session.String(), Flags: usesFlags,
 		RegisteredClaims: a.newClaims(user, protocol.NewRandomID[protocol.AnyID](), protocol.AccessTokenLifetime),
 	})
@@ -49,7 +60,7 @@ const operatorLifetime = 15 * time.Minute
 // IssueOperator returns an access token with which a command-line tool on this machine acts as an instance owner. Unlike
 // a normal token, it may reset that owner's password. It belongs to no login, so its session id is made up.
 func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (string, error) {
-	return sign(a.cfg.AccessSecret, accessClaims{
+	return sign(*a.accessSecret.Load(), accessClaims{
 		Username: username, Role: protocol.RoleOwner, Session: protocol.NewRandomID[protocol.AnyID]().String(), Operator: true,
 		RegisteredClaims: a.newClaims(owner, protocol.NewRandomID[protocol.AnyID](), operatorLifetime),
 	})
@@ -58,7 +69,8 @@ func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (s
 // IssueRefresh returns a new refresh token and its random id.
 func (a *Authenticator) IssueRefresh(user protocol.UserID) (token string, id protocol.AnyID, err error) {
 	id = protocol.NewRandomID[protocol.AnyID]()
-	token, err = sign(a.cfg.RefreshSecret, a.newClaims(user, id, protocol.RefreshLifetime))
+	claims := refreshClaims{Nonce: rand.Text(), RegisteredClaims: a.newClaims(user, id, protocol.RefreshLifetime)}
+	token, err = sign(a.cfg.RefreshSecret, claims)
 	return token, id, err
 }
 
@@ -116,7 +128,7 @@ func (a *Authenticator) ReadAccess(token string) (caller protocol.Caller, expire
 // same token for an hour, and verifying the signature would be most of a request's cost.
 func (a *Authenticator) verifyAccess(token string) (accessToken, error) {
 	hash := tokenHash(sha256.Sum256([]byte(token)))
-	if t, ok := a.verified.Get(hash); ok && a.cfg.Now().Before(t.expires) {
+	if t, ok := a.verified.Get(hash); ok && t.secret == a.accessSecret.Load() && a.cfg.Now().Before(t.expires) {
 		return t, nil
 	}
 	t, err := a.parseAccess(token, jwt.WithExpirationRequired())
@@ -129,7 +141,8 @@ func (a *Authenticator) verifyAccess(token string) (accessToken, error) {
 // parseAccess verifies and decodes an access token. The option expiry decides whether it accepts an expired one.
 func (a *Authenticator) parseAccess(token string, expiry jwt.ParserOption) (t accessToken, err error) {
 	var claims accessClaims
-	if err := a.parse(token, &claims, a.cfg.AccessSecret, expiry); err != nil {
+	t.secret = a.accessSecret.Load()
+	if err := a.parse(token, &claims, *t.secret, expiry); err != nil {
 		return t, err
 	}
 	t.expires, t.caller.Operator, t.caller.UsesFlags = claims.ExpiresAt.Time, claims.Operator, claims.Flags

@@ -78,7 +78,7 @@ func Start(node *cluster.Node, cfg Config) (*Relay, error) {
 		return nil, fmt.Errorf("start relay: %w", err)
 	}
 	r.front = front
-	node.OnLoss(func() { r.post(&reset{}) }) // runs when messages from other nodes may have been lost
+	node.OnLoss(r.Reset) // runs when messages from other nodes may have been lost
 	node.OnLateInterest(func(keys []cluster.Key) { r.post(&lateInterest{keys}) })
 	return r, nil
 }
@@ -204,3 +204,6 @@ type (
 		isUnconfirmed bool // the last events of a member may be missing; see barrier
 	}
 )
+
+// Reset aborts all sockets of this node, so that their clients reconnect.
+func (r *Relay) Reset() { r.post(&reset{}) }

@@ -14,6 +14,10 @@ func init() {
 	atEdge(protocol.BackupDeleteAll, (*Service).deleteBackups)
 	atEdge(protocol.BackupCheckDownload, (*Service).checkBackupDownload)
 	atEdge(protocol.BackupDownload, (*Service).grantBackupDownload)
+	atEdge(protocol.BackupReplaceKeys, (*Service).replaceKeys)
+	afterActor(protocol.UserRole, func(s *Service, c command[protocol.SetUserRole], u *protocol.AdminUser) (*protocol.AdminUser, error) {
+		return u, s.cfg.CheckKeys(c) // a ban or deletion of an owner also begins with a demotion
+	})
 }
 
 func (s *Service) backupStatus(c command[protocol.None]) (protocol.BackupStatus, error) {
@@ -45,6 +49,13 @@ func (s *Service) deleteBackups(c command[protocol.None]) (protocol.BackupStatus
 	return s.cfg.Backups.Status(c)
 }
 
+func (s *Service) replaceKeys(c command[protocol.ReplaceKeys]) (protocol.BackupStatus, error) {
+	if err := s.cfg.ReplaceKeys(c, persistence.KeyReplacement{ID: c.Req.KeyID, IsManual: true}); err != nil {
+		return protocol.BackupStatus{}, err
+	}
+	return s.cfg.Backups.Status(c)
+}
+
 func (s *Service) checkBackupDownload(command[protocol.None]) (protocol.Success, error) {
 	return protocol.Success{Success: true}, s.cfg.Backups.CheckDownload()
 }
@@ -54,7 +65,7 @@ func (s *Service) grantBackupDownload(c command[protocol.None]) (protocol.None, 
 	if err := s.cfg.Backups.CheckDownload(); err != nil {
 		return protocol.None{}, err
 	}
-	if err := s.cfg.DB.StoreAudit(c, persistence.AuditOf(c)); err != nil {
+	if err := s.cfg.DB.AuditDownloadWithoutKeys(c); err != nil {
 		return protocol.None{}, err
 	}
 	s.reportBackupAction(c)

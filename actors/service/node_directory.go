@@ -11,6 +11,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -32,6 +33,8 @@ type LocalNode struct {
 	Drain func() error
 	// Reload drops everything that this node has cached from the database. It returns when that is done.
 	Reload func() error
+	// ReloadKeys returns when this node uses the stored keys.
+	ReloadKeys func(context.Context) (persistence.KeyState, error)
 	// UnstoredPlaces is Service.UnstoredPlaces: it lists a user's places that have unstored messages.
 	UnstoredPlaces func(context.Context, protocol.UserID) ([]protocol.Place, error)
 }
@@ -66,6 +69,14 @@ func (d *NodeDirectory) Serve(local LocalNode) error {
 			go func() {
 				defer panics.Log(d.log, "reload data")
 				reply(&protocol.Done{}, local.Reload())
+			}()
+		case *protocol.ReloadKeys:
+			go func() {
+				defer panics.Log(d.log, "reload keys")
+				limited, cancel := context.WithTimeout(context.Background(), cluster.MaxConfirmWait)
+				defer cancel()
+				_, err := local.ReloadKeys(limited)
+				reply(&protocol.Done{}, err)
 			}()
 		case *protocol.AskUnstored:
 			go func() {
@@ -108,6 +119,19 @@ func (d *NodeDirectory) Reload(ctx context.Context) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// ReloadKeys makes all nodes load replaced keys, even if ctx is canceled. After protocol.ErrNotConfirmed, a node may use the
+// old ones until it notices the replacement itself.
+func (d *NodeDirectory) ReloadKeys(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cluster.MaxConfirmWait)
+	defer cancel()
+	for _, r := range d.askAll(ctx, &protocol.ReloadKeys{}) {
+		if r.Err != nil {
+			return protocol.ErrNotConfirmed
+		}
+	}
+	return d.node.Confirm(ctx)
 }
 
 // unstoredPlaces asks all nodes for the user's places that have unstored messages. It ignores nodes that reply too late.

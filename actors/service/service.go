@@ -47,14 +47,17 @@ type Config struct {
 	Discord       discord.Site
 	DiscordReader DiscordReader
 
-	WebhookKey []byte // from which the tokens of webhooks are derived
-	PublicURL  string // begins the URLs of webhooks if a request has no origin; may be empty
+	WebhookKey func() []byte // from which the tokens of webhooks are derived
+	PublicURL  string        // begins the URLs of webhooks if a request has no origin; may be empty
 
 	PasskeyDomain string // passkeys of other domains no longer work
 
 	HasWebClient bool // this node serves the built-in one, which has the page for desktop logins
 
 	Backups *backup.Scheduler
+	// ReplaceKeys returns when all nodes use new keys. CheckKeys replaces them only if a former owner has them.
+	ReplaceKeys func(context.Context, persistence.KeyReplacement) error
+	CheckKeys   func(context.Context) error
 
 	Version string // of the server
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
 	"github.com/rookery-chat/rookery/actors/importer/sources"
 	"github.com/rookery-chat/rookery/actors/service/email"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -59,6 +60,9 @@ func newServiceWith(t *testing.T, actors dispatch.Asker) *Service {
 		Email:         &email.Sender{DB: db, SetQueueEnabled: func(bool) error { return nil }},
 		Console:       func(context.Context) (c protocol.Console) { return c },
 		Backups:       backup.NewScheduler(backup.Plan{}, backup.Source{DB: db}, nil),
+		WebhookKey:    func() []byte { return nil },
+		ReplaceKeys:   func(context.Context, persistence.KeyReplacement) error { return nil },
+		CheckKeys:     func(context.Context) error { return nil },
 		DiscordReader: sources.DiscordReader{}, // without a URL, it reaches nothing
 		CheckSemaphore: func(context.Context, string) (string, error) {
 			return "", protocol.BadRequest(protocol.ReasonBadRequest, "no database")

@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/hmac"
 	"crypto/rand"
 	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -51,7 +49,7 @@ func init() {
 func (s *Service) newWebhookToken(creator protocol.Caller, style string) protocol.WebhookToken {
 	salt := make([]byte, sha256.Size)
 	_, _ = rand.Read(salt) // never fails
-	token := protocol.WebhookToken{Text: s.webhookToken(salt)}
+	token := protocol.WebhookToken{Text: protocol.DeriveWebhookToken(s.cfg.WebhookKey(), salt)}
 	if creator.Bot {
 		token.Salt = salt
 	} else if style != protocol.WebhookDiscord {
@@ -59,12 +57,6 @@ func (s *Service) newWebhookToken(creator protocol.Caller, style string) protoco
 	}
 	token.Hash = protocol.HashWebhookToken(token.Text)
 	return token
-}
-
-func (s *Service) webhookToken(salt []byte) string {
-	mac := hmac.New(sha256.New, s.cfg.WebhookKey)
-	mac.Write(salt)
-	return protocol.WebhookTokenPrefix + hex.EncodeToString(mac.Sum(nil))
 }
 
 func (s *Service) withURL(ctx context.Context, w protocol.Webhook, token string) protocol.Webhook {
@@ -75,7 +67,7 @@ func (s *Service) withURL(ctx context.Context, w protocol.Webhook, token string)
 // shownWebhook returns a webhook as a caller who may manage it sees it.
 func (s *Service) shownWebhook(ctx context.Context, caller protocol.Caller, w persistence.StoredWebhook) protocol.Webhook {
 	if w.TokenSalt != nil && w.CreatedBy != nil && *w.CreatedBy == caller.UserID {
-		token := s.webhookToken(w.TokenSalt)
+		token := protocol.DeriveWebhookToken(s.cfg.WebhookKey(), w.TokenSalt)
 		if hasSameKey := bytes.Equal(protocol.HashWebhookToken(token), w.TokenHash); hasSameKey {
 			return s.withURL(ctx, w.Webhook, token)
 		}

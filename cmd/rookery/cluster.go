@@ -29,10 +29,6 @@ import (
 
 // joinCluster starts the cluster node with all kinds of actors. A single server is a cluster of one node.
 func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
-	secret, err := keys.clusterKey()
-	if err != nil {
-		return err
-	}
 	mutualTLS, err := s.cfg.clusterTLS()
 	if err != nil {
 		return err
@@ -53,7 +49,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 		Listen:    s.cfg.clusterListen,
 		Advertise: s.cfg.clusterAdvertise,
 		Join:      s.cfg.seeds(),
-		Secret:    secret,
+		Secret:    keys.clusterKey(),
 		TLS:       mutualTLS,
 		Referee:   referee,
 		Kinds: []cluster.Kind{ // each Cluster method returns what the node needs to run actors of that kind
@@ -91,7 +87,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 // startNodeServices starts the services that each node has. It runs before other nodes can reach this one.
 func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	s.authenticator, err = auth.New(auth.Config{
-		AccessSecret: []byte(keys.Access + keys.salts.Access), RefreshSecret: []byte(keys.Refresh), DB: s.db, Node: n, Log: s.log,
+		AccessSecret: keys.accessKey(), RefreshSecret: []byte(keys.Refresh), DB: s.db, Node: n, Log: s.log,
 	})
 	if err != nil {
 		return err

@@ -25,15 +25,8 @@ import (
 
 // openEdges makes what clients connect to: the WebSocket servers and the HTTP server. Both pass requests
 // to the dispatcher, which sends them to actors.
-func (s *server) openEdges(keys *secrets) error {
-	linkKey, err := keys.linkKey() // signs links to files
-	if err != nil {
-		return err
-	}
-	webhookKey, err := keys.webhookKey()
-	if err != nil {
-		return err
-	}
+func (s *server) openEdges(keys *secrets) (err error) {
+	linkKey := s.keys.linkKey
 	s.nodeDirectory = service.NewNodeDirectory(s.node, s.log) // sends requests to all nodes of the cluster
 	s.dispatcher = dispatch.New(dispatch.Config{
 		Cluster: s.node, DB: s.db, Log: s.log, Debug: s.cfg.debugPanel,
@@ -45,10 +38,12 @@ func (s *server) openEdges(keys *secrets) error {
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
 		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: s.mailer,
 		MaxVideoBitrate: s.cfg.maxVideoKbps * 1000,
-		HasWebClient:    s.cfg.web == "", WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
+		HasWebClient:    s.cfg.web == "", WebhookKey: s.keys.webhookKey, PublicURL: s.cfg.publicURL,
 		Discord: s.cfg.discord.reader().Site, DiscordReader: s.cfg.discord.reader(),
 		PasskeyDomain:  passkey.DomainOf(s.cfg.publicURL),
 		Backups:        s.backups,
+		ReplaceKeys:    s.replaceKeys,
+		CheckKeys:      s.checkKeys,
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        s.machine,
@@ -63,9 +58,7 @@ func (s *server) openEdges(keys *secrets) error {
 	})
 	s.gate = overload.New(overload.Config{AwaitRelay: s.relay.AwaitQueued, AwaitPostgres: s.db.AwaitConnection, Log: s.log})
 	s.operations = s.newOperationService()
-	if s.botVoice, err = s.newBotVoice(keys); err != nil {
-		return err
-	}
+	s.botVoice = s.newBotVoice()
 	s.translator = s.newTranslator(linkKey)
 	s.sockets = s.newSocketServer()
 	s.gateway = s.newGateway()

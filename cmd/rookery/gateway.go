@@ -20,12 +20,8 @@ func (s *server) newGateway() *gateway.Server {
 }
 
 // newBotVoice makes the voice gateway, through which these bots play in calls.
-func (s *server) newBotVoice(keys *secrets) (*botvoice.Server, error) {
-	key, err := keys.botVoiceKey()
-	if err != nil {
-		return nil, err
-	}
+func (s *server) newBotVoice() *botvoice.Server {
 	return botvoice.New(botvoice.Config{
-		Calls: s.media, Key: key, Address: s.media.OwnServer().MediaAddress, Port: s.cfg.botVoicePort, Log: s.log,
-	}), nil
+		Calls: s.media, Key: s.keys.botVoiceKey, Address: s.media.OwnServer().MediaAddress, Port: s.cfg.botVoicePort, Log: s.log,
+	})
 }

@@ -95,7 +95,7 @@ func (s *server) fetchAvatar(request protocol.AvatarRequest) (isQueued bool) {
 }
 
 // openGIFs returns the GIF search and the route of its images, or nil if the operator has configured no provider.
-func (s *server) openGIFs(signingKey []byte) (service.GIFSearch, []httpapi.Route) {
+func (s *server) openGIFs(signingKey func() []byte) (service.GIFSearch, []httpapi.Route) {
 	c := &s.cfg.outbound
 	if c.gifKey == "" {
 		return nil, nil

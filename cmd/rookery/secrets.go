@@ -27,22 +27,17 @@ type secrets struct {
 	// Cookies is not secret. It is appended to the names of cookies, so that instances on one host do not share cookies.
 	Cookies string `json:"cookieSuffix"`
 
-	fileLinks string // signs links to files; empty: derived from Access
-	salts     persistence.KeySalts
-}
-
-// secretVault stores the first value that a node offers for a name, and returns that value to all nodes.
-type secretVault interface {
-	AgreeSecret(ctx context.Context, name, value string) (string, error)
+	linkKey []byte // signs links to files
+	salts   persistence.KeySalts
 }
 
 const secretsFile = "secrets.json"
 
 // loadSecrets returns the secrets and writes them to secretsFile in the data directory. Each secret comes from the first
-// place that has it: the settings, the database (vault), or secretsFile. A secret that none of them has is generated.
-func loadSecrets(ctx context.Context, cfg *config, vault secretVault) (*secrets, error) {
+// place that has it: the settings, the database, or secretsFile. A secret that none of them has is generated.
+func loadSecrets(ctx context.Context, cfg *config, db *persistence.DB) (*secrets, error) {
 	path := filepath.Join(cfg.data, secretsFile)
-	s := secrets{fileLinks: cfg.fileSecret}
+	var s secrets
 	raw, err := os.ReadFile(path)
 	switch {
 	case err == nil:
@@ -52,35 +47,49 @@ func loadSecrets(ctx context.Context, cfg *config, vault secretVault) (*secrets,
 	case !errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("read secrets: %w", err)
 	}
-	all := []struct {
-		nameInVault  string
-		field        *string // points into s, which so far has the values from the file
-		fromSettings string  // empty: not set
-	}{
-		{nameInVault: "jwt", field: &s.Access, fromSettings: cfg.jwtSecret},
-		{nameInVault: "jwt-refresh", field: &s.Refresh, fromSettings: cfg.jwtRefreshSecret},
-		{nameInVault: "cluster", field: &s.Cluster, fromSettings: cfg.clusterSecret},
-		{nameInVault: "voice", field: &s.Voice},
-		{nameInVault: "cookies", field: &s.Cookies},
+	if err := s.agree(ctx, cfg, db); err != nil {
+		return nil, err
 	}
-	for _, secret := range all {
-		if secret.fromSettings != "" {
-			*secret.field = secret.fromSettings
-			continue
-		}
+	return &s, s.save(cfg)
+}
+
+// agree replaces the secrets by those of the settings and the database, and stores those that both lack.
+func (s *secrets) agree(ctx context.Context, cfg *config, db *persistence.DB) (err error) {
+	if s.salts, err = db.LoadRestoreOptions(ctx); err != nil { // first, because reloadKeys recognizes outdated secrets by their salts
+		return err
+	}
+	for _, secret := range []struct {
+		name    string
+		field   *string
+		setting string // empty: not set
+	}{
+		{persistence.SecretAccess, &s.Access, cfg.jwtSecret},
+		{persistence.SecretRefresh, &s.Refresh, cfg.jwtRefreshSecret},
+		{persistence.SecretCluster, &s.Cluster, cfg.clusterSecret},
+		{persistence.SecretVoice, &s.Voice, ""},
+		{persistence.SecretCookies, &s.Cookies, ""},
+	} {
 		offer := *secret.field
 		if offer == "" || settings.IsMasked(offer) { // earlier releases accepted the mask as a setting, and kept it
 			offer = newSecret()
 		}
-		// If the database already has this secret, its value replaces ours.
-		if *secret.field, err = vault.AgreeSecret(ctx, secret.nameInVault, offer); err != nil {
-			return nil, err
+		if *secret.field, err = db.AgreeSecret(ctx, secret.name, secret.setting, offer); err != nil {
+			return err
 		}
 	}
-	if raw, err = json.MarshalIndent(&s, "", "  "); err != nil {
-		return nil, fmt.Errorf("encode secrets: %w", err)
+	s.linkKey = []byte(cfg.fileSecret)
+	if cfg.fileSecret == "" {
+		s.linkKey = deriveKey(s.Access, "file links")
 	}
-	return &s, writePrivate(path, raw)
+	return nil
+}
+
+func (s *secrets) save(cfg *config) error {
+	raw, err := json.MarshalIndent(s, "", "  ")
+	if err != nil {
+		return fmt.Errorf("encode secrets: %w", err)
+	}
+	return writePrivate(filepath.Join(cfg.data, secretsFile), raw)
 }
 
 func newSecret() string {
@@ -108,41 +117,18 @@ func writePrivate(path string, content []byte) error {
 }
 
 // clusterKey returns the key that encrypts gossip. Package cluster derives the key of its mutual TLS from it.
-func (s *secrets) clusterKey() ([]byte, error) {
-	key, err := hkdf.Key(sha256.New, []byte(s.Cluster+s.salts.Cluster), nil /* salt */, "rookery gossip", 32 /* bytes */)
-	if err != nil {
-		return nil, fmt.Errorf("derive cluster key: %w", err)
-	}
-	return key, nil
-}
+func (s *secrets) clusterKey() []byte { return deriveKey(s.Cluster+s.salts.Cluster, "gossip") }
+
+// accessKey returns the key that signs access tokens.
+func (s *secrets) accessKey() []byte { return []byte(s.Access + s.salts.Access) }
 
 // webhookKey returns the key from which the tokens of webhooks are derived.
-func (s *secrets) webhookKey() ([]byte, error) {
-	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil /* salt */, "rookery webhook tokens", 32 /* bytes */)
-	if err != nil {
-		return nil, fmt.Errorf("derive key for webhooks: %w", err)
-	}
-	return key, nil
-}
+func webhookKey(accessSecret string) []byte { return deriveKey(accessSecret, "webhook tokens") }
 
-// botVoiceKey returns the key that signs the tokens of the voice gateway.
-func (s *secrets) botVoiceKey() ([]byte, error) {
-	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil /* salt */, "rookery bot voice tokens", 32 /* bytes */)
+func deriveKey(secret, purpose string) []byte {
+	key, err := hkdf.Key(sha256.New, []byte(secret), nil /* salt */, "rookery "+purpose, 32 /* bytes */)
 	if err != nil {
-		return nil, fmt.Errorf("derive key for the voice gateway: %w", err)
+		panic(err) // only in strict FIPS mode, for a short secret
 	}
-	return key, nil
-}
-
-// linkKey returns the key that signs links to files. Unless the operator has set one, it is derived
-// from the secret of access tokens, so that all nodes have the same key.
-func (s *secrets) linkKey() ([]byte, error) {
-	if s.fileLinks != "" {
-		return []byte(s.fileLinks), nil
-	}
-	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil /* salt */, "rookery file links", 32 /* bytes */)
-	if err != nil {
-		return nil, fmt.Errorf("derive signing key for file URLs: %w", err)
-	}
-	return key, nil
+	return key
 }

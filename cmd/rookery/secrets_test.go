@@ -18,7 +18,7 @@ func TestStoredMaskIsReplaced(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, value := range map[string]string{"jwt": mask, "cluster": "a real secret"} {
-		if _, err := db.AgreeSecret(t.Context(), name, value); err != nil {
+		if _, err := db.AgreeSecret(t.Context(), name, "", value); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -59,6 +59,7 @@ type server struct {
 	cfg           *config
 	log           *slog.Logger
 	db            *persistence.DB
+	keys          keyring
 	writer        *writebehind.Writer   // queues rows for Postgres
 	socketPoller  *socket.Poller        // reads from all connections of clients
 	redis         redis.UniversalClient // nil: rate limits are per node
@@ -102,10 +103,8 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := unlockSecrets(ctx, cfg, db); err != nil {
 		return nil, err
 	}
-	if keys.salts, err = db.LoadRestoreOptions(ctx); err != nil {
-		return nil, err
-	}
 	s := &server{cfg: cfg, log: log, db: db}
+	s.keys.current.Store(keys)
 	defer func() {
 		if err != nil {
 			s.undoFailedStart()
@@ -156,6 +155,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := s.openMonitoring(ctx); err != nil {
 		return nil, err
 	}
+	s.watchKeys(ctx) // before the first client
 	s.checkRetention(ctx)
 	s.startPeriodic()
 	if err := s.startJobs(ctx); err != nil {
@@ -174,6 +174,7 @@ func (s *server) startPeriodic() {
 	s.periodic = []func(){
 		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),
+		repeat(keyCheckInterval, s.watchKeys),
 		repeat(retentionCheckInterval, s.checkRetention),
 		repeat(takeOverInterval, func(ctx context.Context) {
 			s.recorder.TakeOverRecordings(ctx)

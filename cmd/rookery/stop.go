@@ -126,6 +126,7 @@ func (s *server) localNode() service.LocalNode {
 		ConnectedUsers: s.sockets.ConnectedUsers,
 		Drain:          sync.OnceValue(s.drain), // runs once, because a node stays drained; later requests get the same result
 		Reload:         s.reload,
+		ReloadKeys:     s.reloadKeys,
 		// The channels and conversations with messages that are not in Postgres yet.
 		UnstoredPlaces: s.service.UnstoredPlaces,
 	}

@@ -73,7 +73,7 @@ func (p *page) list(ctx context.Context, subpath, cursor string) (Response, erro
 		}
 		p.Tag, p.Title, path = p.Channel.Tags[i].ID, p.Channel.Tags[i].Name+" · "+p.Title, path+"/"+subpath
 	}
-	after, isValid := cursorKey(p.site.Key).open(cursor)
+	after, isValid := cursorKey(p.site.Key()).open(cursor)
 	if cursor != "" && !isValid {
 		return Response{}, errNotFound
 	}
@@ -94,7 +94,7 @@ func (p *page) list(ctx context.Context, subpath, cursor string) (Response, erro
 		p.Canonical, p.NoIndex, p.Previous = p.Canonical+"?after="+cursor, true, path
 	}
 	if !next.ID.IsZero() {
-		p.Next = path + "?after=" + cursorKey(p.site.Key).seal(next)
+		p.Next = path + "?after=" + cursorKey(p.site.Key()).seal(next)
 	}
 	return render("list", p)
 }

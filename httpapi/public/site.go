@@ -30,9 +30,9 @@ var (
 // Config configures a Site.
 type Config struct {
 	DB           *persistence.DB
-	Origin       string // of absolute links; empty: nothing is published
-	HasWebClient bool   // the built-in one, which can return to a post
-	Key          []byte // a secret that all nodes share
+	Origin       string        // of absolute links; empty: nothing is published
+	HasWebClient bool          // the built-in one, which can return to a post
+	Key          func() []byte // returns a secret that all nodes share
 }
 
 // Site answers visitors.

@@ -29,7 +29,8 @@ type Source struct {
 
 	SnapshotTimeout time.Duration // how long a slow output may hold up vacuum and migrations; 0: no limit
 
-	pool *pool // nil: the files go into the archive
+	pool          *pool // nil: the files go into the archive
+	withholdsKeys bool  // for a download
 }
 
 // Summary counts what is in an archive.
@@ -100,7 +101,7 @@ func (c *creator) addDatabase(ctx context.Context, tx pgx.Tx) error {
 	if _, err := tx.Exec(ctx, copySettings); err != nil {
 		return err
 	}
-	if err := describeTables(ctx, tx, &c.summary.Manifest); err != nil {
+	if err := c.describeTables(ctx, tx, &c.summary.Manifest); err != nil {
 		return err
 	}
 	if err := tx.QueryRow(ctx, selectRestoration).Scan(&c.summary.Restoration); err != nil {
@@ -146,7 +147,7 @@ func (w *rowCounter) Write(p []byte) (int, error) {
 }
 
 // describeTables stores in m the version of the schema, and the tables with their numbers of rows.
-func describeTables(ctx context.Context, tx pgx.Tx, m *Manifest) (err error) {
+func (c *creator) describeTables(ctx context.Context, tx pgx.Tx, m *Manifest) (err error) {
 	if m.Schema, err = schemaVersion(ctx, tx); err != nil {
 		return err
 	}
@@ -156,8 +157,12 @@ func describeTables(ctx context.Context, tx pgx.Tx, m *Manifest) (err error) {
 	if m.Tables, err = listTables(ctx, tx); err != nil {
 		return err
 	}
-	for i, t := range m.Tables {
-		if err := tx.QueryRow(ctx, `SELECT count(*) FROM `+t.quoted()).Scan(&m.Tables[i].Rows); err != nil {
+	for i := range m.Tables {
+		t := &m.Tables[i]
+		if c.withholdsKeys {
+			t.withholdKeys()
+		}
+		if err := tx.QueryRow(ctx, `SELECT count(*) FROM `+t.quoted()+t.where).Scan(&t.Rows); err != nil {
 			return err
 		}
 	}

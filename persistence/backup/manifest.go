@@ -48,6 +48,8 @@ type Table struct {
 	Name    string   `json:"name"`
 	Columns []string `json:"columns"`
 	Rows    int64    `json:"rows"`
+
+	where string // the clause that selects the rows to back up; empty: all
 }
 
 // Rows returns the number of rows of a table.
@@ -136,6 +138,9 @@ func (t *Table) copySQL(direction string) string {
 	columns := make([]string, len(t.Columns))
 	for i, c := range t.Columns {
 		columns[i] = pgx.Identifier{c}.Sanitize()
+	}
+	if t.where != "" {
+		return "COPY (SELECT " + strings.Join(columns, ", ") + " FROM " + t.quoted() + t.where + ") " + direction
 	}
 	return "COPY " + t.quoted() + " (" + strings.Join(columns, ", ") + ") " + direction
 }

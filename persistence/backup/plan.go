@@ -44,7 +44,7 @@ func ParseSchedule(text string) (cron.Schedule, error) {
 
 func (p Plan) status(state persistence.BackupState) protocol.BackupStatus {
 	s := protocol.BackupStatus{
-		Destination: p.Destination.String(), IsDataFolder: p.IsDataFolder, Keep: p.Keep, OtherSeries: state.OtherSeries,
+		Destination: p.Destination.String(), IsDataFolder: p.IsDataFolder, Keep: p.Keep, OtherSeries: state.OtherSeries, KeyID: state.KeyID,
 		LastAttempt: newest(state, func(b protocol.Backup) bool { return b.Name != "" }),
 		LastSuccess: newest(state, func(b protocol.Backup) bool { return b.IsStored && !b.IsRunning || b.Name == "" && b.HasSucceeded() }),
 		Stored:      slices.DeleteFunc(append([]protocol.Backup{}, state.Runs...), func(b protocol.Backup) bool { return !b.IsStored }),

@@ -220,6 +220,7 @@ func (s *Scheduler) Download(ctx context.Context, to io.Writer) error {
 	defer cancel()
 	source := s.source
 	source.SnapshotTimeout = maxDownloadSnapshot
+	source.withholdsKeys = true
 	summary, err := Create(ctx, source, to)
 	if err == nil {
 		summary.Record(ctx, s.source.DB, protocol.BackupDownloaded)

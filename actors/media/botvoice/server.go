@@ -27,7 +27,7 @@ type Calls interface {
 // Config configures a Server. All fields but Port are required.
 type Config struct {
 	Calls   Calls
-	Key     []byte        // signs tokens; the same on all nodes
+	Key     func() []byte // signs tokens; the same on all nodes
 	Address func() net.IP // at which bots in other networks reach this node
 	Port    int           // UDP; 0: DefaultPort, or any free port if that is in use
 	Log     *slog.Logger
@@ -70,7 +70,7 @@ func (s *Server) Admit(ctx context.Context, bot protocol.Caller, channel protoco
 	}
 	c := claims{Bot: bot.UserID, Channel: channel, Ticket: ticket}
 	c.ExpiresAt = jwt.NewNumericDate(time.Now().Add(tokenLifetime))
-	token, err := jwt.NewWithClaims(jwt.SigningMethodHS256, c).SignedString(s.cfg.Key)
+	token, err := jwt.NewWithClaims(jwt.SigningMethodHS256, c).SignedString(s.cfg.Key())
 	if err != nil {
 		return "", fmt.Errorf("sign the voice token of a bot: %w", err)
 	}
@@ -78,7 +78,7 @@ func (s *Server) Admit(ctx context.Context, bot protocol.Caller, channel protoco
 }
 
 func (s *Server) verify(token string) (c claims, isValid bool) {
-	_, err := jwt.ParseWithClaims(token, &c, func(*jwt.Token) (any, error) { return s.cfg.Key, nil },
+	_, err := jwt.ParseWithClaims(token, &c, func(*jwt.Token) (any, error) { return s.cfg.Key(), nil },
 		jwt.WithValidMethods([]string{"HS256"}), jwt.WithExpirationRequired())
 	return c, err == nil
 }

@@ -31,7 +31,8 @@ func (revokedCalls) ConnectBot(context.Context, protocol.UserID, protocol.Channe
 
 func newTestServer(t *testing.T, key string, port int) *Server {
 	s := New(Config{
-		Calls: revokedCalls{}, Key: []byte(key), Port: port, Address: func() net.IP { return loopback }, Log: slog.New(slog.DiscardHandler),
+		Calls: revokedCalls{}, Key: func() []byte { return []byte(key) }, Port: port,
+		Address: func() net.IP { return loopback }, Log: slog.New(slog.DiscardHandler),
 	})
 	t.Cleanup(s.Close)
 	return s

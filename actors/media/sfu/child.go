@@ -54,7 +54,7 @@ func (s *Server) supervise(ctx context.Context) {
 }
 
 // prepareChild chooses the ports of the next child, and returns its configuration and the URL of its API.
-func (s *Server) prepareChild() (config []byte, url string, err error) {
+func (s *Server) prepareChild(stop context.CancelFunc) (config []byte, url string, err error) {
 	paths, pathsErr := s.cfg.freePaths() // another process may have taken a port since the last child exited
 	signalPort, signalErr := probeTCPPort(s.cfg.SignalAddress, anyPort)
 	turnPort, turnErr := probeTCPPort(s.cfg.SignalAddress, anyPort)
@@ -68,18 +68,21 @@ func (s *Server) prepareChild() (config []byte, url string, err error) {
 	if paths.TURNPort != 0 {
 		s.turnAddress = withPort(turnPort)
 	}
-	config, err = s.cfg.childConfig(paths, signalPort, turnPort)
+	s.stopChild = stop
+	cfg := s.cfg
+	cfg.Secret = *s.secret.Load()
+	config, err = cfg.childConfig(paths, signalPort, turnPort)
 	return config, "http://" + withPort(signalPort), err
 }
 
 // runChild starts a child, and returns the reason when it has exited. If ctx ends, it stops the child.
 func (s *Server) runChild(ctx context.Context) error {
-	config, url, err := s.prepareChild()
+	running, stop := context.WithCancel(ctx) // ends when the child exits or must exit
+	defer stop()
+	config, url, err := s.prepareChild(stop)
 	if err != nil {
 		return err
 	}
-	running, stop := context.WithCancel(ctx) // ends when the child exits or must exit
-	defer stop()
 	cmd := exec.CommandContext(running, s.cfg.Command[0], s.cfg.Command[1:]...)
 	cmd.Env = append(os.Environ(), "NO_PROXY=*") // the child sends requests only to this node
 	stdin, err := cmd.StdinPipe()

@@ -17,7 +17,7 @@ func (s *Server) SignForConnectionTest(room, identity string, expires time.Time)
 	signed, err := jwt.NewWithClaims(jwt.SigningMethodHS256, tokenClaims{
 		RegisteredClaims: jwt.RegisteredClaims{Issuer: s.cfg.Key, Subject: identity, ExpiresAt: jwt.NewNumericDate(expires)},
 		ClaimGrants:      auth.ClaimGrants{Video: grant},
-	}).SignedString([]byte(s.cfg.Secret))
+	}).SignedString([]byte(*s.secret.Load()))
 	if err != nil {
 		return "", fmt.Errorf("sign the token of a connection test: %w", err)
 	}

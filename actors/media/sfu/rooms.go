@@ -16,7 +16,7 @@ import (
 // roomService returns a client of a LiveKit server, which may run on another node. All servers share key and secret.
 func (s *Server) roomService(serverURL string) *lksdk.RoomServiceClient {
 	s.ConnectDirectly(serverURL)
-	return lksdk.NewRoomServiceClient(serverURL, s.cfg.Key, s.cfg.Secret)
+	return lksdk.NewRoomServiceClient(serverURL, s.cfg.Key, *s.secret.Load())
 }
 
 // Participants lists the people in a room, without recorders. The list is empty if the room does not exist.

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -18,6 +19,8 @@ type Server struct {
 	log *slog.Logger
 
 	mediaHost, publicHost *dnsName
+
+	secret atomic.Pointer[string] // use it instead of cfg.Secret
 
 	needed     chan struct{}      // closed when somebody first needs the server; then the child starts
 	markNeeded func()             // closes needed
@@ -29,6 +32,7 @@ type Server struct {
 	childChanged chan struct{} // closed and replaced when api changes
 	paths        Paths
 	turnAddress  string
+	stopChild    context.CancelFunc // nil before the first child
 }
 
 // Start uses the external server at cfg.URL, or else cfg.Command as a child. If neither is set, there is no server.
@@ -46,6 +50,7 @@ func Start(cfg Config) (*Server, error) {
 		mediaHost: newDNSName(cfg.mediaHost()), publicHost: newDNSName(cfg.PublicHost),
 		needed: make(chan struct{}), stopped: make(chan struct{}), childChanged: make(chan struct{}),
 	}
+	s.secret.Store(&cfg.Secret)
 	s.markNeeded = sync.OnceFunc(func() { close(s.needed) })
 	ctx, cancel := context.WithCancel(context.Background())
 	s.cancel = cancel
@@ -90,7 +95,18 @@ func (s *Server) Configured() bool { return s.cfg.URL != "" || len(s.cfg.Command
 func (s *Server) ExternalURL() string { return s.cfg.URL }
 
 // Credentials returns the key and secret that sign tokens and API requests.
-func (s *Server) Credentials() (key, secret string) { return s.cfg.Key, s.cfg.Secret }
+func (s *Server) Credentials() (key, secret string) { return s.cfg.Key, *s.secret.Load() }
+
+// ReplaceSecret replaces Config.Secret. It restarts a running child, which interrupts its calls.
+func (s *Server) ReplaceSecret(secret string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.secret.Store(&secret)
+	if s.stopChild != nil {
+		s.stopChild()
+		s.api = ""
+	}
+}
 
 // APIURL returns the URL of the server's API as this process reaches it; empty while the server is down.
 func (s *Server) APIURL() string {

@@ -416,3 +416,24 @@ func TestConfigContradicts(t *testing.T) {
 		}
 	}
 }
+
+func TestReplaceSecret(t *testing.T) {
+	s := start(t, config())
+	old, err := s.Sign(sfu.Token{Identity: "ada", Room: "room", Expires: time.Now().Add(time.Hour)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, childState := range []string{"idle", "running"} {
+		s.ReplaceSecret(secret + childState)
+		api, err := s.AwaitReady(within(t))
+		if err == nil {
+			_, err = s.Participants(within(t), api, "room")
+		}
+		if err != nil {
+			t.Errorf("a child that was %s refuses the new secret: %v", childState, err)
+		}
+	}
+	if _, err := s.Verify(old); err == nil {
+		t.Error("a token of the old secret is accepted")
+	}
+}

@@ -46,7 +46,7 @@ func (s *Server) Sign(t Token) (string, error) {
 		// There is no NotBefore, because the clock of the media server may be behind.
 		RegisteredClaims: jwt.RegisteredClaims{Issuer: s.cfg.Key, Subject: t.Identity, ExpiresAt: jwt.NewNumericDate(t.Expires)},
 		ClaimGrants:      auth.ClaimGrants{Name: t.Name, Video: grant, Attributes: map[string]string{ticketAttribute: t.Ticket}},
-	}).SignedString([]byte(s.cfg.Secret))
+	}).SignedString([]byte(*s.secret.Load()))
 	if err != nil {
 		return "", fmt.Errorf("sign a LiveKit token: %w", err)
 	}
@@ -60,7 +60,7 @@ var ErrToken = errors.New("not a valid LiveKit token")
 func (s *Server) Verify(token string) (Token, error) {
 	var c tokenClaims
 	parser := jwt.NewParser(jwt.WithValidMethods([]string{"HS256"}), jwt.WithIssuer(s.cfg.Key), jwt.WithExpirationRequired())
-	if _, err := parser.ParseWithClaims(token, &c, func(*jwt.Token) (any, error) { return []byte(s.cfg.Secret), nil }); err != nil {
+	if _, err := parser.ParseWithClaims(token, &c, func(*jwt.Token) (any, error) { return []byte(*s.secret.Load()), nil }); err != nil {
 		return Token{}, errors.Join(ErrToken, err)
 	}
 	if c.Video == nil {

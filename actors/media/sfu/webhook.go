@@ -33,13 +33,13 @@ type Report struct {
 // room. The media server retries if onReport fails. The texts of the responses are part of the API and must not change.
 func (s *Server) WebhookHandler(onReport func(*http.Request, Report) error) http.HandlerFunc {
 	handle := func(r *http.Request) *protocol.Error {
-		if s.cfg.Key == "" || s.cfg.Secret == "" {
+		if s.cfg.Key == "" || *s.secret.Load() == "" {
 			return errNoCredentials
 		}
 		if r.ContentLength > maxReportSize {
 			return protocol.ErrBodyTooLarge(maxReportSize)
 		}
-		body, err := webhook.Receive(r, auth.NewSimpleKeyProvider(s.cfg.Key, s.cfg.Secret)) // checks the signature
+		body, err := webhook.Receive(r, auth.NewSimpleKeyProvider(s.cfg.Key, *s.secret.Load())) // checks the signature
 		if err != nil {
 			return errUnverifiedReport
 		}

@@ -28,7 +28,7 @@ func (p *Provider) signedURL(source string, now time.Time) string {
 }
 
 func (p *Provider) sign(source, expires string) string {
-	hash := hmac.New(sha256.New, p.cfg.SigningKey)
+	hash := hmac.New(sha256.New, p.cfg.SigningKey())
 	fmt.Fprintf(hash, "gif %q %q", source, expires)
 	return base64.RawURLEncoding.EncodeToString(hash.Sum(nil))
 }

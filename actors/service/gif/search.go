@@ -48,9 +48,9 @@ type Config struct {
 	URL, Key      string // of the provider's API
 	ContentFilter string
 	Guard         outbound.Guard
-	SigningKey    []byte       // for the URLs of images; the same on all nodes
-	PublicURL     string       // of this server; empty: the URLs of images are paths
-	Log           *slog.Logger // nil: no logs
+	SigningKey    func() []byte // for the URLs of images; the same on all nodes
+	PublicURL     string        // of this server; empty: the URLs of images are paths
+	Log           *slog.Logger  // nil: no logs
 }
 
 // Provider is a client of a GIF provider.

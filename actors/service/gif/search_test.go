@@ -20,7 +20,8 @@ import (
 func newProvider(address, key string, log *slog.Logger) *Provider {
 	loopback, _ := outbound.ParseNetworks("127.0.0.1")
 	return New(Config{
-		URL: address, Key: key, Guard: outbound.Guard{Allow: loopback, Deny: outbound.Everywhere}, SigningKey: []byte("k"), Log: log,
+		URL: address, Key: key, Guard: outbound.Guard{Allow: loopback, Deny: outbound.Everywhere},
+		SigningKey: func() []byte { return []byte("k") }, Log: log,
 	})
 }
 

@@ -27,4 +27,11 @@ func TestBackups(t *testing.T) {
 	bea.See("No backups yet")
 	bea.Click("Scheduled backups")
 	bea.See("while there's enough space")
+
+	bea.Click("Replace keys")
+	bea.See("Replace the server's keys?")
+	bea.Click("Replace keys")
+	bea.See("Keys replaced")
+	bea.Go("/instance/log") // loads once the socket is back with a new token
+	bea.See("Scheduled backups changed")
 }

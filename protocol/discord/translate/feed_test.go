@@ -25,7 +25,7 @@ func newCountingServer() (*countingServer, *Translator) {
 	s := &countingServer{reads: map[string]int{}}
 	s.outline.Community.ID = protocol.NewID[protocol.CommunityID]()
 	s.addChannel()
-	return s, New(Config{Do: s.do, Store: s, Files: protocol.FileSigner("key")})
+	return s, New(Config{Do: s.do, Store: s, Files: func() []byte { return []byte("key") }})
 }
 
 func (s *countingServer) addChannel() protocol.Event {

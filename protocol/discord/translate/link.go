@@ -17,7 +17,7 @@ import (
 // Libraries fetch files without a token, and bots store the links. So the links don't expire, and can't be guessed.
 
 func keyedSum(key protocol.FileSigner, purpose string, data []byte) []byte {
-	mac := hmac.New(sha256.New, key)
+	mac := hmac.New(sha256.New, key.Key())
 	mac.Write(append([]byte(purpose), data...))
 	return mac.Sum(nil)
 }
@@ -34,14 +34,14 @@ func (v *View) PictureHash(file *protocol.FileID) *string {
 		return nil
 	}
 	var hash [aes.BlockSize]byte
-	v.t.pictures.Encrypt(hash[:], file[:])
+	newPictureCipher(v.t.cfg.Files).Encrypt(hash[:], file[:])
 	return new(hex.EncodeToString(hash[:]))
 }
 
 // PictureOf reverses PictureHash. A made-up hash gives an ID that no file has.
 func (v *View) PictureOf(hash string) (file protocol.FileID) {
 	if encrypted, err := hex.DecodeString(hash); err == nil && len(encrypted) == aes.BlockSize {
-		v.t.pictures.Decrypt(file[:], encrypted)
+		newPictureCipher(v.t.cfg.Files).Decrypt(file[:], encrypted)
 	}
 	return file
 }

@@ -2,7 +2,6 @@ package translate
 
 import (
 	"context"
-	"crypto/cipher"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -46,8 +45,7 @@ const (
 
 // Translator has the caches of a node.
 type Translator struct {
-	cfg      Config
-	pictures cipher.Block // turns the IDs of files into the hashes of avatars and icons
+	cfg Config
 
 	ids     *cache[discord.Ref, discord.Snowflake]
 	refs    *cache[refKey, discord.Ref]
@@ -61,7 +59,7 @@ type Translator struct {
 // New returns a Translator.
 func New(cfg Config) *Translator {
 	return &Translator{
-		cfg: cfg, pictures: newPictureCipher(cfg.Files),
+		cfg:     cfg,
 		ids:     newCache[discord.Ref, discord.Snowflake](maxCachedIDs, idLifetime),
 		refs:    newCache[refKey, discord.Ref](maxCachedIDs, idLifetime),
 		users:   newCache[protocol.UserID, protocol.PublicUser](maxCachedDetails, detailLifetime),

@@ -7,7 +7,7 @@ import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
-import { toastFailure } from "../parts/toast";
+import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { downloadArchive } from "../settings/download";
 import { Heading } from "../settings/heading";
@@ -16,6 +16,7 @@ import { PageHead } from "../settings/table";
 import { text } from "../text";
 import { ago, moment } from "../text/format";
 import { command, read } from "../wire/connection";
+import { rest } from "../wire/rest";
 import type { Backup, BackupStatus } from "../wire/types";
 import { backupHealth, backupWarning } from "./storage-bar";
 import { Warning } from "./storage-warnings";
@@ -138,7 +139,23 @@ function Summary({ status, onChange }: Props) {
           </Button>
         </Row>
       )}
+      <Keys status={status} onChange={onChange} />
     </Rows>
+  );
+}
+
+function Keys({ status: { keyId }, onChange }: Props) {
+  const words = text.backup.keys;
+  const action = async () => {
+    // Not over the socket, which the server closes before it answers.
+    onChange(await confirmed(() => rest<BackupStatus>("POST", "/api/instance/backups/replace-keys", { keyId })));
+    toast(words.replaced);
+  };
+  const ask = () => openConfirm({ title: words.question, note: words.note, button: words.replace, action });
+  return (
+    <Row title={words.title} hint={words.hint}>
+      <Button onClick={ask}>{words.replace}</Button>
+    </Row>
   );
 }
 

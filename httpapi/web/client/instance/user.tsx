@@ -16,6 +16,7 @@ import { nameOf } from "../state/user";
 import { text } from "../text";
 import { date, moment } from "../text/format";
 import { command } from "../wire/connection";
+import { rest } from "../wire/rest";
 import type { AdminUser, ResetLink } from "../wire/types";
 import { DeleteUser } from "./delete-user";
 import { UserFactors } from "./factors";
@@ -118,7 +119,9 @@ export function UserDialog({ user, onChange, onClose }: Props) {
 function ConfirmOwner({ user, onChange, onClose }: Props) {
   const isOwner = isServerOwner(user);
   const { title, note, button } = isOwner ? text.instance.removeOwner : text.instance.makeOwner;
-  const change = () => command("user.role", { id: user.id, role: isOwner ? "USER" : "OWNER" }).then(onChange);
+  // Not over the socket, which closes if a demotion makes the server replace its keys.
+  const change = () =>
+    rest<AdminUser>("PATCH", `/api/users/admin/${user.id}/role`, { role: isOwner ? "USER" : "OWNER" }).then(onChange);
   return (
     <Confirm title={title(nameOf(user))} button={button} action={change} onClose={onClose}>
       {note}

@@ -66,6 +66,7 @@ const sourceIcons = {
   COMMAND_LINE: SquareTerminal,
   AUTOMOD: Shield,
   RAID_PROTECTION: Siren,
+  SERVER: Shield,
   SSO: KeyRound,
 };
 

@@ -165,6 +165,7 @@ export type Texts = {
     "bySource": {
       "COMMAND_LINE": string;
       "AUTOMOD": string;
+      "SERVER": string;
       "RAID_PROTECTION": string;
       "SSO": string;
     };
@@ -397,6 +398,7 @@ export type Texts = {
         "deleteMessage": string;
       };
       "backup": {
+        "replaceKeys": string;
         "start": string;
         "schedule": string;
         "deleteAll": string;
@@ -732,6 +734,14 @@ export type Texts = {
     "downloadTitle": string;
     "downloadHint": string;
     "download": string;
+    "keys": {
+      "title": string;
+      "hint": string;
+      "replace": string;
+      "question": string;
+      "note": string;
+      "replaced": string;
+    };
     "stored": string;
     "freeSpace": string;
     "freeSpaceHint": string;

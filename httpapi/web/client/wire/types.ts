@@ -45,6 +45,7 @@ export interface Operations {
   "automod.update": { in: UpdateAutoModRule; out: AutoModRule };
   "backup.checkDownload": { in: Record<string, never>; out: Success };
   "backup.deleteAll": { in: Record<string, never>; out: BackupStatus };
+  "backup.replaceKeys": { in: ReplaceKeys; out: BackupStatus };
   "backup.schedule": { in: ScheduleBackups; out: BackupStatus };
   "backup.start": { in: Record<string, never>; out: BackupStatus };
   "backup.status": { in: Record<string, never>; out: BackupStatus };
@@ -879,7 +880,7 @@ export interface AuditEntry {
   id: string;
   createdAt: string;
   kind: string;
-  source: "USER" | "COMMAND_LINE" | "AUTOMOD" | "RAID_PROTECTION" | "SSO";
+  source: "USER" | "COMMAND_LINE" | "AUTOMOD" | "RAID_PROTECTION" | "SSO" | "SERVER";
   actorId: string | null;
   hidden: boolean;
   userId: string | null;
@@ -891,7 +892,7 @@ export interface AuditEntry {
   changes: AuditChange[];
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 export interface AuditLog {
   entries: AuditEntry[];
@@ -999,6 +1000,7 @@ export interface BackupStatus {
   lastSuccess: Backup | null;
   stored: Backup[];
   otherSeries: number;
+  keyId: string;
 }
 
 export interface Ban {
@@ -4904,6 +4906,10 @@ export interface Repeat {
   interval?: number;
   weekdays?: number[];
   week?: number;
+}
+
+export interface ReplaceKeys {
+  keyId: string;
 }
 
 export interface ReplayEnded {
