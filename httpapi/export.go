@@ -146,18 +146,9 @@ func (s *Server) exportFile(ctx context.Context, archive *zip.Writer, f persiste
 		return err
 	}
 	defer content.Close()
-	stored := storedFile{path: f.StoragePath, size: f.Size, mayHaveMetadata: f.MayHaveMetadata}
-	cleaned, err := s.masks.clean(ctx, &stored, content, false /* for a visitor */)
-	if isUncleanable(err) { // it is the caller's own file, and there is no other way to get it
-		cleaned = content
-		_, err = content.Seek(0, io.SeekStart)
-	}
-	if err != nil {
-		return err
-	}
 	w, err := addToExport(archive, f.Path, f.UploadedAt.Time())
 	if err == nil {
-		_, err = io.CopyN(w, cleaned, f.Size)
+		_, err = io.CopyN(w, content, f.Size)
 	}
 	return err
 }

@@ -64,8 +64,8 @@ func TestVideoLosesPosition(t *testing.T) {
 	if err != nil {
 		t.Fatal(a.status, err)
 	}
-	if got, err := fs.ReadFile(archive, "files/"+f.ID.String()+"/notes.txt"); string(got) != cleanVideo {
-		t.Errorf("exported %q: %v", got, err)
+	if got, err := fs.ReadFile(archive, "files/"+f.ID.String()+"/notes.txt"); string(got) != videoWithPosition {
+		t.Errorf("the uploader's export has %q instead of the original: %v", got, err)
 	}
 }
 

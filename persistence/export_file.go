@@ -32,7 +32,7 @@ const exportedFiles = `
 	ORDER BY f.uploaded_at, f.id`
 
 var selectExportedFiles = query(withReadable + `
-	SELECT f.id, ` + exportPath + `, f.uploaded_at, f.size, f.storage_type, f.storage_path, f.may_have_metadata ` + exportedFiles)
+	SELECT f.id, ` + exportPath + `, f.uploaded_at, f.size, f.storage_type, f.storage_path ` + exportedFiles)
 
 // ExportedFile is a file whose content belongs in the export of an account.
 type ExportedFile struct {
@@ -42,8 +42,6 @@ type ExportedFile struct {
 	Size        int64
 	StorageType string
 	StoragePath string
-
-	MayHaveMetadata bool // see protocol.FileGrant
 }
 
 // ExportedFiles lists the files of files.jsonl in the export of an account.
