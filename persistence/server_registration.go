@@ -72,6 +72,9 @@ var (
 // NewRegistration stores nothing yet. Waiting servers show the name to their operators.
 func (db *DB) NewRegistration(name string) *Registration { return &Registration{db: db, name: name} }
 
+// AfterOutage makes Try give a rival time to reconnect, instead of concluding that it has crashed.
+func (r *Registration) AfterOutage() { r.hasWaited = true }
+
 // Try registers the server, or returns a rival. Repeat it at least once per RegistrationInterval: a gap or an error restarts
 // the RegistrationTimeout, because Postgres may have been down for the rival too.
 func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, err error) {
@@ -87,7 +90,7 @@ func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, er
 		if err != nil && !errors.Is(err, pgx.ErrNoRows) {
 			return err
 		}
-		// A rival without sessions has crashed. But if we have seen it run, Postgres may only have restarted.
+		// A rival without sessions has crashed. But if we have waited, Postgres may only have restarted.
 		if err == nil && (isConnected || r.hasWaited) {
 			if rival = r.observe(name, heartbeatAt, now); rival != nil {
 				return nil
@@ -97,6 +100,7 @@ func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, er
 		return err
 	})
 	if err != nil {
+		r.AfterOutage()
 		r.triedAt = time.Time{}
 	}
 	return rival, TranslateError(err, "register the server")
@@ -104,7 +108,7 @@ func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, er
 
 // observe returns nil once the rivals have been silent for RegistrationTimeout.
 func (r *Registration) observe(name string, heartbeatAt, now time.Time) *Rival {
-	isAlive := r.hasWaited && !heartbeatAt.Equal(r.heartbeatAt)
+	isAlive := !r.heartbeatAt.IsZero() && !heartbeatAt.Equal(r.heartbeatAt)
 	if isAlive || now.Sub(r.triedAt) > RegistrationInterval {
 		r.silentSince = now
 	}

@@ -44,10 +44,10 @@ func openDatabase(ctx context.Context, cfg persistence.Config) (*persistence.DB,
 }
 
 // awaitDatabase is like openDatabase, but waits for as long as Postgres is down. Meanwhile the clients of l get status 503.
-func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) (*persistence.DB, error) {
-	db, err := openDatabase(ctx, cfg)
+func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) (db *persistence.DB, wasDown bool, err error) {
+	db, err = openDatabase(ctx, cfg)
 	if !persistence.IsDown(err) {
-		return db, err
+		return db, false, err
 	}
 	defer refuseClients(l, unavailable("the server is waiting for its database"), cfg.Log)()
 	var loggedAt time.Time
@@ -62,7 +62,7 @@ func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) 
 			db, err = openDatabase(ctx, cfg)
 		}
 	}
-	return db, err
+	return db, true, err
 }
 
 func unavailable(reason string) http.HandlerFunc {

@@ -57,7 +57,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 		return err
 	}
 	defer stopPostgres()
-	db, err := awaitDatabase(ctx, persistence.Config{URL: databaseURL, Log: log, IsClustered: cfg.clusterListen != ""}, listener)
+	db, wasDown, err := awaitDatabase(ctx, persistence.Config{URL: databaseURL, Log: log, IsClustered: cfg.clusterListen != ""}, listener)
 	if err != nil && ctx.Err() != nil {
 		log.Info("stopped before the database was ready")
 		return nil // the operator has asked the server to stop
@@ -67,6 +67,9 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 	}
 	defer db.Close()
 	registration := db.NewRegistration(cfg.displayName() + " at " + listener.Addr().String())
+	if wasDown {
+		registration.AfterOutage()
+	}
 	if err := awaitRegistration(ctx, registration, listener, log); err != nil {
 		if errors.Is(ctx.Err(), context.Canceled) {
 			return nil // the operator has asked the server to stop
