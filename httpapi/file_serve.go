@@ -110,6 +110,9 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 		return err
 	}
 	defer release()
+	if f.mayHaveMetadata && strings.HasPrefix(f.mimeType, "image/") && strings.Contains(r.Header.Get("Range"), ",") {
+		r.Header.Del("Range") // each range could mean cleaning the picture from its start
+	}
 	start := normalizeRange(r, f.size) // cleans up the Range header, and returns where its first range begins
 	content, err := s.openFile(x, &f, start)
 	if err != nil {
