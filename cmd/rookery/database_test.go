@@ -17,7 +17,7 @@ func TestNoRequestIsLostWhenTheDatabaseArrives(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		stop := refuseClients(l, slog.New(slog.DiscardHandler))
+		stop := refuseClients(l, unavailable("waiting"), slog.New(slog.DiscardHandler))
 		conn, err := net.Dial("tcp", l.Addr().String())
 		if err != nil {
 			t.Fatal(err)
