@@ -21,7 +21,8 @@ import (
 
 // pixel is a PNG of one pixel.
 var pixel = func() []byte {
-	b, err := base64.StdEncoding.DecodeString("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==")
+	b, err := base64.StdEncoding.DecodeString(
+		"iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==")
 	if err != nil {
 		panic(err)
 	}
@@ -116,7 +117,8 @@ func filesUnder(dir string) []string {
 // storageUsed returns how many bytes of the quota a user has used, and the number of files.
 func (s *stage) storageUsed(t *testing.T, user string) (bytes int64, files int) {
 	t.Helper()
-	err := s.db.QueryRow(within(t), `SELECT storage_used_bytes, (SELECT count(*) FROM file WHERE uploaded_by = $1::uuid AND deleted_at IS NULL)
+	err := s.db.QueryRow(within(t), `SELECT storage_used_bytes,
+		(SELECT count(*) FROM file WHERE uploaded_by = $1::uuid AND deleted_at IS NULL)
 		FROM app_user WHERE id = $1::uuid`, user).Scan(&bytes, &files)
 	if err != nil {
 		t.Fatal(err)
