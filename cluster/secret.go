@@ -41,11 +41,11 @@ func (n *Node) ReplaceSecret(secret []byte) error {
 
 // currentTLS returns a configuration whose handshakes follow ReplaceSecret.
 func (k *keyring) currentTLS() *tls.Config {
-	certificate := func() (*tls.Certificate, error) { return &k.remoting.Load().Certificates[0], nil }
+	certificate := func() *tls.Certificate { return &k.remoting.Load().Certificates[0] }
 	config := k.remoting.Load().Clone()
 	config.Certificates = nil
-	config.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return certificate() }
-	config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return certificate() }
+	config.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return certificate(), nil }
+	config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return certificate(), nil }
 	config.VerifyConnection = func(state tls.ConnectionState) error { return k.remoting.Load().VerifyConnection(state) }
 	return config
 }
