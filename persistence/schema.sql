@@ -2277,7 +2277,7 @@ END
 $function$;
 
 -- 00166_audit_erasure.sql
-CREATE FUNCTION audit_forget_authors(e audit_entry)
+CREATE FUNCTION audit_forget_authors(e record)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$

@@ -12,7 +12,7 @@ $$;
 
 -- The affected user of an entry has had the nickname, written the thread's old name, or created the event.
 -- +goose StatementBegin
-CREATE FUNCTION audit_forget_authors(e audit_entry) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION audit_forget_authors(e record) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     actor_is_deleted boolean := e.source = 'USER' AND e.actor_id IS NULL;
     user_is_deleted  boolean := e.had_user AND e.user_id IS NULL;
