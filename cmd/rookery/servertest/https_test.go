@@ -123,12 +123,14 @@ func TestDomain(t *testing.T) {
 	if err := n.stop(); err != nil {
 		t.Fatal(err)
 	}
+	n.gossip = freeAddr(t)
+	n.args = append(n.args, "--cluster-listen", n.gossip)
 	n.start()
 	if again := serial(t, a.HTTPSAddr, trust); again != first {
 		t.Errorf("after a restart the certificate is %s instead of %s", again, first)
 	}
 	secondAddr := freeAddr(t)
-	startNode(t, append(a.args(database, domain), "--https-listen", secondAddr, "--http-listen", "")...)
+	joinCluster(t, database, []*node{n}, append(a.args(database, domain), "--https-listen", secondAddr, "--http-listen", "")...)
 	if other := serial(t, secondAddr, trust); other != first {
 		t.Errorf("the second node has the certificate %s instead of %s", other, first)
 	}
