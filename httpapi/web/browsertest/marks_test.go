@@ -40,7 +40,7 @@ func TestMarksEqualFreshLoad(t *testing.T) {
 		t.Fatal(err)
 	}
 	scripts := t.TempDir()
-	if out, err := exec.CommandContext(ctx, "go", "run", "./bundle", "-dir", ".", "-tests", scripts).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(ctx, "go", "run", "../bundle", "-dir", "..", "-tests", scripts).CombinedOutput(); err != nil {
 		t.Fatalf("bundle the model: %v\n%s", err, out)
 	}
 	script := filepath.Join(scripts, "marks.model.mjs")

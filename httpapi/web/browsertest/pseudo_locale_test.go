@@ -161,7 +161,7 @@ func buildWithPseudoLocale(t *testing.T) string {
 	locales, client := t.TempDir(), t.TempDir()
 	must(os.CopyFS(filepath.Join(locales, "en"), os.DirFS(english)))
 	must(os.CopyFS(filepath.Join(locales, pseudoLocale), folder))
-	bundle := exec.Command("go", "run", "./bundle", "-dir", ".", "-out", client, "-locales", locales)
+	bundle := exec.Command("go", "run", "../bundle", "-dir", "..", "-out", client, "-locales", locales)
 	if output, err := bundle.CombinedOutput(); err != nil {
 		t.Fatalf("build the client: %v\n%s", err, output)
 	}
