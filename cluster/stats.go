@@ -22,7 +22,8 @@ func (m *counterMap) counter(key any) *atomic.Int64 {
 // counters are the values from which a node makes its Stats.
 type counters struct {
 	asks, retries, dropped, rejoins atomic.Int64
-	toPeers, fromPeers              trafficCounter
+	toPeers                         sentCounter
+	fromPeers                       trafficCounter
 
 	received    atomic.Uint64        // asks that this node put into mailboxes
 	mailboxWait *histogram.Histogram // how long every 16th of these asks waited there
@@ -52,17 +53,42 @@ func (c *trafficCounter) load() Traffic {
 	return Traffic{Messages: c.messages.Load(), Events: c.events.Load(), Bytes: c.bytes.Load()}
 }
 
+// TypeTraffic is what a node has sent of one Envelope.Type.
+type TypeTraffic struct{ Messages, BodyBytes int64 }
+
+// sentCounter also counts by type. Received messages aren't counted that way, because a peer could name any number of types.
+type sentCounter struct {
+	trafficCounter
+	messagesByType, bodyBytesByType counterMap
+}
+
+func (c *sentCounter) add(env *wirepb.Envelope) {
+	c.trafficCounter.add(env)
+	var key any = env.Type
+	c.messagesByType.counter(key).Add(1)
+	c.bodyBytesByType.counter(key).Add(int64(len(env.Body)))
+}
+
+func (c *sentCounter) loadByType() map[string]TypeTraffic {
+	byType := map[string]TypeTraffic{}
+	for key, messages := range c.messagesByType.byKey.Range {
+		byType[key.(string)] = TypeTraffic{Messages: messages.(*atomic.Int64).Load(), BodyBytes: c.bodyBytesByType.counter(key).Load()}
+	}
+	return byType
+}
+
 // Stats are the numbers of a node. Activations and Out are present values; the others count since the start.
 type Stats struct {
-	Asks        int64              // calls of Ask and AskNode
-	Retries     int64              // messages that were sent again for the same ask
-	Dropped     int64              // messages that had no receiver, found the queue to a node full, or could not be encoded
-	Rejoins     int64              // how often this node was put out of the cluster
-	Out         string             // see Node.OutReason
-	Sent        Traffic            // to other nodes
-	Received    Traffic            // from other nodes
-	Activations map[string]int64   // by kind
-	MailboxWait histogram.Snapshot // how long asks waited in mailboxes, in nanoseconds; every 16th ask is measured
+	Asks        int64                  // calls of Ask and AskNode
+	Retries     int64                  // messages that were sent again for the same ask
+	Dropped     int64                  // messages that had no receiver, found the queue to a node full, or could not be encoded
+	Rejoins     int64                  // how often this node was put out of the cluster
+	Out         string                 // see Node.OutReason
+	Sent        Traffic                // to other nodes
+	SentByType  map[string]TypeTraffic // by Envelope.Type
+	Received    Traffic                // from other nodes
+	Activations map[string]int64       // by kind
+	MailboxWait histogram.Snapshot     // how long asks waited in mailboxes, in nanoseconds; every 16th ask is measured
 }
 
 // Stats returns the present statistics.
@@ -70,7 +96,7 @@ func (n *Node) Stats() Stats {
 	c := &n.counters
 	s := Stats{
 		Asks: c.asks.Load(), Retries: c.retries.Load(), Dropped: c.dropped.Load(), Rejoins: c.rejoins.Load(),
-		Out: n.OutReason(), Sent: c.toPeers.load(), Received: c.fromPeers.load(),
+		Out: n.OutReason(), Sent: c.toPeers.load(), SentByType: c.toPeers.loadByType(), Received: c.fromPeers.load(),
 		Activations: map[string]int64{}, MailboxWait: c.mailboxWait.Snapshot(),
 	}
 	for name, k := range n.kinds {

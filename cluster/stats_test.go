@@ -36,6 +36,9 @@ func TestTraffic(t *testing.T) {
 	if sender.Sent.Bytes < events*size || receiver.Received.Bytes < events*size || sender.Received.Bytes >= events*size {
 		t.Errorf("want %d bytes in one direction: sender %+v, receiver %+v", events*size, sender, receiver)
 	}
+	if sent := sender.SentByType["*fanout"]; sent.Messages != events || sent.BodyBytes < events*size {
+		t.Errorf("want %d events of %d bytes by type: %+v", events, size, sender.SentByType)
+	}
 	if sender.Sent.Messages <= events || sender.Received.Messages == 0 {
 		t.Errorf("the ask or its answer is not counted: %+v", sender)
 	}
