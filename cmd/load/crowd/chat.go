@@ -12,8 +12,12 @@ const maxTypingTime = 4 * time.Second
 // Chat sends a message once in each interval until ctx ends. The crowd counts failures. A person whose tab is hidden
 // shows it for typing, and hides it again after sending.
 func (p *Person) Chat(ctx context.Context, interval time.Duration) {
+	p.ChatFrom(ctx, time.Now().Add(rand.N(interval)), interval)
+}
+
+// ChatFrom is like Chat, with the time at which the first message is due.
+func (p *Person) ChatFrom(ctx context.Context, due time.Time, interval time.Duration) {
 	typingTime := min(maxTypingTime, interval/2)
-	due := time.Now().Add(rand.N(interval))
 	for Pause(ctx, time.Until(due)-typingTime) == nil {
 		p.mu.Lock()
 		wasHidden := p.hidden

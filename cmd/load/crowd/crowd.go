@@ -11,12 +11,12 @@ import (
 // Timeout is how long a person waits for a connection or a reply.
 const Timeout = 15 * time.Second
 
-// Crowd is the people on one node.
+// Crowd is the people on one server or cluster.
 type Crowd struct {
 	// OnRequest, if set, is called with each frame that a person sends. Set it before the first Open.
 	OnRequest func(frame []byte)
 
-	socketURL string
+	origins   []string
 	began     time.Time // each message contains its send time, as nanoseconds since began
 	lastPages sync.Map  // the *page that was decompressed last, by channel
 
@@ -24,9 +24,19 @@ type Crowd struct {
 	report Report
 }
 
-// New returns a crowd without people for the server at origin, such as https://chat.example.com.
-func New(origin string) *Crowd {
-	return &Crowd{socketURL: "ws" + strings.TrimPrefix(origin, "http") + "/ws", began: time.Now()}
+// New returns a crowd without people for the server at an origin, such as https://chat.example.com. A cluster without a load
+// balancer has an origin for each node.
+func New(origins ...string) *Crowd {
+	return &Crowd{origins: origins, began: time.Now()}
+}
+
+// socketURL names the community, so that a proxy can send its sockets to the same node.
+func (c *Crowd) socketURL(v Visit) string {
+	url := "ws" + strings.TrimPrefix(c.origins[v.Node], "http") + "/ws"
+	if v.Community != "" {
+		url += "?community=" + v.Community
+	}
+	return url
 }
 
 // Report is what the people of a crowd have experienced.

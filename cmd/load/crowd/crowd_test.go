@@ -66,7 +66,7 @@ func TestFailuresAreCounted(t *testing.T) {
 		}))
 		t.Cleanup(server.Close)
 		c := New(server.URL)
-		s, err := c.dial(t.Context(), fields{})
+		s, err := c.dial(t.Context(), c.socketURL(Visit{}), fields{})
 		if err != nil {
 			t.Fatal(err)
 		}

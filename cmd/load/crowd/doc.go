@@ -1,8 +1,8 @@
 // Package crowd simulates people who use the web client. A Person sends the requests that the client sends, over the
 // native protocol: for opening a channel, reading, typing, sending, and showing the member list. A Crowd collects how long
-// its people wait, and what fails. The commands "bench crowd" and "rookery loadtest" both use it.
+// its people wait, and what fails. The commands "bench crowd", "bench spread" and "rookery loadtest" use it.
 //
-// A person stays in one channel, and never reconnects or retries, so that every failure is counted.
+// A person stays in one channel or DM, and never reconnects or retries, so that every failure is counted.
 // TestSimulatedPerson in package browsertest compares a person's requests with those of the real client: change both together.
 //
 // # Concurrency

@@ -24,13 +24,32 @@ const (
 	sentMark = "load test "
 )
 
-// Visit says who opens which channel.
+// Visit says who opens which channel or DM.
 type Visit struct {
 	Token                    string // access token
 	User, Community, Channel string // ids
+	Group                    string // the ID of a DM, instead of Community and Channel
+	Node                     int    // index of the crowd's origin
 }
 
-// Person is a user with the web client in a browser tab, which shows the end of one channel.
+// inConversation adds the channel or DM to a request.
+func (v Visit) inConversation(request fields) fields {
+	if v.Group != "" {
+		request["directMessageGroupId"] = v.Group
+	} else {
+		request["channelId"] = v.Channel
+	}
+	return request
+}
+
+func (v Visit) focusedChannels() []string {
+	if v.Group != "" {
+		return []string{}
+	}
+	return []string{v.Channel}
+}
+
+// Person is a user with the web client in a browser tab, which shows the end of one channel or DM.
 type Person struct {
 	crowd  *Crowd
 	visit  Visit
@@ -48,7 +67,7 @@ type Person struct {
 	unneeded       knowledge            // of any user
 }
 
-// Open opens the client, and returns when it has loaded the channel. The caller must call Close.
+// Open opens the client, and returns when it has loaded the channel. The caller must call Close. For a DM, use Connect and Watch.
 func (c *Crowd) Open(ctx context.Context, v Visit) (*Person, error) {
 	p, err := c.Connect(ctx, v)
 	if err != nil {
@@ -63,8 +82,8 @@ func (c *Crowd) Open(ctx context.Context, v Visit) (*Person, error) {
 
 // Connect is like Open, but loads nothing.
 func (c *Crowd) Connect(ctx context.Context, v Visit) (*Person, error) {
-	s, err := c.dial(ctx, fields{
-		"token": v.Token, "mode": "focused", "passive": true, "focus": []string{v.Channel}, "compressedPages": true,
+	s, err := c.dial(ctx, c.socketURL(v), fields{
+		"token": v.Token, "mode": "focused", "passive": true, "focus": v.focusedChannels(), "compressedPages": true,
 		"reactions": "counts", "dittos": true, "messageEndsTyping": true, "figures": false, "client": fields{"name": "rookery-load", "version": "1"},
 	})
 	if err != nil {
@@ -77,6 +96,19 @@ func (c *Crowd) Connect(ctx context.Context, v Visit) (*Person, error) {
 	go s.read(p.handleEvent)
 	return p, nil
 }
+
+// Watch turns a person who has only connected into one whose tab has been open for long. In a channel, it shows the member list.
+func (p *Person) Watch() error {
+	p.KnowEveryone()
+	if p.visit.Group != "" {
+		return nil
+	}
+	p.focus(p.visit.focusedChannels())
+	return p.ShowMembers()
+}
+
+// StaggerReadMarks moves the next read mark to a random moment. Otherwise, people who began to read together mark in waves.
+func (p *Person) StaggerReadMarks() { p.laterReceipts.stagger() }
 
 func (p *Person) loadFirstScreen() error {
 	v := p.visit
@@ -146,7 +178,7 @@ func (p *Person) focus(channels []string) {
 func (p *Person) handleEvent(name string, frame []byte) {
 	p.crowd.recordEvent(name)
 	switch name {
-	case "newMessage":
+	case "newMessage", "newDirectMessage":
 		p.handleMessage(frame)
 	case "userTyping":
 		user := string(stringAfter(frame, `"userId":"`))
@@ -173,7 +205,11 @@ func (p *Person) handleMessage(frame []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.newest = string(stringAfter(frame, `"message":{"id":"`))
-	p.laterReceipts.trigger()
+	if p.visit.Group != "" {
+		p.receipts.trigger()
+	} else {
+		p.laterReceipts.trigger()
+	}
 	author := string(stringAfter(frame, `"authorId":"`))
 	p.keepSender(author, frame)
 	p.need(author, everything)
@@ -188,7 +224,7 @@ func (p *Person) markRead() {
 	}
 	p.mu.Unlock()
 	if isDue {
-		_, _ = p.socket.request("receipt.mark", fields{"channelId": p.visit.Channel, "lastReadMessageId": message})
+		_, _ = p.socket.request("receipt.mark", p.visit.inConversation(fields{"lastReadMessageId": message}))
 	}
 }
 
@@ -255,7 +291,7 @@ func (p *Person) Show() error {
 // sends nothing. It never abandons a message that it has sent, so that the caller can delete the user afterwards.
 func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
 	const typingRepeat = 5 * time.Second
-	where := fields{"channelId": p.visit.Channel}
+	where := p.visit.inConversation(fields{})
 	for left := typingTime; left > 0; left -= typingRepeat {
 		p.socket.notify("typing.start", where)
 		if err := Pause(ctx, min(left, typingRepeat)); err != nil {
@@ -263,14 +299,14 @@ func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
 		}
 	}
 	if typingTime > 0 {
-		p.socket.notify("typing.stop", fields{"channelId": p.visit.Channel, "sent": true})
+		p.socket.notify("typing.stop", p.visit.inConversation(fields{"sent": true}))
 	}
 	start := time.Now()
 	text := fmt.Sprintf("%s%d %s", sentMark, start.Sub(p.crowd.began), strings.Repeat("lorem ipsum ", messageLength/10))
-	_, err := p.socket.request("message.send", fields{
-		"channelId": p.visit.Channel, "spans": []fields{{"type": "PLAINTEXT", "text": text[:messageLength]}},
+	_, err := p.socket.request("message.send", p.visit.inConversation(fields{
+		"spans":       []fields{{"type": "PLAINTEXT", "text": text[:messageLength]}},
 		"attachments": []string{}, "nonce": rand.Text(),
-	})
+	}))
 	if err == nil {
 		p.crowd.recordWait(&p.crowd.report.Storage, start)
 	}

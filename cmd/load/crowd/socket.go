@@ -52,9 +52,9 @@ type socket struct {
 }
 
 // dial connects and waits until the session is ready. Then the caller must run read.
-func (c *Crowd) dial(ctx context.Context, hello fields) (*socket, error) {
+func (c *Crowd) dial(ctx context.Context, url string, hello fields) (*socket, error) {
 	dialer := ws.Dialer{Timeout: Timeout, Protocols: []string{"rookery.v1.json"}}
-	conn, early, _, err := dialer.Dial(ctx, c.socketURL)
+	conn, early, _, err := dialer.Dial(ctx, url)
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
 	}

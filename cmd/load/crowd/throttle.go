@@ -1,6 +1,7 @@
 package crowd
 
 import (
+	"math/rand/v2"
 	"sync"
 	"time"
 )
@@ -12,6 +13,13 @@ type throttle struct {
 
 	mu  sync.Mutex
 	due time.Time // of the last or next call of run
+}
+
+// stagger pretends that the last call of run was at a random moment of the past interval.
+func (t *throttle) stagger() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.due = time.Now().Add(-rand.N(t.interval))
 }
 
 func (t *throttle) trigger() {
