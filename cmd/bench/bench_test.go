@@ -6,6 +6,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"os"
+	"os/exec"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -21,6 +23,19 @@ func TestMain(m *testing.M) {
 		return
 	}
 	os.Exit(m.Run())
+}
+
+// serverBinary returns the path of the server under test.
+func serverBinary(t *testing.T) string {
+	t.Helper()
+	if binary := os.Getenv("ROOKERY_TEST_BINARY"); binary != "" {
+		return binary
+	}
+	binary := filepath.Join(t.TempDir(), "rookery")
+	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", binary, "../rookery").CombinedOutput(); err != nil {
+		t.Fatalf("build the server: %v\n%s", err, out)
+	}
+	return binary
 }
 
 func TestNoEventIsLost(t *testing.T) {

@@ -5,8 +5,6 @@ package main
 import (
 	"context"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -16,14 +14,8 @@ import (
 func TestCall(t *testing.T) {
 	testenv.Slow(t)
 	s := &setup{
-		binary: os.Getenv("ROOKERY_TEST_BINARY"), results: &resultTable{},
+		binary: serverBinary(t), results: &resultTable{},
 		call: callOptions{listeners: []int{2}, duration: time.Second},
-	}
-	if s.binary == "" {
-		s.binary = filepath.Join(t.TempDir(), "rookery")
-		if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", s.binary, "../rookery").CombinedOutput(); err != nil {
-			t.Fatalf("build the server: %v\n%s", err, out)
-		}
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(s.dataDir) })
 	if err := catch(func() {

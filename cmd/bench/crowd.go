@@ -46,14 +46,14 @@ func runCrowd(ctx context.Context, args []string) {
 	flags := flag.NewFlagSet("crowd", flag.ExitOnError)
 	s, o := &setup{results: &resultTable{}}, crowdOptions{}
 	flags.StringVar(&s.binary, "rookery", "bin/rookery", "the server's binary")
-	flags.StringVar(&s.profileDir, "profiles", "", "directory for a CPU profile of the people's node, empty for none")
+	flags.StringVar(&s.profileDir, "profiles", "", "directory for a CPU profile of the first node, empty for none")
 	flags.IntVar(&o.people, "people", 300, "people online")
 	flags.IntVar(&o.members, "members", 0, "members of the community, if there are more than --people")
 	flags.IntVar(&o.channels, "channels", 10, "channels of the community")
 	flags.IntVar(&o.busyChannels, "busy-channels", maxCrowdChannels, "the most channels over which the people are spread")
 	flags.IntVar(&o.messages, "messages", 0, "messages in the community's history")
 	flags.BoolVar(&o.knownAuthors, "known-authors", false, "the tabs have been open for so long that they know all authors")
-	flags.IntVar(&o.nodes, "nodes", 3, "nodes of the cluster; all people connect to the first")
+	flags.IntVar(&o.nodes, "nodes", 3, "nodes of the cluster, over which the people are spread evenly")
 	flags.Float64Var(&o.watching, "watching", 1, "share of the people who watch their channel and the member list")
 	flags.DurationVar(&o.interval, "interval", time.Minute, "time between two messages of a person")
 	flags.DurationVar(&o.duration, "duration", time.Minute, "how long to measure")
@@ -88,7 +88,7 @@ func runCrowd(ctx context.Context, args []string) {
 }
 
 func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
-	people := crowd.New("http://" + c.nodes[0].addr)
+	people := c.newCrowd()
 	c.measureNodeWithoutReader(ctx, people)
 	// The idle person shows the general channel, in which no one writes during the measurement.
 	idleUser := c.users[o.people]
@@ -133,10 +133,6 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 	if messages == 0 {
 		fail("no message was stored: raise --duration")
 	}
-	statements := map[string]int{}
-	for _, s := range cost.Statements {
-		statements[s.SQL] += int(s.Calls)
-	}
 	lookups := report.Requests["user.multi"] + report.Requests["nickname.list"] + report.Requests["role.ofMembers"]
 	noise := report.Requests["receipt.mark"] + report.Events["readReceiptUpdated"] + report.Events["userTyping"]
 	seconds := after.at.Sub(before.at).Seconds()
@@ -160,7 +156,7 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 	}
 	printMostFrequent("requests", report.Requests, messages)
 	printMostFrequent("events", report.Events, messages)
-	printMostFrequent("statements", statements, messages)
+	printMostFrequent("statements", callsByStatement(cost), messages)
 	c.results.print(os.Stdout)
 	if failed := warmUp.Failed + report.Failed; failed > 0 {
 		fail("%d requests failed, the first one with: %w", failed, cmp.Or(warmUp.FirstFailure, report.FirstFailure))
@@ -171,16 +167,18 @@ func (c *crowdCluster) visit(u user, channel string) crowd.Visit {
 	return crowd.Visit{Token: u.token, User: u.id, Community: c.community, Channel: channel}
 }
 
-// openClients fills all with people, spread evenly over the channels. The share o.watching of them opens the member list,
+// openClients fills all with people, spread evenly over the channels and nodes. The share o.watching of them opens the member list,
 // and the others hide their tab.
 func (c *crowdCluster) openClients(ctx context.Context, people *crowd.Crowd, all []*crowd.Person, o crowdOptions) {
 	must(c.postgres.Take(ctx))
 	before := c.totals(ctx)
 	defer c.nodes[0].startCPUProfile(ctx, "open", 10 /* seconds */)()
+	nodes := spreadEvenly(len(all), len(c.nodes))
 	together(parallelOpens, func(first int) {
 		for i := first; i < len(all); i += parallelOpens {
-			channel := i % len(c.channels)
-			all[i] = must(people.Open(ctx, c.visit(c.users[i], c.channels[channel])))
+			visit := c.visit(c.users[i], c.channels[i%len(c.channels)])
+			visit.Node = nodes[i]
+			all[i] = must(people.Open(ctx, visit))
 			if o.knownAuthors {
 				all[i].KnowEveryone()
 			}
@@ -227,6 +225,14 @@ func (c *crowdCluster) measureNodeWithoutReader(ctx context.Context, people *cro
 		name: "bytes per message to a node without a reader or the channel's actor", value: slices.Min(results), goal: atMost(50),
 		note: fmt.Sprintf("up to %.0f on the node with the author's actor", slices.Max(results)),
 	})
+}
+
+func callsByStatement(cost large.Cost) map[string]int {
+	calls := map[string]int{}
+	for _, s := range cost.Statements {
+		calls[s.SQL] += int(s.Calls)
+	}
+	return calls
 }
 
 // printMostFrequent prints the largest counts, divided by the number of messages.

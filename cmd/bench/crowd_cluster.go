@@ -4,17 +4,19 @@ package main
 
 import (
 	"context"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
 	client "github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/cmd/load/crowd"
 	"github.com/rookery-chat/rookery/cmd/load/large"
 	"github.com/rookery-chat/rookery/deploy/dev/freeport"
 )
 
-// crowdCluster is the cluster of the commands crowd and sizes, with one community. Unlike in other measurements, bench runs
+// crowdCluster is the cluster of the commands crowd, spread, page and sizes. Unlike in other measurements, bench runs
 // Postgres itself, as the operator of a cluster would.
 type crowdCluster struct {
 	*setup
@@ -28,6 +30,12 @@ type crowdCluster struct {
 // create creates the community. Call stop even if it fails.
 func (c *crowdCluster) create(ctx context.Context, size large.Size) {
 	progress("creating a community with %d members, %d channels and %d messages", size.Members, size.Channels, size.Messages)
+	c.install(ctx)
+	c.grow(ctx, size)
+}
+
+// install starts Postgres and one node, and creates the owner with an empty community.
+func (c *crowdCluster) install(ctx context.Context) {
 	c.createDirectories()
 	dir := filepath.Join(c.dataDir, "external")
 	check(os.Mkdir(dir, 0o711))
@@ -36,6 +44,10 @@ func (c *crowdCluster) create(ctx context.Context, size large.Size) {
 	c.startNodes(ctx, 1)
 	owner := must(c.api("").Setup(ctx))
 	c.community, c.generalChannel, c.ownerToken = owner.Community, owner.General, owner.Token
+}
+
+// grow stops the nodes and fills the community.
+func (c *crowdCluster) grow(ctx context.Context, size large.Size) {
 	c.stopNodes()
 	added := must(c.postgres.Grow(ctx, c.community, size))
 	c.channels, c.roles = added.Channels, added.Roles
@@ -47,6 +59,23 @@ func (c *crowdCluster) create(ctx context.Context, size large.Size) {
 
 func (c *crowdCluster) api(token string) client.API {
 	return client.API{Base: "http://" + c.nodes[0].addr, Token: token}
+}
+
+func (c *crowdCluster) newCrowd() *crowd.Crowd {
+	var origins []string
+	for _, node := range c.nodes {
+		origins = append(origins, "http://"+node.addr)
+	}
+	return crowd.New(origins...)
+}
+
+// spreadEvenly returns a node for each person. It's the same in every run, and unrelated to the person's channel.
+func spreadEvenly(people, nodes int) []int {
+	chosen := rand.New(rand.NewPCG(1, 1)).Perm(people)
+	for i := range chosen {
+		chosen[i] %= nodes
+	}
+	return chosen
 }
 
 func (c *crowdCluster) startNodes(ctx context.Context, count int) {

@@ -27,7 +27,7 @@
 //     compared to. otherCPUs is how many processors unrelated programs used during the measurement.
 //   - The marker in the text of a message holds the message's number and the time when it was due (messageText).
 //   - Times of type int64 are nanoseconds from monotonic, a clock that all processes share.
-//   - The commands crowd, page and sizes have a Postgres and a community of their own (package large). Their people (package
+//   - The commands crowd, spread, page and sizes have a Postgres and a community of their own (package large). Their people (package
 //     crowd) run in bench's process.
 //   - Clients speak Socket.IO or Rookery's own, native protocol. Package client is cmd/load.
 //   - The seq of a message is its position in its channel, starting at 1.

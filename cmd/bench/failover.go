@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -110,13 +111,17 @@ func (s *setup) startCluster(ctx context.Context, nodes *[]*server) {
 // joinNodes adds nodes to the only one in *nodes until there are size of them, and waits until all know each other.
 func (s *setup) joinNodes(ctx context.Context, nodes *[]*server, size int, url, firstClusterAddr string) {
 	first := (*nodes)[0]
-	for i := 1; i < size; i++ {
-		ownDataDir := filepath.Join(s.dataDir, "node"+strconv.Itoa(i)) // s.startServer would use that of the first node
+	var mu sync.Mutex
+	together(size-1, func(i int) {
+		ownDataDir := filepath.Join(s.dataDir, "node"+strconv.Itoa(i+1)) // s.startServer would use that of the first node
 		node := startServer(ctx, s.binary, ownDataDir,
 			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", firstClusterAddr,
 			"--files", filepath.Join(first.dataDir, "uploads"))
+		node.profileDir = s.profileDir
+		mu.Lock()
+		defer mu.Unlock()
 		*nodes = append(*nodes, node)
-	}
+	})
 	deadline := time.Now().Add(startTimeout)
 	for _, node := range *nodes {
 		for node.stats(ctx).Nodes < size {

@@ -19,13 +19,15 @@ const clockTicks = 100
 
 // cpuOf returns the processor time of a running process in seconds. It reads the process's CPU-time
 // clock (see clock_getcpuclockid), which is more precise than /proc.
-func cpuOf(pid int) float64 {
+func cpuOf(pid int) float64 { return must(readCPUClock(pid)) }
+
+func readCPUClock(pid int) (float64, error) {
 	var ts unix.Timespec
 	// Linux encodes the id of that clock as the inverted process id, followed by three bits for the kind of clock.
 	const schedulerClock = 2 // CPUCLOCK_SCHED
 	clock := int32((^pid)<<3 | schedulerClock)
-	check(unix.ClockGettime(clock, &ts))
-	return float64(ts.Nano()) / 1e9
+	err := unix.ClockGettime(clock, &ts)
+	return float64(ts.Nano()) / 1e9, err
 }
 
 // procStat contains values of /proc/PID/stat.
@@ -76,7 +78,11 @@ func treeCPU(root int) float64 {
 		pid := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]
 		stack = append(stack, childPIDs[pid]...)
-		sum += all[pid].own + all[pid].children
+		own := all[pid].own
+		if precise, err := readCPUClock(pid); err == nil && pid != 0 { // the clock of 0 is that of the caller
+			own = precise
+		}
+		sum += own + all[pid].children
 	}
 	return sum
 }

@@ -127,10 +127,13 @@ type serverStats struct {
 	Relay      struct{ Deliveries uint64 }
 	Database   struct{ Uses float64 } // statements and transactions
 	Cluster    struct {
-		Activations map[string]float64              // by kind
-		Received    struct{ Events, Bytes float64 } // from other nodes
+		Activations    map[string]float64                        // by kind
+		Sent, Received struct{ Messages, Events, Bytes float64 } // to and from other nodes
+		SentByType     map[string]typeTraffic                    // older releases don't have it
 	}
 }
+
+type typeTraffic struct{ Messages, BodyBytes float64 }
 
 // stats reads the server's statistics.
 func (s *server) stats(ctx context.Context) (stats serverStats) {

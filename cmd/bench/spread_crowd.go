@@ -1,0 +1,113 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"hash/crc32"
+	"math/rand/v2"
+	"sync"
+	"time"
+
+	"github.com/rookery-chat/rookery/cmd/load/crowd"
+)
+
+// chatWarmUp lets the first typing indicators pass, which all start at once.
+const chatWarmUp = 3 * time.Second
+
+// spreadCrowd is the cluster and the people of a spreadRun.
+type spreadCrowd struct {
+	crowdCluster
+	run           spreadRun
+	crowd         *crowd.Crowd
+	people        []*crowd.Person
+	conversations int
+	idle          cpuUsage // see measureIdle
+}
+
+func (r spreadRun) measure(ctx context.Context) messageCost {
+	c := &spreadCrowd{crowdCluster: crowdCluster{setup: &setup{binary: r.binary, profileDir: r.profileDir}}, run: r}
+	defer c.discard()
+	progress("%s: creating the database", r)
+	c.install(ctx)
+	visits := r.shape.seed(&c.crowdCluster, ctx, r.people)
+	progress("%s: starting the nodes", r)
+	c.startNodes(ctx, r.nodes)
+	c.idle = c.measureIdle(ctx)
+	progress("%s: connecting %d people", r, r.people)
+	c.arrive(ctx, visits)
+	if r.coreShare != 0 {
+		return c.findHighestRate(ctx)
+	}
+	return c.chat(ctx, r.shape.rate)
+}
+
+// arrive connects the people, and gets past what happens only once: a conversation's first message makes it unread for those who
+// don't show it, and a person's first read mark is stored at once.
+func (c *spreadCrowd) arrive(ctx context.Context, visits []crowd.Visit) {
+	c.crowd = c.newCrowd()
+	c.people = make([]*crowd.Person, len(visits))
+	nodes := spreadEvenly(len(visits), len(c.nodes))
+	inParallel(len(visits), func(i int) {
+		visit := visits[i]
+		visit.Node = nodes[i]
+		if c.run.isLocal && visit.Community != "" {
+			visit.Node = int(crc32.ChecksumIEEE([]byte(visit.Community)) % uint32(len(c.nodes)))
+		}
+		c.people[i] = must(c.crowd.Connect(ctx, visit))
+	})
+	warmAt := time.Now().Add(c.run.warmUp)
+	inParallel(len(c.people), func(i int) { check(c.people[i].Watch()) })
+	authors := map[string]*crowd.Person{}
+	for i, visit := range visits {
+		authors[visit.Channel+visit.Group] = c.people[i]
+	}
+	c.conversations = len(authors)
+	for _, author := range authors {
+		check(author.Say(ctx, 0 /* typing time */))
+	}
+	marksCtx, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	for marks := 0; marks < len(c.people); {
+		check(pause(marksCtx, 100*time.Millisecond))
+		check(c.crowd.TakeReport().FirstFailure)
+		check(c.postgres.Admin.QueryRow(ctx, "SELECT count(*) FROM read_receipt").Scan(&marks))
+	}
+	check(pause(ctx, time.Until(warmAt)-chatWarmUp))
+	for _, p := range c.people {
+		p.StaggerReadMarks()
+	}
+}
+
+// chat measures while the people send rate messages per second. They take turns in random order, so that the number of messages
+// is the same in every run.
+func (c *spreadCrowd) chat(ctx context.Context, rate float64) messageCost {
+	progress("%s: measuring %.1f messages per second", c.run, rate)
+	var chats sync.WaitGroup
+	defer chats.Wait()
+	chatCtx, stopChats := context.WithCancel(ctx)
+	defer stopChats()
+	began := time.Now()
+	gap := time.Duration(float64(time.Second) / rate)
+	for turn, i := range rand.Perm(len(c.people)) {
+		due := began.Add(time.Duration(turn)*gap + rand.N(gap))
+		chats.Go(func() { c.people[i].ChatFrom(chatCtx, due, time.Duration(len(c.people))*gap) })
+	}
+	check(pause(ctx, chatWarmUp))
+	cost := c.measureCost(ctx)
+	c.nodes[cost.busiestNode].startCPUProfile(ctx, c.run.String(), c.run.duration.Seconds())()
+	return cost
+}
+
+// discard kills the nodes, which would otherwise hand their actors and sessions to each other.
+func (c *spreadCrowd) discard() {
+	for _, node := range c.nodes {
+		_ = node.cmd.Process.Kill()
+	}
+	for _, p := range c.people {
+		if p != nil {
+			p.Close()
+		}
+	}
+	c.stop()
+}
