@@ -19,7 +19,8 @@
 //   - A node serves, which means that it runs and asks virtual actors, only while it has a lease (lease.go).
 //   - A draining member runs no actors, because it is about to leave or has not joined completely.
 //   - An ask is a message whose sender waits for the answer. A signal is a control message that this package sends
-//     to another node. Both travel in a wirepb.Envelope, like every message between nodes.
+//     to another node. Every message between nodes is a wirepb.Envelope.
+//   - An outbox collects the messages to one node, and remoting writes them as one bundle (outbox.go).
 //   - A node is interested in keys. Publish sends a message only to the nodes that are interested in one of its keys.
 //   - A recovery follows when messages to named actors were lost: the node calls its OnLoss functions.
 //

@@ -22,13 +22,15 @@ func (e *inboundEndpoint) SendUserMessage(target *actor.PID, message any) {
 	_, content, sender := actor.UnwrapEnvelope(message)
 	env, isEnvelope := content.(*wirepb.Envelope)
 	if isEnvelope {
-		e.node.counters.fromPeers.add(env)
+		e.node.counters.fromPeers.envelopes.Add(1)
 	}
 	switch {
-	case target.GetRequestId() != 0:
-		e.handleAnswer(target.RequestId, env)
+	case env.GetType() == signalBundle:
+		e.handleBundle(env)
 	case isEnvelope:
-		e.handleMessage(env, sender)
+		e.receive(env, target.GetRequestId(), sender, false /* canWait */)
+	case target.GetRequestId() != 0:
+		e.handleAnswer(target.RequestId, nil)
 	default:
 		e.node.log.Error("a message that this package did not send was dropped", "type", fmt.Sprintf("%T", content))
 	}
@@ -36,6 +38,15 @@ func (e *inboundEndpoint) SendUserMessage(target *actor.PID, message any) {
 
 func (e *inboundEndpoint) SendSystemMessage(*actor.PID, any) {}
 func (e *inboundEndpoint) Stop(*actor.PID)                   {}
+
+func (e *inboundEndpoint) receive(env *wirepb.Envelope, answers uint32, sender *actor.PID, canWait bool) {
+	e.node.counters.fromPeers.add(env)
+	if answers != 0 {
+		e.handleAnswer(answers, env)
+	} else {
+		e.handleMessage(env, sender, canWait)
+	}
+}
 
 // handleAnswer passes an answer to the pending ask. env is nil if remoting could not connect to the other node and
 // answered with a DeadLetterResponse.
@@ -51,7 +62,7 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 }
 
 // handleMessage delivers a message to its actor, or handles a signal. sender is nil if no answer is expected.
-func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID) {
+func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID, canWait bool) {
 	n := e.node
 	if env.Node != n.topology.Load().self().idHash { // the message is for a former node that had the same address
 		n.sendAnswer(sender, askResult{status: statusNotHere})
@@ -73,7 +84,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		n.deliverOrDrop(target, env)
 		return
 	}
-	ask := &receivedAsk{message: env, remoteAsker: sender}
+	ask := &receivedAsk{message: env, remoteAsker: sender, canWait: canWait}
 	if isNew := n.askFilter.recordReceived(ask); !isNew {
 		return // a duplicate; the answer to the original ask covers it
 	}
@@ -100,7 +111,7 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 		n.checkSentCount(env.Tally, sent)
 		n.sendAnswer(sender, askResult{status: statusDone})
 	case signalPing:
-		_ = n.enqueue(sender, n.membership.handlePing(env), nil /* replyTo */, true /* urgent */) // or the ping is repeated
+		_ = n.enqueue(sender, n.membership.handlePing(env), nil /* replyTo */, essential) // or the ping is repeated
 	case signalInterest:
 		n.sendAnswer(sender, askResult{status: n.handleAnnouncement(env)})
 	case signalExtendInterest:
@@ -117,7 +128,7 @@ func (n *Node) requestSignal(ctx context.Context, m *Member, env *wirepb.Envelop
 	answered := make(chan askResult, 1)
 	request := n.pendingAsks.add(m, func(result askResult) { answered <- result })
 	defer n.pendingAsks.answer(request, askResult{}) // removes the request if no answer came
-	for n.enqueue(m.endpoint, env, n.answerAddress(request), true /* urgent */) == nil {
+	for n.enqueue(m.endpoint, env, n.answerAddress(request), essential) == nil {
 		select {
 		case result := <-answered:
 			return result

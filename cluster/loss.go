@@ -16,11 +16,12 @@ import (
 // way. Named actors such as the relay pass events on to clients, which must notice when they miss an event. So both
 // nodes count these messages and compare the counts.
 //
-// Example: node A has sent 12 messages to named actors of node B, and B has received 11. Within compareInterval, A sends the
+// Example: node A has sent 12 messages to named actors of node B, and B has received 11. With its next ping, A sends the
 // count 12 to B, over the same connection as the messages. Now B knows that a message is missing. It adds 1 to its own
 // count, so that it notices the loss only once, and plans a recovery: it calls all OnLoss functions after recoveryDelay.
+// After a mishap, which is a refused message or an ended connection, A doesn't wait for the ping.
 const (
-	compareInterval  = 250 * time.Millisecond // between two comparisons of the counts
+	compareInterval  = 250 * time.Millisecond // until the counts are compared after a mishap
 	recoveryDelay    = 250 * time.Millisecond // one recovery serves all losses that are noticed within this time
 	recoveryInterval = 15 * time.Second       // minimum time between two recoveries, because clients must reconnect
 )
@@ -30,11 +31,13 @@ type sentMessages struct {
 	pair      uint64 // hash of both node ids; sent in Envelope.Tally as the key of the receiver's counter
 	count     atomic.Int64
 	confirmed atomic.Int64 // the value of count that the other node compared last
+	mishaps   atomic.Int64 // the value of lossDetector.mishaps before that comparison
 }
 
 // lossDetector counts the messages from other nodes to named actors of this one, and plans recoveries.
 type lossDetector struct {
-	received counterMap // message counts by sentMessages.pair; there are few counters, so they are never deleted
+	received counterMap   // message counts by sentMessages.pair; there are few counters, so they are never deleted
+	mishaps  atomic.Int64 // in which messages of this node may have been lost
 
 	recoveryPlanned atomic.Bool
 	openRecoveries  atomic.Int32 // planned, or with OnLoss functions still running
@@ -48,9 +51,11 @@ func (l *lossDetector) ignoreLosses(toMember *sentMessages) {
 	l.received.counter(toMember.pair).Store(moreThanSent)
 }
 
-// compareNewCounts sends the counts that have changed since they were confirmed.
+// compareNewCounts sends the counts that have changed since they were confirmed, if there was a mishap.
 func (n *Node) compareNewCounts() {
-	n.compareCounts(func(m *Member) bool { return m.sent.count.Load() != m.sent.confirmed.Load() })
+	n.compareCounts(func(m *Member) bool {
+		return m.sent.mishaps.Load() != n.lossDetector.mishaps.Load() && m.sent.count.Load() != m.sent.confirmed.Load()
+	})
 }
 
 // compareCounts sends to each selected member how many messages this node has sent to that member. It returns when each
@@ -68,9 +73,10 @@ func (n *Node) compareCounts(selected func(*Member) bool) {
 }
 
 func (n *Node) compareCountWith(ctx context.Context, m *Member) {
-	count := m.sent.count.Load()
+	mishaps, count := n.lossDetector.mishaps.Load(), m.sent.count.Load()
 	if result := n.requestSignal(ctx, m, sentCountSignal(m, count)); result.status == statusDone {
 		m.sent.confirmed.Store(count)
+		m.sent.mishaps.Store(mishaps)
 	}
 }
 
@@ -82,7 +88,8 @@ func sentCountSignal(to *Member, count int64) *wirepb.Envelope {
 // this node may be put out before the next comparison.
 func (n *Node) sendUnconfirmedCount(id string) {
 	if m := n.topology.Load().view.find(id); m != nil && m.sent.count.Load() != m.sent.confirmed.Load() {
-		_ = n.enqueue(m.endpoint, sentCountSignal(m, m.sent.count.Load()), nil /* replyTo */, true /* urgent */) // or the pong fails too
+		withPong := handling{isEssential: true, canWait: true}
+		_ = n.enqueue(m.endpoint, sentCountSignal(m, m.sent.count.Load()), nil /* replyTo */, withPong) // or the pong fails too
 	}
 }
 

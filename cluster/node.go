@@ -182,6 +182,7 @@ func every(ctx context.Context, interval time.Duration, f func()) {
 func (n *Node) handleConnectionEnd(event any) {
 	if e, ok := event.(*remote.EndpointTerminatedEvent); ok {
 		n.peerQueues.forget(e.Address)
+		n.lossDetector.mishaps.Add(1)
 		n.pendingAsks.failAddress(e.Address)
 	}
 }
@@ -255,6 +256,7 @@ func (n *Node) Stop(ctx context.Context) error {
 func (n *Node) close() {
 	n.cancel()
 	if n.remote != nil {
+		n.topology.Load().view.flushOutboxes()
 		for m := range n.topology.Load().view.others() { // remote.Shutdown does not close connections to other nodes
 			n.disconnect(m)
 		}

@@ -19,6 +19,8 @@ func endpointOf(address string) *actor.PID { return actor.NewPID(address, endpoi
 // Signals are messages from this package to the same package on another node. Envelope.Type has their name, which is
 // part of the protocol between nodes.
 const (
+	signalBundle = "!bundle" // the body is a list of bundledMessage, and the id is the address of the sender
+
 	// Requests:
 	signalRelease   = "!release" // the sender now runs the actor named in the envelope; answered when that actor has stopped
 	signalSentCount = "!told"    // the body is the number of messages sent to the receiver's named actors
@@ -37,9 +39,17 @@ var statusSignals = []string{
 	statusNotHere: "!moved", statusLost: "!lost", statusFull: "!full", statusUnknownKind: "!unknown",
 }
 
-// enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or the
-// queue to that node is full. Urgent envelopes (answers and signals) may fill the queue further. replyTo gets any answer.
-func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor.PID, urgent bool) error {
+// handling says how enqueue treats a message.
+type handling struct {
+	isEssential bool // an answer or a signal, which may fill the queue further
+	canWait     bool // see protocol.Deferrable
+}
+
+var essential = handling{isEssential: true}
+
+// enqueue passes a message to remoting, which writes it to another node. It fails if the message is too large or the
+// queue to that node is full. replyTo gets any answer.
+func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor.PID, how handling) error {
 	size := envelopeSize(env)
 	if size > maxMessage {
 		n.counters.dropped.Add(1)
@@ -48,12 +58,24 @@ func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor
 		return protocol.ErrTooLarge
 	}
 	q := n.peerQueues.queue(receiver.Address)
-	if !q.reserve(size, urgent) {
+	if !q.reserve(size, how.isEssential) {
 		return protocol.ErrUnavailable
 	}
 	n.counters.toPeers.add(env)
-	n.system.Root.RequestWithCustomSender(receiver, &queuedEnvelope{envelope: env, queue: q, size: size}, replyTo)
+	queued := &queuedEnvelope{
+		envelope: env, queue: q, size: size, answers: receiver.RequestId, request: replyTo.GetRequestId(), canWait: how.canWait,
+	}
+	if o := n.topology.Load().view.outboxes[receiver.Address]; o != nil {
+		o.add(queued)
+	} else {
+		n.write(receiver, queued, replyTo)
+	}
 	return nil
+}
+
+func (n *Node) write(receiver *actor.PID, envelope remote.RootSerializable, replyTo *actor.PID) {
+	n.counters.toPeers.envelopes.Add(1)
+	n.system.Root.RequestWithCustomSender(receiver, envelope, replyTo)
 }
 
 // envelopeSize estimates the bytes of an envelope on the network.
@@ -73,9 +95,9 @@ func (n *Node) sendAnswer(asker *actor.PID, result askResult) {
 	if asker == nil {
 		return
 	}
-	err := n.enqueue(asker, n.encodeResult(result), nil /* replyTo */, true /* urgent */)
+	err := n.enqueue(asker, n.encodeResult(result), nil /* replyTo */, handling{isEssential: true, canWait: result.canWait})
 	if protocol.HasCode(err, protocol.CodeTooLarge) { // send the error instead of the answer
-		_ = n.enqueue(asker, encodeError(protocol.ErrTooLarge), nil /* replyTo */, true /* urgent */)
+		_ = n.enqueue(asker, encodeError(protocol.ErrTooLarge), nil /* replyTo */, essential)
 	}
 }
 
@@ -106,6 +128,10 @@ type queuedEnvelope struct {
 	envelope *wirepb.Envelope
 	queue    *peerQueue // counts the envelope while it waits in remoting's queue
 	size     int64
+
+	// See bundledMessage.
+	answers, request uint32
+	canWait          bool
 }
 
 // Serialize is called by remoting when it takes the envelope from the queue.
@@ -147,10 +173,10 @@ func (p *peerQueues) queue(address string) *peerQueue {
 func (p *peerQueues) forget(address string) { p.byAddress.Delete(address) }
 
 // reserve counts a message that is about to be queued. It returns false if the queue is full. An empty queue accepts a
-// message of any size. Urgent messages have higher limits, so that a node can answer although its queue is full of asks.
-func (q *peerQueue) reserve(size int64, urgent bool) bool {
+// message of any size. Essential messages have higher limits, so that a node can answer although its queue is full of asks.
+func (q *peerQueue) reserve(size int64, isEssential bool) bool {
 	maxMessages, maxBytes := q.queues.maxMessages.Load(), q.queues.maxBytes
-	if urgent {
+	if isEssential {
 		maxMessages, maxBytes = 4*maxMessages, 2*maxBytes
 	}
 	messages, bytes := q.messages.Add(1), q.bytes.Add(size)

@@ -178,12 +178,16 @@ func (g *membership) ping(ctx context.Context, t *term, to *protocol.NodeRecord,
 	request.From, request.Version = t.id, t.version
 	g.mu.Unlock()
 	env := &wirepb.Envelope{Type: signalPing}
-	if m := n.topology.Load().view.find(to.ID); m != nil {
+	m := n.topology.Load().view.find(to.ID)
+	if m != nil {
 		request.Sent, env.Tally = m.sent.count.Load(), m.sent.pair
 	}
 	env.Body, _ = encoder.Marshal(request) // cannot fail: it has only strings and numbers
 	reply := n.requestSignal(ctx, &Member{idHash: hashNode(to.ID), endpoint: endpointOf(to.Address)}, env).encodedReply
 	isAnswered = reply != nil && decoder.Unmarshal(reply.Body, &answer) == nil
+	if isAnswered && m != nil {
+		m.sent.confirmed.Store(request.Sent)
+	}
 	return answer, isAnswered
 }
 

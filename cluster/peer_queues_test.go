@@ -30,7 +30,7 @@ func TestPeerQueueLimits(t *testing.T) {
 		t.Fatal("accepted more messages than the limit")
 	}
 	if !q.reserve(1, true) {
-		t.Fatal("urgent messages must have a higher limit")
+		t.Fatal("essential messages must have a higher limit")
 	}
 	if queues.dropped.Load() != 2 || q.messages.Load() != 4 || q.bytes.Load() != 4 {
 		t.Fatal(queues.dropped.Load(), q.messages.Load(), q.bytes.Load())
@@ -51,11 +51,11 @@ func TestEnqueueRefuses(t *testing.T) {
 		q.reserve(1, false)
 	}
 	env := &wirepb.Envelope{Type: "string", Body: []byte{0x60}}
-	if err := n.enqueue(endpointOf(peer), env, nil, false); !errors.Is(err, protocol.ErrUnavailable) {
+	if err := n.enqueue(endpointOf(peer), env, nil, handling{}); !errors.Is(err, protocol.ErrUnavailable) {
 		t.Fatal(err)
 	}
 	large := &wirepb.Envelope{Type: "string", Body: []byte(strings.Repeat("x", maxMessage))}
-	if err := n.enqueue(endpointOf(peer), large, nil, false); !errors.Is(err, protocol.ErrTooLarge) {
+	if err := n.enqueue(endpointOf(peer), large, nil, handling{}); !errors.Is(err, protocol.ErrTooLarge) {
 		t.Fatal(err)
 	}
 	if n.Stats().Dropped != 2 {

@@ -24,6 +24,7 @@ type askResult struct {
 	reply        any
 	err          error            // of the actor, or why another try cannot succeed
 	encodedReply *wirepb.Envelope // the reply or the error of an actor on another node
+	canWait      bool             // on its way to another node
 }
 
 // status is the result of a delivery, or of one try of an ask.
@@ -47,6 +48,7 @@ type receivedAsk struct {
 	// Where the answer goes:
 	localAsker  *sentAsk   // an ask of this node; nil if another node asks
 	remoteAsker *actor.PID // the answer address on the other node; its RequestId identifies the ask
+	canWait     bool       // see protocol.Deferrable
 
 	queuedAt time.Time // when the ask entered the mailbox; set only for a sample of asks, to measure how long they wait
 
@@ -61,6 +63,7 @@ func (a *receivedAsk) answer(result askResult) {
 	if a.localAsker != nil {
 		a.localAsker.onTryDone(result)
 	} else {
+		result.canWait = a.canWait
 		a.actor.node.sendAnswer(a.remoteAsker, result)
 		a.actor.node.askFilter.recordAnswered(a)
 	}

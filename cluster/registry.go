@@ -59,8 +59,12 @@ func decode(e *wirepb.Envelope) (_ any, err error) {
 	if !ok {
 		return nil, fmt.Errorf("type %q is not registered for messages between nodes", e.Type)
 	}
+	body, err := decompress(e.Body)
+	if err != nil {
+		return nil, fmt.Errorf("decompress %q: %w", e.Type, err)
+	}
 	v := reflect.New(t)
-	if err := decoder.Unmarshal(e.Body, v.Interface()); err != nil {
+	if err := decoder.Unmarshal(body, v.Interface()); err != nil {
 		return nil, fmt.Errorf("decode %q: %w", e.Type, err)
 	}
 	if pointer {

@@ -75,6 +75,10 @@ func (n *Node) startRemote(config *remote.Config) (err error) {
 	return nil
 }
 
+// flowControlWindow is fixed, because gRPC would otherwise measure the connection with a ping after nearly every write, which
+// triples the writes. It is enough for 400 MB/s at a round-trip time of 10 ms.
+const flowControlWindow = 4 << 20
+
 // remoteConfig configures remoting to listen on the given port. Other nodes connect to the advertised port.
 func (n *Node) remoteConfig(port int, creds credentials.TransportCredentials) *remote.Config {
 	m := n.membership
@@ -89,6 +93,7 @@ func (n *Node) remoteConfig(port int, creds credentials.TransportCredentials) *r
 			grpc.UnaryInterceptor(refuseUnary),
 			grpc.ChainStreamInterceptor(n.recoverStream),
 			grpc.MaxRecvMsgSize(maxGRPCMessage),
+			grpc.StaticStreamWindowSize(flowControlWindow), grpc.StaticConnWindowSize(flowControlWindow),
 			// Pings find a dead connection within 8 seconds. MinTime must be below the clients' ping interval of 5 seconds.
 			grpc.KeepaliveParams(keepalive.ServerParameters{Time: 5 * time.Second, Timeout: 3 * time.Second}),
 			grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 2 * time.Second, PermitWithoutStream: true}),

@@ -59,11 +59,14 @@ func (n *Node) sendToMember(m *Member, key actorKey, outgoing *outgoingMessage) 
 	if isToNamedActor {
 		env.Tally = m.sent.pair // selects the counter that the receiver increases: the one for messages from this node
 	}
-	_ = n.enqueue(m.endpoint, env, nil /* no answer is expected */, false /* not urgent */)
+	err = n.enqueue(m.endpoint, env, nil /* no answer is expected */, outgoing.handling())
 	if isToNamedActor {
 		// Count the message even if enqueue refused it, so that the receiver notices the loss. Count only after enqueue:
 		// otherwise the new count could reach the receiver before the message, which would then seem lost.
 		m.sent.count.Add(1)
+	}
+	if err != nil {
+		n.lossDetector.mishaps.Add(1)
 	}
 }
 
@@ -95,8 +98,14 @@ func (n *Node) deliverOrDrop(key actorKey, message any) {
 
 // outgoingMessage is encoded when it first goes to another node, and only once.
 type outgoingMessage struct {
-	value   any
-	encoded *wirepb.Envelope // without a receiver; nil until the first envelopeFor
+	value      any
+	encoded    *wirepb.Envelope // without a receiver; nil until the first envelopeFor
+	compressed []byte           // the body of an event
+}
+
+func (o *outgoingMessage) handling() handling {
+	m, isDeferrable := o.value.(protocol.Deferrable)
+	return handling{canWait: isDeferrable && m.CanWait()}
 }
 
 // envelopeFor addresses the message to an actor of m. If encoding fails, it logs that and counts the message as dropped.
@@ -109,7 +118,14 @@ func (o *outgoingMessage) envelopeFor(n *Node, key actorKey, m *Member) (*wirepb
 		}
 		o.encoded = env
 	}
-	return &wirepb.Envelope{Type: o.encoded.Type, Body: o.encoded.Body, Kind: key.kind, Id: key.id, Node: m.idHash}, nil
+	body := o.encoded.Body
+	if o.encoded.Type == eventType && m.revision >= protocol.BatchingRevision {
+		if o.compressed == nil {
+			o.compressed = compress(body)
+		}
+		body = o.compressed
+	}
+	return &wirepb.Envelope{Type: o.encoded.Type, Body: body, Kind: key.kind, Id: key.id, Node: m.idHash}, nil
 }
 
 func (n *Node) dropUnencodable(err error) {

@@ -90,7 +90,7 @@ func (a *sentAsk) sendToOtherNode(m *Member) {
 		return
 	}
 	request := n.pendingAsks.add(m, a.onTryDone)
-	send := func() error { return n.enqueue(m.endpoint, env, n.answerAddress(request), false /* not urgent */) }
+	send := func() error { return n.enqueue(m.endpoint, env, n.answerAddress(request), a.message.handling()) }
 	if err := send(); err != nil {
 		n.pendingAsks.answer(request, askResult{err: err})
 		return

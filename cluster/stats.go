@@ -31,15 +31,16 @@ type counters struct {
 
 // Traffic is what a node has sent to other nodes, or received from them. It leaves out gossip.
 type Traffic struct {
-	Messages int64 // of all types, including asks, answers and events
-	Events   int64 // messages with an event for the clients of the receiving node
-	Bytes    int64 // estimated size of all messages, without TLS and TCP
+	Envelopes int64 // that remoting has carried: bundles, and single messages
+	Messages  int64 // of all types, including asks, answers and events
+	Events    int64 // messages with an event for the clients of the receiving node
+	Bytes     int64 // estimated size of all messages, without TLS and TCP
 }
 
 // eventType is the Envelope.Type of a *protocol.Fanout.
 const eventType = "*fanout"
 
-type trafficCounter struct{ messages, events, bytes atomic.Int64 }
+type trafficCounter struct{ envelopes, messages, events, bytes atomic.Int64 }
 
 func (c *trafficCounter) add(env *wirepb.Envelope) {
 	c.messages.Add(1)
@@ -50,7 +51,31 @@ func (c *trafficCounter) add(env *wirepb.Envelope) {
 }
 
 func (c *trafficCounter) load() Traffic {
-	return Traffic{Messages: c.messages.Load(), Events: c.events.Load(), Bytes: c.bytes.Load()}
+	return Traffic{Envelopes: c.envelopes.Load(), Messages: c.messages.Load(), Events: c.events.Load(), Bytes: c.bytes.Load()}
+}
+
+// TypeTraffic is what a node has sent of one Envelope.Type.
+type TypeTraffic struct{ Messages, BodyBytes int64 }
+
+// sentCounter also counts by type. Received messages aren't counted that way, because a peer could name any number of types.
+type sentCounter struct {
+	trafficCounter
+	messagesByType, bodyBytesByType counterMap
+}
+
+func (c *sentCounter) add(env *wirepb.Envelope) {
+	c.trafficCounter.add(env)
+	var key any = env.Type
+	c.messagesByType.counter(key).Add(1)
+	c.bodyBytesByType.counter(key).Add(int64(len(env.Body)))
+}
+
+func (c *sentCounter) loadByType() map[string]TypeTraffic {
+	byType := map[string]TypeTraffic{}
+	for key, messages := range c.messagesByType.byKey.Range {
+		byType[key.(string)] = TypeTraffic{Messages: messages.(*atomic.Int64).Load(), BodyBytes: c.bodyBytesByType.counter(key).Load()}
+	}
+	return byType
 }
 
 // TypeTraffic is what a node has sent of one Envelope.Type.

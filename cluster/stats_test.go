@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"crypto/rand"
 	"testing"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -23,6 +24,7 @@ func TestTraffic(t *testing.T) {
 	}
 	const events, size = 5, 10_000
 	event := &protocol.Fanout{Event: protocol.Event{Name: "newMessage", Payload: make([]byte, size)}}
+	_, _ = rand.Read(event.Payload) // so that it can't be compressed
 	for range events {
 		a.SendToNodes([]string{a.ID(), b.ID()}, "relay", event)
 	}

@@ -45,7 +45,8 @@ type View struct {
 	// Resigned has the IDs of the latest nodes that left on purpose. A quick drain can end before any view has shown it.
 	Resigned []string
 
-	self string // id of this node
+	self     string             // id of this node
+	outboxes map[string]*outbox // by address; set by setView
 }
 
 func newView(self string, members []Member) *View {
@@ -273,8 +274,10 @@ func (n *Node) setView(v *View) {
 			m.interest = &peerInterest{keys: map[Key]struct{}{}}
 		}
 	}
+	n.setOutboxes(v, old.view)
 	topo := old.next(v, time.Now())
 	n.topology.Store(topo)
+	old.view.flushOutboxes()
 	n.setAnnouncers(v)
 	hasMemberDied := false
 	for m := range old.view.others() {

@@ -55,15 +55,15 @@ type Event struct {
 	Name    string          `json:"n"`
 	Topics  []Topic         `json:"t"` // the receivers; a socket in several topics gets one copy
 	Payload json.RawMessage `json:"p"`
-	Except  ConnID          `json:"x"` // a socket that does not get the event; zero: none
+	Except  ConnID          `json:"x,omitzero"` // a socket that does not get the event; zero: none
 	// AuthorSocket is the socket whose request caused the event. That socket gets the event together with the reply.
-	AuthorSocket ConnID    `json:"a"`
-	Without      Topic     `json:"w"`          // the sockets of this topic do not get the event; zero: none
-	Stream       Topic     `json:"s"`          // the conversation that the event belongs to; zero: none
-	Epoch        int64     `json:"e"`          // of the conversation's activation
-	Seq          int64     `json:"q"`          // of a new message or thread reply; 0: the event has none
-	Rev          int64     `json:"v"`          // counts the changes to the conversation's messages, such as edits
-	Message      MessageID `json:"m,omitzero"` // id of a new message
+	AuthorSocket ConnID    `json:"a,omitzero"`
+	Without      Topic     `json:"w,omitzero"`  // the sockets of this topic do not get the event; zero: none
+	Stream       Topic     `json:"s,omitzero"`  // the conversation that the event belongs to; zero: none
+	Epoch        int64     `json:"e,omitempty"` // of the conversation's activation
+	Seq          int64     `json:"q,omitempty"` // of a new message or thread reply; 0: the event has none
+	Rev          int64     `json:"v,omitempty"` // counts the changes to the conversation's messages, such as edits
+	Message      MessageID `json:"m,omitzero"`  // id of a new message
 
 	BotsOnly bool `json:"b,omitempty"` // the sockets of people do not get the event; see ToBots
 	Implied  bool `json:"i,omitempty"` // a typing indicator ends with a message; see Focus.MessageEndsTyping

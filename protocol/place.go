@@ -2,8 +2,8 @@ package protocol
 
 // Place is a channel or a direct message group. Only one of the fields is set. If neither is, the Place means "none".
 type Place struct {
-	Channel ChannelID `json:"c"`
-	Group   GroupID   `json:"g"`
+	Channel ChannelID `json:"c" cbor:"c,omitzero"`
+	Group   GroupID   `json:"g" cbor:"g,omitzero"`
 }
 
 // InChannel returns the place of a channel.

@@ -17,6 +17,8 @@ type (
 		LastReadMessageID    MessageID  `json:"lastReadMessageId" rule:"uuid"`
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
+		// With false, the calling socket may get no readReceiptUpdated, and a cluster may take a second longer.
+		Echo *bool `json:"echo" cbor:"-" rule:"optional,bool"`
 	}
 	// MarkUnread makes a message and all later ones count as unread for the caller, until the caller marks a message
 	// of the conversation as read or writes one. Other users see no change.
@@ -51,6 +53,9 @@ type (
 		DirectMessageGroupID *GroupID   `query:"directMessageGroupId" json:"directMessageGroupId" rule:"queryUUID"`
 	}
 )
+
+// WantsEcho reports whether the calling socket expects readReceiptUpdated.
+func (m MarkRead) WantsEcho() bool { return ValueOr(m.Echo, true) }
 
 // PlaceOf returns the conversation that a request names. It returns false unless exactly one of the ids is set.
 func PlaceOf(channel *ChannelID, group *GroupID) (Place, bool) {

@@ -13,10 +13,34 @@ type ReadGrant struct {
 
 	// UnstoredPosition is the caller's read position while Postgres has not stored it yet. Otherwise it is zero. Sending a
 	// message moves it, and so does MarkRead in a channel.
-	UnstoredPosition ReadPosition `json:"o"`
+	UnstoredPosition ReadPosition `json:"o,omitzero"`
 
 	Pending *PendingRead `json:"p,omitempty"` // only after MarkRead; nil: the actor does not store this mark
 	Members []UserID     `json:"u,omitempty"` // of a group, only after MarkRead
+}
+
+// MarkReads passes several commands MarkRead to a channel, at least one. The answer is *ReadsMarked.
+type MarkReads struct {
+	Channel   ChannelID  `json:"c"`
+	Marks     []ReadMark `json:"m"`
+	IsAwaited bool       `cbor:"-"` // one of the clients wants an echo
+}
+
+// ReadMark is the MarkRead of a user who is neither an owner of the server nor a bot.
+type ReadMark struct {
+	User    UserID    `json:"u"`
+	Message MessageID `json:"m"`
+}
+
+// ReadsMarked has a result for each mark of MarkReads.
+type ReadsMarked struct {
+	Results []MarkResult `json:"r"`
+}
+
+// MarkResult has either a grant or an error.
+type MarkResult struct {
+	Grant *ReadGrant `json:"g,omitempty"`
+	Err   *Error     `json:"e,omitempty"`
 }
 
 // PendingRead means that the actor of a channel stores a mark within a few seconds.
@@ -43,7 +67,8 @@ type AdvanceReadPosition struct {
 
 	// ReadByWriting is true if the user has sent this message or a later one. The other members of a group then get no
 	// event, because they already know that the user has read this far.
-	ReadByWriting bool `json:"k"`
+	ReadByWriting bool   `json:"k"`
+	WithoutEcho   ConnID `json:"x,omitzero"` // a socket that needs no event; see MarkRead.Echo
 
 	Pending *PendingRead `json:"p,omitempty"` // see ReadGrant
 	Members []UserID     `json:"u,omitempty"` // see ReadGrant

@@ -28,7 +28,8 @@ func (m RosterMember) Row(user PublicUser) RosterRow {
 type RosterQuery struct {
 	Readers []UserID      `json:"u"`
 	Ranges  []RosterRange `json:"r"`
-	Resort  bool          `json:"s"` // members may have joined or changed their names
+	Resort  bool          `json:"s"`           // members may have joined or changed their names
+	Watcher string        `json:"w,omitempty"` // a node that asks for RosterChanged
 
 	Channels []ChannelID `json:"c,omitempty"` // for each reader, the Channel of their range
 }
@@ -44,9 +45,19 @@ type RosterRange struct {
 type RosterAnswer struct {
 	// MayShare says for each reader whether this is a member whose roles allow reading the list. All of those get the
 	// same rows, because members may see each other's lastSeen. For any other reader, MemberRoster decides.
-	MayShare []bool           `json:"a"`
-	Groups   []RosterGroup    `json:"g"`
-	Members  [][]RosterMember `json:"m"` // for each range
+	MayShare  []bool           `json:"a"`
+	Groups    []RosterGroup    `json:"g"`
+	Members   [][]RosterMember `json:"m"`           // for each range
+	IsWatched bool             `json:"w,omitempty"` // RosterChanged will come, so the node need not poll
 
 	ChannelGroups map[int][]RosterGroup `json:"c,omitempty"` // in place of Groups, by the index of a range with a Channel
+}
+
+// RosterActor names the actor on each node that receives RosterChanged.
+const RosterActor = "rosters"
+
+// RosterChanged says that the answer to a node's last RosterQuery may be outdated. It doesn't come for changes of presence
+// that have an event, nor from an activation that has failed.
+type RosterChanged struct {
+	Community CommunityID `json:"c"`
 }

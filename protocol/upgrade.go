@@ -11,7 +11,10 @@ const (
 	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1.0.0.
 	OldestRevision Revision = 3
 	// CurrentRevision is the revision of this node.
-	CurrentRevision Revision = 4
+	CurrentRevision Revision = 5
+
+	// BatchingRevision has brought bundles of messages, compressed events and MarkReads.
+	BatchingRevision Revision = 5
 )
 
 // ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.

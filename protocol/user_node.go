@@ -17,7 +17,7 @@ type Connect struct {
 // when somebody creates a channel. If the socket's node cannot rule out such a change, it asks again with SyncTopics.
 // If that answer has another Version or Checksum, the socket joins the new topics.
 type Connected struct {
-	User     PublicUser `json:"u"`
+	User     PublicUser `json:"u,omitzero"`
 	Topics   []Topic    `json:"t"`
 	Version  int64      `json:"v"` // rises when the user actor learns that the topics may have changed
 	Checksum int64      `json:"r"` // a hash of Topics that does not depend on their order
@@ -37,6 +37,7 @@ type Disconnect struct {
 // Heartbeat repeats Connect at regular intervals, so that a user actor that was loaded again knows the user's sockets.
 type Heartbeat struct {
 	Connect
+	IsRoutine bool `cbor:"-"` // it reports no change
 }
 
 // Logins selects logins of a user. If both fields are zero, it selects all.

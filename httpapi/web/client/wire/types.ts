@@ -3643,6 +3643,7 @@ export interface MarkRead {
   lastReadMessageId: string;
   channelId?: string | null;
   directMessageGroupId?: string | null;
+  echo?: boolean | null;
 }
 
 export interface MarkUnread {
