@@ -30,11 +30,13 @@ func New() *turn.Kind[State] {
 				Messages: s.raidAlert(t.Now), // the previous activation may have failed before it stored the alert
 			}
 		},
-		Authorize:  (*State).authorize,
-		Redeliver:  (*State).redeliver,
-		AfterAudit: (*State).afterAudit,
-		Readers:    func(s *State) []cluster.Key { return turn.CommunityReaders(s.id) },
-		IdleAfter:  10 * time.Minute, // an activation that is unused for this long stops
+		Authorize:   (*State).authorize,
+		Redeliver:   (*State).redeliver,
+		AfterChange: (*State).rosterMayHaveChanged,
+		LastTurn:    func(s *State, _ turn.Turn) turn.Outcome { return turn.Outcome{Messages: s.rosterMayHaveChanged()} },
+		AfterAudit:  (*State).afterAudit,
+		Readers:     func(s *State) []cluster.Key { return turn.CommunityReaders(s.id) },
+		IdleAfter:   10 * time.Minute, // an activation that is unused for this long stops
 	}
 
 	turn.On(k, protocol.CommunityCreate, (*State).createCommunity, turn.Structural)

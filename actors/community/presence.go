@@ -43,7 +43,11 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 	}
 	answer := s.presenceAnswer()
 	answer.Changed = s.recordAvailability(report) || changed
-	return turn.Outcome{Reply: answer}, nil
+	out := turn.Outcome{Reply: answer}
+	if answer.Changed && (answer.TooManyOnline || s.memberList.isPolled()) { // otherwise the user's event tells the nodes
+		out.Messages = s.rosterMayHaveChanged()
+	}
+	return out, nil
 }
 
 func (s *State) recordAvailability(report *protocol.MemberPresence) (changed bool) {
@@ -116,7 +120,8 @@ func (s *State) checkPresence(t turn.Turn, timer *checkPresenceTimer) (turn.Outc
 	for user, reportedAt := range s.online {
 		switch age := t.Now - reportedAt; {
 		case age > 2*stale:
-			delete(s.online, user) // without an event: clients notice it when they load the list of members again
+			delete(s.online, user) // without an event
+			out.Messages = append(out.Messages, s.rosterMayHaveChanged()...)
 		case age > stale && len(out.Messages) < maxPresenceRequests:
 			out.Messages = append(out.Messages, toUser(user, &protocol.RepeatMemberPresence{Community: s.id}))
 		}

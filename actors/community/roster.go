@@ -190,6 +190,7 @@ const (
 // role in hoistedRoles, and all offline members are the last group. Each group is sorted by name.
 type memberList struct {
 	composedAt protocol.Instant
+	isOutdated bool
 	groups     []protocol.RosterGroup // without empty ones
 	users      []protocol.UserID
 	online     int            // number of users who are online; they come first
@@ -216,6 +217,7 @@ func (s *State) answerRosterQuery(t turn.Turn, q *protocol.RosterQuery) (turn.Ou
 		answer := s.presenceAnswer()
 		answer.TooManyOnline = answer.TooManyOnline || l.isPolled() // l may be a second old, so the node must ask again
 		answer.Roster = &protocol.RosterAnswer{Groups: l.groups, ChannelGroups: map[int][]protocol.RosterGroup{}}
+		answer.Roster.IsWatched = s.watchRoster(q.Watcher, l)
 		for i, u := range q.Readers {
 			// Not as an instance owner: only a request of the user says reliably who is one.
 			mayRead := s.roster.actions(u).Has(protocol.MemberRoster.Permission) && (i >= len(q.Channels) || s.mayListReaders(u, q.Channels[i]))

@@ -61,8 +61,9 @@ type State struct {
 	// The members who are idle or don't want to be disturbed. Entries count only for those in online. nil until the first one.
 	unavailable map[protocol.UserID]protocol.Availability
 
-	memberList  memberList       // the members in the order in which clients show them; a cache for currentList
-	namesReadAt protocol.Instant // when roster.byName, the members sorted by name, was read from Postgres
+	memberList     memberList       // the members in the order in which clients show them; a cache for currentList
+	rosterWatchers map[string]bool  // nodes; see watchRoster
+	namesReadAt    protocol.Instant // when roster.byName, the members sorted by name, was read from Postgres
 }
 
 // load reads a community from Postgres. If it is missing, the first request may create it.

@@ -11,7 +11,9 @@ import (
 )
 
 // refresh checks the login, renews the presence, and joins new topics. If a refresh is running, a second one follows it.
-func (c *conn) refresh() {
+func (c *conn) refresh() { c.startRefresh(false /* isRoutine */) }
+
+func (c *conn) startRefresh(isRoutine bool) {
 	if c.refreshing {
 		c.refreshRequested = true
 		return
@@ -22,7 +24,7 @@ func (c *conn) refresh() {
 	t := &refreshTask{
 		server: c.server, socket: c.socket, pid: c.pid, caller: c.caller, accountRevision: c.accountRevision,
 		topicsVersion: c.topicsVersion, idle: c.idle, parked: c.state == stateParked,
-		fullCheck: c.refreshCount%fullCheckEvery == 0,
+		fullCheck: c.refreshCount%fullCheckEvery == 0, isRoutine: isRoutine,
 	}
 	c.runInBackground(func() {
 		ctx, cancel := context.WithTimeout(t.server.ctx, loginTimeout)
@@ -51,6 +53,7 @@ type refreshTask struct {
 	idle            bool  // the user is away from the keyboard
 	parked          bool
 	fullCheck       bool // see fullCheckEvery
+	isRoutine       bool
 
 	// The refresh sets these fields. It also updates caller, accountRevision and topicsVersion above.
 	accountChanged bool
@@ -82,7 +85,7 @@ func (t *refreshTask) syncTopics(ctx context.Context) error {
 	if t.fullCheck {
 		knownVersion = unknownVersion // so that the topics are joined again in any case
 	}
-	heartbeat := &protocol.Heartbeat{Connect: *t.server.connectMessage(t.caller, t.idle)}
+	heartbeat := &protocol.Heartbeat{Connect: *t.server.connectMessage(t.caller, t.idle), IsRoutine: t.isRoutine}
 	heartbeat.Parked = t.parked
 	answer, err := t.server.askUser(ctx, t.caller, heartbeat)
 	if err != nil || answer.Version == knownVersion {
@@ -128,7 +131,7 @@ func (c *conn) onHeartbeatDue() {
 	}
 	hasSession := c.state == stateLive || c.state == stateParked
 	if hasSession && socket.Now()-c.refreshedAt > int64(minInterval) {
-		c.refresh()
+		c.startRefresh(true /* isRoutine */)
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/asynkron/protoactor-go/actor"
+
 	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
@@ -19,9 +21,8 @@ const (
 	minRosterInterval = time.Second // between two updates of a sharedRoster
 	// intervalPerReader lengthens that time for a crowd, so that a node updates at most 500 of its windows per second.
 	intervalPerReader = 2 * time.Millisecond
-	// maxRosterInterval is the time after which a sharedRoster is updated without a reason. No event says that a
-	// community has become quiet, or that a member's presence has expired.
-	maxRosterInterval = 10 * time.Second
+	// rosterPollInterval is the time after which a sharedRoster is updated if it may not learn of all changes.
+	rosterPollInterval = 10 * time.Second
 	// profileLifetime is the age at which names and their order are read again, because some changes have no event.
 	profileLifetime    = time.Minute
 	maxReadersPerQuery = 500 // bounds a turn of the community, and its answer to about 3 MB
@@ -59,9 +60,10 @@ type rosterReader struct {
 
 // rosterUpdate is the current state of a reader's window.
 type rosterUpdate struct {
-	part   *rosterPart // nil: the reader may not share, or the community's node doesn't know RosterQuery
-	online int
-	quiet  bool
+	part      *rosterPart // nil: the reader may not share, or the community's node doesn't know RosterQuery
+	online    int
+	quiet     bool
+	isWatched bool // protocol.RosterChanged or an event will announce the next change
 }
 
 func (rs *sharedRosters) join(s *Server, community protocol.CommunityID, reader rosterReader) *sharedRoster {
@@ -94,6 +96,26 @@ func (rs *sharedRosters) readersOf(r *sharedRoster) []rosterReader {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	return slices.Collect(maps.Values(r.readers))
+}
+
+// Receive makes sharedRosters the actor protocol.RosterActor.
+func (rs *sharedRosters) Receive(ctx actor.Context) {
+	if m, ok := ctx.Message().(*protocol.RosterChanged); ok {
+		rs.mu.Lock()
+		defer rs.mu.Unlock()
+		if r := rs.byCommunity[m.Community]; r != nil {
+			r.updateSoon()
+		}
+	}
+}
+
+// updateAllSoon runs when a node has died. Its communities have forgotten who watches them.
+func (rs *sharedRosters) updateAllSoon() {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	for _, r := range rs.byCommunity {
+		r.updateSoon()
+	}
 }
 
 // start begins the updates, unless they have begun. Call it only after the operation has succeeded for a reader: asking
@@ -145,16 +167,23 @@ func (r *sharedRoster) run() {
 		}
 		readers := r.server.rosters.readersOf(r)
 		pause = max(minRosterInterval, time.Duration(len(readers))*intervalPerReader)
-		quiet, err := r.updateAll(readers, refresh)
+		quiet, isWatched, err := r.updateAll(readers, refresh)
 		if err != nil && refresh {
 			r.outdated.Store(true)
 		}
 		if err != nil && r.ctx.Err() == nil {
 			r.server.cfg.Log.Debug("member list was not updated; trying again", "community", r.community.String(), "error", err)
 		}
-		interval = maxRosterInterval
-		if quiet || err != nil {
+		switch {
+		case err != nil, quiet && !isWatched:
 			interval = presencePollInterval
+		case !isWatched:
+			interval = rosterPollInterval
+		default:
+			interval = profileLifetime - time.Since(refreshedAt)
+		}
+		if quiet {
+			pause = max(pause, presencePollInterval)
 		}
 	}
 }
@@ -170,23 +199,24 @@ func (r *sharedRoster) wait(d time.Duration, signal <-chan struct{}) bool {
 }
 
 // updateAll posts a rosterUpdate to each reader. With refresh, names and their order come from Postgres.
-func (r *sharedRoster) updateAll(all []rosterReader, refresh bool) (quiet bool, err error) {
+func (r *sharedRoster) updateAll(all []rosterReader, refresh bool) (quiet, isWatched bool, err error) {
 	defer panics.Recover(&err)
 	if refresh {
 		r.rows.clear()
 	}
-	resort := refresh
+	resort, isWatched := refresh, true
 	for readers := range slices.Chunk(all, maxReadersPerQuery) {
 		updates, err := r.read(readers, resort)
 		if err != nil {
-			return false, err
+			return false, false, err
 		}
 		resort, quiet = false, updates[0].quiet
 		for i, reader := range readers {
+			isWatched = isWatched && updates[i].isWatched
 			reader.conn.post(func(c *conn) { c.onRosterUpdate(reader.window, updates[i]) })
 		}
 	}
-	return quiet, nil
+	return quiet, isWatched, nil
 }
 
 // read returns an update for each reader. It asks the community once, and Postgres only for profiles that aren't cached.
@@ -196,7 +226,7 @@ func (r *sharedRoster) read(readers []rosterReader, resort bool) ([]rosterUpdate
 	}
 	ctx, cancel := context.WithTimeout(r.ctx, presenceTimeout)
 	defer cancel()
-	query, indexOf := &protocol.RosterQuery{Resort: resort}, map[protocol.RosterRange]int{}
+	query, indexOf := &protocol.RosterQuery{Resort: resort, Watcher: r.server.cfg.Node.ID()}, map[protocol.RosterRange]int{}
 	for _, reader := range readers {
 		query.Readers, query.Channels = append(query.Readers, reader.user), append(query.Channels, reader.part.Channel)
 		if _, exists := indexOf[reader.part]; !exists {
@@ -222,7 +252,7 @@ func (r *sharedRoster) read(readers []rosterReader, resort bool) ([]rosterUpdate
 	for i, reader := range readers {
 		updates[i] = rosterUpdate{online: answer.Online, quiet: answer.TooManyOnline}
 		if parts != nil && answer.Roster.MayShare[i] {
-			updates[i].part = &parts[indexOf[reader.part]]
+			updates[i].part, updates[i].isWatched = &parts[indexOf[reader.part]], answer.Roster.IsWatched
 		}
 	}
 	return updates, nil

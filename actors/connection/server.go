@@ -61,6 +61,10 @@ func NewServer(cfg Config) *Server {
 	if _, err := cfg.Node.Spawn(sessionActorName, sessionProps); err != nil {
 		cfg.Log.Error("sessions of this node cannot continue on other sockets: their actor did not start", "error", err)
 	}
+	if _, err := cfg.Node.Spawn(protocol.RosterActor, actor.PropsFromFunc(s.rosters.Receive)); err != nil {
+		cfg.Log.Error("member lists of this node show some changes late: their actor did not start", "error", err)
+	}
+	cfg.Node.OnDeath(s.rosters.updateAllSoon)
 	smallMailbox := actor.WithMailbox(actor.UnboundedLockfree()) // takes less memory than the default
 	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox, actor.WithDispatcher(workers.Dispatcher))
 	s.ctx, s.cancel = context.WithCancel(context.Background())

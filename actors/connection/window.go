@@ -177,6 +177,9 @@ func (c *conn) onRosterUpdate(window *memberWindow, update rosterUpdate) {
 		c.rereadWindow(window)
 	default:
 		c.sendChangedRows(window, update.part.rows(window.compact), update.part.groups)
+		if headingsWait := !bytes.Equal(window.groups, update.part.groups); headingsWait {
+			window.shared.updateSoon()
+		}
 	}
 	c.sendOnlineCount(window, update.online)
 }
@@ -235,7 +238,7 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 	}
 	if window.isRoster() {
 		window.shared.start()
-		if window.stale {
+		if _, isShared := result.(*encodedRoster); window.stale || isFirst && !isShared { // such a reader may need polls
 			window.stale = false
 			window.shared.updateSoon()
 		}

@@ -188,6 +188,7 @@ type Answer struct {
 type Message struct {
 	Kind protocol.Kind
 	ID   string // empty: all actors of the kind that are in memory
+	Node string // in place of Kind, for the actor with the name ID on that node
 	Msg  any
 }
 

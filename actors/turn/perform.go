@@ -169,6 +169,9 @@ func (a *activation[S]) finishTask(continuation Continuation, err error, span tr
 		next, nextErr := continuation(a.newTurn())
 		next.span = span
 		a.perform(next, nextErr, isStructural, reply)
+		if isStructural && a.kind.AfterChange != nil {
+			a.send(a.kind.AfterChange(a.state))
+		}
 	}
 	a.serveWaitingStructural()
 }

@@ -91,9 +91,12 @@ func (a *activation[S]) send(list []Message) {
 		if newer, ok := m.Msg.(protocol.RevisionDependent); ok && newer.NeededRevision() > a.env.Node.View().LowestRevision() {
 			continue
 		}
-		if m.ID == "" { // to all actors of the kind
+		switch {
+		case m.Node != "":
+			a.env.Node.SendToNode(m.Node, m.ID, m.Msg)
+		case m.ID == "": // to all actors of the kind
 			a.env.Node.Broadcast(string(m.Kind), m.Msg)
-		} else {
+		default:
 			a.env.Node.Send(string(m.Kind), m.ID, m.Msg)
 		}
 	}
