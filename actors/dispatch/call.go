@@ -210,6 +210,13 @@ func (c *call) askAsync(prepareErr error, onDone func(any, error)) (awaitSent fu
 		onReply(nil, prepareErr)
 		return nil
 	}
+	if mark := c.collectableMark(); mark != nil {
+		c.d.marks.add(c.actorID, mark, onReply)
+		return nil
+	}
+	if c.kind == protocol.KindChannel {
+		c.d.marks.flush(c.actorID)
+	}
 	return c.d.cfg.Cluster.AskAsync(string(c.kind), c.actorID, c.command, time.Until(c.deadline), onReply)
 }
 

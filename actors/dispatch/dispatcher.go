@@ -28,7 +28,8 @@ type Config struct {
 	Log     *slog.Logger // nil: no logs
 	Debug   bool         // enables the debug operations
 
-	LowestRevision func() protocol.Revision // of all nodes of the cluster; nil: the current one
+	LowestRevision func() protocol.Revision                 // of all nodes of the cluster; nil: the current one
+	RunsHere       func(kind protocol.Kind, id string) bool // whether an actor belongs to this node; nil: all do
 }
 
 // Dispatcher routes requests to actors and handlers. Use New to create one.
@@ -47,6 +48,7 @@ type Dispatcher struct {
 	groups      *lru.Cache[protocol.GroupID, protocol.GroupID]
 
 	nonces *lru.Cache[nonceKey, nonceUse] // see rememberNonce
+	marks  markCollector
 
 	storeTimeout time.Duration // StoreTimeout, except in tests
 }
@@ -62,6 +64,7 @@ func New(cfg Config) *Dispatcher {
 		communities: newCache[protocol.CommunityID, protocol.CommunityID](),
 		groups:      newCache[protocol.GroupID, protocol.GroupID](),
 		nonces:      newCache[nonceKey, nonceUse](),
+		marks:       markCollector{cluster: cfg.Cluster, byChannel: map[string]*markBatch{}},
 	}
 	for _, op := range protocol.Operations() {
 		d.routes[op.Name] = newRoute(op)

@@ -26,6 +26,9 @@ func (s *Service) markRead(c command[protocol.MarkRead], g *protocol.ReadGrant) 
 	// Others need no "has read" event if the caller has sent this or a later message. Only an unstored position needs this
 	// check: if Postgres already has the caller's position that far, the position does not move, and others get no event.
 	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq
+	if !c.Req.WantsEcho() {
+		m.WithoutEcho = c.Caller.Conn
+	}
 	return s.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
 }
 

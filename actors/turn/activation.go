@@ -104,6 +104,8 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		}
 	case *protocol.Activate: // has started the activation, which resends its unacknowledged changes
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
+	case *protocol.MarkReads:
+		a.serveMarks(m, cluster.Replier(ctx))
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
 	default:
 		a.serveWhenLoaded(request{m, a.replierFor(ctx, m)})

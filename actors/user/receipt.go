@@ -66,7 +66,7 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 		if p := s.findPosition(m.In); p != nil && p.Seq > stored.Seq { // a later mark has overtaken this one
 			event = receiptEvent(m.In, p.Message, p.At)
 		}
-		return s.publishRead(m, stored, event), nil
+		return s.publishRead(t, m, stored, event), nil
 	})
 }
 
@@ -78,8 +78,18 @@ func (s *State) markReadBehind(t turn.Turn, m *protocol.AdvanceReadPosition) tur
 		Reply: &protocol.Receipt{
 			ID: p.receipt.id, UserID: s.id, ChannelID: m.In.Channel.Ptr(), LastReadMessageID: new(p.Message), LastReadAt: p.At,
 		},
-		Events: []protocol.Event{s.toDevices(protocol.EventReadReceiptUpdated.With(receiptEvent(m.In, p.Message, p.At)))},
+		Events: s.eventsOfMark(t, m, receiptEvent(m.In, p.Message, p.At)),
 	}
+}
+
+// eventsOfMark returns the event for the user's devices, unless none needs it.
+func (s *State) eventsOfMark(t turn.Turn, m *protocol.AdvanceReadPosition, receipt protocol.ReadReceiptUpdated) []protocol.Event {
+	if len(s.sockets) == 1 && s.sockets[0].Conn == m.WithoutEcho && s.isSettled(t.Now) {
+		return nil
+	}
+	event := s.toDevices(protocol.EventReadReceiptUpdated.With(receipt))
+	event.Except = m.WithoutEcho
+	return []protocol.Event{event}
 }
 
 // markUnread marks a message and all later ones as unread, and notifies the user's devices. The user's latest read
@@ -107,12 +117,14 @@ func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.
 
 // publishRead publishes a new read position to the user's devices, and in a group also to the other members. event is
 // the event for the user's devices.
-func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persistence.AdvanceResult, event protocol.ReadReceiptUpdated) turn.Outcome {
+func (s *State) publishRead(
+	t turn.Turn, request *protocol.AdvanceReadPosition, stored persistence.AdvanceResult, event protocol.ReadReceiptUpdated,
+) turn.Outcome {
 	out := turn.Outcome{Reply: &stored.Receipt}
 	// Clients decrement a counter for each notification that is marked as read, and set it to 0 on readReceiptUpdated.
 	// So readReceiptUpdated must come last. If notifications were marked, package notice publishes it after their events.
 	if stored.MarkedNotifications == 0 {
-		out.Events = append(out.Events, s.toDevices(protocol.EventReadReceiptUpdated.With(event)))
+		out.Events = s.eventsOfMark(t, request, event)
 	}
 	// ReadByWriting: the user has sent this or a later message, so the other members know that the user has read this far.
 	// A needless event would do harm: existing clients clear their own unread counters when another member has read.

@@ -86,7 +86,7 @@ func (s *State) heartbeat(t turn.Turn, m *protocol.Heartbeat) (turn.Outcome, err
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	out.Reply = &protocol.Connected{User: s.user, Version: s.topicsVersion}
+	out.Reply = &protocol.Connected{Version: s.topicsVersion}
 	return out, nil
 }
 

@@ -31,6 +31,10 @@ func (s *server) openEdges(keys *secrets) (err error) {
 	s.dispatcher = dispatch.New(dispatch.Config{
 		Cluster: s.node, DB: s.db, Log: s.log, Debug: s.cfg.debugPanel,
 		LowestRevision: func() protocol.Revision { return s.node.View().LowestRevision() },
+		RunsHere: func(kind protocol.Kind, id string) bool {
+			_, isSelf := s.node.Locate(string(kind), id)
+			return isSelf
+		},
 	})
 	searchGIFs, gifRoutes := s.openGIFs(linkKey)
 	s.mailer = s.newMailer()

@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"bytes"
 	"slices"
 	"testing"
 
@@ -82,6 +83,58 @@ func TestMarksAreWrittenBehind(t *testing.T) {
 	}
 	phone.api = startNode(t, "--database-url", database, "--files", nodes[0].filesDir()).api().WithToken(token)
 	expectUnread("after a restart", 0, last)
+}
+
+// TestClusterCollectsMarks marks over the sockets of each node, so that at least one passes the marks on in batches. Each mark gets
+// its own result, stays ahead of the next request, and reaches the user's other device.
+func TestClusterCollectsMarks(t *testing.T) {
+	t.Parallel()
+	url := pgtest.URL(t)
+	nodes := startCluster(t, url, 2)
+	stage := newStage(t, url, nodes...)
+	scene := stage.newCommunity(t, personaOf('m'))
+	dial := func(n *node, name string) *nativeClient {
+		c := dialNative(t, n, stage.token(t, scene.id(name), newID()))
+		c.awaitEvent("ready")
+		return c
+	}
+	channel := scene.vars["general"]
+	author := &socketClient{t: t, name: "founder", api: nodes[0].api().WithToken(stage.token(t, scene.id("founder"), newID()))}
+	for i, n := range nodes {
+		laptop, phone, stranger := dial(n, "me"), dial(nodes[1-i], "me"), dial(n, "stranger")
+		first, second := author.send(load.MessageBody(channel, "first")), author.send(load.MessageBody(channel, "second"))
+		mark := func(c *nativeClient, id int, message string, echo bool) {
+			body := map[string]any{"channelId": channel, "lastReadMessageId": message, "echo": echo}
+			c.send(map[string]any{"id": id, "op": "receipt.mark", "d": body})
+		}
+		mark(laptop, 1, newID().String(), false)
+		mark(stranger, 1, first, false)
+		mark(laptop, 2, first, false)
+		laptop.send(map[string]any{"id": 3, "op": "receipt.count", "d": map[string]any{"channelId": channel}})
+		replies := map[int64]frame{}
+		laptop.awaitFrame("three replies", func(f frame) bool {
+			if f.Ev == "readReceiptUpdated" {
+				t.Errorf("got the echo %s", f.D)
+			} else if f.ID != 0 {
+				replies[f.ID] = f
+			}
+			return len(replies) == 3
+		})
+		if replies[1].Err == nil || !bytes.Contains(replies[2].OK, []byte(first)) || !bytes.Contains(replies[3].OK, []byte(`"unreadCount":1,`)) {
+			t.Errorf("got the replies %+v, %s and %s", replies[1].Err, replies[2].OK, replies[3].OK)
+		}
+		if f := stranger.awaitFrame("a refusal", func(f frame) bool { return f.ID == 1 }); f.Err == nil || f.Err.Status != 403 {
+			t.Errorf("a stranger got %s, error %+v", f.OK, f.Err)
+		}
+		mark(laptop, 4, second, true)
+		for c, want := range map[*nativeClient]string{phone: first, laptop: second} {
+			if f := c.awaitEvent("readReceiptUpdated"); !bytes.Contains(f.D, []byte(want)) {
+				t.Errorf("got the event %s, want the message %s", f.D, want)
+			}
+		}
+		phone.awaitEvent("readReceiptUpdated")
+	}
+	expectCleanLogs(t, nodes...)
 }
 
 // expectMarksAgree lets new users mark messages as read at one node, and checks their counts at another at once. With
