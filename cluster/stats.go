@@ -78,30 +78,6 @@ func (c *sentCounter) loadByType() map[string]TypeTraffic {
 	return byType
 }
 
-// TypeTraffic is what a node has sent of one Envelope.Type.
-type TypeTraffic struct{ Messages, BodyBytes int64 }
-
-// sentCounter also counts by type. Received messages aren't counted that way, because a peer could name any number of types.
-type sentCounter struct {
-	trafficCounter
-	messagesByType, bodyBytesByType counterMap
-}
-
-func (c *sentCounter) add(env *wirepb.Envelope) {
-	c.trafficCounter.add(env)
-	var key any = env.Type
-	c.messagesByType.counter(key).Add(1)
-	c.bodyBytesByType.counter(key).Add(int64(len(env.Body)))
-}
-
-func (c *sentCounter) loadByType() map[string]TypeTraffic {
-	byType := map[string]TypeTraffic{}
-	for key, messages := range c.messagesByType.byKey.Range {
-		byType[key.(string)] = TypeTraffic{Messages: messages.(*atomic.Int64).Load(), BodyBytes: c.bodyBytesByType.counter(key).Load()}
-	}
-	return byType
-}
-
 // Stats are the numbers of a node. Activations and Out are present values; the others count since the start.
 type Stats struct {
 	Asks        int64                  // calls of Ask and AskNode
