@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -127,11 +128,16 @@ type serverStats struct {
 	Relay      struct{ Deliveries uint64 }
 	Database   struct{ Uses float64 } // statements and transactions
 	Cluster    struct {
-		Activations    map[string]float64                        // by kind
-		Sent, Received struct{ Messages, Events, Bytes float64 } // to and from other nodes
-		SentByType     map[string]typeTraffic                    // older releases don't have it
+		Activations    map[string]float64     // by kind
+		Sent, Received nodeTraffic            // to and from other nodes
+		SentByType     map[string]typeTraffic // older releases don't have it
 	}
 }
+
+type nodeTraffic struct{ Envelopes, Messages, Events, Bytes float64 }
+
+// envelopes also works for older releases, in which each message had its own.
+func (t nodeTraffic) envelopes() float64 { return cmp.Or(t.Envelopes, t.Messages) }
 
 type typeTraffic struct{ Messages, BodyBytes float64 }
 

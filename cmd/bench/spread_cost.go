@@ -21,6 +21,7 @@ type messageCost struct {
 	readers int // of each message
 
 	envelopes        float64
+	nodeMessages     float64 // in the envelopes
 	byType           map[string]typeTraffic
 	mostEnvelopes    float64 // sent and received by one node
 	channelEnvelopes float64 // the same among the nodes that run a channel's actor
@@ -134,9 +135,10 @@ func (c *spreadCrowd) measureCost(ctx context.Context) messageCost {
 
 // addEnvelopes adds the envelopes of one node.
 func (m *messageCost) addEnvelopes(before, after serverStats) {
-	sent := after.Cluster.Sent.Messages - before.Cluster.Sent.Messages
-	received := after.Cluster.Received.Messages - before.Cluster.Received.Messages
+	sent := after.Cluster.Sent.envelopes() - before.Cluster.Sent.envelopes()
+	received := after.Cluster.Received.envelopes() - before.Cluster.Received.envelopes()
 	m.envelopes += sent
+	m.nodeMessages += after.Cluster.Sent.Messages - before.Cluster.Sent.Messages
 	m.mostEnvelopes = max(m.mostEnvelopes, sent+received)
 	if after.Cluster.Activations["channel"] > 0 {
 		m.channelEnvelopes = max(m.channelEnvelopes, sent+received)

@@ -18,7 +18,8 @@ type figure struct {
 // figures returns a column of the table. sameBinary has the runs with all numbers of nodes.
 func (m messageCost) figures(sameBinary []messageCost) []figure {
 	column := []figure{
-		{"envelopes", m.perMessage(m.envelopes)},
+		{"messages between nodes", m.perMessage(m.nodeMessages)},
+		{"envelopes that carry them", m.perMessage(m.envelopes)},
 		{"  in and out of the node with the most", m.perMessage(m.mostEnvelopes)},
 		{"  the same among nodes with a channel", m.perMessage(m.channelEnvelopes)},
 		{"writes between nodes", m.perMessage(m.wire.writes)},
@@ -90,7 +91,7 @@ func (m messageCost) printEnvelopes() {
 	if len(m.byType) == 0 {
 		return
 	}
-	fmt.Printf("\nenvelopes between %d nodes and the bytes of their bodies, per message:\n", m.run.nodes)
+	fmt.Printf("\nmessages between %d nodes and the bytes of their bodies, per chat message:\n", m.run.nodes)
 	fmt.Println("(operations with the same request or reply go by one name: message.send is dm.send)")
 	mostFirst := func(a, b string) int { return cmp.Compare(m.byType[b].Messages, m.byType[a].Messages) }
 	for _, name := range slices.SortedFunc(maps.Keys(m.byType), mostFirst) {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	mathrand "math/rand/v2"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -22,6 +21,8 @@ const (
 	messageLength = 130 // characters
 	// sentMark begins the text of each message. The send time follows it, see Crowd.began.
 	sentMark = "load test "
+	// filler follows. It repeats nothing, because that would flatter compression.
+	filler = "Has anyone tried the new trail behind the old mill? We could meet on Saturday around nine, and get lunch in town afterward."
 )
 
 // Visit says who opens which channel or DM.
@@ -224,7 +225,11 @@ func (p *Person) markRead() {
 	}
 	p.mu.Unlock()
 	if isDue {
-		_, _ = p.socket.request("receipt.mark", p.visit.inConversation(fields{"lastReadMessageId": message}))
+		mark := fields{"lastReadMessageId": message}
+		if p.visit.Group == "" {
+			mark["echo"] = false
+		}
+		_, _ = p.socket.request("receipt.mark", p.visit.inConversation(mark))
 	}
 }
 
@@ -302,7 +307,7 @@ func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
 		p.socket.notify("typing.stop", p.visit.inConversation(fields{"sent": true}))
 	}
 	start := time.Now()
-	text := fmt.Sprintf("%s%d %s", sentMark, start.Sub(p.crowd.began), strings.Repeat("lorem ipsum ", messageLength/10))
+	text := fmt.Sprintf("%s%d %s", sentMark, start.Sub(p.crowd.began), filler)
 	_, err := p.socket.request("message.send", p.visit.inConversation(fields{
 		"spans":       []fields{{"type": "PLAINTEXT", "text": text[:messageLength]}},
 		"attachments": []string{}, "nonce": rand.Text(),
