@@ -43,7 +43,8 @@ func (m messageCost) figures(sameBinary []messageCost) []figure {
 	}
 	if i := slices.IndexFunc(sameBinary, func(other messageCost) bool { return other.run.nodes == 1 }); i >= 0 {
 		single := sameBinary[i]
-		column = append(column, figure{"gain over one node, by CPU time", single.perMessage(single.busiestCPU) / m.perMessage(m.busiestCPU)})
+		gain := single.perMessage(single.busiestCPU) / m.perMessage(m.busiestCPU)
+		column = append(column, figure{"gain over one node, by CPU time", gain})
 		if m.run.coreShare != 0 {
 			column = append(column, figure{"gain over one node, by highest rate", m.rate() / single.rate()})
 		}

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -55,13 +56,17 @@ func TestTrafficBetweenNodes(t *testing.T) {
 func TestEnvelopesAtChannel(t *testing.T) {
 	testenv.Slow(t)
 	binary := serverBinary(t)
-	envelopes := func(readers int) float64 {
-		cost := measureEightNodes(t, binary, parseShapes("channel")[0], readers)
-		cost.printEnvelopes()
-		return cost.perMessage(cost.channelEnvelopes)
-	}
-	readers := testenv.Size(160, spreadPeople/4)
-	if few, many := envelopes(readers), envelopes(4*readers); many > 1.3*few {
-		t.Errorf("%.1f envelopes per message with %d readers, and %.1f with four times as many", few, readers, many)
+	most := testenv.Size(640, spreadPeople)
+	readers := [2]int{most / 4, most}
+	var envelopes [2]float64
+	together(len(readers), func(i int) { // a run mostly waits
+		t.Run(strconv.Itoa(readers[i]), func(t *testing.T) {
+			cost := measureEightNodes(t, binary, parseShapes("channel")[0], readers[i])
+			t.Logf("envelopes for %.0f messages: %v", cost.messages(), cost.byType)
+			envelopes[i] = cost.perMessage(cost.channelEnvelopes)
+		})
+	})
+	if !t.Failed() && envelopes[1] > 1.3*envelopes[0] {
+		t.Errorf("%.1f envelopes per message with %d readers", envelopes, readers)
 	}
 }
