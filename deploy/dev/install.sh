@@ -21,6 +21,9 @@ server race          | pgbouncer /usr/sbin/pgbouncer         | pgbouncer
 server               | prometheus-alertmanager alertmanager  | prometheus-alertmanager
 server bots          | python3                               | python3
 server               | promtool                              | prometheus
+server               | nginx /usr/sbin/nginx                 | nginx
+server               | caddy                                 | caddy
+server               | haproxy /usr/sbin/haproxy             | haproxy
 bots                 | /usr/lib/python3/dist-packages/discord | python3-discord
 media browser race   | ffmpeg                                | ffmpeg
 media browser        | chromium google-chrome chromium-browser /Applications/Google?Chrome.app | chromium

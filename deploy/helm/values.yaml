@@ -19,6 +19,14 @@ settings: {}
 #  ROOKERY_PUBLIC_URL: https://chat.example.com
 #  TRUST_PROXY: 10.0.0.0/8
 
+# Annotations of the Service for clients. With these, the HAProxy Kubernetes Ingress Controller sends the sockets of a small
+# community to one node: see deploy/docs/proxy.md. Set this to null to remove them.
+serviceAnnotations:
+  haproxy.org/load-balance: url_param community
+  haproxy.org/backend-config-snippet: |
+    hash-type consistent
+    hash-balance-factor 150
+
 # Each node's persistent volume, for the embedded Postgres, uploads and recordings.
 storage:
   size: 20Gi

@@ -5,6 +5,9 @@ kind: Service
 metadata:
   name: {{ quote .Release.Name }}
   labels: {{ $labels }}
+  {{- with .Values.serviceAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
   selector: {{ $labels }}
   ports: [{name: http, port: 80, targetPort: http}]
