@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
 import type { ChannelPermissions, CommunityPermissions, RoleSummary } from "../wire/types";
 import { resource } from "./loader";
+import { rememberSize } from "./locality";
 import { me } from "./me";
 import { route } from "./route";
 
@@ -27,13 +28,17 @@ function reloadAfterHold(answer: CommunityPermissions) {
     const delay = Math.min(300_000, Math.max(2000, Date.parse(hold.until) - Date.now() + 500));
     holdTimers.set(communityId, setTimeout(reloadPermissions, delay, communityId));
   }
-  return answer;
 }
 
 const own = resource<Permissions>({
   subject: "permissions",
   storeAs: "permissions",
-  load: async (communityId) => byChannel(reloadAfterHold(await read("permission.mine", { communityId }))),
+  async load(communityId) {
+    const answer = await read("permission.mine", { communityId });
+    reloadAfterHold(answer);
+    rememberSize(answer);
+    return byChannel(answer);
+  },
 });
 
 /** By "<community> <role>". */

@@ -10,7 +10,10 @@ export class FakeSocket {
   onmessage?: (message: { data: string }) => void;
   onclose?: (event: { code: number; reason: string }) => void;
 
-  constructor() {
+  readonly url: string;
+
+  constructor(url: string) {
+    this.url = url;
     FakeSocket.last = this;
   }
   send(frame: string) {

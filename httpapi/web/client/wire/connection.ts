@@ -23,23 +23,31 @@ const socket = new Socket({
 
 export const { on, onResync } = handlers;
 export const { read, command, notify, focus, repeatUnread, connect, disconnect, ping, retryNow, retryAt } = socket;
-export const { state: connectionState, isReplaying } = socket;
+export const { state: connectionState, isReplaying, isInFocus } = socket;
 export const connectedUserId = socket.userId;
 
 /** Makes all parts of the client fetch a channel again, because it has missed events while it was out of focus. */
 export const reportGap = (channelId: string) =>
   handlers.handle({ ev: "gap", d: { messages: [`channel:${channelId}`], changes: [] } });
 
+let chooseCommunity: (() => string | undefined) | undefined;
+
+/** Sets the function that chooses the community in the URL of each new websocket. */
+export function routeSocketsBy(choose: typeof chooseCommunity) {
+  chooseCommunity = choose;
+}
+
 function openWebSocket(listener: TransportListener): Transport {
   const scheme = location.protocol === "https:" ? "wss" : "ws";
-  const webSocket = new WebSocket(`${scheme}://${location.host}${socketPath()}`, "rookery.v1.json");
+  const path = socketPath(chooseCommunity?.());
+  const webSocket = new WebSocket(`${scheme}://${location.host}${path}`, "rookery.v1.json");
   let hasOpened = false;
   webSocket.onopen = () => {
     hasOpened = true;
     handshakeSucceeded();
     listener.opened();
   };
-  webSocket.onerror = () => hasOpened || handshakeFailed().then((refusal) => refusal && socket.postpone(refusal));
+  webSocket.onerror = () => hasOpened || handshakeFailed(path).then((refusal) => refusal && socket.postpone(refusal));
   const expanding = expandingPages(listener, (error) => {
     reportError(error);
     webSocket.close(); // the next connection repeats the request

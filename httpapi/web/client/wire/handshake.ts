@@ -11,7 +11,8 @@ export const proxyFault = signal<"noUpgrade" | "wrongOrigin" | undefined>(undefi
 /** It stays the same until a socket opens, because the question may reach another node than the last handshake. */
 let id = newUuid();
 
-export const socketPath = () => `/ws?handshake=${id}`;
+export const socketPath = (communityId?: string) =>
+  `/ws?handshake=${id}${communityId ? `&community=${communityId}` : ""}`;
 
 export function handshakeSucceeded() {
   id = newUuid();
@@ -19,9 +20,9 @@ export function handshakeSucceeded() {
 }
 
 /** Asks the server over HTTP how the handshake has arrived. Returns the refusal, if a rate limit has stopped it. */
-export async function handshakeFailed(): Promise<FailureFacts | undefined> {
+export async function handshakeFailed(path: string): Promise<FailureFacts | undefined> {
   const asked = id;
-  const result = await fetch(socketPath(), { cache: "no-store" })
+  const result = await fetch(path, { cache: "no-store" })
     .then((response) => (response.ok ? response.text() : undefined))
     .catch(() => undefined);
   if (asked !== id || result === "") return; // this node has seen none

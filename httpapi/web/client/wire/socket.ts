@@ -156,6 +156,8 @@ export class Socket {
     this.notify("focus", this.#inFocus);
   };
 
+  isInFocus = (channelId: string) => this.#inFocus.channels.includes(channelId);
+
   /** Makes the server say again when a channel out of focus has a new message, also for those that are unread already. */
   repeatUnread = () => this.notify("focus", { ...this.#inFocus, repeat: true });
 

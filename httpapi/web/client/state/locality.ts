@@ -1,0 +1,29 @@
+import { connectionState, routeSocketsBy } from "../wire/connection";
+import { recall, remember } from "../wire/memory";
+import type { CommunityPermissions } from "../wire/types";
+import { lastCommunity, route } from "./route";
+
+// A load balancer sends the sockets that name the same community to one node. That saves traffic between nodes, but a
+// large community would overload its node. So a socket names only a community that this browser knows to be small.
+
+const maxOnline = 100;
+/** Three days, in ms. Without a limit, an announcement could bring thousands of dormant members to one node. */
+const maxAge = 259_200_000;
+
+export function rememberSize({ communityId, onlineCount }: CommunityPermissions) {
+  remember(`small:${communityId}`, onlineCount <= maxOnline ? `${Date.now()}` : undefined);
+}
+
+let attempts = 0;
+connectionState.subscribe((state) => {
+  if (state === "online") attempts = 0;
+});
+
+routeSocketsBy(() => {
+  // The community's node may be failing in a way that the load balancer doesn't notice.
+  if (++attempts % 3 === 0) return undefined;
+  const place = route.peek();
+  if (place.at === "group" || place.at === "join") return undefined;
+  const id = "communityId" in place ? place.communityId : lastCommunity();
+  return Date.now() - Number(recall(`small:${id}`)) < maxAge ? id : undefined;
+});
