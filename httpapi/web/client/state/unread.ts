@@ -1,5 +1,5 @@
 import { effect, type Signal, signal, untracked } from "@preact/signals";
-import { command, on, onResync, read, repeatUnread } from "../wire/connection";
+import { command, isInFocus, on, onResync, read, repeatUnread } from "../wire/connection";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
 import { crowdDelay } from "./community-permission";
@@ -170,12 +170,13 @@ const countOf = ({ unread, mentions, lastReadMessageId }: StartChannel | StartGr
 async function fetchCount(where: Conversation) {
   const { id } = where;
   const before = entryOf(id).peek();
+  const wasUnconfirmed = unconfirmed.has(id); // the count may overtake that mark, and yet be answered after it
   counting.add(id);
   const count = await read("receipt.count", conversationFields(where)).catch(recountAll);
   counting.delete(id);
   if (!count) return;
   const wasMarkedMeanwhile = unconfirmed.has(id) || entryOf(id).peek().lastRead !== before.lastRead;
-  if (wasMarkedMeanwhile) recount(where);
+  if (wasUnconfirmed || wasMarkedMeanwhile) recount(where);
   else setCount(id, count);
 }
 
@@ -328,25 +329,33 @@ on("unreadUpdated", (count) => {
 on("readReceiptUpdated", ({ lastReadMessageId, ...place }) => {
   if ("userId" in place && place.userId !== me.peek()?.id) return; // how far somebody else has read
   const where = conversationOf(place);
+  const mayBeSuperseded = supersededMarks.delete(where.id);
+  if (reconcilePosition(where, lastReadMessageId) && !mayBeSuperseded) endMarkedUnread(where.id);
+});
+
+/**
+ * Counts again unless the page knows the server's read position already, and returns whether it counts. A mark may get
+ * here twice, with its reply and its event, in either order.
+ */
+function reconcilePosition(where: Conversation, messageId: string | null): boolean {
   const { id } = where;
-  if (supersededMarks.delete(id)) return recountIfOvertaken(where);
   const { counted, lastRead } = entryOf(id).peek();
-  const isKnown = sent.get(id) === lastReadMessageId || (lastRead === lastReadMessageId && !counted);
+  const isKnown = sent.get(id) === messageId || (lastRead === messageId && !counted);
   sent.delete(id);
   if (!counting.has(id)) recountIfOvertaken(where); // fetchCount notices the marks of this page itself
-  if (!endAnnouncement(id) && isKnown) return;
-  endMarkedUnread(id);
+  if (!endAnnouncement(id) && isKnown) return false;
   recount(where);
-});
+  return true;
+}
 
 // Marks
 
 /** What the user has read since the last requests: messages by conversation, and threads. */
 const unsent = new Map<string, Mark>();
 const unsentThreads = new Set<string>();
-/** The marks of this page whose events have not arrived yet. */
+/** The marks of this page whose events have not arrived yet. Without an echo, the reply stands for the event. */
 const sent = new Map<string, string>();
-/** The conversations whose next such event is older than a mark as unread, even if it arrives later. */
+/** The conversations whose next such event may be older than a mark as unread, even if it arrives later. */
 const supersededMarks = new Set<string>();
 /** The requests that have no answer yet. A busy server can put them off for minutes. */
 const unanswered = new Map<Mark, Promise<unknown>>();
@@ -384,14 +393,20 @@ function sendMarks() {
 async function sendMark(mark: Mark) {
   const { where, messageId: lastReadMessageId } = mark;
   sent.set(where.id, lastReadMessageId);
-  const request = read("receipt.mark", { lastReadMessageId, ...conversationFields(where) }).catch(() => {
+  // Only the echo makes the server announce a channel out of focus again. A mark with an echo is also answered
+  // sooner, and markUnreadFrom waits for that.
+  const echo = isInFocus(where.id) && !isMarkedUnread(where.id) ? false : undefined;
+  const request = read("receipt.mark", { lastReadMessageId, echo, ...conversationFields(where) }).catch(() => {
     recount(where);
     unreadItems.invalidate();
   });
   unanswered.set(mark, request);
-  await request;
+  const receipt = await request;
   unanswered.delete(mark);
   if (unconfirmed.get(where.id) === mark) unconfirmed.delete(where.id);
+  if (!receipt || echo !== false) return;
+  if (entryOf(where.id).peek().announcedSeq) repeatUnread(); // the channel has left the focus meanwhile
+  reconcilePosition(where, receipt.lastReadMessageId);
 }
 
 /** Marks everything up to a message as read, on all devices. That includes mentions in unfollowed threads. */

@@ -205,6 +205,20 @@ const actions: Record<string, [weight: number, play: (place: Place) => unknown]>
       unread.markThreadRead(parentId);
     },
   ],
+  "read, and go on before the mark is answered": [
+    3,
+    async (place) => {
+      await write(owner, place, anyOf([plain, mention]));
+      await openPlace(place);
+      setHidden(true); // sends the mark, and then ends the focus
+      const messageId = anyMessageId(place) ?? "";
+      await anyOf<() => Promise<unknown>>([
+        () => write(owner, place, plain),
+        () => unread.markUnreadFrom(place, messageId),
+        () => phone("receipt.markUnread", { ...conversationFields(place), messageId }),
+      ])();
+    },
+  ],
   leave: [2, leave],
   "hide the page": [3, () => setHidden(true)],
   "show the page": [1, () => setHidden(false)],

@@ -8,10 +8,10 @@ import { nameIn } from "../state/nickname";
 import { addReaction, isMine } from "../state/reaction";
 import { unreadInInbox } from "../state/saved";
 import { followVisibility, openTimeline, timelineOf } from "../state/timeline";
-import { endInView, isAttentive, markRead, peekUnread } from "../state/unread";
+import { endInView, isAttentive, isMarkedUnread, markRead, markUnreadFrom, peekUnread } from "../state/unread";
 import { userOf } from "../state/user";
 import { setAccessToken } from "../wire/access";
-import { connect } from "../wire/connection";
+import { connect, focus } from "../wire/connection";
 import { FakeSocket } from "./server";
 
 declare const setImmediate: (run: (value: unknown) => void) => void;
@@ -114,6 +114,97 @@ test("counts that are older than a mark as read don't undo it", async () => {
   await waitForCounts();
   await answer("receipt.count", count("jetty", 0));
   assert.equal(peekUnread("jetty").messages, 0);
+});
+
+/** Reads a channel in focus up to m3. The mark has no reply yet. */
+async function markInFocus(id: string, meanwhile?: () => void) {
+  await start(id, undefined, 2);
+  focus([id]);
+  meanwhile?.();
+  markRead({ kind: "channel", id }, "m3");
+  await waitForCounts();
+}
+const receipt = (channelId: string) => ({ channelId, lastReadMessageId: "m3" });
+
+/** Answers the count that the client must ask for, and checks that it shows the result. */
+async function expectRecount(id: string, messages: number) {
+  socket.sent = [];
+  await waitForCounts();
+  await answer("receipt.count", count(id, messages));
+  assert.equal(peekUnread(id).messages, messages);
+}
+
+test("only the mark of a channel that is in focus when it is sent declines the echo", async () => {
+  await start("slip");
+  focus(["slip", "ramp"]);
+  for (const id of ["slip", "ramp"]) markRead({ kind: "channel", id }, "m3");
+  markRead({ kind: "group", id: "pair" }, "m3");
+  focus(["slip"]);
+  await waitForCounts();
+  const marks = socket.requests("receipt.mark");
+  for (const { id, d } of marks) socket.receive({ id, ok: d });
+  const echoes = marks.map(({ d }) => d.echo);
+  assert.deepEqual(echoes, [false, undefined, undefined]);
+});
+
+for (const echo of ["missing", "early", "late"]) {
+  test(`a mark whose echo is ${echo} causes no count`, async () => {
+    await markInFocus("buoy");
+    if (echo === "early") emit("readReceiptUpdated", receipt("buoy"));
+    await answer("receipt.mark", receipt("buoy"));
+    if (echo === "late") emit("readReceiptUpdated", receipt("buoy"));
+    await waitForCounts();
+    assert.deepEqual([peekUnread("buoy").messages, socket.requests("receipt.count")], [0, []]);
+  });
+
+  test(`a mark as unread outlasts a mark whose echo is ${echo}, until another device reads`, async () => {
+    const id = `reef-${echo}`;
+    await markInFocus(id);
+    void markUnreadFrom({ kind: "channel", id }, "m2");
+    if (echo === "early") emit("readReceiptUpdated", receipt(id));
+    await handled();
+    assert.deepEqual(socket.requests("receipt.markUnread"), []);
+    await answer("receipt.mark", receipt(id));
+    emit("unreadUpdated", count(id, 2));
+    await answer("receipt.markUnread", count(id, 2));
+    if (echo === "late") {
+      emit("readReceiptUpdated", receipt(id));
+      await expectRecount(id, 2);
+    }
+    assert.deepEqual([isMarkedUnread(id), peekUnread(id).messages], [true, 2]);
+    emit("readReceiptUpdated", receipt(id));
+    await expectRecount(id, 0);
+  });
+}
+
+test("a slow mark without an echo ends another device's mark as unread", async () => {
+  await markInFocus("weir");
+  emit("unreadUpdated", count("weir", 2));
+  await answer("receipt.mark", receipt("weir"));
+  await expectRecount("weir", 0);
+});
+
+test("a channel that turns unread out of focus during a slow mark stays unread, and is announced again", async () => {
+  await markInFocus("lock");
+  focus([]);
+  announce("lock");
+  await answer("receipt.mark", receipt("lock"));
+  assert.deepEqual([peekUnread("lock").messages, socket.requests("focus").at(-1)?.d.repeat], [1, true]);
+  await expectRecount("lock", 1);
+});
+
+test("counts that overtake a mark without an echo don't undo it", async () => {
+  await markInFocus("ford", () => emit("blockUpdated", { userId: "oskar", blocked: true }));
+  await answer("receipt.mark", receipt("ford"));
+  await answer("receipt.counts", [count("ford", 2)]);
+  await expectRecount("ford", 0);
+
+  await markInFocus("ford");
+  emit("readReceiptUpdated", { channelId: "ford", lastReadMessageId: "m2" });
+  await waitForCounts();
+  await answer("receipt.mark", receipt("ford"));
+  await answer("receipt.count", count("ford", 1));
+  await expectRecount("ford", 0);
 });
 
 test("mentions count once", async () => {
