@@ -3,8 +3,8 @@
 //
 // # How a row is stored
 //
-//  1. Enqueue puts the write, which is one or more rows of one actor, into the queue of a lane. All writes of one actor
-//     use the same lane, so their order is kept. There are at most four lanes.
+//  1. Enqueue puts the write, which is one or more rows of one actor, into the queue of a lane. An actor stays on
+//     its lane while it has incomplete writes, so their order is kept. There are at most four lanes.
 //  2. The lane takes many writes, of any actors, as one batch.
 //  3. plan merges the rows of the batch into few executions of statements: one INSERT of a thousand messages instead of
 //     a thousand INSERTs. Each statement has a stage. An actor's inserts (stage 1 and up) may be reordered by stage;
@@ -35,6 +35,8 @@
 //
 //   - A lane waits for as many rows as its last batch had, but at most as long as the last transaction took and at most
 //     5 ms. So latency is low when little happens, and batches grow with the load.
+//   - A transaction costs Postgres several times as much as a row. So while many actors write, their writes go to the
+//     first lane that keeps up, and wait there up to 5 ms for each other. Writes with CanWait always do. See router.go.
 //   - The lane halves a batch only after an error. A savepoint for each write would always cost time.
 //   - The check of the leases is part of the transaction, so that an old activation that was paused cannot store anything
 //     after the new activation has loaded its state.

@@ -29,29 +29,51 @@ type lane struct {
 
 	mu         sync.Mutex
 	queue      []queuedWrite
-	queuedRows int // sum of countedRows
-	wakeAtRows int // push wakes run when queuedRows reaches this; set by awaitRows
+	queuedRows int         // sum of countedRows
+	isReady    func() bool // push wakes run when this is true; set by await
 	closed     bool
+
+	wantedRows   int       // the smallest batch that a queued write waits for
+	queuedSince  time.Time // when the queue was last empty
+	storingSince time.Time // when run took its batch; zero if it has none
 
 	wake chan struct{} // wakes run; capacity 1
 	done chan struct{} // closed when run has completed all writes
 }
 
-// push adds a write to the queue. It returns false if the lane is closed.
-func (l *lane) push(q queuedWrite) bool {
+// push adds a write to the queue, where it waits up to maxBatchWait for a batch of wantedRows. It returns false if the lane is closed.
+func (l *lane) push(q queuedWrite, wantedRows int, now time.Time) bool {
 	l.mu.Lock()
 	if l.closed {
 		l.mu.Unlock()
 		return false
 	}
+	if len(l.queue) == 0 {
+		l.queuedSince = now
+		l.wantedRows = l.writer.cfg.MaxBatchRows
+	}
+	l.wantedRows = min(l.wantedRows, wantedRows)
 	l.queue = append(l.queue, q)
 	l.queuedRows += q.countedRows()
-	wake := l.queuedRows >= l.wakeAtRows
+	wake := l.isReady != nil && l.isReady()
 	l.mu.Unlock()
 	if wake {
 		l.wakeUp()
 	}
 	return true
+}
+
+func (l *lane) isIdle() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.queue) == 0 && l.storingSince.IsZero()
+}
+
+// keepsUp reports whether a new write would probably be stored soon.
+func (l *lane) keepsUp(now time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.queuedRows < maxSharedRows && (l.storingSince.IsZero() || now.Sub(l.storingSince) < maxBatchWait)
 }
 
 // close refuses new writes. run ends after it has completed the queue.
@@ -88,34 +110,37 @@ func (l *lane) run() {
 		maxWait = min(maxBatchWait, time.Since(start))
 		expectedRows = 0
 		for _, q := range batch {
-			expectedRows += q.countedRows()
+			if !q.CanWait {
+				expectedRows += q.countedRows()
+			}
 		}
 		clear(batch) // the queue may still use the same array, which would keep the rows in memory
 	}
 }
 
-// nextBatch waits for the first write, and then up to maxWait for expectedRows. It returns nil when the lane is closed
-// and its queue is empty.
+// nextBatch waits for the first write, and then for the batch that the writes want, or else up to maxWait for expectedRows.
+// It returns nil when the lane is closed and its queue is empty.
 func (l *lane) nextBatch(expectedRows int, maxWait time.Duration) []queuedWrite {
-	if !l.awaitRows(1, nil) { // nil: no timeout
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.storingSince = time.Time{}
+	l.await(func() bool { return len(l.queue) > 0 }, nil /* no timeout */)
+	switch {
+	case len(l.queue) == 0:
 		return nil
+	case l.wantedRows > 1:
+		l.await(func() bool { return l.queuedRows >= l.wantedRows }, time.After(maxBatchWait-time.Since(l.queuedSince)))
+	case expectedRows > 1:
+		l.await(func() bool { return l.queuedRows >= min(expectedRows, l.writer.cfg.MaxBatchRows) }, time.After(maxWait))
 	}
-	if expectedRows > 1 {
-		timer := time.NewTimer(maxWait)
-		l.awaitRows(min(expectedRows, l.writer.cfg.MaxBatchRows), timer.C)
-		timer.Stop()
-	}
+	l.storingSince = time.Now()
 	return l.takeBatch()
 }
 
-// awaitRows waits until at least minRows rows are queued, the lane is closed, or the timeout fires. It reports whether
-// the queue has any writes.
-func (l *lane) awaitRows(minRows int, timeout <-chan time.Time) bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.wakeAtRows = minRows
-	expired := false
-	for l.queuedRows < minRows && !l.closed && !expired {
+// await waits until isReady is true, the lane is closed, or the timeout fires. The caller holds mu, which is released meanwhile.
+func (l *lane) await(isReady func() bool, timeout <-chan time.Time) {
+	l.isReady = isReady
+	for expired := false; !isReady() && !l.closed && !expired; {
 		l.mu.Unlock()
 		select {
 		case <-l.wake:
@@ -124,13 +149,12 @@ func (l *lane) awaitRows(minRows int, timeout <-chan time.Time) bool {
 		}
 		l.mu.Lock()
 	}
-	return len(l.queue) > 0
+	l.isReady = nil
 }
 
 // takeBatch removes the next batch from the queue: at least one write, and as many more as the limits of a batch allow.
+// The caller holds mu.
 func (l *lane) takeBatch() []queuedWrite {
-	l.mu.Lock()
-	defer l.mu.Unlock()
 	writes, rows, size := 0, 0, 0
 	for _, q := range l.queue {
 		exceedsLimit := rows+q.countedRows() > l.writer.cfg.MaxBatchRows || size+q.size > maxBatchBytes

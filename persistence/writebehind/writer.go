@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/maphash"
 	"log/slog"
 	"runtime"
 	"sync/atomic"
@@ -52,6 +51,8 @@ type Write struct {
 	// CanUndo says that the actor undoes its change if the rows are refused. When the disk of the database is full, such a
 	// write fails at once, because somebody may wait for its result. Writes without CanUndo wait until there is space.
 	CanUndo bool
+	// CanWait says that no user waits for the result. The write then waits a few milliseconds to share a transaction.
+	CanWait bool
 	// Done may be nil. It runs exactly once, on a goroutine of the Writer, and must not block. It gets one of these results:
 	//
 	//   - nil: the rows are committed.
@@ -70,9 +71,9 @@ var (
 
 // Writer stores the rows of many actors in few transactions. See the package documentation.
 type Writer struct {
-	cfg      Config
-	lanes    []*lane
-	hashSeed maphash.Seed // for the choice of a lane
+	cfg    Config
+	lanes  []*lane
+	router *router
 
 	rows, bytes atomic.Int64 // queued or being stored; a write without rows counts as one row
 	counters    counters
@@ -84,7 +85,7 @@ type Writer struct {
 
 // New starts a Writer. Close it before db.
 func New(db *persistence.DB, cfg Config) *Writer {
-	w := &Writer{cfg: cfg.withDefaults(int(db.Pool().Config().MaxConns)), hashSeed: maphash.MakeSeed()}
+	w := &Writer{cfg: cfg.withDefaults(int(db.Pool().Config().MaxConns))}
 	w.counters.commitRows = histogram.New(1, 3, 10, 30, 100, 300, 1000) // bucket bounds, in rows
 	w.counters.commitTime = histogram.NewTimes()
 	w.ctx, w.cancel = context.WithCancel(context.Background())
@@ -93,6 +94,7 @@ func New(db *persistence.DB, cfg Config) *Writer {
 		w.lanes = append(w.lanes, l)
 		go l.run()
 	}
+	w.router = newRouter(w.lanes)
 	return w
 }
 
@@ -110,7 +112,7 @@ func (w *Writer) Enqueue(write Write) error {
 		err = protocol.ErrTooLarge
 	case totalRows > int64(w.cfg.MaxRows) || totalBytes > int64(w.cfg.MaxBytes):
 		err = errFull
-	case w.laneOf(write.Lease).push(q): // queues the write, unless the lane is closing
+	case w.push(q):
 		return nil
 	default:
 		err = errClosing
@@ -118,6 +120,17 @@ func (w *Writer) Enqueue(write Write) error {
 	w.release(q) // subtracts q from the totals again
 	w.counters.refused.Add(1)
 	return err
+}
+
+// push queues a write, unless the Writer is closing.
+func (w *Writer) push(q queuedWrite) bool {
+	now := time.Now()
+	l, wantedRows := w.router.acquire(q.Write, now)
+	isQueued := l.push(q, wantedRows, now)
+	if !isQueued {
+		w.router.release(q.Write)
+	}
+	return isQueued
 }
 
 func (w *Writer) release(q queuedWrite) {
@@ -136,7 +149,11 @@ func (w *Writer) Flush(ctx context.Context, lease persistence.Lease) error {
 	completed := make(chan struct{})
 	err := w.Enqueue(Write{Lease: lease, Done: func(error) { close(completed) }})
 	if errors.Is(err, errClosing) {
-		completed = w.laneOf(lease).done // wait instead until the closing lane has completed all its writes
+		l := w.router.laneOf(lease)
+		if l == nil {
+			return nil
+		}
+		completed = l.done // wait instead until the closing lane has completed all its writes
 	} else if err != nil {
 		return err
 	}
@@ -169,14 +186,9 @@ func (w *Writer) Close(ctx context.Context) error {
 	return nil
 }
 
-// laneOf returns the lane of an actor, which is the same for all of its epochs.
-func (w *Writer) laneOf(o persistence.Lease) *lane {
-	hash := maphash.Comparable(w.hashSeed, [2]string{o.Kind, o.ID})
-	return w.lanes[hash%uint64(len(w.lanes))]
-}
-
 // complete counts the result of a write and passes it to Write.Done. Writes without rows cannot fail and do not count.
 func (w *Writer) complete(q queuedWrite, err error) {
+	defer w.router.release(q.Write) // after Done, or the actor's next result could overtake this one on another lane
 	w.release(q)
 	switch {
 	case len(q.Rows) == 0:
