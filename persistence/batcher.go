@@ -22,6 +22,8 @@ type batcher[K comparable, V any] struct {
 	// After a statement, the batcher pauses this long for each call but the first, up to maxPausingCalls, so that more calls
 	// join the next one. So batches grow when calls are closer together than this, and shrink otherwise.
 	pausePerCall time.Duration
+	// delay is how long a call to an idle batcher waits for others. It is for calls that come in bursts, and that no user awaits.
+	delay time.Duration
 
 	mu      sync.Mutex
 	running bool // a goroutine answers the waiting calls
@@ -55,7 +57,10 @@ func (b *batcher[K, V]) get(ctx context.Context, key K) (value V, found bool, er
 	b.waiting = append(b.waiting, call)
 	if !b.running {
 		b.running = true
-		go b.answerWaiting()
+		go func() {
+			time.Sleep(b.delay)
+			b.answerWaiting()
+		}()
 	}
 	b.mu.Unlock()
 	select {

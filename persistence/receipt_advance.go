@@ -16,6 +16,7 @@ type readerBatchers struct {
 	counts        batcher[unreadQuestion, unreadAnswer]
 	moves         batcher[*ReceiptRow, AdvanceResult]
 	notifications batcher[*notifiedReader, int64]
+	senders       batcher[*[]*notifiedReader, struct{}] // a key has the senders of one place
 }
 
 func (db *DB) newReaderBatchers() *readerBatchers {
@@ -24,6 +25,7 @@ func (db *DB) newReaderBatchers() *readerBatchers {
 	// No screen waits for a mark.
 	r.moves.run, r.moves.pausePerCall = db.moveReceipts, 20*time.Millisecond
 	r.notifications.run, r.notifications.pausePerCall = db.markNotificationsRead, 10*time.Millisecond
+	r.senders.run, r.senders.delay = db.markSendersNotificationsRead, 10*time.Millisecond
 	return r
 }
 
@@ -210,8 +212,17 @@ func (db *DB) MarkNotificationsRead(ctx context.Context, in protocol.Place, user
 	for i, user := range users {
 		readers[i] = &notifiedReader{User: user, In: in}
 	}
-	_, err := db.markNotificationsRead(ctx, readers)
+	_, _, err := db.readers.forPlace(in).senders.get(ctx, &readers)
 	return TranslateError(err, "mark notifications as read")
+}
+
+func (db *DB) markSendersNotificationsRead(ctx context.Context, places []*[]*notifiedReader) (map[*[]*notifiedReader]struct{}, error) {
+	var readers []*notifiedReader
+	for _, senders := range places {
+		readers = append(readers, *senders...)
+	}
+	_, err := db.markNotificationsRead(ctx, readers)
+	return nil, err
 }
 
 // markNotificationsRead returns how many notifications it has marked for each reader.

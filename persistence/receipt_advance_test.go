@@ -59,3 +59,29 @@ func TestCrowdReadsTogether(t *testing.T) {
 		t.Errorf("%d events for %d readers", n, len(users))
 	}
 }
+
+// Conversations store their senders' receipts at the same moment, and then share the statement for the notifications.
+func TestSendersReadTogether(t *testing.T) {
+	t.Parallel()
+	const senders = 200
+	r := newReaderInCrowd(t)
+	users, err := persistence.Collect(t.Context(), r.db.Pool(), pgx.RowTo[protocol.UserID], `
+		INSERT INTO notification (id, user_id, type, channel_id, author_id)
+		SELECT gen_random_uuid(), id, 'USER_MENTION', $1, id FROM app_user LIMIT $2 RETURNING user_id`, r.channel, senders)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var calls sync.WaitGroup
+	for _, user := range users {
+		calls.Go(func() {
+			if err := r.db.MarkNotificationsRead(t.Context(), protocol.InChannel(r.channel), []protocol.UserID{user}); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	calls.Wait()
+	read := r.count(`SELECT count(*) FROM notification WHERE read`)
+	if commits := r.count(`SELECT count(DISTINCT xmin::text) FROM notification`); read != senders || commits > senders/10 {
+		t.Errorf("%d notifications are read after %d commits", read, commits)
+	}
+}

@@ -44,7 +44,7 @@ func (s *State) addRead(t turn.Turn, m *protocol.Message, out *turn.Outcome) *pr
 
 // storeReads stores all pending reads. If the rows are refused, these users later see some messages as unread.
 func (s *State) storeReads(turn.Turn, *readsTimer) (turn.Outcome, error) {
-	return turn.Outcome{Rows: s.takeReads()}, nil
+	return turn.Outcome{Rows: s.takeReads(), RowsCanWait: true}, nil
 }
 
 // takeReads returns the rows of all pending reads, and forgets them.

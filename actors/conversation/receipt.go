@@ -11,9 +11,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// receiptDelay is how long pending receipts are collected before one write stores them all. Every message gives its
+// receiptInterval is the time between two writes of pending receipts. Every message gives its
 // author a receipt, and a separate write for each would cost Postgres 50% more work per message.
-const receiptDelay = 2 * time.Second
+const receiptInterval = 2 * time.Second
+
+// receiptDelay returns how long a receipt is pending, which is one interval on average. The timers of all conversations fire
+// at the same moments, so that their rows share a transaction.
+func receiptDelay(now time.Time) time.Duration {
+	return now.Add(receiptInterval).Round(receiptInterval).Sub(now)
+}
 
 // receiptTimer is the message that makes storeReceipts run.
 type receiptTimer struct{}
@@ -22,7 +28,7 @@ type receiptTimer struct{}
 // Once m is stored, the user's actor is informed, and shows the conversation as read on the user's other devices.
 func (s *State) addReceipt(user protocol.UserID, m *protocol.Message, out *turn.Outcome) {
 	if len(s.pendingReceipts) == 0 { // otherwise an earlier receipt has already started the timer
-		out.Timers = []turn.Timer{{After: receiptDelay, Msg: &receiptTimer{}}}
+		out.Timers = []turn.Timer{{After: receiptDelay(m.SentAt.Time()), Msg: &receiptTimer{}}}
 	}
 	s.pendingReceipts[user] = protocol.ReadPosition{Message: m.ID, Seq: m.Seq, At: m.SentAt}
 	out.MessagesWhenStored = append(out.MessagesWhenStored, turn.Message{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.AuthorHasRead{
@@ -44,7 +50,7 @@ func (s *State) storeReceipts(t turn.Turn, _ *receiptTimer) (turn.Outcome, error
 		})
 	}
 	return turn.Outcome{
-		Rows: rows, // if they are refused, these users see some messages as unread
+		Rows: rows, RowsCanWait: true, // if they are refused, these users see some messages as unread
 		// The actor sends this message to itself, because markNotificationsRead needs a turn of its own.
 		MessagesWhenStored: []turn.Message{{Kind: t.Self.Kind, ID: t.Self.ID, Msg: &protocol.SendersHaveRead{
 			Users: slices.Collect(maps.Keys(pending)),

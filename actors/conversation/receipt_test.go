@@ -22,7 +22,7 @@ func TestReceiptsAreStoredTogether(t *testing.T) {
 	if a, b := conv.storedReceipt(alice), conv.storedReceipt(bob); a != 0 || b != 0 {
 		t.Errorf("read up to %d and %d before the timer", a, b)
 	}
-	if len(conv.timers) != 1 || conv.timers[0].After != receiptDelay || len(conv.state.pendingReceipts) == 0 {
+	if len(conv.timers) != 1 || conv.timers[0].After > 2*receiptInterval || len(conv.state.pendingReceipts) == 0 {
 		t.Fatalf("timers %+v", conv.timers)
 	}
 	var outcomes []turn.Outcome
@@ -43,6 +43,18 @@ func TestReceiptsAreStoredTogether(t *testing.T) {
 	conv.send(bob, "four")
 	if len(conv.timers) != 1 {
 		t.Errorf("%d timers after the next message", len(conv.timers))
+	}
+}
+
+func TestReceiptTimersFireTogether(t *testing.T) {
+	t.Parallel()
+	moments := map[int64]bool{}
+	for i := range int64(100) {
+		sent := time.UnixMilli(1_700_000_000_000 + 20*i)
+		moments[sent.Add(receiptDelay(sent)).UnixMilli()] = true
+	}
+	if len(moments) > 2 {
+		t.Errorf("the receipts of one interval are stored at %d moments", len(moments))
 	}
 }
 

@@ -57,6 +57,8 @@ type Outcome struct {
 	// True delays a reply without Rows until all rows that this actor has queued are stored or refused. So a caller
 	// that reads from Postgres after the reply sees all changes that the actor has made.
 	ReplyWhenStored bool
+	// True lets the Rows wait a few milliseconds to share a transaction. Set it if no user waits for them.
+	RowsCanWait bool
 
 	// Task and Asks each postpone the reply: a later turn returns a second Outcome, which has the reply.
 
@@ -104,7 +106,7 @@ func (o *Outcome) publishes() bool {
 // endsRequest reports whether the outcome has a field, besides Reply, that only the last outcome of a request may have.
 func (o *Outcome) endsRequest() bool {
 	return len(o.InvalidateAccounts)+len(o.Rows)+len(o.MessagesWhenStored) > 0 ||
-		o.OnRefused != nil || o.OnStored != nil || o.ReplyWhenStored || o.Revokes || o.Unconfirmed || o.Stop
+		o.OnRefused != nil || o.OnStored != nil || o.ReplyWhenStored || o.RowsCanWait || o.Revokes || o.Unconfirmed || o.Stop
 }
 
 // Continuation runs as a turn after a Task, and changes the state.

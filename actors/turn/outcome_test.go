@@ -36,6 +36,7 @@ var allowedModes = map[string][]mode{
 	"InvalidateAccounts": {last},
 	"Unconfirmed":        {last},
 	"Rows":               {last},
+	"RowsCanWait":        {last},
 	"OnRefused":          {last},
 	"OnStored":           {last},
 	"ReplyWhenStored":    {last},

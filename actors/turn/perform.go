@@ -99,7 +99,7 @@ func (a *activation[S]) storeAndReply(out Outcome, reply replyFunc) {
 		a.finishWork()
 	}
 	write := writebehind.Write{
-		Lease: a.lease(), Rows: out.Rows, Done: onDone,
+		Lease: a.lease(), Rows: out.Rows, Done: onDone, CanWait: out.RowsCanWait,
 		CanUndo: onRefused != nil, // if the disk of Postgres is full, such a write fails at once instead of waiting
 	}
 	if err := a.env.Writer.Enqueue(write); err != nil {
