@@ -143,7 +143,7 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 
 // queueRecheck corrects committed notifications whose users have read the message or lost the channel while they were made.
 func queueRecheck(b *pgx.Batch, added []protocol.AnyID) {
-	b.Queue(disableTableScans)
+	b.Queue(useGenericIndexPlan) // planning deleteUnreadable takes 70 times as long as running it for a direct message
 	b.Queue(markAlreadyRead, added)
 	b.Queue(deleteUnreadable, added)
 }

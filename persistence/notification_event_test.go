@@ -197,3 +197,24 @@ func TestNotifyGrowth(t *testing.T) {
 		}
 	}
 }
+
+// Postgres doesn't plan the check of new notifications for each message, which would be a third of a direct message's cost.
+func TestRecheckIsPlannedOnce(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.mention(1)
+	r.notifyAll()
+	r.events()
+	var generic, custom int
+	for _, conn := range r.db.Pool().AcquireAllIdle(t.Context()) {
+		err := conn.QueryRow(t.Context(), `SELECT $1 + coalesce(sum(generic_plans), 0)::int, $2 + coalesce(sum(custom_plans), 0)::int
+			FROM pg_prepared_statements WHERE statement LIKE 'WITH withdrawn AS%'`, generic, custom).Scan(&generic, &custom)
+		conn.Release()
+		if err != nil {
+			t.Error(err)
+		}
+	}
+	if generic != 1 || custom != 0 {
+		t.Errorf("%d runs with a cached plan, and %d with their own", generic, custom)
+	}
+}

@@ -21,6 +21,10 @@ const (
 
 	// arrivalTimeout is how long the sender waits for the confirmations of all nodes.
 	arrivalTimeout = time.Second
+
+	// After it has sent events for fewer than smallBatch notifications, the sender pauses, so that the next ones share a transaction.
+	smallBatch = 100
+	sendPause  = 50 * time.Millisecond
 )
 
 func (s *Service) startSender() {
@@ -42,7 +46,13 @@ func (s *Service) startSender() {
 func (s *Service) sendStep() (more bool) {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
-	more, err := s.cfg.DB.SendNotificationEvents(ctx, s.sendEvents)
+	notifications := 0
+	more, err := s.cfg.DB.SendNotificationEvents(ctx, func(ctx context.Context, list []persistence.NotificationEvent) {
+		notifications = s.sendEvents(ctx, list)
+	})
+	if more && notifications < smallBatch {
+		time.Sleep(sendPause)
+	}
 	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // the workers already log outages
 		s.cfg.Log.Warn("cannot send notification events; they will be sent later", "error", err)
 	}
@@ -63,8 +73,8 @@ func (s *Service) dropEventsIfAlone() {
 }
 
 // sendEvents sends events to the relays of their users and waits until they have arrived, so that the next sender cannot
-// overtake them.
-func (s *Service) sendEvents(ctx context.Context, list []persistence.NotificationEvent) {
+// overtake them. It returns about how many notifications they concern.
+func (s *Service) sendEvents(ctx context.Context, list []persistence.NotificationEvent) int {
 	var allUsers []cluster.Key
 	publish := func(users []cluster.Key, msg any) {
 		s.cfg.Node.Publish(users, relayName, msg)
@@ -95,6 +105,7 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 	ctx, cancel := context.WithTimeout(ctx, arrivalTimeout)
 	defer cancel()
 	s.cfg.Node.AskNodes(ctx, s.cfg.Node.InterestedNodes(allUsers), confirmerName, &protocol.ConfirmNotices{})
+	return len(allUsers)
 }
 
 // receiptEvent returns the event that informs a user's devices that the user has read messages and their notifications.
