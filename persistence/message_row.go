@@ -7,6 +7,12 @@ type MessageRow struct {
 	Message *protocol.Message
 }
 
+// messageByID returns what follows JOIN to look up the message m for each row. With a plain join, a plan that was cached while
+// the table was nearly empty reads all messages, until the next ANALYZE.
+func messageByID(id string) string {
+	return `LATERAL (SELECT * FROM message WHERE id = ` + id + ` OFFSET 0) AS m ON true`
+}
+
 // selectNewMessages is shared by the inserts below, which define n, the new messages. A deleted author becomes NULL.
 const selectNewMessages = `SELECT n.id, n.channel_id, n.group_id, n.seq, (SELECT u.id FROM app_user u WHERE u.id = n.author_id),
 			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending`

@@ -75,7 +75,7 @@ var (
 			SELECT message_id, after_user, broadcast_pass FROM notice WHERE queued_at <= now() + interval '1 millisecond'
 			ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
 		) AS n
-		JOIN message m ON m.id = n.message_id
+		JOIN ` + messageByID("n.message_id") + `
 		LEFT JOIN LATERAL ` + senderOf("m.author_id", "m.id") + ` AS a ON true
 		LEFT JOIN channel c ON c.id = m.channel_id
 		LEFT JOIN community co ON co.id = c.community_id
@@ -409,7 +409,7 @@ var insertNotices = newStatement(Statement{
 	Name:  "insert notices",
 	Stage: 3, // after messages and replies
 	SQL: `
-	INSERT INTO notice (message_id) SELECT DISTINCT m.id FROM unnest($1::uuid[]) AS n (id) JOIN message m ON m.id = n.id
+	INSERT INTO notice (message_id) SELECT DISTINCT m.id FROM unnest($1::uuid[]) AS n (id) JOIN ` + messageByID("n.id") + `
 	ON CONFLICT (message_id) DO NOTHING`,
 })
 

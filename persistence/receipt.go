@@ -33,7 +33,7 @@ var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 		AS n (id, user_id, channel_id, direct_message_group_id, message_id, seq, sent_at, at)
 	JOIN app_user u ON u.id = n.user_id
 	JOIN ` + table + ` c ON c.id = n.` + column + `
-	LEFT JOIN message m ON m.id = n.message_id
+	LEFT JOIN ` + messageByID("n.message_id") + `
 	ORDER BY n.user_id, c.id, n.seq DESC
 	ON CONFLICT (user_id, ` + column + `) DO UPDATE SET last_read_message_id = excluded.last_read_message_id,
 		last_read_seq = excluded.last_read_seq, last_read_sent_at = excluded.last_read_sent_at, last_read_at = excluded.last_read_at
