@@ -3,7 +3,6 @@
 package main
 
 import (
-	"strconv"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -41,6 +40,9 @@ func TestTrafficBetweenNodes(t *testing.T) {
 			old := measureEightNodes(t, oldBinary, s, people)
 			cost := measureEightNodes(t, binary, s, people)
 			printSpread([]messageCost{cost}, []messageCost{old})
+			if polls := cost.byType["*askPresence"].Messages; testenv.IsSoak() && polls > 0 { // without a warm-up, people still arrive
+				t.Errorf("%.0f requests for member lists that haven't changed", polls)
+			}
 			if got, limit := cost.perMessage(cost.wire.writes), old.perMessage(old.wire.writes)/3; got > limit {
 				t.Errorf("%.1f writes per message, want at most %.1f", got, limit)
 			}
@@ -51,22 +53,22 @@ func TestTrafficBetweenNodes(t *testing.T) {
 	}
 }
 
-// TestEnvelopesAtChannel checks that readers don't burden the node of their channel. It allows for some growth, because that node
-// also has an eighth of the sockets and users.
+// TestEnvelopesAtChannel holds the node of a channel to limits in which the number of readers doesn't appear. The read marks
+// alone would exceed them, if each had its own envelopes.
 func TestEnvelopesAtChannel(t *testing.T) {
 	testenv.Slow(t)
-	binary := serverBinary(t)
-	most := testenv.Size(640, spreadPeople)
-	readers := [2]int{most / 4, most}
-	var envelopes [2]float64
-	together(len(readers), func(i int) { // a run mostly waits
-		t.Run(strconv.Itoa(readers[i]), func(t *testing.T) {
-			cost := measureEightNodes(t, binary, parseShapes("channel")[0], readers[i])
-			t.Logf("envelopes for %.0f messages: %v", cost.messages(), cost.byType)
-			envelopes[i] = cost.perMessage(cost.channelEnvelopes)
-		})
-	})
-	if !t.Failed() && envelopes[1] > 1.3*envelopes[0] {
-		t.Errorf("%.1f envelopes per message with %d readers", envelopes, readers)
+	cost := measureEightNodes(t, serverBinary(t), parseShapes("channel")[0], testenv.Size(1000, 2*spreadPeople))
+	printSpread([]messageCost{cost}, nil)
+	const (
+		peers      = 7
+		perMessage = peers + 4           // its event, request and reply, and the author's receipt with its event
+		perSecond  = 2 * peers * (5 + 3) // in each direction: five bundles of deferred messages, a ping, a pong, and a check of storage
+	)
+	if limit := perMessage*cost.messages() + perSecond*cost.seconds; cost.channelEnvelopes > limit {
+		t.Errorf("%.0f envelopes, want at most %.0f", cost.channelEnvelopes, limit)
+	}
+	marks := cost.byType["*markReads"].Messages + cost.byType["*op/receipt.mark"].Messages
+	if limit := cost.messages() + 2*peers*(cost.seconds+1); marks == 0 || marks > limit {
+		t.Errorf("%.0f requests with read marks, want at most %.0f", marks, limit)
 	}
 }
