@@ -34,7 +34,8 @@ type CommunityPermissions struct {
 	CommunityID CommunityID          `json:"communityId"`
 	Actions     []string             `json:"actions"` // in the community itself
 	Channels    []ChannelPermissions `json:"channels"`
-	OnlineCount int                  `json:"onlineCount"` // of members; a client can spread its reloads after an event by it
+	OnlineCount int                  `json:"onlineCount"`           // of members; a client can spread its reloads after an event by it
+	MemberCount int                  `json:"memberCount,omitempty"` // absent if an older node answers
 
 	Hold     *Hold     `json:"hold,omitempty"`     // the permissions change when it ends
 	Lockdown *Lockdown `json:"lockdown,omitempty"` // absent: none

@@ -99,7 +99,7 @@ func (s *State) explainPermissions(t turn.Turn, req protocol.ExplainPermissions)
 func (s *State) communityPermissions(v viewer) *protocol.CommunityPermissions {
 	reply := &protocol.CommunityPermissions{
 		CommunityID: s.id, Actions: rules.CommunityActions(v.Member).Names(), Channels: []protocol.ChannelPermissions{},
-		OnlineCount: len(s.online), Hold: v.hold, Lockdown: v.lockdown,
+		OnlineCount: len(s.online), MemberCount: len(s.roster.members), Hold: v.hold, Lockdown: v.lockdown,
 	}
 	for _, c := range s.channels {
 		if rules.ListsChannel(v.Member, s.channelForViewer(c, v)) {

@@ -6,12 +6,10 @@ import { lastCommunity, route } from "./route";
 // A load balancer sends the sockets that name the same community to one node. That saves traffic between nodes, but a
 // large community would overload its node. So a socket names only a community that this browser knows to be small.
 
-const maxOnline = 100;
-/** Three days, in ms. Without a limit, an announcement could bring thousands of dormant members to one node. */
-const maxAge = 259_200_000;
+const maxMembers = 500;
 
-export function rememberSize({ communityId, onlineCount }: CommunityPermissions) {
-  remember(`small:${communityId}`, onlineCount <= maxOnline ? `${Date.now()}` : undefined);
+export function rememberSize({ communityId, memberCount }: CommunityPermissions) {
+  remember(`small:${communityId}`, memberCount && memberCount <= maxMembers ? "1" : undefined);
 }
 
 let attempts = 0;
@@ -25,5 +23,5 @@ routeSocketsBy(() => {
   const place = route.peek();
   if (place.at === "group" || place.at === "join") return undefined;
   const id = "communityId" in place ? place.communityId : lastCommunity();
-  return Date.now() - Number(recall(`small:${id}`)) < maxAge ? id : undefined;
+  return recall(`small:${id}`) ? id : undefined;
 });

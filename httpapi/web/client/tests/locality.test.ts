@@ -27,21 +27,21 @@ async function connectAt(path: string) {
   return community;
 }
 
-async function visit(communityId: string, onlineCount: number) {
+async function visit(communityId: string, memberCount: number) {
   await connectAt(`/c/${communityId}`);
   const socket = FakeSocket.last;
   const loaded = permissionsIn(communityId).reload();
   await new Promise(setImmediate);
-  socket.receive({ id: socket.requests("permission.mine").at(-1)?.id, ok: { communityId, onlineCount, channels: [] } });
+  socket.receive({ id: socket.requests("permission.mine").at(-1)?.id, ok: { communityId, memberCount, channels: [] } });
   await loaded;
   assert.equal(FakeSocket.last, socket);
 }
 
 test("a socket names its community only while that is known to be small", async () => {
   assert.equal(await connectAt("/c/harbor"), null);
-  await visit("harbor", 100);
+  await visit("harbor", 500);
   assert.equal(await connectAt("/c/harbor"), "harbor");
-  await visit("harbor", 101);
+  await visit("harbor", 501);
   assert.equal(await connectAt("/c/harbor"), null);
 });
 
@@ -56,13 +56,8 @@ test("a failing node can't keep a community offline", async () => {
   assert.deepEqual([attempt(), attempt(), attempt(), attempt()], ["cove", "cove", null, "cove"]);
 });
 
-test("a community's size is forgotten at logout, and after three days", async () => {
+test("a community's size is forgotten at logout", async () => {
   await visit("cove", 5);
   await deleteStoredData();
   assert.equal(await connectAt("/c/cove"), null);
-  await visit("cove", 5);
-  const { now } = Date;
-  Date.now = () => now() + 3 * 24 * 3_600_000;
-  assert.equal(await connectAt("/c/cove"), null);
-  Date.now = now;
 });

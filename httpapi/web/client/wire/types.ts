@@ -1524,6 +1524,7 @@ export interface CommunityPermissions {
   actions: Action[];
   channels: ChannelPermissions[];
   onlineCount: number;
+  memberCount?: number;
   hold?: Hold;
   lockdown?: Lockdown;
 }
