@@ -56,8 +56,7 @@ type RosterAnswer struct {
 // RosterActor names the actor on each node that receives RosterChanged.
 const RosterActor = "rosters"
 
-// RosterChanged says that the answer to a node's last RosterQuery may be outdated. It doesn't come for changes of presence
-// that have an event, nor from an activation that has failed.
+// RosterChanged says that the answer to a node's last RosterQuery may be outdated. It doesn't come from a node that has failed.
 type RosterChanged struct {
 	Community CommunityID `json:"c"`
 }

@@ -33,7 +33,6 @@ func New() *turn.Kind[State] {
 		Authorize:   (*State).authorize,
 		Redeliver:   (*State).redeliver,
 		AfterChange: (*State).rosterMayHaveChanged,
-		LastTurn:    func(s *State, _ turn.Turn) turn.Outcome { return turn.Outcome{Messages: s.rosterMayHaveChanged()} },
 		AfterAudit:  (*State).afterAudit,
 		Readers:     func(s *State) []cluster.Key { return turn.CommunityReaders(s.id) },
 		IdleAfter:   10 * time.Minute, // an activation that is unused for this long stops

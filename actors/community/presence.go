@@ -44,7 +44,7 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 	answer := s.presenceAnswer()
 	answer.Changed = s.recordAvailability(report) || changed
 	out := turn.Outcome{Reply: answer}
-	if answer.Changed && (answer.TooManyOnline || s.memberList.isPolled()) { // otherwise the user's event tells the nodes
+	if answer.Changed {
 		out.Messages = s.rosterMayHaveChanged()
 	}
 	return out, nil

@@ -6,7 +6,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// In a community without presence events, a node hears once of the next change, and polls only while it gets a cached list.
+// A node hears once of the next change, and polls only while it gets a cached list.
 func TestRosterWatchers(t *testing.T) {
 	t.Parallel()
 	_, w := stateWithRoles(2 * maxOnlineForPresenceEvents)

@@ -42,11 +42,12 @@ type sharedRoster struct {
 	rows      rowCache
 	lastSent  atomic.Pointer[shortenedRows] // a crowd opens its windows on the same rows
 
-	ctx      context.Context // ends when the last reader leaves
-	cancel   context.CancelFunc
-	started  atomic.Bool
-	outdated atomic.Bool   // names or their order may have changed
-	wake     chan struct{} // has an element if an update is due
+	ctx       context.Context // ends when the last reader leaves
+	cancel    context.CancelFunc
+	started   atomic.Bool
+	isWatched atomic.Bool   // in all parts of the last update
+	outdated  atomic.Bool   // names or their order may have changed
+	wake      chan struct{} // has an element if an update is due
 }
 
 // rosterReader is a window as its sharedRoster sees it.
@@ -63,7 +64,7 @@ type rosterUpdate struct {
 	part      *rosterPart // nil: the reader may not share, or the community's node doesn't know RosterQuery
 	online    int
 	quiet     bool
-	isWatched bool // protocol.RosterChanged or an event will announce the next change
+	isWatched bool // protocol.RosterChanged will announce the next change
 }
 
 func (rs *sharedRosters) join(s *Server, community protocol.CommunityID, reader rosterReader) *sharedRoster {
@@ -109,8 +110,8 @@ func (rs *sharedRosters) Receive(ctx actor.Context) {
 	}
 }
 
-// updateAllSoon runs when a node has died. Its communities have forgotten who watches them.
-func (rs *sharedRosters) updateAllSoon() {
+// updateAllSoon runs when the members change, because the communities of a failed node have forgotten who watches them.
+func (rs *sharedRosters) updateAllSoon(cluster.View) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	for _, r := range rs.byCommunity {
@@ -147,7 +148,9 @@ func (r *sharedRoster) onChanged(onlyPresence bool) {
 	if !onlyPresence {
 		r.outdated.Store(true)
 	}
-	r.updateSoon()
+	if !onlyPresence || !r.isWatched.Load() { // otherwise the same change would cause two updates
+		r.updateSoon()
+	}
 }
 
 func (r *sharedRoster) updateSoon() {
@@ -168,6 +171,7 @@ func (r *sharedRoster) run() {
 		readers := r.server.rosters.readersOf(r)
 		pause = max(minRosterInterval, time.Duration(len(readers))*intervalPerReader)
 		quiet, isWatched, err := r.updateAll(readers, refresh)
+		r.isWatched.Store(isWatched)
 		if err != nil && refresh {
 			r.outdated.Store(true)
 		}

@@ -64,7 +64,7 @@ func NewServer(cfg Config) *Server {
 	if _, err := cfg.Node.Spawn(protocol.RosterActor, actor.PropsFromFunc(s.rosters.Receive)); err != nil {
 		cfg.Log.Error("member lists of this node show some changes late: their actor did not start", "error", err)
 	}
-	cfg.Node.OnDeath(s.rosters.updateAllSoon)
+	cfg.Node.OnView(s.rosters.updateAllSoon)
 	smallMailbox := actor.WithMailbox(actor.UnboundedLockfree()) // takes less memory than the default
 	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox, actor.WithDispatcher(workers.Dispatcher))
 	s.ctx, s.cancel = context.WithCancel(context.Background())

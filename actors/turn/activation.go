@@ -102,6 +102,9 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		if a.cancelLoad != nil {
 			a.cancelLoad()
 		}
+		if a.state != nil && a.kind.AfterChange != nil {
+			a.send(a.kind.AfterChange(a.state))
+		}
 	case *protocol.Activate: // has started the activation, which resends its unacknowledged changes
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case *protocol.MarkReads:

@@ -61,7 +61,7 @@ type Kind[S any] struct {
 	Readers func(s *S) []cluster.Key
 	// Returns the messages to send when an entry of the audit log is stored. May be nil.
 	AfterAudit func(s *S) []Message
-	// Returns the messages to send when a Structural handler has applied its change. May be nil.
+	// Returns the messages to send when a Structural handler has applied its change, and when the activation stops. May be nil.
 	AfterChange func(s *S) []Message
 	// Reports whether an activation must stay in memory although nobody uses it. May be nil.
 	MustStayInMemory func(s *S) bool
