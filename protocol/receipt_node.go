@@ -23,7 +23,7 @@ type ReadGrant struct {
 type MarkReads struct {
 	Channel   ChannelID  `json:"c"`
 	Marks     []ReadMark `json:"m"`
-	IsAwaited bool       `cbor:"-"` // one of the clients wants an echo
+	IsAwaited bool       `cbor:"-"` // the clients want an echo
 }
 
 // ReadMark is the MarkRead of a user who is neither an owner of the server nor a bot.

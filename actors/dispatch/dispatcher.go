@@ -64,7 +64,7 @@ func New(cfg Config) *Dispatcher {
 		communities: newCache[protocol.CommunityID, protocol.CommunityID](),
 		groups:      newCache[protocol.GroupID, protocol.GroupID](),
 		nonces:      newCache[nonceKey, nonceUse](),
-		marks:       markCollector{cluster: cfg.Cluster, byChannel: map[string]*markBatch{}},
+		marks:       markCollector{cluster: cfg.Cluster, batches: map[batchKey]*markBatch{}},
 	}
 	for _, op := range protocol.Operations() {
 		d.routes[op.Name] = newRoute(op)

@@ -2,24 +2,33 @@ package dispatch
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Read marks are most of a busy channel's requests. So a node passes those of its sockets to a channel on another node in
-// batches: the first mark at once, and the following ones once per markInterval.
+// batches: the first mark at once, and the following ones once per interval.
 const (
-	markInterval     = 500 * time.Millisecond
-	maxMarksPerBatch = 500
+	markInterval = 500 * time.Millisecond
+	// Existing clients clear their unread count on the echo, also of a message that has arrived since their mark.
+	echoedMarkInterval = 50 * time.Millisecond
+	maxMarksPerBatch   = 500
 )
 
-// markCollector holds the next batch of each channel that has been sent one within markInterval.
+// markCollector holds the next batch of each channel that has been sent one within the interval.
 type markCollector struct {
-	cluster Asker
+	cluster   Asker
+	collected atomic.Int64
 
-	mu        sync.Mutex // held while a batch is sent, so that no later request overtakes it
-	byChannel map[string]*markBatch
+	mu      sync.Mutex // held while a batch is sent, so that no later request overtakes it
+	batches map[batchKey]*markBatch
+}
+
+type batchKey struct {
+	channel   string
+	wantsEcho bool
 }
 
 type markBatch struct {
@@ -44,47 +53,69 @@ func (c *call) collectableMark() *protocol.Command[protocol.MarkRead] {
 }
 
 func (m *markCollector) add(channel string, mark *protocol.Command[protocol.MarkRead], onReply func(any, error)) {
+	key := batchKey{channel, mark.Req.WantsEcho()}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	b, isCollecting := m.byChannel[channel]
+	b, isCollecting := m.batches[key]
 	if !isCollecting {
 		b = &markBatch{}
-		m.byChannel[channel] = b
-		time.AfterFunc(markInterval, func() { m.endInterval(channel) })
+		m.batches[key] = b
+		m.startInterval(key)
 	}
-	b.request.Channel, b.request.IsAwaited = *mark.Req.ChannelID, b.request.IsAwaited || mark.Req.WantsEcho()
+	b.request.Channel, b.request.IsAwaited = *mark.Req.ChannelID, key.wantsEcho
 	b.request.Marks = append(b.request.Marks, protocol.ReadMark{User: mark.Caller.UserID, Message: mark.Req.LastReadMessageID})
 	b.onReplies = append(b.onReplies, onReply)
+	m.collected.Add(1)
 	if !isCollecting || len(b.onReplies) == maxMarksPerBatch {
-		m.send(channel)
+		m.send(key)
 	}
+}
+
+func (m *markCollector) startInterval(key batchKey) {
+	interval := markInterval
+	if key.wantsEcho {
+		interval = echoedMarkInterval
+	}
+	time.AfterFunc(interval, func() {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		if hadMarks := m.send(key); hadMarks {
+			m.startInterval(key)
+		} else {
+			delete(m.batches, key)
+		}
+	})
 }
 
 // flush precedes any other request to a channel, because the requests of a socket keep their order.
 func (m *markCollector) flush(channel string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.send(channel)
+	m.send(batchKey{channel: channel})
+	m.send(batchKey{channel: channel, wantsEcho: true})
 }
 
-func (m *markCollector) endInterval(channel string) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if hadMarks := m.send(channel); hadMarks {
-		time.AfterFunc(markInterval, func() { m.endInterval(channel) })
-	} else {
-		delete(m.byChannel, channel)
+// FlushMarks sends all collected read marks. Call it before the node stops: nothing waits for those of a closed socket.
+func (d *Dispatcher) FlushMarks() {
+	d.marks.mu.Lock()
+	defer d.marks.mu.Unlock()
+	for key := range d.marks.batches {
+		d.marks.send(key)
 	}
 }
 
+// CollectedMarks returns how many read marks wait for their batch.
+func (d *Dispatcher) CollectedMarks() int64 { return d.marks.collected.Load() }
+
 // send needs mu.
-func (m *markCollector) send(channel string) (hadMarks bool) {
-	b := m.byChannel[channel]
+func (m *markCollector) send(key batchKey) (hadMarks bool) {
+	b := m.batches[key]
 	if b == nil || len(b.onReplies) == 0 {
 		return false
 	}
-	m.byChannel[channel] = &markBatch{}
-	m.cluster.AskAsync(string(protocol.KindChannel), channel, &b.request, longDeadline-markInterval, b.onAnswer)
+	m.batches[key] = &markBatch{}
+	m.collected.Add(-int64(len(b.onReplies)))
+	m.cluster.AskAsync(string(protocol.KindChannel), key.channel, &b.request, longDeadline-markInterval, b.onAnswer)
 	return true
 }
 

@@ -31,11 +31,14 @@ func TestMarksAreCollected(t *testing.T) {
 	for name, c := range map[string]struct {
 		requests                        []*protocol.Operation // spread over almost a second
 		isLocal, isUpgrading, isAnOwner bool
+		wantsEcho, isStopping           bool
 		want                            []int
 	}{
 		"few readers":      {requests: slices.Repeat(mark, 10), want: []int{1, 5, 4}},
 		"many readers":     {requests: slices.Repeat(mark, 800), want: []int{1, 444, 355}},
 		"a full batch":     {requests: slices.Repeat(mark, 1000), want: []int{1, 500, 55, 444}},
+		"with an echo":     {requests: slices.Repeat(mark, 4), wantsEcho: true, want: []int{1, 1, 1, 1}},
+		"stopping":         {requests: slices.Repeat(mark, 4), isStopping: true, want: []int{1, 1, 1, 1}},
 		"order":            {requests: slices.Concat(mark, mark, count, mark, count), want: []int{1, 1, 0, 1, 0}},
 		"on this node":     {requests: slices.Repeat(mark, 3), isLocal: true, want: []int{0, 0, 0}},
 		"with older nodes": {requests: slices.Repeat(mark, 3), isUpgrading: true, want: []int{0, 0, 0}},
@@ -47,16 +50,19 @@ func TestMarksAreCollected(t *testing.T) {
 			d.cfg.LowestRevision = func() protocol.Revision { return protocol.OldestRevision }
 		}
 		d.channels.Add(channel, protocol.CommunityID{})
-		in := protocol.Input{Body: fmt.Appendf(nil, `{"channelId":"%s","lastReadMessageId":"%[1]s"}`, channel)}
+		in := protocol.Input{Body: fmt.Appendf(nil, `{"channelId":"%s","lastReadMessageId":"%[1]s","echo":%t}`, channel, c.wantsEcho)}
 		synctest.Test(t, func(t *testing.T) {
 			for _, op := range c.requests {
 				d.Start(op, protocol.Caller{UserID: user, Owner: c.isAnOwner}, in, func(_ any, err error) { t.Error(err) })
+				if c.isStopping {
+					d.FlushMarks()
+				}
 				time.Sleep(900 * time.Millisecond / time.Duration(len(c.requests)))
 			}
 			time.Sleep(time.Minute)
 			synctest.Wait()
-			if !slices.Equal(asks.sizes, c.want) || len(d.marks.byChannel) > 0 {
-				t.Errorf("%s: got %v, want %v; %d channels remain", name, asks.sizes, c.want, len(d.marks.byChannel))
+			if !slices.Equal(asks.sizes, c.want) || len(d.marks.batches) > 0 || d.CollectedMarks() != 0 {
+				t.Errorf("%s: got %v, want %v; %d channels remain", name, asks.sizes, c.want, len(d.marks.batches))
 			}
 		})
 	}

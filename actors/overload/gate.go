@@ -51,8 +51,9 @@ const (
 	logInterval = time.Minute
 )
 
-// Config configures a Gate. Each function waits its turn in a queue, and does nothing else.
+// Config configures a Gate. Each Await function waits its turn in a queue, and does nothing else.
 type Config struct {
+	HeldBack                  func() int64 // counts the requests that wait on purpose; may be nil
 	AwaitRelay, AwaitPostgres func(context.Context)
 	Log                       *slog.Logger
 }
@@ -62,6 +63,7 @@ type Gate struct {
 	log        *slog.Logger
 	cores      int64
 	unanswered atomic.Int64
+	heldBack   func() int64
 
 	mu                          sync.Mutex
 	cpu, postgres, relay        queue
@@ -74,7 +76,7 @@ type Gate struct {
 // New returns a Gate.
 func New(cfg Config) *Gate {
 	return &Gate{
-		log: cfg.Log, cores: int64(runtime.GOMAXPROCS(0)),
+		log: cfg.Log, heldBack: cfg.HeldBack, cores: int64(runtime.GOMAXPROCS(0)),
 		cpu:      queue{await: func(context.Context) { runtime.Gosched() }},
 		postgres: queue{await: cfg.AwaitPostgres}, relay: queue{await: cfg.AwaitRelay},
 	}
@@ -100,6 +102,9 @@ func (g *Gate) refuses(p Priority) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now, unanswered := time.Now(), g.unanswered.Load()
+	if g.heldBack != nil {
+		unanswered -= g.heldBack()
+	}
 	var cpu, postgres time.Duration
 	if unanswered >= minBacklog {
 		postgres = g.waitIn(&g.postgres, now)

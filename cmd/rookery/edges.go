@@ -60,7 +60,9 @@ func (s *server) openEdges(keys *secrets) (err error) {
 		s.dispatcher.RememberMessage(id, topic)
 		s.service.RememberMessage(id, topic)
 	})
-	s.gate = overload.New(overload.Config{AwaitRelay: s.relay.AwaitQueued, AwaitPostgres: s.db.AwaitConnection, Log: s.log})
+	s.gate = overload.New(overload.Config{
+		AwaitRelay: s.relay.AwaitQueued, AwaitPostgres: s.db.AwaitConnection, HeldBack: s.dispatcher.CollectedMarks, Log: s.log,
+	})
 	s.operations = s.newOperationService()
 	s.botVoice = s.newBotVoice()
 	s.translator = s.newTranslator(linkKey)

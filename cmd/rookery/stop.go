@@ -40,6 +40,7 @@ func (s *server) stop() {
 	go func() { importsStopped <- withTimeout(drainTimeout, s.imports.Stop) }()
 	// sockets.Drain closes the WebSockets and waits until their clients have resumed on other nodes.
 	noteError("close sockets", withTimeout(moveTimeout, s.sockets.Drain))
+	s.dispatcher.FlushMarks()
 	s.botVoice.Close() // bots ask to join again over their resumed sessions
 	noteError("answer requests", withTimeout(drainTimeout, s.http.FinishRequests))
 	noteError("close http", withTimeout(requestTimeout, s.http.Shutdown))
