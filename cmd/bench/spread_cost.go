@@ -72,7 +72,7 @@ func (c *spreadCrowd) measureIdle(ctx context.Context) cpuUsage {
 		return used
 	}
 	var node, postgres []float64
-	for range 3 {
+	for range 7 {
 		before := read()
 		check(pause(ctx, time.Second))
 		used := read().since(before)
