@@ -51,6 +51,7 @@ func (e *inboundEndpoint) handleBundle(env *wirepb.Envelope) {
 		if m.Request != 0 {
 			sender = &actor.PID{Address: env.Id, Id: endpointName, RequestId: m.Request}
 		}
-		e.receive(&wirepb.Envelope{Type: m.Type, Kind: m.Kind, Id: m.ID, Body: m.Body, Node: m.Node, Tally: m.Tally}, m.Answers, sender, m.CanWait)
+		message := &wirepb.Envelope{Type: m.Type, Kind: m.Kind, Id: m.ID, Body: m.Body, Node: m.Node, Tally: m.Tally}
+		e.receive(message, m.Answers, sender, m.CanWait)
 	}
 }

@@ -26,7 +26,8 @@ func TestRosterWatchers(t *testing.T) {
 	if !watch("one") || !watch("two") || watch("" /* an older node */) {
 		t.Fatal("the wrong nodes watch")
 	}
-	if same, first, second := report(users[0], true), report(users[0], false), report(users[1], false); same != 0 || first != 2 || second != 0 {
+	same, first, second := report(users[0], true), report(users[0], false), report(users[1], false)
+	if same != 0 || first != 2 || second != 0 {
 		t.Errorf("notified %d nodes without a change, %d of the first, and %d of the second", same, first, second)
 	}
 	if watch("one") {
@@ -35,7 +36,8 @@ func TestRosterWatchers(t *testing.T) {
 	if w.now += milliseconds(2*presenceStaleAfter) + 1; !watch("one") {
 		t.Error("a node with the current list must keep polling")
 	}
-	if out, _ := w.s.checkPresence(w.turn(protocol.Caller{}), &checkPresenceTimer{}); len(out.Messages) != 1 || out.Messages[0].Node != "one" {
+	out, _ := w.s.checkPresence(w.turn(protocol.Caller{}), &checkPresenceTimer{})
+	if len(out.Messages) != 1 || out.Messages[0].Node != "one" {
 		t.Errorf("expired presence caused %+v", out.Messages)
 	}
 }

@@ -120,7 +120,8 @@ func TestClusterCollectsMarks(t *testing.T) {
 			}
 			return len(replies) == 3
 		})
-		if replies[1].Err == nil || !bytes.Contains(replies[2].OK, []byte(first)) || !bytes.Contains(replies[3].OK, []byte(`"unreadCount":1,`)) {
+		if replies[1].Err == nil || !bytes.Contains(replies[2].OK, []byte(first)) ||
+			!bytes.Contains(replies[3].OK, []byte(`"unreadCount":1,`)) {
 			t.Errorf("got the replies %+v, %s and %s", replies[1].Err, replies[2].OK, replies[3].OK)
 		}
 		if f := stranger.awaitFrame("a refusal", func(f frame) bool { return f.ID == 1 }); f.Err == nil || f.Err.Status != 403 {
