@@ -3,6 +3,7 @@ package cluster
 import (
 	"slices"
 
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
@@ -34,7 +35,10 @@ func (m *Member) wantsAnyOf(keys []Key) bool {
 }
 
 // Publish is SendToNodes for this node and for the others that are interested in at least one of the keys.
-func (n *Node) Publish(keys []Key, name string, msg any) {
+func (n *Node) Publish(keys []Key, name string, msg any) { n.PublishIfWanted(keys, nil, name, msg) }
+
+// PublishIfWanted is Publish without the nodes that lack the key of an option, unless that is nil. Older nodes announce no options.
+func (n *Node) PublishIfWanted(keys []Key, option *Key, name string, msg any) {
 	view := n.topology.Load().view
 	outgoing := outgoingMessage{value: msg}
 	// The lock lasts until msg is in the queues. So when a node's new key is confirmed, all messages that the node has
@@ -42,7 +46,8 @@ func (n *Node) Publish(keys []Key, name string, msg any) {
 	n.peerInterestMu.RLock()
 	defer n.peerInterestMu.RUnlock()
 	for i := range view.Members {
-		if m := &view.Members[i]; m.wantsAnyOf(keys) {
+		m := &view.Members[i]
+		if m.wantsAnyOf(keys) && (option == nil || m.revision < protocol.BatchingRevision || m.wantsAnyOf([]Key{*option})) {
 			n.sendToMember(m, actorKey{id: name}, &outgoing)
 		}
 	}

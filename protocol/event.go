@@ -69,6 +69,9 @@ type Event struct {
 	Implied  bool `json:"i,omitempty"` // a typing indicator ends with a message; see Focus.MessageEndsTyping
 }
 
+// ImpliedEventsKey is announced like a user's ID, by nodes with a socket that needs events with Event.Implied.
+var ImpliedEventsKey = [16]byte{15: 1}
+
 // To returns the event with the sockets of these topics as its receivers.
 func (e Event) To(topics ...Topic) Event {
 	e.Topics = topics

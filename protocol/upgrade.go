@@ -13,7 +13,7 @@ const (
 	// CurrentRevision is the revision of this node.
 	CurrentRevision Revision = 5
 
-	// BatchingRevision has brought bundles of messages, compressed events and MarkReads.
+	// BatchingRevision has brought bundles of messages, compressed events, ImpliedEventsKey and MarkReads.
 	BatchingRevision Revision = 5
 )
 

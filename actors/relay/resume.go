@@ -86,14 +86,17 @@ func (s *shard) park(sock *socket.Socket) {
 }
 
 func (s *shard) remove(sub *subscriber) {
-	s.removeFromStats(sub)
+	s.release(sub)
 	s.audiences.remove(sub)
 	delete(s.updatesDue, sub)
 }
 
-// removeFromStats subtracts a subscriber from the figures of Stats, and its missed events from Relay.missedEventBytes.
-func (s *shard) removeFromStats(sub *subscriber) {
+// release subtracts a subscriber from the figures of Stats, from Relay.missedEventBytes, and from the holders of its key.
+func (s *shard) release(sub *subscriber) {
 	s.relay.sockets.Add(-1)
+	if sub.needsImplied {
+		s.relay.node.RemoveInterest(protocol.ImpliedEventsKey)
+	}
 	if sub.parked {
 		s.relay.parked.Add(-1)
 	}

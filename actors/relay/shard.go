@@ -156,7 +156,7 @@ func (s *shard) deliver(d *delivery) {
 			return
 		case sub.resumption.received(d): // an earlier socket of the session already got the event
 			return
-		case d.isTyping && (!sub.greeted || sub.parked), d.isImplied && sub.focus != nil && sub.focus.messageEndsTyping:
+		case d.isTyping && (!sub.greeted || sub.parked), d.isImplied && !sub.needsImplied:
 			return
 		case !sub.greeted:
 			s.holdBack(sub, d)
@@ -267,6 +267,10 @@ func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.Socke
 		return
 	}
 	sub.greeted = true
+	// Bots learn only when typing starts. The key isn't awaited, because no indicator ends in the moment after it has begun.
+	if sub.needsImplied = !sub.hasSink && (sub.focus == nil || !sub.focus.messageEndsTyping); sub.needsImplied {
+		s.relay.node.AddInterest(protocol.ImpliedEventsKey)
+	}
 	sub.updateSections(false /* repeat */)
 	if greeting != nil {
 		sub.socket.Send(greeting)
@@ -299,7 +303,7 @@ func (s *shard) closeSockets(ctx actor.Context, m *protocol.CloseSockets) {
 // abortAll aborts all sockets, because the shard stops or restarts.
 func (s *shard) abortAll() {
 	for _, sub := range s.audiences.subscribers {
-		s.removeFromStats(sub) // first, so that Stats is right when the connection learns of the abort
+		s.release(sub) // first, so that Stats is right when the connection learns of the abort
 		sub.socket.Abort()
 	}
 	s.audiences.clear()

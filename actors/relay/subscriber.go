@@ -15,17 +15,18 @@ import (
 // subscriber is one socket in the audiences of a shard. While the subscriber is parked, the socket is closed.
 type subscriber struct {
 	// deliver reads these fields for every receiver of an event, so they share a cache line.
-	connID     protocol.ConnID // caller.Conn, which is never zero
-	socket     *socket.Socket
-	resumption *resumption // what the session received on earlier sockets; nil for a new session
-	focus      *focusState // nil when the session is not in focused mode
-	lastNumber int64       // number of the session's last event
-	stamp      uint64      // lets a loop over audiences recognize a subscriber that it has seen; see audiences.newStamp
-	greeted    bool        // the greeting was sent
-	parked     bool        // its session may resume
-	toResume   bool        // see Relay.SubscribeToResume
-	hasSink    bool        // see sink.go
-	lostEvents bool        // too many were held back, so its session cannot resume
+	connID       protocol.ConnID // caller.Conn, which is never zero
+	socket       *socket.Socket
+	resumption   *resumption // what the session received on earlier sockets; nil for a new session
+	focus        *focusState // nil when the session is not in focused mode
+	lastNumber   int64       // number of the session's last event
+	stamp        uint64      // lets a loop over audiences recognize a subscriber that it has seen; see audiences.newStamp
+	greeted      bool        // the greeting was sent
+	parked       bool        // its session may resume
+	toResume     bool        // see Relay.SubscribeToResume
+	hasSink      bool        // see sink.go
+	needsImplied bool        // it holds protocol.ImpliedEventsKey
+	lostEvents   bool        // too many were held back, so its session cannot resume
 
 	conn          *actor.PID // the connection's actor
 	caller        *protocol.Caller

@@ -39,10 +39,13 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 		a.eventCount++
 		serial := protocol.Serial{From: a.eventSource, N: a.eventCount} // identifies the event, so duplicates can be recognized
 		fanout := &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent}
-		if keys := keysOf(e.Topics, readers); len(keys) > 0 {
-			a.env.Node.Publish(keys, relayName, fanout)
-		} else {
+		switch keys := keysOf(e.Topics, readers); {
+		case len(keys) == 0:
 			a.sendToAllRelays(fanout)
+		case e.Implied:
+			a.env.Node.PublishIfWanted(keys, &protocol.ImpliedEventsKey, relayName, fanout)
+		default:
+			a.env.Node.Publish(keys, relayName, fanout)
 		}
 		if isNewChatMessage := !e.Message.IsZero(); isNewChatMessage && a.env.Observer != nil {
 			a.env.Observer.MessagePublished(a.origin()) // for monitoring: counts the chat messages of this actor

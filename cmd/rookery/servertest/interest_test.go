@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -74,4 +75,28 @@ func TestClusterSendsEventsToReaders(t *testing.T) {
 	bob.socket.Close()
 	ada.awaitEvent("userOffline", bob.id)
 	expectCleanLogs(t, nodes...)
+}
+
+// Nodes leave out the end of typing before a message, but not for clients that rely on it.
+func TestClusterEndsTypingForOlderClients(t *testing.T) {
+	t.Parallel()
+	url := pgtest.URL(t)
+	nodes := startCluster(t, url, 2)
+	stage := newStage(t, url, nodes...)
+	scene := stage.newCommunity(t, personaOf('m'))
+	var clients []*nativeClient
+	for i, name := range []string{"witness", "target", "me"} { // the last login waits until the earlier keys of its node are known
+		c := dialNative(t, nodes[i%2], stage.token(t, scene.id(name), newID()))
+		c.awaitEvent("ready")
+		clients = append(clients, c)
+	}
+	dialNative(t, nodes[1], stage.token(t, scene.id("founder"), newID())).awaitEvent("ready") // likewise
+	for i, op := range []string{"typing.start", "typing.stop"} {
+		clients[2].call(int64(i+1), op, map[string]any{"channelId": scene.vars["general"], "sent": true})
+		for _, reader := range clients[:2] {
+			if f := reader.awaitEvent("userTyping"); !strings.Contains(string(f.D), fmt.Sprint(`"isTyping":`, i == 0)) {
+				t.Errorf("after %s: %s", op, f.D)
+			}
+		}
+	}
 }
