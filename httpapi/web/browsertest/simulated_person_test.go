@@ -136,7 +136,7 @@ func TestSimulatedPerson(t *testing.T) {
 	}
 }
 
-const receiptRequest = `receipt.mark {"channelId":"ID","lastReadMessageId":"ID"}`
+const receiptRequest = `receipt.mark {"channelId":"ID","echo":false,"lastReadMessageId":"ID"}`
 
 var (
 	anyUUID   = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
