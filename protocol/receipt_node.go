@@ -94,9 +94,18 @@ type SendersHaveRead struct {
 // stored in Postgres yet. Unread counts must include these messages. The answer is *Unstored.
 type AskUnstored struct {
 	User UserID `json:"u"`
+	// Unchecked asks for Recent instead of Places, which costs no statement. Nodes before FirstScreenRevision ignore it.
+	Unchecked bool `json:"n,omitempty"`
 }
 
 // Unstored answers AskUnstored.
 type Unstored struct {
-	Places []Place `json:"p"`
+	Places []Place         `json:"p"`
+	Recent []RecentMessage `json:"r,omitempty"` // also in conversations that the user may not read
+}
+
+// RecentMessage is the last message of a conversation, and so new that it may be unstored.
+type RecentMessage struct {
+	In Place     `json:"p"`
+	ID MessageID `json:"m"`
 }

@@ -19,6 +19,8 @@ type GetStart struct {
 	CommunityID string `query:"communityId" json:"communityId"`
 	// With "any", a channel's unread count is 0 or 1, which is much faster, and its last read message may be a deleted one.
 	Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"`
+	// With "true", the reply has Screen, and its channels have no last read message. Older servers ignore it.
+	Screen string `query:"screen" json:"screen,omitempty" rule:"optionalBlank,enum=true;false"`
 }
 
 // Start is the answer to GetStart.
@@ -49,6 +51,23 @@ type Start struct {
 
 	SavedMessages   []MessageID `json:"savedMessages,omitempty"`   // all of them
 	UnreadReminders []AnyID     `json:"unreadReminders,omitempty"` // as in reminder.list
+
+	Screen *Screen `json:"screen,omitempty"` // only on request
+}
+
+// Screen has the replies of the other operations that a first screen needs. A reply is absent if its operation has failed.
+type Screen struct {
+	Instance      *PublicSettings `json:"instance,omitempty"` // instance.public
+	Blocked       []PublicUser    `json:"blocked"`            // block.list
+	Appearance    Appearance      `json:"appearance"`         // appearance.get
+	InstanceRoles UserRoles       `json:"instanceRoles"`      // role.mineOfInstance
+
+	// These are about the community that the request names.
+	CommunityID *CommunityID          `json:"communityId,omitempty"`
+	Roles       *[]RoleSummary        `json:"roles,omitempty"`       // role.summaries
+	Nicknames   *Nicknames            `json:"nicknames,omitempty"`   // nickname.list
+	Permissions *CommunityPermissions `json:"permissions,omitempty"` // permission.mine
+	Timeout     *TimeoutStatus        `json:"timeout,omitempty"`     // the user's moderation.timeoutStatus
 }
 
 // StartCommunity is a community of the user. Unread and Mentions are the sums for its channels that are not archived.
