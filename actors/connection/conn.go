@@ -43,6 +43,7 @@ type conn struct {
 	refreshing          bool  // the login, presence and topics are being refreshed, see refresh
 	refreshRequested    bool  // another refresh must follow the running one
 	focused             bool  // native: the session is focused, see doc.go
+	isVersion2          bool  // native: the client has chosen rookeryws.SubprotocolV2
 	wantsDittos         bool  // native: see rookeryws.WithDittos
 	wantsCompression    bool  // native: see protocol.CompressedPage
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users

@@ -93,6 +93,9 @@ func (c *conn) onHello(r *rookeryws.Request) {
 		c.closeForBadFrame(err)
 		return
 	}
+	if c.isVersion2 {
+		hello.ImplyVersion2()
+	}
 	if hello.Mode == rookeryws.ModeFocused {
 		channels, err := channelTopics(hello.Focus)
 		if err != nil {
@@ -239,7 +242,7 @@ func (native) sendResult(c *conn, r *request, result any) {
 		result = &protocol.Sent{ID: m.ID, Seq: m.Seq, SentAt: m.SentAt}
 	}
 	if roster, ok := result.(*encodedRoster); ok && c.wantsDittos {
-		c.socket.SendReply(rookeryws.AppendOK(nil, r.id, r.window.shared.encodeWithDittos(roster)))
+		c.replyWith(r, r.window.shared.encodeWithDittos(roster))
 		return
 	}
 	value, err := encodeResult(result)
@@ -254,7 +257,17 @@ func (native) sendResult(c *conn, r *request, result any) {
 	if c.wantsDittos {
 		value = rookeryws.WithDittos(value)
 	}
-	c.socket.SendReply(rookeryws.AppendOK(nil, r.id, value)) // not Send, because results may be large
+	c.replyWith(r, value)
+}
+
+// replyWith answers a request with an encoded result.
+func (c *conn) replyWith(r *request, value []byte) {
+	frame := rookeryws.AppendOK(nil, r.id, value)
+	if c.isVersion2 && rookeryws.CompressesReply(r.op.Name, len(frame)) {
+		c.socket.SendBinaryReply(rookeryws.Compress(frame))
+		return
+	}
+	c.socket.SendReply(frame) // not Send, because results may be large
 }
 
 func (native) sendError(c *conn, r *request, e *protocol.Error) {

@@ -40,7 +40,7 @@ func (s *Server) ServeSocketIO(w http.ResponseWriter, r *http.Request) {
 func (s *Server) ServeNative(w http.ResponseWriter, r *http.Request) {
 	s.upgrade(w, r, upgradeOptions{
 		codec: native{}, framing: socket.Native, loginTimeout: s.cfg.Limits.HelloTimeout,
-		subprotocol: func(p string) bool { return p == rookeryws.Subprotocol },
+		subprotocol: func(p string) bool { return p == rookeryws.Subprotocol || p == rookeryws.SubprotocolV2 },
 	})
 }
 
@@ -68,7 +68,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 		// This closes the TCP connection without an answer. A proxy then tries the next node.
 		panic(http.ErrAbortHandler)
 	}
-	tcp, buffered, _, err := ws.HTTPUpgrader{Protocol: options.subprotocol}.Upgrade(r, w)
+	tcp, buffered, negotiated, err := ws.HTTPUpgrader{Protocol: options.subprotocol}.Upgrade(r, w)
 	if err != nil { // Upgrade has answered the request
 		if tcp != nil {
 			_ = tcp.Close()
@@ -79,7 +79,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 	peer := protocol.PeerOf(r.Context())
 	userAgent := r.UserAgent()[:min(len(r.UserAgent()), maxUserAgentBytes)]
 	c := &conn{
-		server: s, codec: options.codec,
+		server: s, codec: options.codec, isVersion2: negotiated.Protocol == rookeryws.SubprotocolV2,
 		releaseAddress: peer.CountSocket(), // the socket counts toward its address's limit until releaseAddress is called
 		// Copies, so that the request does not stay in memory. Equal User-Agents share one copy.
 		handshake: &handshake{
@@ -99,6 +99,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 	c.handshake.timer = time.AfterFunc(options.loginTimeout, func() { c.post((*conn).onLoginTimedOut) })
 	sock, err := s.cfg.Poller.Add(tcp, socket.Options{ // from now on, the epoll loop reads the socket
 		Framing: options.framing, Handler: c, Sink: options.sink, Buffered: earlyFrames, NoOffsets: !options.codec.canResume(),
+		CompressEvents: c.isVersion2,
 	})
 	if err != nil { // Add has closed the connection
 		c.post(func(c *conn) { c.onSocketClosed(err) })

@@ -69,6 +69,8 @@ type Options struct {
 	Sink      Sink   // required for the framing Gateway, and only for it
 	Buffered  []byte // bytes after the upgrade request that the caller has already read from the connection
 	NoOffsets bool   // for Socket.IO clients that cannot resume a session: omit Event.Offset, the point to resume from
+
+	CompressEvents bool // for version 2 of the native protocol
 }
 
 // Handler receives the messages of a socket. Its methods run one after the other for each socket, and must not block.

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/gobwas/ws"
@@ -47,6 +48,10 @@ type Frame struct {
 	offsetRemoved    atomic.Pointer[Frame]
 	reactionsCounted atomic.Pointer[Frame]
 	spansConverted   atomic.Pointer[Frame]
+	compressed       atomic.Pointer[Frame]
+
+	compressing sync.Mutex // the shards of the relay ask at the same moment, and only one should do the work
+	isBinary    bool       // the frame is the compressed variant of another, and has only a tail
 
 	// raw is a complete frame that is not an event: a reply, ping, pong or close frame. All other fields are then empty.
 	raw []byte
@@ -110,6 +115,23 @@ func (f *Frame) withSpanFlags() *Frame {
 	})
 }
 
+// withCompression returns the event for version 2 of the native protocol.
+func (f *Frame) withCompression() *Frame {
+	if !rookeryws.CompressesEvent(f.event.Name, len(f.event.Payload)) {
+		return f
+	}
+	if variant := f.compressed.Load(); variant != nil {
+		return variant
+	}
+	f.compressing.Lock()
+	defer f.compressing.Unlock()
+	return cached(&f.compressed, func() *Frame {
+		variant := &Frame{isBinary: true}
+		variant.tail.Store(new(rookeryws.AppendCompressedTail(nil, f.nativeTail())))
+		return variant
+	})
+}
+
 // DropEncoded releases the memory of the encoded forms. The frame stays usable and encodes them again when necessary.
 func (f *Frame) DropEncoded() {
 	f.socketIOFrame.Store(nil)
@@ -117,6 +139,7 @@ func (f *Frame) DropEncoded() {
 	f.offsetRemoved.Store(nil)
 	f.reactionsCounted.Store(nil)
 	f.spansConverted.Store(nil)
+	f.compressed.Store(nil)
 }
 
 // nativeTail returns the JSON of a native event after the event number. In {"n":7,"ev":...} that is "ev":...}.
@@ -139,10 +162,14 @@ func (f *Frame) nativeTail() []byte {
 const maxNativeHead = ws.MaxHeaderSize + len(`{"n":9223372036854775807,`)
 
 // appendNativeHead appends what differs between receivers: websocket header and event number. The tail follows it.
-func appendNativeHead(dst []byte, number int64, tailLength int) []byte {
+func (f *Frame) appendNativeHead(dst []byte, number int64, tailLength int) []byte {
 	var buf [maxNativeHead]byte
 	jsonStart := rookeryws.AppendEventHead(buf[:0], number) // for example {"n":7,
-	dst = appendHeader(dst, ws.OpText, len(jsonStart)+tailLength)
+	op := ws.OpText
+	if f.isBinary {
+		op = ws.OpBinary
+	}
+	dst = appendHeader(dst, op, len(jsonStart)+tailLength)
 	return append(dst, jsonStart...)
 }
 

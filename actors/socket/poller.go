@@ -78,6 +78,7 @@ func (p *Poller) remove(s *Socket) {
 func (p *Poller) newSocket(o Options) *Socket {
 	s := &Socket{
 		poller: p, handler: o.Handler, framing: o.Framing, fd: -1, lastWrite: longAgo, maxMessage: MaxSocketIOMessage,
+		compresses: o.CompressEvents,
 	}
 	if o.NoOffsets { // the Socket.IO client cannot resume, so events need no offset to resume from
 		s.flags |= withoutOffsets

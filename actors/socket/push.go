@@ -4,6 +4,7 @@ import "github.com/gobwas/ws"
 
 // PushAll sends the events that a session missed. Their numbers are consecutive and end with lastNumber. Until all of
 // them are written, their size is added to the limit of the queue, so that the peer is not closed as a slow reader.
+// They aren't compressed, because no other socket would share that work.
 func (s *Socket) PushAll(list []*Frame, lastNumber, now int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -39,7 +40,11 @@ func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlus
 	if s.isAny(closing) {
 		return false
 	}
-	isOpen := s.enqueue(s.entryFor(f, number), now)
+	e := s.entryFor(f, number)
+	if s.compresses {
+		e.frame = e.frame.withCompression()
+	}
+	isOpen := s.enqueue(e, now)
 	willBeWritten := s.isAny(blocked | flushPromised | promise) // when it is unblocked, or by a flush promised earlier
 	if !isOpen || willBeWritten {
 		return false

@@ -27,7 +27,7 @@ func (e entry) segments(framing Framing, buf []byte) (head, body []byte) {
 		return nil, e.frame.SocketIO()
 	default:
 		tail := e.frame.nativeTail()
-		return appendNativeHead(buf, e.number, len(tail)), tail
+		return e.frame.appendNativeHead(buf, e.number, len(tail)), tail
 	}
 }
 

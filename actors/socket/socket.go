@@ -16,7 +16,7 @@ type Socket struct {
 	inbound         *inbound     // the incomplete message, or nil; only the reading goroutine uses it
 	incompleteSince atomic.Int64 // Now() when the incomplete message began; 0 for none
 
-	mu           sync.Mutex // guards the fields below, except framing and maxMessage, which never change
+	mu           sync.Mutex // guards the fields below, except framing, compresses and maxMessage, which never change
 	closeErr     error      // why the socket closes
 	queue        *queue     // frames that wait; nil for none
 	lastWrite    int64      // Now() of the last write of events; replies and pings do not count
@@ -25,6 +25,7 @@ type Socket struct {
 	lingerUntil  int64      // Now() at which a closing socket stops waiting for the peer
 	fd           int32      // -1 for a fallback socket, and after release
 	framing      Framing
+	compresses   bool // see Options.CompressEvents
 	flags        flag
 	maxMessage   int32 // size limit of an inbound message, in bytes
 }

@@ -154,6 +154,12 @@ func TestQuietPushDoesNotAllocate(t *testing.T) {
 	if n := testing.AllocsPerRun(500, func() { sender.Push(conn.socket, f, 1, Now()); sender.WriteQuiet() }); n != 0 {
 		t.Errorf("%v allocations", n)
 	}
+	conn.socket.compresses = true
+	f = NewFrame(Event{Name: "e", Payload: fmt.Appendf(nil, `"%1000d"`, 1)})
+	compressed := f.withCompression()
+	if n := testing.AllocsPerRun(500, func() { sender.Push(conn.socket, f, 1, Now()); sender.WriteQuiet() }); n != 0 || !compressed.isBinary {
+		t.Errorf("%v allocations per large event; compressed: %t", n, compressed.isBinary)
+	}
 	reply := []byte(`{"id":1,"ok":null}`)
 	if n := testing.AllocsPerRun(500, func() { conn.socket.Send(reply) }); n != 0 {
 		t.Errorf("%v allocations per reply", n)

@@ -9,8 +9,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Subprotocol is the name of the protocol in the websocket handshake.
-const Subprotocol = "rookery.v1.json"
+// The names of the protocol's versions in the websocket handshake.
+const (
+	Subprotocol   = "rookery.v1.json"
+	SubprotocolV2 = "rookery.v2.json"
+)
 
 // Limits of the protocol.
 const (

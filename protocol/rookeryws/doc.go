@@ -1,4 +1,4 @@
-// Package rookeryws encodes and decodes the native websocket protocol, version 1. deploy/docs/native-protocol.md is its
+// Package rookeryws encodes and decodes the native websocket protocol, versions 1 and 2. deploy/docs/native-protocol.md is its
 // manual, which the tests of this package compare with the code.
 //
 // # Concurrency
@@ -10,5 +10,7 @@
 //
 //   - "n" is the first member of an event. The rest is the same for every receiver and is encoded
 //     once, see AppendEventHead and AppendEventTail.
+//   - Version 2 compresses the frames of version 1, each by itself, with a fixed dictionary. Leaving out default values would save
+//     less, because IDs and text alone exceed the compressed size, and clients would need the types of each server release.
 //   - Decoding is strict about known members and ignores unknown ones, so that clients may be newer than the server.
 package rookeryws

@@ -62,7 +62,8 @@ func TestManualStatesLimitsAndNames(t *testing.T) {
 	text := manual(t)
 	for _, part := range []string{
 		fmt.Sprintf("at most %d messages per channel or group", protocol.MaxOverviewUnread),
-		Subprotocol, fmt.Sprintf("%d bytes towards the server", MaxFrame), fmt.Sprintf("within %.0f seconds", HelloTimeout.Seconds()),
+		Subprotocol, SubprotocolV2,
+		fmt.Sprintf("%d bytes towards the server", MaxFrame), fmt.Sprintf("within %.0f seconds", HelloTimeout.Seconds()),
 		fmt.Sprintf("at most %d members", MaxWindow), fmt.Sprintf("at most %d channels", MaxFocus), fmt.Sprintf("(at most %d)", MaxResumeAt),
 		string(ResetExpired), string(ResetOverflow), string(ResetUnknown), `mode "` + string(ModeAll) + `"`, `mode "` + string(ModeFocused) + `"`,
 	} {

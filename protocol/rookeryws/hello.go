@@ -32,6 +32,16 @@ type Hello struct {
 	MessageEndsTyping bool `json:"messageEndsTyping,omitempty"` // in ModeFocused: no userTyping when a user has sent their message
 }
 
+// ImplyVersion2 sets the options that version 2 always has.
+func (h *Hello) ImplyVersion2() {
+	h.Passive = true
+	h.Reactions = ReactionCounts
+	h.UnreadCounts = new(false)
+	h.Dittos = true
+	h.CompressedPages = true
+	h.MessageEndsTyping = true
+}
+
 // ReactionForm is the form of reactions in replies and events. The default lists all users.
 type ReactionForm string
 

@@ -19,6 +19,7 @@ type Crowd struct {
 	origins   []string
 	began     time.Time // each message contains its send time, as nanoseconds since began
 	lastPages sync.Map  // the *page that was decompressed last, by channel
+	events    eventCache
 
 	mu     sync.Mutex
 	report Report

@@ -16,6 +16,8 @@ import (
 
 	"github.com/gobwas/ws"
 	"github.com/gobwas/ws/wsutil"
+
+	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
 // maxFrameSize is far above the largest reply that a person asks for.
@@ -53,7 +55,7 @@ type socket struct {
 
 // dial connects and waits until the session is ready. Then the caller must run read.
 func (c *Crowd) dial(ctx context.Context, url string, hello fields) (*socket, error) {
-	dialer := ws.Dialer{Timeout: Timeout, Protocols: []string{"rookery.v1.json"}}
+	dialer := ws.Dialer{Timeout: Timeout, Protocols: []string{rookeryws.SubprotocolV2, rookeryws.Subprotocol}}
 	conn, early, _, err := dialer.Dial(ctx, url)
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
@@ -143,7 +145,12 @@ func (s *socket) read(onEvent func(name string, frame []byte)) {
 			s.handleReply(id, frame)
 			continue
 		}
-		onEvent(string(stringAfter(frame, `"ev":"`)), frame)
+		text, err := s.crowd.events.expand(frame)
+		if err != nil {
+			s.crowd.recordFailure(err)
+			return
+		}
+		onEvent(string(stringAfter(text, `"ev":"`)), text)
 		if n, isNumbered := leadingNumber(frame, `{"n":`); isNumbered {
 			s.countEvent(n)
 		}
@@ -204,6 +211,9 @@ func (s *socket) request(op string, d fields) ([]byte, error) {
 	var err error
 	select {
 	case frame := <-reply:
+		if frame, err = rookeryws.Expand(frame); err != nil {
+			break
+		}
 		if !bytes.HasPrefix(frame, fmt.Appendf(nil, `{"id":%d,"err":`, id)) {
 			return frame, nil
 		}

@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"io"
@@ -11,7 +12,12 @@ import (
 
 	"github.com/gobwas/ws"
 	"github.com/gobwas/ws/wsutil"
+
+	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
+
+// bothVersions are the subprotocols that the web client offers.
+var bothVersions = []string{"rookery.v2.json", "rookery.v1.json"}
 
 // nativeClient is a client of the native websocket protocol. It reads one frame at a time.
 type nativeClient struct {
@@ -37,6 +43,10 @@ type frame struct {
 	Seq int64           `json:"seq"` // number of the message in the stream
 	Rev int64           `json:"rev"` // number of the change in the stream
 	D   json.RawMessage `json:"d"`
+
+	isBinary bool
+	size     int    // on the wire
+	tail     []byte // the text after the first member
 }
 
 // dialNative connects and sends hello with a token.
@@ -48,7 +58,12 @@ func dialNative(t *testing.T, n *node, token string) *nativeClient {
 // dialNativeWith connects and sends hello with a token and more options.
 func dialNativeWith(t *testing.T, n *node, token string, options map[string]any) *nativeClient {
 	t.Helper()
-	conn, _, _, err := ws.Dialer{Protocols: []string{"rookery.v1.json"}}.Dial(within(t), "ws://"+n.addr+"/ws")
+	return dialNativeOffering(t, n, token, options, "rookery.v1.json")
+}
+
+func dialNativeOffering(t *testing.T, n *node, token string, options map[string]any, subprotocols ...string) *nativeClient {
+	t.Helper()
+	conn, _, _, err := ws.Dialer{Protocols: subprotocols}.Dial(within(t), "ws://"+n.addr+"/ws")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +103,7 @@ func (c *nativeClient) readFrameOrClose() (f frame, code ws.StatusCode) {
 	if err := c.conn.SetReadDeadline(time.Now().Add(testTimeout)); err != nil {
 		c.t.Fatal(err)
 	}
-	raw, _, err := wsutil.ReadServerData(struct {
+	raw, op, err := wsutil.ReadServerData(struct {
 		io.Reader
 		io.Writer
 	}{c.conn, controlReplies{c.conn}})
@@ -98,6 +113,12 @@ func (c *nativeClient) readFrameOrClose() (f frame, code ws.StatusCode) {
 	if err != nil {
 		c.t.Fatal(err)
 	}
+	f.isBinary = op == ws.OpBinary
+	f.size = ws.HeaderSize(ws.Header{Length: int64(len(raw))}) + len(raw)
+	if raw, err = rookeryws.Expand(raw); err != nil {
+		c.t.Fatal(err)
+	}
+	_, f.tail, _ = bytes.Cut(raw, []byte(","))
 	if err := json.Unmarshal(raw, &f); err != nil {
 		c.t.Fatalf("%s: %v", raw, err)
 	}

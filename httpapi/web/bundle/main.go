@@ -43,7 +43,9 @@ func generatedSources(languages fs.FS) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return map[string]string{typesFile: clientTypes(), limitsFile: clientLimits(), textTypesFile: textTypes(english)}, nil
+	return map[string]string{
+		typesFile: clientTypes(), limitsFile: clientLimits(), dictionaryFile: clientDictionary, textTypesFile: textTypes(english),
+	}, nil
 }
 
 // buildDist updates the generated sources, and returns the files that the server includes.

@@ -1,19 +1,16 @@
+import { inflate } from "./inflate";
 import type { TransportListener } from "./socket";
 import type { MessagePage } from "./types";
 
-/** Turns a binary frame into the text of an ordinary reply. See "Compressed pages" in native-protocol.md. */
-async function expandPage(frame: ArrayBuffer): Promise<string> {
-  const lineEnd = new Uint8Array(frame).indexOf(0x0a);
-  const head: { id: number; counts: number[]; mine: number[] } = JSON.parse(
-    new TextDecoder().decode(frame.slice(0, lineEnd)),
-  );
-  const compressed = new ReadableStream({
-    start(stream) {
-      stream.enqueue(new Uint8Array(frame, lineEnd + 1));
-      stream.close();
-    },
-  });
-  const page: MessagePage = await new Response(compressed.pipeThrough(new DecompressionStream("deflate-raw"))).json();
+/** Turns a binary frame into the text of an ordinary one. See "Compressed frames" in native-protocol.md. */
+async function expandFrame(frame: Uint8Array): Promise<string> {
+  const lineEnd = frame.indexOf(0x0a);
+  const line = new TextDecoder().decode(frame.subarray(0, lineEnd));
+  const rest = await inflate(frame.subarray(lineEnd + 1));
+  return line.endsWith(",") ? line + rest : pageReply(JSON.parse(line), JSON.parse(rest));
+}
+
+function pageReply(head: { id: number; counts: number[]; mine: number[] }, page: MessagePage): string {
   for (const [i, reaction] of page.messages.flatMap(({ reactions }) => reactions).entries()) {
     reaction.count = head.counts[i];
     if (head.mine.includes(i)) reaction.me = true;
@@ -30,7 +27,7 @@ const nextTask = () =>
   });
 
 /**
- * Passes the frames of a websocket to a listener, with compressed pages expanded. Browsers decompress asynchronously, so
+ * Passes the frames of a websocket to a listener, with binary frames expanded. Browsers decompress asynchronously, so
  * whatever arrives meanwhile waits: an edit must not overtake the page that it changes.
  */
 export function expandingPages(listener: Omit<TransportListener, "opened">, fail: (error: unknown) => void) {
@@ -51,7 +48,7 @@ export function expandingPages(listener: Omit<TransportListener, "opened">, fail
     received: (frame: string | ArrayBuffer) =>
       typeof frame === "string"
         ? inOrder(() => listener.received(frame))
-        : enqueue(async () => listener.received(await expandPage(frame))),
+        : enqueue(async () => listener.received(await expandFrame(new Uint8Array(frame)))),
     closed: (code: number, reason: string) => inOrder(() => listener.closed(code, reason)),
   };
 }

@@ -40,7 +40,7 @@ export function routeSocketsBy(choose: typeof chooseCommunity) {
 function openWebSocket(listener: TransportListener): Transport {
   const scheme = location.protocol === "https:" ? "wss" : "ws";
   const path = socketPath(chooseCommunity?.());
-  const webSocket = new WebSocket(`${scheme}://${location.host}${path}`, "rookery.v1.json");
+  const webSocket = new WebSocket(`${scheme}://${location.host}${path}`, ["rookery.v2.json", "rookery.v1.json"]);
   let hasOpened = false;
   webSocket.onopen = () => {
     hasOpened = true;

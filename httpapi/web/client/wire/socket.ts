@@ -259,8 +259,9 @@ export class Socket {
       token: this.#env.token.current(),
       resume: session ? { session, n: this.#lastEvent, at: this.#positions.all() } : undefined,
       mode: "focused",
-      passive: true,
       focus: this.#inFocus.channels,
+      // Version 2 implies the next six. A node of release 1.0 has only version 1.
+      passive: true,
       reactions: "counts",
       dittos: true,
       compressedPages: true,
