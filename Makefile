@@ -155,7 +155,7 @@ tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTI
 tools-network: programs-network previous-release $(STOCK_CLIENTS) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-bots: programs-bots bots $(WEB)/node_modules
 tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules
-tools-browser: programs-browser $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules
+tools-browser: programs-browser previous-release $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules
 tools-race: programs-race
 
 programs-%:

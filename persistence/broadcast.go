@@ -53,7 +53,9 @@ var (
 
 	// selectBehind returns those of the users $1 who have missed a broadcast. Members who were present have all their
 	// notifications, so it only advances their last_broadcast.
-	selectBehind = query(`
+	selectBehind = query(withBehind + ` ` + usersBehind)
+	usersBehind  = `SELECT user_id FROM behind WHERE id NOT IN (SELECT id FROM advanced)`
+	withBehind   = `
 		WITH behind AS MATERIALIZED (
 			SELECT h.id, h.user_id, ` + RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast
 				AND NOT `+RowExists(`FROM notification n WHERE n.message_id = b.message_id AND n.user_id = h.user_id`)) + ` AS has_missed
@@ -66,8 +68,7 @@ var (
 				SELECT id FROM membership WHERE id = ANY (ARRAY (SELECT id FROM behind WHERE NOT has_missed))
 				FOR NO KEY UPDATE SKIP LOCKED))
 			RETURNING id
-		)
-		SELECT user_id FROM behind WHERE id NOT IN (SELECT id FROM advanced)`)
+		)`
 
 	// catchUpMember makes the notifications of the user $1 for the newest $2 broadcasts that they have missed. It leaves out
 	// those from before the user had the channel or the role, those during a mute, and mentions that an edit has removed. A

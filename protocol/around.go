@@ -5,6 +5,8 @@ type AroundMessage struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"` // for the whole page, not for each direction
+
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people"` // see DetailsPeople
 }
 
 // AroundPage contains messages, the newest first. To get the next page in a direction, a client passes that direction's
@@ -13,6 +15,8 @@ type AroundPage struct {
 	Messages               []Message `json:"messages"`
 	OlderContinuationToken string    `json:"olderContinuationToken,omitempty"`
 	NewerContinuationToken string    `json:"newerContinuationToken,omitempty"`
+
+	Details *PageDetails `json:"details,omitempty"` // only on request
 }
 
 // AroundGroupMessage is AroundMessage for a direct message group.
@@ -20,6 +24,8 @@ type AroundGroupMessage struct {
 	GroupID   GroupID   `path:"groupId" json:"groupId" rule:"pathUUID"`
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"`
+
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people"` // see DetailsPeople
 }
 
 // MessageAroundInGroup returns the messages around a message of a direct message group.

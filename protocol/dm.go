@@ -68,6 +68,8 @@ type ListGroupMessages struct {
 	Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`
 	ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
 	Direction         string  `query:"direction" json:"direction"` // "newer"; any other value means older
+
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people;unread"` // see DetailsPeople
 }
 
 // DirectGroup is a direct message group as its members see it.

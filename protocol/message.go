@@ -115,12 +115,16 @@ type ListMessages struct {
 	Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`
 	ContinuationToken string    `query:"continuationToken" json:"continuationToken"` // from the previous page, a message id, a seq, or with "newer" a time (RFC 3339)
 	Direction         string    `query:"direction" json:"direction"`                 // "newer"; any other value means older
+
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people;unread"` // see DetailsPeople
 }
 
 // MessagePage contains messages, the newest first, whichever direction was requested.
 type MessagePage struct {
 	Messages          []Message `json:"messages"`
 	ContinuationToken string    `json:"continuationToken,omitempty"` // for the next page in the same direction; absent on the last one
+
+	Details *PageDetails `json:"details,omitempty"` // only on request
 }
 
 // GetMessage returns one message.

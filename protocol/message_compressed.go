@@ -15,6 +15,8 @@ type CompressedPage struct {
 	Shared []byte `json:"s"` // a MessagePage after CompressPage, with SharedReactions; don't change it
 	Counts []int  `json:"c"` // the number of users of each reaction, in the order of the page
 	Mine   []int  `json:"m"` // the reader's own reactions, as indexes into Counts
+
+	Users []UserID `json:"u,omitempty"` // see UsersOfPage; don't change it
 }
 
 // namedOfPopular is how many users a CompressedPage lists for a reaction that has more than NamedReactions. IDs are random, so
@@ -40,12 +42,22 @@ var pageCompressors = sync.Pool{New: func() any {
 }}
 
 // CompressPage compresses the JSON of a page with raw DEFLATE (RFC 1951).
-func CompressPage(text []byte) []byte {
+func CompressPage(text []byte) []byte { return compress(text, (*flate.Writer).Close) }
+
+// WithDetails returns a page that decompresses to two lines: the JSON of PageDetails, and that of the page. DEFLATE blocks can be
+// joined, so the shared bytes aren't compressed again.
+func (p *CompressedPage) WithDetails(details []byte) *CompressedPage {
+	own := *p
+	own.Shared = append(compress(append(details, '\n'), (*flate.Writer).Flush), p.Shared...)
+	return &own
+}
+
+func compress(text []byte, finish func(*flate.Writer) error) []byte {
 	var compressed bytes.Buffer
 	w := pageCompressors.Get().(*flate.Writer)
 	defer pageCompressors.Put(w)
 	w.Reset(&compressed)
 	_, _ = w.Write(text) // writing to a buffer never fails
-	_ = w.Close()
+	_ = finish(w)
 	return compressed.Bytes()
 }

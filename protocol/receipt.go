@@ -17,7 +17,8 @@ type (
 		LastReadMessageID    MessageID  `json:"lastReadMessageId" rule:"uuid"`
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
-		// With false, the calling socket may get no readReceiptUpdated, and a cluster may take a second longer.
+		// With false, the calling socket may get no readReceiptUpdated, and a cluster may take a second longer. The reply to
+		// the first mark in a channel may lack a valid ID.
 		Echo *bool `json:"echo" cbor:"-" rule:"optional,bool"`
 	}
 	// MarkUnread makes a message and all later ones count as unread for the caller, until the caller marks a message

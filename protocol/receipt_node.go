@@ -74,6 +74,16 @@ type AdvanceReadPosition struct {
 	Members []UserID     `json:"u,omitempty"` // see ReadGrant
 }
 
+// ReceiptLoaded gives a user actor what it needs to let the first mark in a channel be written behind. The answer is *Done.
+type ReceiptLoaded struct {
+	Channel     ChannelID    `json:"c"`
+	Receipt     AnyID        `json:"r"` // zero: the user has never read the channel
+	Stored      ReadPosition `json:"p"`
+	HasLevelAll bool         `json:"a"`
+	// Up to NotifiedSeq, all notifications are made, and the user has read theirs. It is 0 otherwise, and with an unread mark.
+	NotifiedSeq int64 `json:"n"`
+}
+
 // MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.
 // The answer is *Unread.
 type MoveReadPositionBack struct {

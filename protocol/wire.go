@@ -80,6 +80,7 @@ var wireTypes = typesOf(map[string]any{
 	"isOnline":            IsOnline{},
 	"keepUnread":          MoveReadPositionBack{},
 	"knownEmoji":          KnownEmoji{},
+	"receiptLoaded":       ReceiptLoaded{},
 	"lastRead":            AuthorHasRead{},
 	"leaveCalls":          LeaveCalls{},
 	"linkEventAdded":      LinkEventAdded{},

@@ -14,9 +14,10 @@ func (s *State) compressedPage(reader protocol.UserID) *protocol.CompressedPage 
 		return nil
 	}
 	if s.sharedPage == nil {
-		s.sharedPage = protocol.CompressPage(s.encodePage(withSharedReactions(list), cursor))
+		text := s.encodePage(withSharedReactions(list), cursor)
+		s.sharedPage, s.sharedUsers = protocol.CompressPage(text), protocol.UsersOfPage(text)
 	}
-	page := &protocol.CompressedPage{Shared: s.sharedPage}
+	page := &protocol.CompressedPage{Shared: s.sharedPage, Users: s.sharedUsers}
 	for _, e := range slices.Backward(list) {
 		page.Mine = e.appendReactionsOf(page.Mine, reader, len(page.Counts))
 		for _, r := range e.msg.Reactions {

@@ -34,8 +34,9 @@ type State struct {
 	polls     *tallyCache                   // the polls that were used last, with their votes
 
 	// The first page of the history, cached until a recent message changes.
-	firstPage  *protocol.PageGrant
-	sharedPage []byte // see protocol.CompressedPage
+	firstPage   *protocol.PageGrant
+	sharedPage  []byte            // see protocol.CompressedPage
+	sharedUsers []protocol.UserID // of sharedPage
 
 	lastLoadedSentAt protocol.Instant // of the newest message of earlier activations
 

@@ -131,3 +131,8 @@ func cachedOrLoad[K comparable, V any](
 	}
 	return v, err
 }
+
+// KnownCommunityOf returns the community of a channel that a recent request has named.
+func (d *Dispatcher) KnownCommunityOf(channel protocol.ChannelID) (protocol.CommunityID, bool) {
+	return d.channels.Get(channel)
+}

@@ -1,17 +1,16 @@
 package service
 
-import (
-	"encoding/json"
-
-	"github.com/rookery-chat/rookery/protocol"
-)
+import "github.com/rookery-chat/rookery/protocol"
 
 func init() {
-	afterActor(protocol.MessageAround, pageOfGrant[protocol.AroundMessage])
-	afterActor(protocol.MessageAroundInGroup, pageOfGrant[protocol.AroundGroupMessage])
+	afterActor(protocol.MessageAround, (*Service).aroundMessage)
+	afterActor(protocol.MessageAroundInGroup, (*Service).aroundGroupMessage)
 }
 
-// pageOfGrant is for operations whose grant always contains the page.
-func pageOfGrant[Req any](_ *Service, _ command[Req], grant *protocol.PageGrant) (json.RawMessage, error) {
-	return grant.Page, nil
+func (s *Service) aroundMessage(c command[protocol.AroundMessage], g *protocol.PageGrant) (any, error) {
+	return pageReader{s, c.Caller, protocol.InChannel(c.Req.ChannelID), c.Req.Details, c.Req.Limit}.read(c, g)
+}
+
+func (s *Service) aroundGroupMessage(c command[protocol.AroundGroupMessage], g *protocol.PageGrant) (any, error) {
+	return pageReader{s, c.Caller, protocol.InGroup(c.Req.GroupID), c.Req.Details, c.Req.Limit}.read(c, g)
 }

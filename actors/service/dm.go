@@ -40,7 +40,7 @@ func (s *Service) loadGroup(c anyCommand, reply any) (any, error) {
 }
 
 func (s *Service) listGroupMessages(c command[protocol.ListGroupMessages], g *protocol.PageGrant) (any, error) {
-	return s.messagePage(c, protocol.InGroup(c.Req.GroupID), g)
+	return pageReader{s, c.Caller, protocol.InGroup(c.Req.GroupID), c.Req.Details, c.Req.Limit}.read(c, g)
 }
 
 func (s *Service) getDirectMessages(c command[protocol.GetDirectMessages], g *protocol.PageGrant) (any, error) {

@@ -31,7 +31,7 @@ func (s *Service) loadMessage(c anyCommand, _ any) (any, error) {
 }
 
 func (s *Service) listMessages(c command[protocol.ListMessages], g *protocol.PageGrant) (any, error) {
-	return s.messagePage(c, protocol.InChannel(c.Req.ChannelID), g)
+	return pageReader{s, c.Caller, protocol.InChannel(c.Req.ChannelID), c.Req.Details, c.Req.Limit}.read(c, g)
 }
 
 // messagePage returns a page of messages: from the grant if the actor had them all in memory, otherwise from Postgres.

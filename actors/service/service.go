@@ -24,6 +24,8 @@ type Config struct {
 	Passwords Hasher
 	Log       *slog.Logger // nil: no logs
 
+	AccountRevision func(protocol.UserID) uint32 // changes when an account is renamed or deleted
+
 	MaxVideoBitrate int // in bit/s; 0: no limit
 
 	Machine    func() protocol.Machine                // returns the load and the disks of this node
@@ -71,7 +73,8 @@ type Service struct {
 	templateSlot  chan struct{} // see readDiscordTemplate
 
 	lastMessages *lru.Cache[protocol.Place, protocol.MessageID] // the last delivered message of each place; it may be unstored
-	storeTimeout time.Duration                                  // dispatch.StoreTimeout, except in tests
+	cachedUsers  *lru.Cache[protocol.UserID, cachedUser]
+	storeTimeout time.Duration // dispatch.StoreTimeout, except in tests
 }
 
 // New returns a Service and adds its handlers to d. Call it before d gets requests.
@@ -83,6 +86,7 @@ func New(d *dispatch.Dispatcher, cfg Config) *Service {
 	}
 	s.sso.Discord = cfg.Discord
 	s.lastMessages, _ = lru.New[protocol.Place, protocol.MessageID](maxRecentPlaces) // fails only for sizes below one
+	s.cachedUsers, _ = lru.New[protocol.UserID, cachedUser](maxCachedUsers)
 	for _, r := range registrations {
 		r.addTo(s)
 	}

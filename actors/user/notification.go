@@ -45,8 +45,8 @@ func (s *State) markThreadNotificationsRead(_ turn.Turn, req protocol.ReadThread
 func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotificationSettings) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (protocol.NotificationSettings, error) {
 		return s.db.ChangeNotificationSettings(ctx, s.id, req, t.Now)
-	}, func(_ turn.Turn, settings protocol.NotificationSettings) (turn.Outcome, error) {
-		s.forgetReceipts()
+	}, func(t turn.Turn, settings protocol.NotificationSettings) (turn.Outcome, error) {
+		s.forgetReceipts(t.Now)
 		out := turn.Outcome{Reply: &settings, Events: []protocol.Event{s.toDevices(protocol.EventNotificationSettingsUpdated.With(settings))}}
 		if settings.DefaultChannelLevel == protocol.LevelAll {
 			for _, c := range s.communities {
@@ -60,8 +60,8 @@ func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotif
 
 // publishNotificationLevel publishes the user's notification level for a channel to the user's devices. The new level
 // is not in the message but read from Postgres, because messages about two changes may arrive in the wrong order.
-func (s *State) publishNotificationLevel(_ turn.Turn, m *protocol.ChannelLevelChanged) (turn.Outcome, error) {
-	s.forgetReceipts()
+func (s *State) publishNotificationLevel(t turn.Turn, m *protocol.ChannelLevelChanged) (turn.Outcome, error) {
+	s.forgetReceipts(t.Now)
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.ChannelOverride, error) {
 		return s.db.ChannelOverride(ctx, s.id, m.Channel)
 	}, func(_ turn.Turn, override *protocol.ChannelOverride) (turn.Outcome, error) {

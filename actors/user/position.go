@@ -22,23 +22,28 @@ type position struct {
 	receipt  storedReceipt    // zero: unknown, so the next mark is written through
 }
 
-// storedReceipt is what the last mark that was written through has left in Postgres. It has no unread mark.
+// storedReceipt is what Postgres had when the channel was opened, or after the last mark that was written through.
+// It has no unread mark.
 type storedReceipt struct {
-	id          protocol.AnyID
-	seq         int64 // the notifications of the messages up to this one are read
+	id          protocol.AnyID // zero: there is no row yet
+	seq         int64
+	notifiedSeq int64 // the notifications of the messages up to this one are read
 	hasLevelAll bool  // every message of the channel notifies the user
 }
 
 // canWriteBehind reports whether a mark changes nothing in Postgres but the position, and its reply is known. p may be nil.
 func (p *position) canWriteBehind(m *protocol.AdvanceReadPosition) bool {
-	if p == nil || m.Pending == nil || p.receipt.id.IsZero() || m.Seq < p.Seq {
+	if p == nil || m.Pending == nil || p.receipt == (storedReceipt{}) || m.Seq < p.Seq {
+		return false
+	}
+	if p.receipt.id.IsZero() && m.WithoutEcho.IsZero() { // the reply needs the ID
 		return false
 	}
 	notifiedSeq := m.Pending.MentionedSeq
 	if p.receipt.hasLevelAll {
 		notifiedSeq = max(notifiedSeq, m.Pending.NoticeSeq)
 	}
-	return notifiedSeq <= p.receipt.seq
+	return notifiedSeq <= p.receipt.notifiedSeq
 }
 
 func (p *position) mayBePending(now protocol.Instant) bool {
@@ -72,18 +77,32 @@ func (s *State) advancePosition(place protocol.Place, read protocol.ReadPosition
 	return &s.positions[len(s.positions)-1]
 }
 
-// rememberReceipt allows later marks in a channel to be written behind. It never drops a position that may be pending.
+// rememberReceipt allows later marks in a channel to be written behind.
 func (s *State) rememberReceipt(now protocol.Instant, progress persistence.ReadProgress, stored persistence.AdvanceResult) {
-	isFull := len(s.positions) >= maxPositions && s.positions[0].mayBePending(now) && s.findPosition(progress.In) == nil
-	if isFull || progress.In.Channel.IsZero() || stored.Seq != progress.Seq || stored.NotificationsRemain {
+	if !s.hasRoomFor(now, progress.In) || progress.In.Channel.IsZero() || stored.Seq != progress.Seq || stored.NotificationsRemain {
 		return
 	}
 	p := s.advancePosition(progress.In, protocol.ReadPosition{Message: progress.Message, Seq: stored.Seq, At: stored.Receipt.LastReadAt})
-	p.receipt = storedReceipt{id: stored.Receipt.ID, seq: stored.Seq, hasLevelAll: stored.HasLevelAll}
+	p.receipt = storedReceipt{id: stored.Receipt.ID, seq: stored.Seq, notifiedSeq: stored.Seq, hasLevelAll: stored.HasLevelAll}
+}
+
+// rememberOpening allows even the first mark to be written behind. The message may be older than a recent forgetReceipts.
+func (s *State) rememberOpening(t turn.Turn, m *protocol.ReceiptLoaded) (turn.Outcome, error) {
+	if place := protocol.InChannel(m.Channel); s.hasRoomFor(t.Now, place) && t.Now-s.receiptsForgottenAt > milliseconds(maxPending) {
+		p := s.advancePosition(place, m.Stored)
+		p.receipt = storedReceipt{id: m.Receipt, seq: m.Stored.Seq, notifiedSeq: m.NotifiedSeq, hasLevelAll: m.HasLevelAll}
+	}
+	return turn.Outcome{}, nil
+}
+
+// hasRoomFor reports whether advancePosition would drop no position that may be pending.
+func (s *State) hasRoomFor(now protocol.Instant, place protocol.Place) bool {
+	return len(s.positions) < maxPositions || !s.positions[0].mayBePending(now) || s.findPosition(place) != nil
 }
 
 // forgetReceipts makes the next mark in each channel be written through. Call it when unread marks or notification levels change.
-func (s *State) forgetReceipts() {
+func (s *State) forgetReceipts(now protocol.Instant) {
+	s.receiptsForgottenAt = now
 	s.receiptsVersion++
 	for i := range s.positions {
 		s.positions[i].receipt = storedReceipt{}

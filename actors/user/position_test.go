@@ -160,3 +160,48 @@ func TestOvertakenMarkDoesNotGoBack(t *testing.T) {
 		t.Errorf("events = %+v", events)
 	}
 }
+
+func TestFirstMarkAfterOpening(t *testing.T) {
+	t.Parallel()
+	notify := func(r *reader) {
+		r.exec(`INSERT INTO notification (id, user_id, type, channel_id, author_id) VALUES (gen_random_uuid(), $1, 'USER_MENTION', $2, $1)`,
+			r.s.id, r.in.Channel)
+	}
+	markUnread := func(r *reader) { r.run(r.s.markUnread(r.turn(), &protocol.MoveReadPositionBack{In: r.in, Seq: 1})) }
+	nothing := func(*reader) {}
+	for name, c := range map[string]struct {
+		before, meanwhile func(*reader)
+		mentioned         int64
+		through           bool
+	}{
+		"nothing else to store":      {nothing, nothing, 2, false},
+		"never read":                 {func(r *reader) { r.exec(`DELETE FROM read_receipt`) }, nothing, 2, false},
+		"unread notification":        {notify, nothing, 2, true},
+		"notification being made":    {func(r *reader) { r.exec(`INSERT INTO notice (message_id) SELECT id FROM message`) }, nothing, 2, true},
+		"mention after the count":    {nothing, nothing, 3, true},
+		"marked as unread":           {markUnread, nothing, 2, true},
+		"marked as unread meanwhile": {nothing, markUnread, 2, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newReader(t)
+			r.exec(`INSERT INTO message (id, channel_id, seq, sent_at) VALUES (gen_random_uuid(), $1, 2, now())`, r.in.Channel)
+			r.mark(1, nil)
+			c.before(r)
+			r.s.positions, r.s.receiptsForgottenAt = nil, 0 // as in a new activation
+			_, opened, err := r.db.UnreadAtOpening(t.Context(), r.s.id, r.in, protocol.ReadPosition{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			c.meanwhile(r)
+			r.run(r.s.rememberOpening(r.turn(), &opened))
+			before := r.statements.n.Load()
+			r.run(r.s.markRead(r.turn(), &protocol.AdvanceReadPosition{
+				In: r.in, Seq: 3, SentAt: r.now, WithoutEcho: protocol.ConnID{1}, Pending: &protocol.PendingRead{At: r.now, MentionedSeq: c.mentioned},
+			}))
+			if through := r.statements.n.Load() > before; through != c.through {
+				t.Errorf("written through: %v, after %+v", through, opened)
+			}
+		})
+	}
+}

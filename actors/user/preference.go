@@ -52,8 +52,8 @@ func (s *State) changePreferences(store func(context.Context) error, messages ..
 			return protocol.Preferences{}, err
 		}
 		return s.db.Preferences(ctx, s.id)
-	}, func(_ turn.Turn, all protocol.Preferences) (turn.Outcome, error) {
-		s.forgetReceipts()
+	}, func(t turn.Turn, all protocol.Preferences) (turn.Outcome, error) {
+		s.forgetReceipts(t.Now)
 		return turn.Outcome{Reply: &all, Events: []protocol.Event{s.toDevices(protocol.EventPreferencesUpdated.With(all))}, Messages: messages}, nil
 	})
 }

@@ -95,7 +95,7 @@ func (s *State) eventsOfMark(t turn.Turn, m *protocol.AdvanceReadPosition, recei
 // markUnread marks a message and all later ones as unread, and notifies the user's devices. The user's latest read
 // position (m.UnstoredPosition) is stored first, because storing it later would make the messages read again.
 // The actor of the place sends that position, unless it has lost the position in a crash.
-func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
+func (s *State) markUnread(t turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
@@ -103,11 +103,11 @@ func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.
 	if p := s.findPosition(m.In); p != nil && p.markedAt != 0 && p.Seq > unstored.Seq {
 		unstored = p.ReadPosition
 	}
-	s.forgetReceipts()
+	s.forgetReceipts(t.Now)
 	return turn.AwaitResult(func(ctx context.Context) (protocol.Unread, error) {
 		return s.db.MarkUnread(ctx, s.id, m.In, m.Seq, unstored)
-	}, func(_ turn.Turn, unread protocol.Unread) (turn.Outcome, error) {
-		s.forgetReceipts() // again, because a mark may have been written through meanwhile
+	}, func(t turn.Turn, unread protocol.Unread) (turn.Outcome, error) {
+		s.forgetReceipts(t.Now) // again, because a mark may have been written through meanwhile
 		if p := s.findPosition(m.In); p != nil && p.Seq <= unstored.Seq {
 			p.markedAt = 0
 		}

@@ -36,8 +36,8 @@ func (s *State) markCommunityRead(t turn.Turn, req protocol.MarkCommunityRead) (
 			}
 		}
 		return events, nil
-	}, func(_ turn.Turn, events []protocol.Event) (turn.Outcome, error) {
-		s.forgetReceipts()
+	}, func(t turn.Turn, events []protocol.Event) (turn.Outcome, error) {
+		s.forgetReceipts(t.Now)
 		return turn.Outcome{Reply: &protocol.None{}, Events: events}, nil
 	})
 }

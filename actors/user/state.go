@@ -43,6 +43,8 @@ type State struct {
 
 	positions       []position // recent read positions, oldest first; see position.go
 	receiptsVersion int        // rises with each call of forgetReceipts
+
+	receiptsForgottenAt protocol.Instant
 }
 
 // socket is a registered connection.

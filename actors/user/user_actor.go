@@ -91,6 +91,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.OnMessage(k, (*State).joinChannel)
 	turn.OnMessage(k, (*State).leaveChannel)
 	turn.OnMessage(k, (*State).markReadBySending)
+	turn.OnMessage(k, (*State).rememberOpening)
 
 	turn.On(k, protocol.ReceiptCounts, (*State).countUnread)
 	turn.On(k, protocol.StartGet, (*State).getFirstScreen)

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // page is what a person needs of a page of messages.
@@ -19,14 +21,21 @@ type page struct {
 }
 
 // LoadPage loads the newest messages of the channel.
-func (p *Person) LoadPage() error {
+func (p *Person) LoadPage() error { return p.loadPage(protocol.DetailsPeople, nil) }
+
+// loadPage takes the read position from the page's details, or else from the reply of start.get.
+func (p *Person) loadPage(wantedDetails string, startReply []byte) error {
+	request := fields{"channelId": p.visit.Channel, "limit": pageSize, "direction": "older"}
+	if !p.socket.isVersion1 {
+		request["details"] = wantedDetails
+	}
 	start := time.Now()
-	frame, err := p.socket.request("message.list", fields{"channelId": p.visit.Channel, "limit": pageSize, "direction": "older"})
+	frame, err := p.socket.request("message.list", request)
 	if err != nil {
 		return err
 	}
 	p.crowd.recordWait(&p.crowd.report.PageLoad, start)
-	loaded, err := p.crowd.decodePage(p.visit.Channel, frame)
+	loaded, details, err := p.decodePage(frame)
 	if err != nil {
 		return err
 	}
@@ -34,30 +43,48 @@ func (p *Person) LoadPage() error {
 	defer p.mu.Unlock()
 	if p.newest == "" && loaded.newest != "" { // otherwise events keep it up to date
 		p.newest = loaded.newest
+		if position := []byte(`"lastReadMessageId":"` + p.newest); bytes.Contains(details, position) || bytes.Contains(startReply, position) {
+			p.read = p.newest
+		}
 		p.receipts.trigger()
 	}
 	for _, author := range loaded.authors {
+		if len(details) > 0 {
+			p.known[author] = everything
+		}
 		p.need(author, everything)
 	}
 	return nil
 }
 
+// endOfDetails is the empty DEFLATE block between the details and the bytes that all readers share.
+var endOfDetails = []byte{0, 0, 0xff, 0xff}
+
 // decodePage decodes a reply. It decompresses a page once for all people who get the same bytes.
-func (c *Crowd) decodePage(channel string, frame []byte) (*page, error) {
+func (p *Person) decodePage(frame []byte) (_ *page, details []byte, _ error) {
 	_, compressed, isCompressed := bytes.Cut(frame, []byte("\n"))
 	if !isCompressed {
-		return newPage(gjson.GetBytes(frame, "ok.messages"), nil), nil
+		return newPage(gjson.GetBytes(frame, "ok.messages"), nil), []byte(gjson.GetBytes(frame, "ok.details").Raw), nil
 	}
-	if last, found := c.lastPages.Load(channel); found && bytes.Equal(last.(*page).compressed, compressed) {
-		return last.(*page), nil
+	if !p.socket.isVersion1 {
+		_, shared, _ := bytes.Cut(compressed, endOfDetails)
+		details, _ = inflate(compressed[:len(compressed)-len(shared)]) // misses the final block
+		compressed = shared
 	}
-	text, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(compressed)), maxFrameSize))
+	if last, found := p.crowd.lastPages.Load(p.visit.Channel); found && bytes.Equal(last.(*page).compressed, compressed) {
+		return last.(*page), details, nil
+	}
+	text, err := inflate(compressed)
 	if err != nil {
-		return nil, fmt.Errorf("decompress a page of messages: %w", err)
+		return nil, nil, fmt.Errorf("decompress a page of messages: %w", err)
 	}
 	decoded := newPage(gjson.GetBytes(text, "messages"), compressed)
-	c.lastPages.Store(channel, decoded)
-	return decoded, nil
+	p.crowd.lastPages.Store(p.visit.Channel, decoded)
+	return decoded, details, nil
+}
+
+func inflate(compressed []byte) ([]byte, error) {
+	return io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(compressed)), maxFrameSize))
 }
 
 // newPage copies the IDs, or each person would keep the text of the whole page in memory.

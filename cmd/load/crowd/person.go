@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 const (
@@ -112,8 +114,26 @@ func (p *Person) Watch() error {
 func (p *Person) StaggerReadMarks() { p.laterReceipts.stagger() }
 
 func (p *Person) loadFirstScreen() error {
+	p.focus([]string{p.visit.Channel})
+	if p.socket.isVersion1 {
+		return p.loadFirstScreenInSteps()
+	}
+	var requests errgroup.Group
+	requests.Go(func() error {
+		frame, err := p.socket.request("start.get", fields{"communityId": p.visit.Community, "unread": "any", "screen": "true"})
+		_, screen, _ := bytes.Cut(frame, []byte(`"screen":{`))
+		p.handleFirstReply("role.summaries", screen)
+		p.handleFirstReply("nickname.list", screen)
+		return err
+	})
+	requests.Go(func() error { return p.loadPage(protocol.DetailsUnread, nil) })
+	return requests.Wait()
+}
+
+// loadFirstScreenInSteps sends the requests of the client that came with version 1 of the protocol.
+func (p *Person) loadFirstScreenInSteps() error {
 	v := p.visit
-	p.focus([]string{v.Channel})
+	var startReply []byte
 	var requests errgroup.Group
 	for op, d := range map[string]fields{
 		"start.get":                {"communityId": v.Community, "unread": "any"},
@@ -129,6 +149,9 @@ func (p *Person) loadFirstScreen() error {
 		requests.Go(func() error {
 			frame, err := p.socket.request(op, d)
 			p.handleFirstReply(op, frame)
+			if op == "start.get" {
+				startReply = frame
+			}
 			return err
 		})
 	}
@@ -138,7 +161,7 @@ func (p *Person) loadFirstScreen() error {
 	if err := p.countIfUnread(); err != nil {
 		return err
 	}
-	return p.LoadPage()
+	return p.loadPage("", startReply)
 }
 
 func (p *Person) handleFirstReply(op string, frame []byte) {

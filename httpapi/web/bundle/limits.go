@@ -19,6 +19,7 @@ const limitsFile = "client/wire/limits.ts"
 var limits = map[string]int64{
 	"savedPageSize":           protocol.SavedPageSize,
 	"maxReminderDays":         protocol.MaxReminderDays,
+	"maxUnreadInPage":         protocol.MaxUnreadInPage,
 	"ringTimeMs":              protocol.RingTime.Milliseconds(),
 	"maxAliasName":            maximumOf[protocol.CreateAlias]("Name"),
 	"maxAttachments":          protocol.MaxAttachments,

@@ -13,6 +13,7 @@ import { preloadForCalls } from "./shell/call-code";
 import { makeRoomForKeyboard } from "./shell/keyboard";
 import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
+import { prefetchConversations } from "./state/prefetch";
 import { onReconnect } from "./state/reconnect";
 import { keepAccessTokenFresh, reloadFailedImages } from "./wire/access";
 import { watchNetwork } from "./wire/connection";
@@ -23,6 +24,7 @@ watchIdleness();
 keepAccessTokenFresh();
 listenForNotifications();
 void start().then(() => serviceWorker?.register("/worker.js").catch(() => undefined)); // the worker is optional
+prefetchConversations();
 preloadForCalls();
 keepOfflineCopy();
 restoreWhenOffline();

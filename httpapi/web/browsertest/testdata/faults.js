@@ -16,6 +16,7 @@ const parse = JSON.parse;
 JSON.parse = (json) =>
   parse(json, (key, value) => {
     if (value?.spans?.[0]?.text === "malformed") return { ...value, reactions: null };
+    if (key === "screen" && unavailable.has("permission.mine")) return { ...value, permissions: undefined };
     return key === "groups" && breaksMembers ? [null] : value;
   });
 

@@ -9,7 +9,7 @@ import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { channelsIn } from "../state/channel";
 import { isShown, lacks, mayInCommunity } from "../state/permission";
-import { go, pathOf, route } from "../state/route";
+import { go, lastChannelIn, pathOf, rememberChannel, route } from "../state/route";
 import { keyNamesOf } from "../state/shortcut";
 import { text } from "../text";
 import type { Channel } from "../wire/types";
@@ -68,11 +68,11 @@ function useDragging(communityId: string) {
   return list;
 }
 
-/** If the URL names no channel, this opens the one that was open last in this tab. */
+/** If the URL names no channel, this opens the one that was open last. */
 function useLastChannel(communityId: string, openChannel: string | undefined, channels: Channel[]) {
-  const key = `channel:${communityId}`;
+  const last = lastChannelIn(communityId);
   const next =
-    channels.find(({ id }) => id === sessionStorage.getItem(key)) ??
+    channels.find(({ id }) => id === last) ??
     channels.find((c) => !c.archivedAt && !c.isPrivate && !lacks("READ_MESSAGE", c)) ??
     channels[0];
   const currentRoute = route.value;
@@ -80,8 +80,8 @@ function useLastChannel(communityId: string, openChannel: string | undefined, ch
     currentRoute.at === "community" && currentRoute.communityId === communityId && !openChannel && !currentRoute.events;
   useEffect(() => {
     if (hasNoChannel && next) go(pathOf.channel(communityId, next.id), { replace: true });
-    if (openChannel) sessionStorage.setItem(key, openChannel);
-  }, [hasNoChannel, next, communityId, openChannel, key]);
+    if (openChannel) rememberChannel(communityId, openChannel);
+  }, [hasNoChannel, next, communityId, openChannel]);
 }
 
 const Loading = () => (

@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { command, read } from "../wire/connection";
 import { recall, remember } from "../wire/memory";
 import type { Operations } from "../wire/types";
+import { fromScreen, loadWithScreen } from "./initial-data";
 import { loadable } from "./loader";
 
 export const accents = ["blue", "teal", "indigo", "purple", "rose", "slate"] as const;
@@ -69,5 +70,14 @@ function applyServerLook({ themeMode, accentColor, createdAt, updatedAt }: Opera
   });
 }
 
-loadable({ subject: "settings", load: () => read("appearance.get", {}) }).follow(applyServerLook);
+const serverLook = loadable({
+  subject: "settings",
+  load: () =>
+    fromScreen(
+      (screen) => screen.appearance,
+      () => read("appearance.get", {}),
+    ),
+});
+loadWithScreen(serverLook);
+serverLook.follow(applyServerLook);
 if (look.peek().theme) colourPhoneFrame();

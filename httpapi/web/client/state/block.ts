@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { command, on, read } from "../wire/connection";
 import type { Message } from "../wire/types";
+import { fromScreen, loadWithScreen } from "./initial-data";
 import { loadable } from "./loader";
 import { keepUsers } from "./user";
 
@@ -9,11 +10,15 @@ export const blocked = loadable<ReadonlySet<string>>({
   subject: "blocks",
   storeAs: "blocked",
   async load() {
-    const users = await read("block.list", {});
+    const users = await fromScreen(
+      (screen) => screen.blocked,
+      () => read("block.list", {}),
+    );
     keepUsers(users);
     return new Set(users.map(({ id }) => id));
   },
 });
+loadWithScreen(blocked);
 blocked.follow(); // unread counts need it on every page
 
 export const isBlocked = (userId: string) => blocked.value?.has(userId) ?? false;

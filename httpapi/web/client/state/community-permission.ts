@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
-import { on, read } from "../wire/connection";
+import { connectedUserId, on, read } from "../wire/connection";
 import type { ChannelPermissions, CommunityPermissions, RoleSummary } from "../wire/types";
+import { fromScreen, loadWithScreen } from "./initial-data";
 import { resource } from "./loader";
 import { rememberSize } from "./locality";
 import { me } from "./me";
@@ -34,12 +35,16 @@ const own = resource<Permissions>({
   subject: "permissions",
   storeAs: "permissions",
   async load(communityId) {
-    const answer = await read("permission.mine", { communityId });
+    const answer = await fromScreen(
+      (screen) => screen.permissions,
+      () => read("permission.mine", { communityId }),
+    );
     reloadAfterHold(answer);
     rememberSize(answer);
     return byChannel(answer);
   },
 });
+loadWithScreen(own);
 
 /** By "<community> <role>". */
 const ofRoles = resource<Permissions>({
@@ -144,7 +149,7 @@ on("roleDeleted", (event) => {
 
 // Every new member is assigned a role. Events about others are ignored, because each would cost a request.
 const reloadIfOwn = ({ communityId, userId }: { communityId: string; userId: string | null }) => {
-  if (userId === me.peek()?.id) reloadPermissions(communityId);
+  if (userId === (me.peek()?.id ?? connectedUserId.peek())) reloadPermissions(communityId);
 };
 on("roleAssigned", reloadIfOwn);
 on("roleUnassigned", reloadIfOwn);

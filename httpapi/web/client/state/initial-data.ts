@@ -1,7 +1,7 @@
 import { connectionState, read } from "../wire/connection";
 import type { Start, StartChannel } from "../wire/types";
 import { loadable, loader } from "./loader";
-import type { Loadable, Subject } from "./resource";
+import type { Loadable, Resource, Subject } from "./resource";
 import { lastCommunity, route } from "./route";
 
 /** What the first screens need. With thousands of channels, the server leaves out those of some communities. */
@@ -19,12 +19,53 @@ export function onInitialData(handler: (data: InitialData) => void) {
   handlers.push(handler);
 }
 
+type Screen = NonNullable<Start["screen"]>;
+
+function request() {
+  const place = route.peek();
+  const communityId = (place.at === "community" ? place.communityId : lastCommunity()) ?? "";
+  const answer = read("start.get", { communityId, unread: "any", screen: "true" });
+  return { communityId, answer, screen: answer.then(({ screen }) => screen).catch(() => undefined) };
+}
+
+let earlyRequest: ReturnType<typeof request> | undefined;
+
+/** Call it after `connect`. The request then follows hello, without waiting for the session to begin. */
+export function requestInitialData() {
+  earlyRequest = request();
+}
+
+const screenParts: (
+  | Pick<Loadable<unknown>, "settled">
+  | { at(communityId: string): Pick<Loadable<unknown>, "settled"> }
+)[] = [];
+/** Set only while the parts begin to load. A part that loads later may have changed since the request. */
+let pendingScreen: Promise<Screen | undefined> | undefined;
+
+/** Loads a value with the initial data; for a resource, that of the shown community. Its `load` uses `fromScreen`. */
+export function loadWithScreen<T>(part: Loadable<T> | Resource<T>) {
+  screenParts.push(part);
+}
+
+/** Returns a part of the initial data that was just requested, or else loads it separately. */
+export function fromScreen<T>(
+  pick: (screen: Screen) => NoInfer<T> | null | undefined,
+  load: () => Promise<T>,
+): Promise<T> {
+  return pendingScreen?.then((screen) => (screen && pick(screen)) ?? load()) ?? load();
+}
+
 const initialData = loadable<InitialData>({
   subject: "account",
   load() {
-    const currentRoute = route.peek();
-    const communityId = (currentRoute.at === "community" ? currentRoute.communityId : lastCommunity()) ?? "";
-    return read("start.get", { communityId, unread: "any" });
+    const { communityId, answer, screen } = earlyRequest ?? request();
+    earlyRequest = undefined;
+    pendingScreen = screen;
+    for (const part of screenParts)
+      if ("settled" in part) void part.settled();
+      else if (communityId) void part.at(communityId).settled();
+    pendingScreen = undefined;
+    return answer;
   },
 });
 

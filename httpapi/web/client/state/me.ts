@@ -9,7 +9,7 @@ import { forgetRetryKey } from "../wire/retry-key";
 import { cacheStorage } from "../wire/secure";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
 import { deleteOfflineCopy } from "./file-store";
-import { onInitialData } from "./initial-data";
+import { fromScreen, loadWithScreen, onInitialData, requestInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { setupToken } from "./setup-token";
 import { deleteStoredData } from "./stored-data";
@@ -74,6 +74,7 @@ function showClient() {
   loginEnded.value = false;
   phase.value = "in";
   connect();
+  requestInitialData();
 }
 
 /** Fetches what the pages for visitors need. */
@@ -135,7 +136,17 @@ onInitialData((data) => {
   me.value = data.user;
   needsFactor.value = !!data.needsFactor;
 });
-loadable({ subject: "settings", storeAs: "instance", load: () => read("instance.public", {}) }).follow((settings) => {
+const publicSettings = loadable({
+  subject: "settings",
+  storeAs: "instance",
+  load: () =>
+    fromScreen(
+      (screen) => screen.instance,
+      () => read("instance.public", {}),
+    ),
+});
+loadWithScreen(publicSettings);
+publicSettings.follow((settings) => {
   instance.value = settings;
 });
 

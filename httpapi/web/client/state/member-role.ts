@@ -4,6 +4,7 @@ import { on, read } from "../wire/connection";
 import type { MemberRoleIDs, RoleSummary } from "../wire/types";
 import { inBatches } from "./batch";
 import { crowdDelay } from "./community-permission";
+import { fromScreen, loadWithScreen } from "./initial-data";
 import { resource } from "./loader";
 import { me } from "./me";
 import { readableColor } from "./role-color";
@@ -14,8 +15,13 @@ import { onSender } from "./sender";
 const summaries = resource<readonly RoleSummary[]>({
   subject: "roles",
   storeAs: "roles",
-  load: (communityId) => read("role.summaries", { communityId }),
+  load: (communityId) =>
+    fromScreen(
+      (screen) => screen.roles,
+      () => read("role.summaries", { communityId }),
+    ),
 });
+loadWithScreen(summaries);
 
 const batches = new Map<string, (userId: string) => Promise<MemberRoleIDs | null>>();
 

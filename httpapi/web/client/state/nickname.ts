@@ -2,6 +2,7 @@ import { computed } from "@preact/signals";
 import { systemClock } from "../wire/clock";
 import { on, read } from "../wire/connection";
 import { inBatches } from "./batch";
+import { fromScreen, loadWithScreen } from "./initial-data";
 import { resource } from "./loader";
 import { route } from "./route";
 import { onSender } from "./sender";
@@ -12,10 +13,14 @@ const all = resource<ReadonlyMap<string, string> | null>({
   subject: "members",
   storeAs: "nicknames",
   async load(communityId) {
-    const { nicknames, complete } = await read("nickname.list", { communityId, userIds: "" });
+    const { nicknames, complete } = await fromScreen(
+      (screen) => screen.nicknames,
+      () => read("nickname.list", { communityId, userIds: "" }),
+    );
     return complete ? new Map(nicknames.map(({ userId, nickname }) => [userId, nickname])) : null;
   },
 });
+loadWithScreen(all);
 
 const keyOf = (communityId: string, userId: string) => `${communityId} ${userId}`;
 
@@ -76,6 +81,10 @@ export function keepMembers(
   return users;
 }
 
+export function offerNickname(communityId: string, userId: string, nickname?: string) {
+  if (!all.at(communityId).peek()) single.at(keyOf(communityId, userId)).offer(nickname ?? null);
+}
+
 on("nicknameChanged", ({ communityId, userId, nickname }) => {
   single.find(keyOf(communityId, userId))?.set(nickname);
   all.find(communityId)?.change((before) => {
@@ -91,7 +100,4 @@ on("memberAddedToCommunity", ({ communityId }) => {
   all.find(communityId)?.invalidate();
   for (const [key, nickname] of single.all()) if (key.startsWith(communityId)) nickname.invalidate();
 });
-onSender(({ user, member }) => {
-  if (user && member && !all.at(member.communityId).peek())
-    single.at(keyOf(member.communityId, user.id)).offer(member.nickname ?? null);
-});
+onSender(({ user, member }) => user && member && offerNickname(member.communityId, user.id, member.nickname));

@@ -1,6 +1,7 @@
 import { connectionState, read } from "../wire/connection";
 import type { Action, Channel } from "../wire/types";
 import { isViewedAsRole, permissionsIn } from "./community-permission";
+import { fromScreen, loadWithScreen } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";
 import { isRefusal } from "./resource";
@@ -11,8 +12,15 @@ import { isRefusal } from "./resource";
 /** What the user's roles of the server grant. */
 const onServer = loadable<readonly Action[]>({
   subject: "permissions",
-  load: async () => (await read("role.mineOfInstance", {})).roles.flatMap((role) => role.actions),
+  load: async () =>
+    (
+      await fromScreen(
+        (screen) => screen.instanceRoles,
+        () => read("role.mineOfInstance", {}),
+      )
+    ).roles.flatMap((role) => role.actions),
 });
+loadWithScreen(onServer);
 
 /** Enough of a channel to ask about it, even before the channels of its community are loaded. */
 export type ChannelRef = Pick<Channel, "id" | "communityId">;

@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { recall, remember } from "../wire/memory";
 import { type ReadingPosition, shownLists } from "./reading-position";
 
 /** What the URL of the page names. */
@@ -29,6 +30,15 @@ route.subscribe((currentRoute) => {
 
 /** The community that was open last, in any tab. */
 export const lastCommunity = () => localStorage.getItem(lastCommunityKey) ?? undefined;
+
+/** The channel that was open last in this tab, or else in any tab. */
+export const lastChannelIn = (communityId: string) =>
+  sessionStorage.getItem(`channel:${communityId}`) ?? recall(`channel:${communityId}`);
+
+export function rememberChannel(communityId: string, channelId: string) {
+  sessionStorage.setItem(`channel:${communityId}`, channelId);
+  remember(`channel:${communityId}`, channelId);
+}
 
 /** Decodes a part of a path. If it is badly encoded, it is returned unchanged. */
 function decode(part: string): string {

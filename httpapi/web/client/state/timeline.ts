@@ -1,27 +1,33 @@
 import { signal } from "@preact/signals";
 import { focus, on, onResync, read, reportGap } from "../wire/connection";
+import { maxUnreadInPage } from "../wire/limits";
 import type { Message } from "../wire/types";
+import { blocked } from "./block";
 import { type Conversation, conversationOf } from "./conversation";
-import { historyOf } from "./history";
+import { historyOf, openingPageOf } from "./history";
 import { untilInSync } from "./initial-data";
 import { me } from "./me";
+import { roleSummaries } from "./member-role";
 import { panel } from "./panel";
 import { onReactions, replaceBy } from "./reaction";
 import { type ReadingPosition, readingPositionIn } from "./reading-position";
 import { withoutQuoteOf, withQuoteOf } from "./reply";
 import { isRefusal } from "./resource";
 import { route } from "./route";
-import { countExactly, peekUnread, recount, unreadKnown } from "./unread";
+import { countExactly, countWithPage, peekUnread, recount, unreadKnown } from "./unread";
 import { MessageWindow } from "./window";
 
 // The conversations that were open last stay in memory. Their channels stay in focus, so that they remain up to date.
 const maxTimelines = 8;
 const timelines = new Map<string, MessageWindow>();
 let community: string | undefined;
+/** The timeline that the user hasn't opened yet. There is only one, so that guesses don't displace the others. */
+let prefetched = "";
 
 /** Returns the messages of the conversation that the user opens, and releases memory of the others. */
 export function timelineOf(where: Conversation, communityId?: string): MessageWindow {
   const timeline = timelines.get(where.id) ?? newTimeline(where);
+  if (prefetched === where.id) prefetched = "";
   timelines.delete(where.id);
   timelines.set(where.id, timeline); // moves it to the end of the map, so that the oldest comes first
   for (const [id, old] of timelines) if (id !== where.id) old.release(readingPositionIn(id)?.messageId);
@@ -32,6 +38,17 @@ export function timelineOf(where: Conversation, communityId?: string): MessageWi
   focus(channelIds(), community);
   if (timeline.loaded.peek()) scrollToStart(timeline, readingPositionIn(where.id));
   return timeline;
+}
+
+/** Loads a conversation that the user may open next. Events keep it up to date, and only a shown list marks it as read. */
+export function prefetchTimeline(where: Conversation, communityId?: string) {
+  if (timelines.has(where.id) || readingPositionIn(where.id) || isPaused.peek()) return;
+  dropTimeline(prefetched);
+  prefetched = where.id;
+  const timeline = newTimeline(where);
+  timelines.set(where.id, timeline);
+  focus(channelIds(), community);
+  void loadOpening(timeline, communityId);
 }
 
 let changeHandler: (() => void) | undefined;
@@ -54,13 +71,17 @@ export function currentRows(id: string): readonly Message[] | undefined {
   return timeline?.hasNewest && !paused.includes(id) ? timeline.rows.peek() : undefined;
 }
 
-export const isTimelineLoading = (id: string) => !!timelines.get(id)?.isLoading;
+export const isTimelineLoading = (id: string) => id !== prefetched && !!timelines.get(id)?.isLoading;
 
 function keepNewest(count: number) {
-  for (const id of [...timelines.keys()].slice(0, -count)) {
-    timelines.delete(id);
-    positions.delete(id);
-  }
+  dropTimeline(prefetched);
+  prefetched = "";
+  for (const id of [...timelines.keys()].slice(0, -count)) dropTimeline(id);
+}
+
+function dropTimeline(id: string) {
+  timelines.delete(id);
+  positions.delete(id);
 }
 
 /** A truncated link names a malformed id. With that in focus, the server would refuse the connection. */
@@ -118,20 +139,34 @@ function scrollToStart(timeline: MessageWindow, leftAt?: ReadingPosition, firstB
 /** The messages of a conversation that are loaded, oldest first. */
 export const loadedRows = (where: Conversation): readonly Message[] => timelines.get(where.id)?.rows.peek() ?? [];
 
-/** With more unread messages than this, the newest page may not reach back to the first of them. */
-const maxUnreadInPage = 40;
+/** Counts the times that events were lost. */
+let gaps = 0;
+
+/** Loads the first page with its unread count and its people, in one round trip. */
+function loadOpening(timeline: MessageWindow, communityId?: string) {
+  const roles = communityId ? roleSummaries(communityId) : undefined;
+  async function load(): ReturnType<typeof openingPageOf> {
+    void roles?.settled(); // for the colors of names
+    const page = await openingPageOf(timeline.conversation);
+    const gapsBefore = gaps;
+    await Promise.all([untilInSync(), unreadKnown, blocked.settled(), page.unread && roles?.settled()]);
+    return gaps === gapsBefore ? page : load();
+  }
+  return timeline.begin(() => countWithPage(timeline.conversation, load()));
+}
 
 /** Loads the messages at which the user has left, or else the first unread ones, or else the newest. */
 export const openTimeline = (timeline: MessageWindow) => timeline.open(() => loadStart(timeline));
 
 async function loadStart(timeline: MessageWindow) {
-  if (!timeline.loaded.peek()) await untilInSync(); // the counts from before an outage don't say where to open it
   const leftAt = readingPositionIn(timeline.conversation.id);
+  const wasLoaded = timeline.loaded.peek();
+  if (!wasLoaded && !leftAt) await loadOpening(timeline, community);
+  if (!timeline.loaded.peek()) await untilInSync(); // the counts from before an outage don't say where to open it
   await unreadKnown;
   await countExactly(timeline.conversation.id);
   const { messages, lastRead } = peekUnread(timeline.conversation.id);
-  const showsUnread =
-    timeline.loaded.peek() && timeline.atEnd.peek() && (messages === 0 || timeline.firstUnread.peek());
+  const showsUnread = wasLoaded && timeline.atEnd.peek() && (messages === 0 || timeline.firstUnread.peek());
   if (leftAt ? timeline.has(leftAt.messageId) : showsUnread) return;
   if (leftAt) await timeline.goTo(leftAt.messageId, leftAt).catch(() => timeline.toEnd());
   else if (messages > maxUnreadInPage && lastRead) await timeline.goTo(lastRead).catch(() => timeline.toEnd());
@@ -213,11 +248,13 @@ on("roleUpdated", retryRefused);
 on("roleAssigned", ({ userId }) => userId === me.peek()?.id && retryRefused());
 
 onResync(() => {
+  gaps++;
   positions.clear();
   for (const timeline of timelines.values())
     if (timeline.loaded.peek() || timeline.failure.peek()) void timeline.refresh();
 });
 on("gap", ({ messages, changes }) => {
+  gaps++;
   const missed = new Set([...messages, ...changes].map((stream) => stream.slice(stream.indexOf(":") + 1)));
   for (const [id, timeline] of timelines) if (missed.has(id) && timeline.loaded.peek()) void loadMissed(timeline);
 });

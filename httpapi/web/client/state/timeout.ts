@@ -1,8 +1,7 @@
-import { on, read } from "../wire/connection";
+import { connectedUserId, on, read } from "../wire/connection";
 import { reloadPermissions } from "./community-permission";
-import { hasInitialData } from "./initial-data";
+import { fromScreen, loadWithScreen } from "./initial-data";
 import { resource } from "./loader";
-import { me } from "./me";
 
 /** During a timeout the user may read, but not write. */
 export interface OwnTimeout {
@@ -13,14 +12,17 @@ export interface OwnTimeout {
 /** The user's timeouts by community; null: there is none. */
 const timeouts = resource<OwnTimeout | null>({
   subject: "timeouts",
-  enabled: hasInitialData, // which says who the user is
   async load(communityId) {
-    const { expiresAt, reason } = await read("moderation.timeoutStatus", { communityId, userId: me.peek()?.id ?? "" });
+    const { expiresAt, reason } = await fromScreen(
+      (screen) => screen.timeout,
+      () => read("moderation.timeoutStatus", { communityId, userId: connectedUserId.peek() }),
+    );
     if (!expiresAt) return null;
     reloadAt(expiresAt, communityId);
     return { until: expiresAt, reason };
   },
 });
+loadWithScreen(timeouts);
 
 /** The user's timeout in a community, if he has one. */
 export const timeoutIn = (communityId: string): OwnTimeout | undefined => timeouts.at(communityId).value ?? undefined;
@@ -43,12 +45,12 @@ function reloadAt(until: string, communityId: string) {
 }
 
 on("userTimedOut", ({ communityId, userId, expiresAt, reason }) => {
-  if (userId !== me.peek()?.id) return;
+  if (userId !== connectedUserId.peek()) return;
   timeouts.at(communityId).merge((before) => ({ until: expiresAt, reason: reason || before?.reason }));
   reloadAt(expiresAt, communityId);
 });
 on("timeoutRemoved", ({ communityId, userId }) => {
-  if (userId === me.peek()?.id) timeouts.at(communityId).set(null);
+  if (userId === connectedUserId.peek()) timeouts.at(communityId).set(null);
 });
 // A timeout outlasts the membership, and former members get no events about it.
 on("memberAddedToCommunity", ({ communityId }) => timeouts.find(communityId)?.invalidate());

@@ -115,9 +115,11 @@ const unconfirmed = new Map<string, Mark>();
 const setCount = (id: string, count?: Counted) =>
   update(id, { counted: count?.unreadCount ?? 0, lastRead: count?.lastReadMessageId });
 
-/** The channels of which the server has only said that they are unread. */
+/** The channels of which the server has only said whether they are unread. */
 let uncounted = new Set<string>();
 let lastOpened = "";
+/** The conversations whose count arrives with their first page, and whether an event has outdated it. */
+const opening = new Map<string, { isOutdated: boolean }>();
 
 /** Replaces all counts. Conversations that are missing have no unread messages. */
 function setCounts(counts: Counted[]) {
@@ -127,8 +129,15 @@ function setCounts(counts: Counted[]) {
     if (mark) stale.set(id, mark.where);
     else setCount(id, byId.get(id));
   }
-  uncounted = new Set(counts.flatMap(({ channelId, unreadCount }) => (channelId && unreadCount ? channelId : [])));
-  if (uncounted.delete(lastOpened)) stale.set(lastOpened, { kind: "channel", id: lastOpened });
+  uncounted = new Set(
+    counts.flatMap(({ channelId, unreadCount, lastReadMessageId }) =>
+      channelId && (unreadCount || !lastReadMessageId) ? channelId : [],
+    ),
+  );
+  if (!opening.has(lastOpened) && uncounted.delete(lastOpened)) {
+    stale.set(lastOpened, { kind: "channel", id: lastOpened });
+    overtaken.add(lastOpened); // also a user who watches it needs the read position
+  }
   resolveKnown();
   if (stale.size > 0) countStaleSoon();
 }
@@ -145,6 +154,7 @@ allCounts.follow(setCounts);
 /** Loads all counts, with retries. */
 function recountAll() {
   needsCounts = true;
+  for (const pending of opening.values()) pending.isOutdated = true;
   stale.clear();
   overtaken.clear();
   allCounts.invalidate();
@@ -192,12 +202,14 @@ function countStale() {
 }
 
 export function recount(where: Conversation) {
+  const pending = opening.get(where.id);
+  if (pending) pending.isOutdated = true;
   stale.set(where.id, where);
   countStaleSoon();
 }
 
 /** Whether a count is on its way that may lack the event that has just arrived. */
-const isCounting = (id: string) => counting.has(id) || !allCounts.isCurrent;
+const isCounting = (id: string) => counting.has(id) || opening.has(id) || !allCounts.isCurrent;
 
 /** Call it when the user's read position has changed on the server. */
 function recountIfOvertaken(where: Conversation) {
@@ -226,6 +238,25 @@ export async function countExactly(id: string) {
   lastOpened = id;
   const wasUncounted = uncounted.delete(id);
   if (endAnnouncement(id) || wasUncounted) await fetchCount({ kind: "channel", id });
+}
+
+/** Like `countExactly`, for a request that returns the count with a page. It must end after the initial data. */
+export async function countWithPage<T extends { unread?: Counted }>(
+  where: Conversation,
+  request: Promise<T>,
+): Promise<T> {
+  const { id } = where;
+  const pending = { isOutdated: false };
+  const wasUnconfirmed = unconfirmed.has(id);
+  if (endAnnouncement(id)) uncounted.add(id);
+  opening.set(id, pending);
+  const page = await request.finally(() => opening.delete(id));
+  if (!page.unread) return page;
+  uncounted.delete(id);
+  const lacksMark = wasUnconfirmed || unconfirmed.has(id);
+  if (!lacksMark) setCount(id, page.unread);
+  if (lacksMark || pending.isOutdated) recount(where);
+  return page;
 }
 
 // Events

@@ -49,6 +49,9 @@ export function keepUsers(received: (User | null | undefined)[]) {
   for (const user of received) if (user) users.at(user.id).merge((before) => ({ ...before, ...user }));
 }
 
+/** Stores a user, unless events have kept the stored one up to date. */
+export const offerUser = (user: User) => users.at(user.id).offer({ ...users.at(user.id).peek(), ...user });
+
 /** Loads the full public profile of a user. Other replies contain only a part of it. */
 export async function loadUser(id: string) {
   keepUsers([await read("user.get", { id })]);
@@ -60,4 +63,4 @@ on("userProfileUpdated", ({ userId, ...change }) =>
 on("userDeleted", ({ userId }) => {
   deleted.value = new Set(deleted.peek()).add(userId);
 });
-onSender(({ user }) => user && users.at(user.id).offer({ ...users.at(user.id).peek(), ...user }));
+onSender(({ user }) => user && offerUser(user));

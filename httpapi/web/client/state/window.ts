@@ -126,6 +126,13 @@ export class MessageWindow {
     return count > 0 ? this.rows.peek().slice(-count)[0]?.id : undefined;
   }
 
+  /** Fills an empty window. */
+  begin(load: () => Promise<Page>): Promise<void> {
+    return this.once("begin", async () => {
+      if (!this.loaded.peek()) this.replace(await load());
+    });
+  }
+
   /** Loads the newest messages, unless they're no longer wanted when they arrive. */
   toEnd(isWanted = () => true): Promise<void> {
     return this.once("end", async () => {

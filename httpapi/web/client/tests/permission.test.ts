@@ -47,7 +47,8 @@ test("what a moderator and an owner may do", async () => {
   const channels = [{ channelId: "dock", actions: ["CREATE_MESSAGE"] }];
   socket.receive({ id: harbor?.id, ok: { actions: ["PIN_MESSAGE", "KICK_USER"], channels } });
   socket.receive({ id: mill?.id, ok: { actions: ["UNPIN_MESSAGE"], channels: [] } });
-  socket.receive({ id: socket.requests("role.mineOfInstance")[0]?.id, ok: { roles: [{ actions: ["BAN_USER"] }] } });
+  const screen = { instanceRoles: { roles: [{ actions: ["BAN_USER"] }] } };
+  socket.receive({ id: socket.requests("start.get")[0]?.id, ok: { user: me.value, communities: [], screen } });
   await new Promise(setImmediate);
   assert.deepEqual([permissionsKnown("harbor"), permissionsKnown("mill")], [true, true]);
   for (const [name, ask, moderator] of questions) assert.equal(ask(), moderator, `moderator: ${name}`);

@@ -371,7 +371,7 @@ test("without a connection a read waits, and a command fails", async () => {
   await world.peer.open();
   world.peer.emit(ready);
   const sent = world.peer.sent.map(({ op }) => op);
-  assert.deepEqual(sent, ["hello", "instance.public", "focus", "community.mine"]);
+  assert.deepEqual(sent, ["hello", "community.mine", "instance.public", "focus"]);
 });
 
 test("the client repeats a read while the server is busy or fails, but no command and nothing forbidden", async () => {

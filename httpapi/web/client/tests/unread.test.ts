@@ -7,7 +7,7 @@ import { muteOf } from "../state/mute";
 import { nameIn } from "../state/nickname";
 import { addReaction, isMine } from "../state/reaction";
 import { unreadInInbox } from "../state/saved";
-import { followVisibility, openTimeline, timelineOf } from "../state/timeline";
+import { followVisibility, openTimeline, prefetchTimeline, timelineOf } from "../state/timeline";
 import { endInView, isAttentive, isMarkedUnread, markRead, markUnreadFrom, peekUnread } from "../state/unread";
 import { userOf } from "../state/user";
 import { setAccessToken } from "../wire/access";
@@ -299,8 +299,9 @@ test("a channel gets its exact count when it opens, and when a hidden page retur
   announce(dock);
   const timeline = timelineOf({ kind: "channel", id: dock }, "harbor");
   void openTimeline(timeline);
-  await answer("receipt.count", count(dock, 2));
-  await answer("message.list", page(dock, "m3", "m2", "m1"));
+  await answer("message.list", { ...page(dock, "m3", "m2", "m1"), details: { unread: count(dock, 2) } });
+  await answer("role.summaries", []);
+  assert.deepEqual(socket.requests("receipt.count"), []);
   assert.deepEqual([peekUnread(dock).messages, timeline.firstUnread.value], [2, "m2"]);
 
   const inFocus = () => socket.requests("focus").at(-1)?.d.channels;
@@ -329,6 +330,7 @@ test("a channel gets its exact count when it opens, and when a hidden page retur
 test("a channel that was unread at the start gets its exact count when it opens, and after a resync", async () => {
   await start("mole", undefined, 1);
   void openTimeline(timelineOf({ kind: "channel", id: "mole" }, "harbor"));
+  await answer("message.list", page("mole", "m2", "m1")); // from a server that sends no details
   await answer("receipt.count", count("mole", 7));
   await start("mole", undefined, 1);
   await waitForCounts();
@@ -409,4 +411,24 @@ test("the channel of a truncated link stays out of focus", async () => {
   for (const linked of [id, id.slice(0, -1)]) timelineOf({ kind: "channel", id: linked }, "harbor");
   const inFocus = socket.requests("focus").at(-1)?.d.channels as string[];
   assert.equal(inFocus.at(-1), id);
+});
+
+test("events that overtake a prefetched page aren't lost", async () => {
+  await start("slip");
+  const where = { kind: "channel", id: "slip" } as const;
+  prefetchTimeline(where);
+  await handled();
+  emit("newMessage", { message: { id: "m3", channelId: "slip", authorId: "ida" } });
+  emit("userProfileUpdated", { userId: "ida", displayName: "New" });
+  const users = ["ida", "jon"].map((id) => ({ id, displayName: "Old" }));
+  await answer("message.list", { ...page("slip", "m2", "m1"), details: { unread: count("slip", 1), users } });
+  assert.deepEqual([userOf("ida")?.displayName, userOf("jon")?.displayName], [undefined, "Old"]);
+  await waitForCounts();
+  await answer("receipt.count", count("slip", 2));
+
+  socket.sent = [];
+  const timeline = timelineOf(where, "harbor");
+  await openTimeline(timeline);
+  assert.deepEqual([peekUnread("slip").messages, timeline.firstUnread.value, timeline.has("m3")], [2, "m2", true]);
+  assert.deepEqual(socket.requests("message.list"), []);
 });

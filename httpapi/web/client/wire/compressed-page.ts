@@ -7,10 +7,12 @@ async function expandFrame(frame: Uint8Array): Promise<string> {
   const lineEnd = frame.indexOf(0x0a);
   const line = new TextDecoder().decode(frame.subarray(0, lineEnd));
   const rest = await inflate(frame.subarray(lineEnd + 1));
-  return line.endsWith(",") ? line + rest : pageReply(JSON.parse(line), JSON.parse(rest));
+  return line.endsWith(",") ? line + rest : pageReply(JSON.parse(line), rest);
 }
 
-function pageReply(head: { id: number; counts: number[]; mine: number[] }, page: MessagePage): string {
+function pageReply(head: { id: number; counts: number[]; mine: number[] }, text: string): string {
+  const [shared = "", details] = text.split("\n").reverse();
+  const page: MessagePage = { ...JSON.parse(shared), details: details && JSON.parse(details) };
   for (const [i, reaction] of page.messages.flatMap(({ reactions }) => reactions).entries()) {
     reaction.count = head.counts[i];
     if (head.mine.includes(i)) reaction.me = true;

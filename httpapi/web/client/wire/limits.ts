@@ -79,6 +79,7 @@ export const maxStatus = 128;
 export const maxTagName = 20;
 export const maxThreadName = 100;
 export const maxTopic = 1024;
+export const maxUnreadInPage = 40;
 export const maxUserLimit = 99;
 export const maxUsername = 32;
 export const maxVisitorsPerDay = 10000;

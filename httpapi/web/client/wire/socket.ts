@@ -95,6 +95,8 @@ export class Socket {
 
   #transport?: Transport;
   #session = "";
+  /** Whether requests follow the hello of a new session. The server holds them until it has sent "ready". */
+  #isPipelining = false;
   #inFocus = { channels: [] as string[], community: undefined as string | undefined };
   /** The largest frame that the server accepts. It announces its own limit in "ready". */
   #maxFrameBytes = 524_288;
@@ -123,7 +125,7 @@ export class Socket {
     this.#requests = new PendingRequests(
       env.clock,
       env.refusals,
-      (frame) => this.#sendIfOnline(frame),
+      (frame) => this.#sendAfterHello(frame),
       () => this.#reportWork(),
     );
     this.state.subscribe(() => this.#reportWork());
@@ -153,7 +155,7 @@ export class Socket {
   focus = (channels: string[], community?: string) => {
     if (community === this.#inFocus.community && channels.join() === this.#inFocus.channels.join()) return;
     this.#inFocus = { channels, community };
-    this.notify("focus", this.#inFocus);
+    this.#sendAfterHello({ op: "focus", d: this.#inFocus });
   };
 
   isInFocus = (channelId: string) => this.#inFocus.channels.includes(channelId);
@@ -251,6 +253,10 @@ export class Socket {
     if (this.state.value === "online") this.#pacer.send(JSON.stringify(frame));
   }
 
+  #sendAfterHello(frame: object) {
+    if (this.#isPipelining || this.state.value === "online") this.#pacer.send(JSON.stringify(frame));
+  }
+
   /** Sends the first frame of a connection. It resumes the session, if there is one. */
   #sendHello() {
     this.#handleQueuedEvents(); // so that the server does not send them again
@@ -270,6 +276,8 @@ export class Socket {
       client: { name: "rookery-web", version: "1" },
     };
     this.#transport?.send(JSON.stringify({ op: "hello", d }));
+    this.#isPipelining = !session;
+    for (const frame of this.#requests.frames()) this.#sendAfterHello(frame);
   }
 
   #handleFrame(frame: Frame) {
@@ -306,7 +314,8 @@ export class Socket {
     this.#failedAttempts = 0;
     this.#hasNewToken = false;
     // Subscribers of the state send their own requests at once, and those must not be sent twice.
-    const unanswered = this.#requests.frames();
+    const unanswered = this.#isPipelining ? [] : this.#requests.frames();
+    this.#isPipelining = false;
     this.state.value = "online";
     this.notify("focus", this.#inFocus);
     for (const frame of unanswered) this.#sendIfOnline(frame);
@@ -351,6 +360,7 @@ export class Socket {
 
   #handleClose(code: number, reason: string) {
     this.#transport = undefined;
+    this.#isPipelining = false;
     this.#pacer.reset();
     this.#requests.fail("commands");
     if (code === closeCode.loginEnded) return this.#endSession("ended");
@@ -402,6 +412,7 @@ export class Socket {
     this.#session = "";
     this.#queuedEvents = [];
     this.#resetEventNumbers();
+    this.#isPipelining = false;
     this.#pacer.reset();
     this.#requests.fail("all");
     this.state.value = state;

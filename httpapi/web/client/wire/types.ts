@@ -813,18 +813,21 @@ export interface AroundGroupMessage {
   groupId: string;
   messageId: string;
   limit?: number;
+  details?: "people";
 }
 
 export interface AroundMessage {
   channelId: string;
   messageId: string;
   limit?: number;
+  details?: "people";
 }
 
 export interface AroundPage {
   messages: Message[];
   olderContinuationToken?: string;
   newerContinuationToken?: string;
+  details?: PageDetails;
 }
 
 export interface ArrangeCommunities {
@@ -2770,6 +2773,7 @@ export interface GetRoster {
 export interface GetStart {
   communityId?: string;
   unread?: "count" | "any";
+  screen?: "true" | "false";
 }
 
 export interface GetThread {
@@ -3310,6 +3314,7 @@ export interface ListGroupMessages {
   limit?: number;
   continuationToken?: string;
   direction?: string;
+  details?: "people" | "unread";
 }
 
 export interface ListGroupVoice {
@@ -3383,6 +3388,7 @@ export interface ListMessages {
   limit?: number;
   continuationToken?: string;
   direction?: string;
+  details?: "people" | "unread";
 }
 
 export interface ListModerationLog {
@@ -3832,6 +3838,7 @@ export interface MessageExtra {
 export interface MessagePage {
   messages: Message[];
   continuationToken?: string;
+  details?: PageDetails;
 }
 
 export interface MessagePinned {
@@ -4212,6 +4219,25 @@ export interface Override {
   userId?: string | null;
   allow?: string[];
   deny?: string[];
+}
+
+export interface PageDetails {
+  unread?: Unread;
+  hasNewer?: boolean;
+  users: PageUser[];
+  communityId?: string;
+  nicknames?: Nickname[];
+  members?: MemberRoleIDs[];
+}
+
+export interface PageUser {
+  id: string;
+  username: string;
+  displayName: string | null;
+  avatarUrl: string | null;
+  role: "OWNER" | "USER";
+  bot?: boolean;
+  placeholder?: boolean;
 }
 
 export interface Passkey {
@@ -5338,6 +5364,18 @@ export interface ScheduledEvent {
   updatedAt: string;
 }
 
+export interface Screen {
+  instance?: PublicSettings;
+  blocked: PublicUser[];
+  appearance: Appearance;
+  instanceRoles: UserRoles;
+  communityId?: string;
+  roles?: RoleSummary[];
+  nicknames?: Nicknames;
+  permissions?: CommunityPermissions;
+  timeout?: TimeoutStatus;
+}
+
 export interface SearchChannel {
   channelId: string;
   q?: string;
@@ -5789,6 +5827,7 @@ export interface Start {
   followedThreads?: FollowedThread[];
   savedMessages?: string[];
   unreadReminders?: string[];
+  screen?: Screen;
 }
 
 export interface StartCall {
