@@ -17,6 +17,7 @@ import (
 	"github.com/gobwas/ws/wsutil"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
 // nativeFleet runs many clients of the native protocol in this process. They acknowledge events,
@@ -140,7 +141,8 @@ func (c *nativeFleetClient) connectOnce(ctx context.Context) {
 	dialCtx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	node := c.fleet.nodes[c.nextNode%len(c.fleet.nodes)]
-	conn, buffered, _, err := ws.Dialer{Protocols: []string{"rookery.v1.json"}}.Dial(dialCtx, "ws://"+node.addr+"/ws")
+	offered := bothVersions[c.nextNode%2:] // so sessions also resume in the other version
+	conn, buffered, _, err := ws.Dialer{Protocols: offered}.Dial(dialCtx, "ws://"+node.addr+"/ws")
 	if err != nil {
 		return
 	}
@@ -166,7 +168,7 @@ func (c *nativeFleetClient) connectOnce(ctx context.Context) {
 			return
 		}
 		var f frame
-		if json.Unmarshal(raw, &f) != nil {
+		if text, err := rookeryws.Expand(raw); err != nil || json.Unmarshal(text, &f) != nil {
 			c.fail("received %s, which is not a frame", raw)
 			return
 		}
