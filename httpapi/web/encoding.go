@@ -12,10 +12,9 @@ import (
 	"sync"
 
 	"github.com/andybalholm/brotli"
-)
 
-// brotliSuffix ends the name of a file that is stored compressed with Brotli. Its URL doesn't have the suffix.
-const brotliSuffix = ".br"
+	"github.com/rookery-chat/rookery/httpapi/web/linker"
+)
 
 // file is a file in the content codings that browsers get. Its functions do their work once, when a browser needs it.
 type file struct {
@@ -77,7 +76,7 @@ func send(w http.ResponseWriter, r *http.Request, name string, f *file) {
 	h.Add("Vary", "Accept-Encoding")
 	content, coding, err := f.contentFor(r)
 	if err != nil {
-		http.Error(w, "decompress "+name+brotliSuffix+": "+err.Error(), http.StatusInternalServerError)
+		http.Error(w, "decompress "+name+linker.BrotliSuffix+": "+err.Error(), http.StatusInternalServerError)
 		return
 	}
 	tag := f.tag

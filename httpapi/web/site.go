@@ -15,6 +15,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/rookery-chat/rookery/httpapi/web/linker"
 )
 
 //go:embed dist
@@ -25,8 +27,7 @@ var dist embed.FS
 //go:embed client/theme.css client/fonts/*.woff2
 var Theme embed.FS
 
-// page is the name of the client's only HTML page.
-const page = "index.html"
+const page = linker.Page
 
 // noTime makes http.ServeContent send no modification time. Browsers compare entity tags instead.
 var noTime time.Time
@@ -35,6 +36,7 @@ var noTime time.Time
 type Site struct {
 	files     fs.FS
 	isBuiltIn bool
+	linked    func() linked
 
 	mu     sync.Mutex
 	loaded map[string]*file // cached files by name; only for the built-in client, because files in a folder can change
@@ -43,7 +45,13 @@ type Site struct {
 // BuiltIn returns the client that is part of the server.
 func BuiltIn() *Site {
 	files, _ := fs.Sub(dist, "dist") // fails only for an invalid name
-	return &Site{files: files, isBuiltIn: true, loaded: map[string]*file{}}
+	return &Site{files: files, isBuiltIn: true, loaded: map[string]*file{}, linked: sync.OnceValue(func() linked {
+		l, err := link(files)
+		if err != nil {
+			panic(err) // an embedded locale file is invalid, which make check reports
+		}
+		return l
+	})}
 }
 
 // Folder returns the client in a directory. It fails if the directory has no index.html.
@@ -55,7 +63,13 @@ func Folder(dir string) (*Site, error) {
 	if _, err := root.Stat(page); err != nil {
 		return nil, fmt.Errorf("%s has no %s: it is not a web client that was built", dir, page)
 	}
-	return &Site{files: root.FS()}, nil
+	var l linked
+	if _, err := root.Stat(linker.TextKeysFile); err == nil { // a copy of dist/
+		if l, err = link(root.FS()); err != nil {
+			return nil, fmt.Errorf("link the web client in %s: %w", dir, err)
+		}
+	}
+	return &Site{files: root.FS(), linked: func() linked { return l }}, nil
 }
 
 // IsBuiltIn reports whether this is the client that is part of the server.
@@ -64,7 +78,13 @@ func (s *Site) IsBuiltIn() bool { return s.isBuiltIn }
 // HasFile reports whether a path names a file that may be served, other than the page.
 func (s *Site) HasFile(urlPath string) bool {
 	name := fileName(urlPath)
-	return name != page && !isHidden(name) && (s.isRegular(name) || s.isRegular(name+brotliSuffix))
+	if s.isBuiltIn && strings.HasPrefix(name, linker.Modules) {
+		return false // without a hash, it could belong to any version
+	}
+	if s.linked().assets[name] != nil {
+		return true
+	}
+	return name != page && !isHidden(name) && (s.isRegular(name) || s.isRegular(name+linker.BrotliSuffix))
 }
 
 func (s *Site) isRegular(name string) bool {
@@ -138,13 +158,16 @@ func (s *Site) serveFromFolder(w http.ResponseWriter, r *http.Request, name stri
 // ServePage sends the page of the client. noScript is HTML that browsers without scripts show. allowedURLs lists
 // the addresses, besides this server, to which the client may connect. head is HTML for the head of the built-in client.
 func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, head, noScript []byte, allowedURLs []string) {
-	content, _ := fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
+	content := s.linked().page
+	if content == nil {
+		content, _ = fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
+	}
 	w.Header().Set("Cache-Control", "no-cache")
 	if !s.isBuiltIn {
 		http.ServeContent(w, r, page, noTime, bytes.NewReader(appendNoScript(content, noScript)))
 		return
 	}
-	w.Header().Set("Content-Security-Policy", policy(allowedURLs))
+	w.Header().Set("Content-Security-Policy", policy(s.linked().inlineScripts, allowedURLs))
 	// The built-in page has an empty <noscript> element. Fill it.
 	content = bytes.Replace(content, []byte("<noscript>"), append([]byte("<noscript>"), noScript...), 1)
 	content = bytes.Replace(content, []byte("<title>"), slices.Concat(head, []byte("<title>")), 1)
@@ -161,8 +184,9 @@ func appendNoScript(content, noScript []byte) []byte {
 }
 
 // policy returns the Content-Security-Policy of the built-in client.
-func policy(allowedURLs []string) string {
-	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; " +
+func policy(inlineScripts string, allowedURLs []string) string {
+	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'" + inlineScripts + "; " +
+		"style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; " +
 		"font-src 'self'; worker-src 'self' blob:; manifest-src 'self'; " +
 		"connect-src " + strings.Join(append([]string{"'self'"}, allowedURLs...), " ") + "; " +
 		"base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
@@ -184,10 +208,13 @@ func (s *Site) load(name string) (*file, error) {
 
 // read reads a file, or else its precompressed form.
 func (s *Site) read(name string) (*file, error) {
+	if f := s.linked().assets[name]; f != nil {
+		return f, nil
+	}
 	if content, err := fs.ReadFile(s.files, name); err == nil {
 		return newFile(content), nil
 	}
-	compressed, err := fs.ReadFile(s.files, name+brotliSuffix)
+	compressed, err := fs.ReadFile(s.files, name+linker.BrotliSuffix)
 	if err != nil {
 		return nil, err
 	}

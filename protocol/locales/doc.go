@@ -1,7 +1,7 @@
 // Package locales has the texts that the server writes for users, in each language.
 //
 // A language is a folder that is named after its BCP 47 tag. This package embeds its server/*.json, which are i18next v4
-// files. The web client's bundler reads client/*.json.
+// files. It also embeds client/*.json, which package web serves to browsers.
 //
 // Each English text is a method in texts.go, which `make texts` writes. "call.title" in push.json becomes
 //

@@ -13,11 +13,13 @@ import (
 	"golang.org/x/text/language"
 )
 
-//go:embed */language.json */server/*.json
-var files embed.FS
+// Files has a folder for each language.
+//
+//go:embed */language.json */server/*.json */client/*.json
+var Files embed.FS
 
 var embedded = func() languages {
-	all, err := load(files)
+	all, err := load(Files)
 	if err != nil {
 		panic(err)
 	}

@@ -7,8 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"path/filepath"
-	"strings"
+	"regexp"
 	"testing"
 	"testing/fstest"
 
@@ -21,15 +20,13 @@ import (
 // mainStyles returns the URL path of the client's styles, and the file as it is stored.
 func mainStyles(t *testing.T) (urlPath string, stored []byte) {
 	t.Helper()
-	names, _ := filepath.Glob("../dist/assets/main-*.css.br") // the pattern is valid
-	if len(names) != 1 {
-		t.Fatalf("want one file of styles, got %v", names)
-	}
-	stored, err := os.ReadFile(names[0])
+	page := httptest.NewRecorder()
+	web.BuiltIn().ServePage(page, httptest.NewRequest(http.MethodGet, "/", http.NoBody), nil, nil, nil)
+	stored, err := os.ReadFile("../dist/modules/main.css.br")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return "/assets/" + strings.TrimSuffix(filepath.Base(names[0]), ".br"), stored
+	return regexp.MustCompile(`/assets/main-\w+\.css`).FindString(page.Body.String()), stored
 }
 
 // getFile requests a file that a site must have. header has names and values in turn.
@@ -72,6 +69,9 @@ func TestContentCodings(t *testing.T) {
 		t.Fatal(err)
 	}
 	for site, cacheControl := range map[*web.Site]string{web.BuiltIn(): "public, max-age=31536000, immutable", folder: "no-cache"} {
+		if site.HasFile("/assets/main-AAAAAAAA.css") {
+			t.Error("the site serves its styles in place of another version's")
+		}
 		codingByTag := map[string]string{}
 		for accept, coding := range map[string]string{"gzip, deflate, br, zstd": "br", "gzip, deflate": "gzip", "br;q=0, gzip;q=0": "", "": ""} {
 			whole := getFile(t, site, urlPath, "Accept-Encoding", accept)

@@ -36,7 +36,7 @@ func TestInstalledApp(t *testing.T) {
 		[globalThis.fetch, Date.now] = [realFetch, now];
 		return true;
 	})`
-	webtest.Eval[bool](bea, returnLater+`("boot-", "boot-NEW")`)
+	webtest.Eval[bool](bea, returnLater+`('data-build="', 'data-build="NEW')`)
 	bea.See("A new version is available.")
 	bea.Until(`caches.match("/outdated").then(Boolean)`)
 	webtest.Eval[bool](bea, returnLater+`("", "")`) // as after a rollback

@@ -41,10 +41,6 @@ func generateSpeech(t *testing.T) string {
 // With -v it prints the figures of the manual.
 func TestNoiseSuppression(t *testing.T) {
 	t.Parallel()
-	modules, _ := filepath.Glob("../dist/assets/suppressor-*.js.br") // the pattern is valid
-	if len(modules) != 1 {
-		t.Fatalf("want one module of the suppressor, got %v", modules)
-	}
 	speech := generateSpeech(t)
 	p := webtest.Start(t).NewVisitor(t, webtest.Phone)
 	p.RunOnLoad(noiseLab)
@@ -60,7 +56,7 @@ func TestNoiseSuppression(t *testing.T) {
 	} {
 		seconds := webtest.Eval[float64](p, fmt.Sprintf(`globalThis.lab = noiseLab(%d), lab.mix(%q, %q)`, c.rate, speech, c.noise))
 		before := p.CPUSeconds()
-		webtest.Eval[bool](p, fmt.Sprintf(`lab.suppress("/assets/%s").then(() => true)`, strings.TrimSuffix(filepath.Base(modules[0]), ".br")))
+		webtest.Eval[bool](p, `lab.suppress("~call-suppressor").then(() => true)`)
 		cores := (p.CPUSeconds() - before) / seconds
 		got := webtest.Eval[noiseFigures](p, `lab.compare()`)
 		t.Logf("%s at %d Hz: %.1f dB in pauses, %.1f dB during speech, speech level %+.1f dB, delay %.0f ms, %.0f%% of a core",

@@ -51,7 +51,7 @@ func TestMessagesSurviveOutages(t *testing.T) {
 
 	// The network fails while the client loads.
 	oskar.Until(`navigator.serviceWorker.ready.then((worker) => worker.unregister())`) // it has the files
-	oskar.Block("*://*:*/assets/en-*")
+	oskar.Block("*://*:*/assets/texts-en-*")
 	oskar.StartOpening("/")
 	oskar.Block()
 	oskar.See("5 back again")

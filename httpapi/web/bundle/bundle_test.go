@@ -91,7 +91,7 @@ func TestBuildRefusesTopLevelAwait(t *testing.T) {
 			"boot.ts":       {Data: []byte(`import("./main");`)},
 			"main.tsx":      {Data: []byte(`import("./dialog"); import("library");`)},
 
-			"dialog.ts": {}, "look.ts": {}, "worker.ts": {}, "public/index.html": {},
+			"dialog.ts": {}, "head.ts": {}, "worker.ts": {}, "public/index.html": {},
 			"node_modules/library/index.js": {},
 		}
 		client[c.file].Data = []byte(c.source)

@@ -10,12 +10,12 @@
 //
 // # Decisions
 //
-//   - The names of scripts and styles contain a hash of the content, so browsers may cache them forever.
-//     A page that was loaded before an update might import a script that no longer exists. The page then reloads.
-//   - The texts of a language are one file, which client/boot.ts loads before the other scripts run. So no module needs
-//     a top-level await, which Safari gets wrong and the build refuses.
-//   - Only screens and heavy libraries load on demand. A usable chat may take 10 requests, and 185 KB for its scripts and
-//     styles without the texts. A test holds this budget.
+//   - A small change must touch few files. So scripts are named after their sources, exports and CSS classes keep their names,
+//     and each script is minified alone. That costs about 7 KB of a first visit. Package linker adds hashes and texts.
+//   - A page that was loaded before an update might import a script that no longer exists. The page then reloads.
+//   - The build finds the texts that each script reads in its bundled code, and they load before it runs. So none can be missing,
+//     and no module needs a top-level await, which Safari gets wrong and the build refuses.
+//   - Only screens and heavy libraries load on demand. browsertest/budget_test.go limits a first visit.
 //   - dist/ has scripts and styles only in the Brotli format. gzip would miss the budget, and Brotli's best level is too slow
 //     to run in the server. To read the files, write them to another folder with -out.
 //   - All styles are one file, so their order does not depend on what the user has opened. client/styles.ts puts those

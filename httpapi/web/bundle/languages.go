@@ -1,21 +1,18 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
 
-	"github.com/rookery-chat/rookery/protocol/locales"
+	"github.com/rookery-chat/rookery/httpapi/web/linker"
 )
-
-// lateNamespaces load with their screens, which few users open.
-var lateNamespaces = []string{"audit", "imports"}
 
 // languageModules returns a plugin that turns the folders of the languages into the modules that
 // client/text/locales.d.ts declares.
@@ -34,53 +31,21 @@ func languageModules(clientDir string, folders fs.FS) api.Plugin {
 
 // writeLanguageModules returns the source of each module by its name.
 func writeLanguageModules(clientDir string, folders fs.FS) (map[string]string, error) {
-	english, err := readCatalog(folders, sourceLanguage)
+	languages, err := linker.Languages(folders)
 	if err != nil {
 		return nil, err
 	}
-	descriptions, err := fs.Glob(folders, "*/language.json")
-	if err != nil {
-		return nil, err
+	var texts, emoji strings.Builder
+	for _, language := range languages {
+		fmt.Fprintf(&texts, `%q: () => import("texts/%[1]s"),`, language.Code)
+		fmt.Fprintf(&emoji, `%q: () => import(%q),`, language.Code, emojiNames(clientDir, language.Code))
 	}
-	modules := map[string]string{}
-	var list, emoji strings.Builder
-	for _, name := range descriptions {
-		var description struct {
-			Name              string `json:"name"`
-			MachineTranslated bool   `json:"machineTranslated"`
-		}
-		if err := readJSON(folders, name, &description); err != nil {
-			return nil, err
-		}
-		code := path.Dir(name)
-		translated, err := readCatalog(folders, code)
-		if err != nil {
-			return nil, err
-		}
-		addTextModules(modules, code, english, translated)
-		fmt.Fprintf(&list, `{code: %q, name: %s, machineTranslated: %t, load: () => import("locales/texts-%[1]s")},`,
-			code, toJSON(description.Name), description.MachineTranslated)
-		fmt.Fprintf(&emoji, `%q: () => import(%q),`, code, emojiNames(clientDir, code))
-	}
-	modules["list"] = "export const languages = [" + list.String() + "];"
-	modules["emoji"] = "export const emojiLoaders = {" + emoji.String() + "};"
-	return modules, nil
-}
-
-func addTextModules(modules map[string]string, code string, english, translated *entry) {
-	early := &entry{}
-	var loaders strings.Builder
-	for _, group := range english.children {
-		if !slices.Contains(lateNamespaces, group.key) {
-			early.children = append(early.children, group)
-			continue
-		}
-		name := group.key + "-" + code
-		modules[name] = "export const catalog = " + group.merge(translated.child(group.key))
-		fmt.Fprintf(&loaders, `%s: () => import("locales/%s"),`, group.key, name)
-	}
-	modules["texts-"+code] = fmt.Sprintf("export const direction = %q, late = {%s}, catalog = %s;",
-		locales.DirectionOf(code), &loaders, early.merge(translated))
+	list, err := json.Marshal(languages)
+	return map[string]string{
+		"list":  "export const languages = " + string(list),
+		"texts": "export const textLoaders = {" + texts.String() + "};",
+		"emoji": "export const emojiLoaders = {" + emoji.String() + "};",
+	}, err
 }
 
 // emojiNames returns the import path of the emoji names that are closest to a language.

@@ -6,9 +6,16 @@ import (
 	"flag"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"strings"
+	"testing/fstest"
+
+	"github.com/rookery-chat/rookery/httpapi/web/linker"
 )
+
+const textTypesFile = "client/text/types.ts"
 
 func main() {
 	webDir := flag.String("dir", "httpapi/web", "folder of the web client")
@@ -24,7 +31,9 @@ func main() {
 	case *testsDir != "":
 		files, err = buildTests(clientDir, languages)
 	case *outDir != "":
-		files, err = build(clientDir, languages)
+		if files, err = build(clientDir, languages); err == nil {
+			files, err = link(files, languages)
+		}
 	default:
 		files, err = buildDist(*webDir, languages)
 	}
@@ -39,12 +48,12 @@ func main() {
 
 // generatedSources returns the files of the client that are derived from package protocol and the English texts, by path.
 func generatedSources(languages fs.FS) (map[string]string, error) {
-	english, err := readCatalog(languages, sourceLanguage)
+	textTypes, err := linker.TextTypes(languages)
 	if err != nil {
 		return nil, err
 	}
 	return map[string]string{
-		typesFile: clientTypes(), limitsFile: clientLimits(), dictionaryFile: clientDictionary, textTypesFile: textTypes(english),
+		typesFile: clientTypes(), limitsFile: clientLimits(), dictionaryFile: clientDictionary, textTypesFile: textTypes,
 	}, nil
 }
 
@@ -64,6 +73,20 @@ func buildDist(webDir string, languages fs.FS) (map[string][]byte, error) {
 		return nil, err
 	}
 	return precompress(files, os.DirFS(filepath.Join(webDir, "dist"))), nil
+}
+
+// link returns built files as browsers get them, so that any web server can serve them.
+func link(built map[string][]byte, languages fs.FS) (map[string][]byte, error) {
+	folder, files := fstest.MapFS{}, map[string][]byte{}
+	for name, content := range built {
+		folder[name] = &fstest.MapFile{Data: content}
+		if !strings.HasPrefix(name, linker.Modules) {
+			files[name] = content
+		}
+	}
+	linked, err := linker.Link(folder, languages)
+	maps.Copy(files, linked)
+	return files, err
 }
 
 // replaceContents keeps outDir itself, because a running server may have that directory open.

@@ -7,25 +7,24 @@ import (
 	"path"
 
 	"github.com/andybalholm/brotli"
+
+	"github.com/rookery-chat/rookery/httpapi/web/linker"
 )
 
-// brotliSuffix tells package web that a file is compressed.
-const brotliSuffix = ".br"
-
-// precompress returns the files as dist/ stores them: the scripts and styles of assets/ only in the Brotli format.
+// precompress returns the files as dist/ stores them: the scripts and styles in its directories only in the Brotli format.
 // Compressing is slow, so it reuses each file of previous that has the same content.
 func precompress(files map[string][]byte, previous fs.FS) map[string][]byte {
 	stored := map[string][]byte{}
 	for name, content := range files {
-		if extension := path.Ext(name); path.Dir(name) != assets || extension != ".js" && extension != ".css" {
+		if extension := path.Ext(name); path.Dir(name) == "." || extension != ".js" && extension != ".css" {
 			stored[name] = content
 			continue
 		}
-		compressed, err := fs.ReadFile(previous, name+brotliSuffix)
+		compressed, err := fs.ReadFile(previous, name+linker.BrotliSuffix)
 		if err != nil || !decompressesTo(compressed, content) {
 			compressed = compress(content)
 		}
-		stored[name+brotliSuffix] = compressed
+		stored[name+linker.BrotliSuffix] = compressed
 	}
 	return stored
 }

@@ -5,7 +5,23 @@ import (
 	"path/filepath"
 
 	"github.com/evanw/esbuild/pkg/api"
+
+	"github.com/rookery-chat/rookery/httpapi/web/linker"
 )
+
+// bundledTexts returns a plugin that includes the texts, which a browser gets from the server.
+func bundledTexts(languages fs.FS) api.Plugin {
+	const namespace = "texts"
+	return api.Plugin{Name: namespace, Setup: func(b api.PluginBuild) {
+		b.OnResolve(api.OnResolveOptions{Filter: `^texts/`}, func(args api.OnResolveArgs) (api.OnResolveResult, error) {
+			return api.OnResolveResult{Path: filepath.Base(args.Path), Namespace: namespace}, nil
+		})
+		b.OnLoad(api.OnLoadOptions{Filter: `.`, Namespace: namespace}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+			module, err := linker.AllTexts(languages, args.Path)
+			return api.OnLoadResult{Contents: &module}, err
+		})
+	}}
+}
 
 // buildTests bundles each test of the client into a file that Node runs without a browser. client is the directory of
 // the client's sources. The result has the content of each file by its name.
@@ -19,7 +35,7 @@ func buildTests(client string, languages fs.FS) (map[string][]byte, error) {
 		return nil, err
 	}
 	tests = append(tests, filepath.Join(client, "tests", "marks.model.ts")) // a Go test runs it against a server
-	plugins := []api.Plugin{languageModules(client, languages)}
+	plugins := []api.Plugin{languageModules(client, languages), bundledTexts(languages)}
 	result, err := runEsbuild(api.BuildOptions{
 		AbsWorkingDir: client, EntryPoints: tests, Outdir: ".", Bundle: true, Platform: api.PlatformNode,
 		Format: api.FormatESModule, Target: api.ES2022, JSX: api.JSXAutomatic, JSXImportSource: "preact", Plugins: plugins,

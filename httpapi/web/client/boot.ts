@@ -1,7 +1,10 @@
-// Loads the texts, and then runs the client, whose code the page downloads in the meantime.
-import { loadTexts } from "./text";
+// Loads the texts, and then runs the client. The page has already requested both.
+import { importWithTexts, loadTexts } from "./text";
 
 const retryMs = 3000;
+
+// The bundler turns every import() of a script into a call of this function.
+Object.assign(globalThis, { importWithTexts });
 
 // A notification can be clicked before the client listens (notice/listen.ts). The client then starts at its path.
 const loading = new AbortController();

@@ -24,23 +24,32 @@ func (s *Server) slowLink(t testing.TB, script string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	const scriptPath = "/assets/test.js"
 	proxy := httputil.NewSingleHostReverseProxy(target)
 	proxy.ErrorLog = log.New(io.Discard, "", 0) // a browser cancels its requests when it leaves a page
 	proxy.ModifyResponse = func(response *http.Response) error {
 		response.Header.Set("Cache-Control", "no-store")
-		return nil
+		if !strings.HasPrefix(response.Header.Get("Content-Type"), "text/html") {
+			return nil
+		}
+		// The content security policy forbids other inline scripts than the client's.
+		defer response.Body.Close()
+		page, err := io.ReadAll(response.Body)
+		withScript := strings.Replace(string(page), "<script", `<script src="`+scriptPath+`"></script><script`, 1)
+		response.Body = io.NopCloser(strings.NewReader(withScript))
+		response.Header.Del("Content-Length")
+		return err
 	}
 	link := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !strings.HasPrefix(r.URL.Path, "/assets/look-") {
-			proxy.ServeHTTP(w, r)
+		if r.URL.Path == scriptPath {
+			w.Header().Set("Content-Type", "text/javascript")
+			_, _ = io.WriteString(w, script)
 			return
 		}
-		// The content security policy forbids inline scripts, so the script joins the first one of the page.
-		r.Header.Del("Accept-Encoding")
-		original := httptest.NewRecorder()
-		proxy.ServeHTTP(original, r)
-		w.Header().Set("Content-Type", "text/javascript")
-		_, _ = io.WriteString(w, script+original.Body.String())
+		if !strings.HasPrefix(r.URL.Path, "/assets/") {
+			r.Header.Del("Accept-Encoding")
+		}
+		proxy.ServeHTTP(w, r)
 	}))
 	link.Listener = slowListener{link.Listener}
 	link.Start()

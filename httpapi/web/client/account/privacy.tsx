@@ -23,7 +23,8 @@ export function Privacy() {
       toastFailure(failure);
     });
   };
-  const { privacy, publication } = text;
+  const privacy = text.privacy;
+  const publication = text.publication;
   return (
     <Rows>
       <Row title={privacy.directMessages} hint={privacy.directMessagesHint}>

@@ -9,12 +9,12 @@ import * as css from "./dock.module.css";
 export function PublicNote({ channelId }: { channelId: string }) {
   const channel = channelOf(channelId);
   if (!channel?.publication || channel.isPrivate) return null;
-  const { note, pausedNote, privacyLink } = text.publication;
+  const note = isPublished(channel) ? text.publication.note : text.publication.pausedNote;
   return (
     <p class={css.note} role="status">
       <Icon of={Globe} />
       <span>
-        {isPublished(channel) ? note : pausedNote} <a href="/settings/privacy">{privacyLink}</a>
+        {note} <a href="/settings/privacy">{text.publication.privacyLink}</a>
       </span>
     </p>
   );

@@ -18,7 +18,7 @@ interface Explanation {
 export function whyUnavailable(messages: MessageWindow, communityId?: string): Explanation | undefined {
   const failure = messages.failure.value;
   const isRefused = failure !== undefined && isRefusal(failure);
-  const { trouble } = text;
+  const trouble = text.trouble;
   if (!communityId) return isRefused ? { title: trouble.notFound } : undefined;
   const channels = channelsIn(communityId).value;
   const channel = channels?.find(({ id }) => id === messages.conversation.id);

@@ -19,12 +19,11 @@ export function ConsentBar({ communityId }: { communityId: string }) {
   const waiting = questions.at(published.map(({ id }) => id).join(" ")).value?.channelIds;
   const names = published.filter(({ id }) => waiting?.includes(id)).map(({ name }) => `#${name}`);
   if (names.length === 0) return null;
-  const words = text.publication;
   const store = async (publishesImported: boolean) => {
     const { directMessages } = await read("privacy.get", {});
     await command("privacy.set", { directMessages, publishesImported });
     for (const question of questions.all().values()) question.set({ channelIds: [] });
-    toast(words.consentSaved);
+    toast(text.publication.consentSaved);
   };
   const answer = (agrees: boolean) => async () => {
     setBusy(true);
@@ -34,14 +33,15 @@ export function ConsentBar({ communityId }: { communityId: string }) {
   return (
     <section class={css.steps}>
       <p>
-        <b>{words.consentTitle}</b> {words.consentNote(list(names))} <a href="/settings/privacy">{words.privacyLink}</a>
+        <b>{text.publication.consentTitle}</b> {text.publication.consentNote(list(names))}{" "}
+        <a href="/settings/privacy">{text.publication.privacyLink}</a>
       </p>
       <div>
         <Button disabled={busy} onClick={answer(true)}>
-          {words.earlierButton}
+          {text.publication.earlierButton}
         </Button>
         <Button disabled={busy} onClick={answer(false)}>
-          {words.consentRefuse}
+          {text.publication.consentRefuse}
         </Button>
       </div>
     </section>

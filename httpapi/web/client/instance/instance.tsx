@@ -6,7 +6,7 @@ import { Frame } from "../settings/frame";
 import { instanceGroup } from "../settings/sections";
 import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
-import { loadLateTexts, text } from "../text";
+import { text } from "../text";
 import { Backups } from "./backups";
 import { Calls } from "./calls";
 import { Communities } from "./communities";
@@ -21,9 +21,7 @@ import { Users } from "./users";
 /** It has the whole window for itself. */
 const LiveConsole = onDemand(async () => (await import("../console/console")).LiveConsole);
 
-const Imports = onDemand(
-  async () => (await Promise.all([import("../import/imports"), loadLateTexts("imports")]))[0].Imports,
-);
+const Imports = onDemand(async () => (await import("../import/imports")).Imports);
 
 const Log = () => (
   <>

@@ -4,6 +4,9 @@ import { cacheStorage } from "../wire/secure";
 
 // The files with which worker.ts opens the client when the server doesn't answer. It knows the names in this file.
 
+/** A hash of all files of this client. */
+export const build = document.documentElement.dataset.build ?? "";
+
 const openCache = () => cacheStorage?.open("offline");
 const pagePath = "/offline";
 
@@ -12,7 +15,8 @@ export async function cacheClient(page: Response) {
   const cache = await openCache();
   if (!cache) return;
   const loaded = performance.getEntriesByType("resource").map(({ name }) => name);
-  const paths = new Set([await page.clone().text(), ...loaded].join().match(/\/assets\/[\w.-]+\.(js|css|woff2)/g));
+  const linked = (await page.clone().text()).match(/href="[^"]+"/g); // the import map also has what nobody has opened
+  const paths = new Set([linked, ...loaded].join().match(/\/assets\/[\w.-]+\.(js|css|woff2)/g));
   const cached = (await cache.keys()).map(({ url }) => new URL(url).pathname);
   await cache.addAll([...paths].filter((path) => !cached.includes(path))); // from the browser's HTTP cache
   await cache.put(pagePath, page); // only now, so that a page always has its files

@@ -3,12 +3,14 @@ import { wasLoggedInKey } from "../state/me";
 import { ownsStorage } from "../state/storage-owner";
 import { recall } from "../wire/memory";
 import type { Message, PublicUser } from "../wire/types";
+import { build } from "./client-cache";
 
 // The offline copy in the browser's database, which all tabs share. The key of an entry is a name and the IDs of what it
 // is about: "nickname <community> <user>". An entry is deleted as soon as the copy doesn't need one of these IDs.
 
 interface Header {
   user: PublicUser;
+  /** Another client may give its values another form; messages have that of the protocol. */
   build: string;
   /** The users that the stored messages show, by conversation. */
   userIds: Record<string, string[]>;
@@ -16,9 +18,6 @@ interface Header {
 
 const headerKey = `${offlinePrefix}header`;
 const pagePrefix = `${offlinePrefix}messages `;
-
-/** It has a hash of the client. Another client may give its values another form; messages have that of the protocol. */
-const build = import.meta.url;
 
 /** Another tab may have logged out, or logged in as someone else. */
 const isLoggedIn = ({ id }: PublicUser) => !!recall(wasLoggedInKey) && ownsStorage(id);

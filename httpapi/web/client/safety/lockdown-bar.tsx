@@ -15,7 +15,8 @@ export function LockdownBar({ communityId, onLeave }: { communityId: string; onL
   const [, rerender] = useState(0);
   const effects = (["invitesPausedUntil", "holdUntil"] as const).flatMap((key) => {
     const until = lockdown?.[key];
-    return until && Date.parse(until) > Date.now() ? text.raid[key](moment(until)) : [];
+    const describe = key === "holdUntil" ? text.raid.holdUntil : text.raid.invitesPausedUntil;
+    return until && Date.parse(until) > Date.now() ? describe(moment(until)) : [];
   });
   // No event reports that a lockdown has expired.
   useEffect(() => {

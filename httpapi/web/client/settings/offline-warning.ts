@@ -12,8 +12,13 @@ import { isOpenToMembers } from "./offline-rule";
 
 /** Makes a change: immediately if there is no warning, and otherwise if the user confirms it. */
 export async function afterWarning(warning: string, action: () => Promise<unknown>) {
-  const { offlineTitle: title, offlineButton: button } = text.publication;
-  if (warning) openConfirm({ title, note: warning, button, action });
+  if (warning)
+    openConfirm({
+      title: text.publication.offlineTitle,
+      note: warning,
+      button: text.publication.offlineButton,
+      action,
+    });
   else await action();
 }
 

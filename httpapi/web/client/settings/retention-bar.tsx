@@ -55,21 +55,20 @@ function OwnerBar() {
 }
 
 function Review({ onClose }: { onClose: () => void }) {
-  const words = text.retention;
   const { pending = [], pause } = retentionStatus.value ?? {};
   const [busy, setBusy] = useState(false);
   const cancel = async (changes: PendingRetention[]) => {
     setBusy(true);
-    await cancelRetention(changes).then(() => toast(words.canceled), toastFailure);
+    await cancelRetention(changes).then(() => toast(text.retention.canceled), toastFailure);
     setBusy(false);
     if (retentionStatus.peek()?.pending.length === 0) onClose();
   };
   return (
-    <Dialog title={words.title} onClose={onClose}>
+    <Dialog title={text.retention.title} onClose={onClose}>
       <div class={page.form}>
         {pause && (
           <p class={page.lead}>
-            {words.paused(moment(pause.until))} {words.pauseReasons[pause.reason]}
+            {text.retention.paused(moment(pause.until))} {text.retention.pauseReasons[pause.reason]}
           </p>
         )}
         {pending.length > 0 && (
@@ -81,7 +80,7 @@ function Review({ onClose }: { onClose: () => void }) {
                 hint={describe(change)}
               >
                 <Button size="small" disabled={busy} onClick={() => cancel([change])}>
-                  {words.cancel}
+                  {text.retention.cancel}
                 </Button>
               </Row>
             ))}
@@ -90,7 +89,7 @@ function Review({ onClose }: { onClose: () => void }) {
         <DialogActions>
           {pending.length > 1 && (
             <Button disabled={busy} onClick={() => cancel(pending)}>
-              {words.cancelAll}
+              {text.retention.cancelAll}
             </Button>
           )}
           <Button kind="primary" onClick={onClose}>
@@ -106,10 +105,9 @@ const targetName = ({ channelName, communityName }: PendingRetention) =>
   channelName ? `#${channelName} · ${communityName}` : (communityName ?? text.retention.wholeServer);
 
 function describe({ field, days, currentDays, effectiveAt, changedBy }: PendingRetention) {
-  const words = text.retention;
-  const [setting, duration, time] = [words.fields[field], formatDays(days), moment(effectiveAt)];
+  const [setting, duration, time] = [text.retention.fields[field], formatDays(days), moment(effectiveAt)];
   const change = currentDays
     ? text.retention.change({ setting, duration, oldDuration: formatDays(currentDays), time })
     : text.retention.changeFromUnlimited({ setting, duration, time });
-  return `${change} ${changedBy ? words.changedBy(changedBy) : ""}`;
+  return `${change} ${changedBy ? text.retention.changedBy(changedBy) : ""}`;
 }

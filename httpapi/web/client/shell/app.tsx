@@ -30,7 +30,7 @@ import { isServerOwner } from "../state/permission";
 import { useLeaveForPublicPage } from "../state/public-page";
 import { isSettings, lastCommunity, route } from "../state/route";
 import { unreadInInbox } from "../state/saved";
-import { loadLateTexts, text } from "../text";
+import { text } from "../text";
 import * as css from "./app.module.css";
 import { Drawer } from "./drawer";
 import { Home } from "./home";
@@ -42,12 +42,8 @@ import { UpdateBar } from "./update";
 
 const Account = onDemand(async () => (await import("../account/account")).Account);
 const Arrival = onDemand(async () => (await import("../account/arrival")).Arrival);
-const Instance = onDemand(
-  async () => (await Promise.all([import("../instance/instance"), loadLateTexts("audit")]))[0].Instance,
-);
-const CommunitySettings = onDemand(
-  async () => (await Promise.all([import("../community/settings"), loadLateTexts("audit")]))[0].CommunitySettings,
-);
+const Instance = onDemand(async () => (await import("../instance/instance")).Instance);
+const CommunitySettings = onDemand(async () => (await import("../community/settings")).CommunitySettings);
 const Inbox = onDemand(async () => (await import("../notice/inbox")).Inbox);
 const Saved = onDemand(async () => (await import("../notice/saved")).Saved);
 const Friends = onDemand(async () => (await import("../people/friends")).Friends);

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { cacheClient, markCacheOutdated } from "../offline/client-cache";
+import { build, cacheClient, markCacheOutdated } from "../offline/client-cache";
 import { Button } from "../parts/button";
 import { newVersionNote } from "../parts/on-demand";
 import * as css from "../settings/bar.module.css";
@@ -18,24 +18,19 @@ const retryDelay = 30_000;
 let checkedAt = 0;
 let serverVersion: string | undefined;
 
-/** The names of a page's scripts and styles, which contain a hash of their content. */
-const assetsOf = (html: string) => html.match(/\/assets\/(boot|main)-[\w.]+/g)?.join();
-const ownAssets = assetsOf(document.head.innerHTML);
-
 async function check() {
   checkedAt = Date.now();
   const page = await fetch("/", { signal: AbortSignal.timeout(retryDelay) }).catch(() => undefined);
-  const newest = assetsOf(
-    (await page
-      ?.clone()
-      .text()
-      .catch(() => "")) ?? "",
-  );
-  if (!page || !newest) {
+  const html = await page
+    ?.clone()
+    .text()
+    .catch(() => "");
+  // Every version has this script, and the error page of a proxy doesn't.
+  if (!page || !html?.includes("/assets/boot-")) {
     checkedAt = 0;
     return;
   }
-  isOutdated.value = newest !== ownAssets;
+  isOutdated.value = !html.includes(`data-build="${build}"`);
   await (isOutdated.peek() ? markCacheOutdated() : cacheClient(page)).catch(() => undefined); // the cache is optional
   const hasText = [...document.querySelectorAll("textarea")].some(({ value }) => value);
   const isBusy =

@@ -25,7 +25,7 @@ export interface Look {
 
 export const textSizes = { min: 13, max: 20 };
 
-// look.ts reads this entry of localStorage before the first paint.
+// head.ts reads this entry of localStorage before the first paint.
 const storageKey = "look";
 /** Which version of the theme on the server this browser has applied. */
 const versionKey = "look-of-server";

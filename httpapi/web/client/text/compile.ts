@@ -4,7 +4,7 @@ type Value = string | number;
 /** A text with placeholders or plural forms. It names its language if it's a fallback. */
 type Template = [forms: Forms, fallbackLanguage?: string];
 
-/** Texts as the bundler writes them. */
+/** Texts as the server writes them. */
 export type Catalog = string | Template | { [key: string]: Catalog };
 
 interface Conventions {

@@ -1,53 +1,53 @@
-import { type LanguageModule, languages } from "locales/list";
-import { type Catalog, compile } from "./compile";
+import { languages } from "locales/list";
+import { type LanguageModule, textLoaders } from "locales/texts";
+import { languageFor, languageKey, storedLanguage } from "./choice";
+import { compile } from "./compile";
 import { numberFormat } from "./locale";
-import { matchingTags } from "./match";
+import { preload } from "./preload";
 import type { Texts } from "./types";
 
-export { languages, type Texts };
+const files: Record<string, object> = {};
 
-/** boot.ts loads the texts before the rest of the client runs, so modules may read them at their top level. */
-export let text: Texts;
+/**
+ * The bundler finds the texts that each script reads by this name (bundle/text_keys.go). They load before the script runs,
+ * so modules may read them at their top level.
+ */
+const trackedTexts = files as Texts;
+
+export { languageFor, languageKey, languages, type Texts, trackedTexts as text };
+
 export let language = "en";
 let loaded: LanguageModule;
 
-/** The localStorage entry with the language that the user has chosen. */
-export const languageKey = "language";
 /** The localStorage entry with the language whose texts the service worker has. */
 export const cachedLanguageKey = "cached-language";
 
-function stored(key: string): string {
-  try {
-    return localStorage.getItem(key) ?? "";
-  } catch {
-    return ""; // the browser forbids storage
+export const loadTexts = () => load(storedLanguage(languageKey)).catch(() => load(storedLanguage(cachedLanguageKey)));
+
+async function load(code: string) {
+  loaded = (await textLoaders[code]?.()) ?? loaded;
+  document.documentElement.lang = language = code;
+  document.documentElement.dir = loaded.direction;
+  addTexts(loaded);
+}
+
+function addTexts({ catalog }: Pick<LanguageModule, "catalog">) {
+  const formatNumber = (value: number) => numberFormat(language).format(value);
+  for (const [name, texts] of Object.entries(catalog)) {
+    files[name] = Object.assign(
+      files[name] ?? {},
+      compile(texts, { language, direction: loaded.direction, formatNumber }),
+    );
   }
 }
 
-/** Returns the client's language for a choice, which may be empty: that one, or the first of the browser's, or English. */
-export function languageFor(choice: string): string {
-  const codes = languages.map(({ code }) => code);
-  return [choice, ...navigator.languages].flatMap((tag) => matchingTags(tag, codes))[0] ?? "en";
-}
-
-export const loadTexts = () =>
-  load(languageFor(stored(languageKey))).catch(() => load(languageFor(stored(cachedLanguageKey))));
-
-async function load(code: string) {
-  loaded = (await languages.find((one) => one.code === code)?.load()) ?? loaded;
-  document.documentElement.lang = language = code;
-  document.documentElement.dir = loaded.direction;
-  text = textsOf(loaded.catalog) as Texts;
-}
-
-const textsOf = (catalog: Catalog) =>
-  compile(catalog, {
-    language,
-    direction: loaded.direction,
-    formatNumber: (value) => numberFormat(language).format(value),
-  });
-
-/** Loads texts that only one screen needs. Modules must not read them at their top level. */
-export async function loadLateTexts(namespace: keyof LanguageModule["late"]) {
-  Object.assign(text, { [namespace]: textsOf((await loaded.late[namespace]()).catalog) });
+/** Downloads a script and its texts side by side, and then runs it. */
+export async function importWithTexts(specifier: string): Promise<unknown> {
+  const textsUrl = loaded.late[specifier];
+  if (textsUrl) {
+    preload(specifier);
+    addTexts(await import(textsUrl));
+    delete loaded.late[specifier];
+  }
+  return import(specifier);
 }

@@ -1,20 +1,24 @@
 // The bundler writes these modules from the folders in protocol/locales (bundle/languages.go).
 declare module "locales/list" {
-  type Catalog = import("./compile").Catalog;
-
-  export interface LanguageModule {
-    direction: "ltr" | "rtl";
-    catalog: Catalog;
-    late: Record<"audit" | "imports", () => Promise<{ catalog: Catalog }>>;
-  }
-
   export const languages: readonly {
     code: string;
     /** In the language itself. */
     name: string;
     machineTranslated: boolean;
-    load: () => Promise<LanguageModule>;
   }[];
+}
+
+declare module "locales/texts" {
+  /** The server writes these modules (linker/texts.go). */
+  export interface LanguageModule {
+    direction: "ltr" | "rtl";
+    /** The texts that every start needs, by locale file. */
+    catalog: Record<string, import("./compile").Catalog>;
+    /** The URLs of further catalogs, by the script that needs them. */
+    late: Record<string, string>;
+  }
+
+  export const textLoaders: Record<string, () => Promise<LanguageModule>>;
 }
 
 declare module "locales/emoji" {

@@ -71,7 +71,7 @@ type ExplainedByKind =
 type ReasonTexts<R extends Reason> = Record<Exclude<R, ExplainedByKind>, string> & Partial<Record<R, string>>;
 
 export function textOfReason(reason: Reason, details: ErrorDetails = {}): string | undefined {
-  const { reasons } = text;
+  const reasons = text.reasons;
   const { autoMod, communities, maxBytes, mimeType, address = "", diagnosis = "" } = details;
   switch (reason) {
     case "AUTOMOD_BLOCKED":
