@@ -21,6 +21,10 @@ type GetStart struct {
 	Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"`
 	// With "true", the reply has Screen, and its channels have no last read message. Older servers ignore it.
 	Screen string `query:"screen" json:"screen,omitempty" rule:"optionalBlank,enum=true;false"`
+
+	// With Screen, these name the lists that the client has stored. See StartDigests.
+	KnownChannels    string `query:"knownChannels" json:"knownChannels,omitempty" cbor:"-"`
+	KnownPermissions string `query:"knownPermissions" json:"knownPermissions,omitempty" cbor:"-"`
 }
 
 // Start is the answer to GetStart.
@@ -51,6 +55,8 @@ type Start struct {
 
 	SavedMessages   []MessageID `json:"savedMessages,omitempty"`   // all of them
 	UnreadReminders []AnyID     `json:"unreadReminders,omitempty"` // as in reminder.list
+
+	Digests *StartDigests `json:"digests,omitempty" cbor:"-"` // only with Screen, and many channels
 
 	Screen *Screen `json:"screen,omitempty"` // only on request
 }

@@ -38,6 +38,7 @@ func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
 	asks.Wait()
 	// Omit calls that have ended or whose actor did not answer. If such a call is running, its next event informs the client.
 	start.Calls = slices.DeleteFunc(start.Calls, func(call protocol.StartCall) bool { return len(call.Users) == 0 })
+	start.OmitKnown(c.AnyCommand.(*protocol.Command[protocol.GetStart]).Req)
 	start.ServerTime, start.Version = now(), s.cfg.Version
 	if caller := c.By(); caller.LacksFactor {
 		start.NeedsFactor, err = s.cfg.DB.HasPrivilegedRole(c, caller.UserID)

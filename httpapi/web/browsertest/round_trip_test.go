@@ -20,8 +20,8 @@ func TestRoundTrips(t *testing.T) { //nolint:paralleltest // see above
 			t.Errorf("%s: %d round trips, want at most %d", name, now[name].RoundTrips, limit)
 		}
 	}
-	if bytes := now["warm"].Bytes; bytes > 15_000 {
-		t.Errorf("a warm start transfers %d bytes, want at most 15 KB", bytes)
+	if bytes := now["warm"].Received; bytes > 15_000 {
+		t.Errorf("a warm start downloads %d bytes, want at most 15 KB", bytes)
 	}
 	t.Run("against 7659a20f", func(t *testing.T) {
 		for name, before := range measureOpenings(t, webtest.StartRelease(t, "7659a20f", "--rate-limits", "off"), false) {
@@ -32,11 +32,13 @@ func TestRoundTrips(t *testing.T) { //nolint:paralleltest // see above
 	})
 }
 
-// watchNames notes whether a message has ever appeared without its author's nickname and color.
+// watchNames keeps the text of the page when a message last lacked its author's nickname or color.
 const watchNames = `{
 	globalThis.hasAllNames = () => [...document.querySelectorAll("main header [data-user]")]
 		.every((name) => name.textContent.startsWith("Captain") && name.style.cssText.includes("light-dark"));
-	new MutationObserver(() => { globalThis.hadLateNames ||= !hasAllNames(); }).observe(document, { subtree: true, childList: true });
+	globalThis.withoutNames = "";
+	new MutationObserver(() => hasAllNames() || (withoutNames = document.body.textContent))
+		.observe(document, { subtree: true, childList: true });
 }`
 
 func measureOpenings(t *testing.T, server *webtest.Server, isCurrent bool) map[string]webtest.Traffic {
@@ -54,7 +56,7 @@ func measureOpenings(t *testing.T, server *webtest.Server, isCurrent bool) map[s
 			reader.Until(fmt.Sprintf(`document.body.textContent.includes(%q) && hasAllNames()`, text))
 		})
 		t.Logf("%s: %+v", name, results[name])
-		if webtest.Eval[bool](reader, "hadLateNames") && isCurrent {
+		if strings.Contains(webtest.Eval[string](reader, "withoutNames"), text) && isCurrent { // the offline copy lacks the text
 			t.Errorf("%s: names appeared late", name)
 		}
 	}
@@ -64,9 +66,19 @@ func measureOpenings(t *testing.T, server *webtest.Server, isCurrent bool) map[s
 		measure(start[0], h.post(0, 1, h.authors[:1]), func() { reader.StartOpening(start[1]) })
 		reader.Until(`caches.match("/offline").then(Boolean)`)
 	}
+	// The stored list of channels must not hide what has changed meanwhile.
 	link := func(channel int) string {
 		return fmt.Sprintf(`document.querySelector('a[href$=%q]')`, h.channels[channel])
 	}
+	reader.Leave()
+	h.post(4, 1, h.authors)
+	reader.Open(path)
+	reader.Until(link(4) + ".ariaLabel && !" + link(5) + ".ariaLabel")
+	reader.Leave()
+	h.call(h.owner, "PATCH", "/api/channels/"+h.channels[5], map[string]any{"name": "renamed"})
+	reader.Open(path)
+	reader.Until(link(5) + `.textContent === "renamed"`)
+
 	measure("3 unread", h.post(1, 3, h.authors[10:11]), func() { reader.Until(link(1) + ".click() ?? true") })
 	measure("80 unread", h.post(2, 80, h.authors[11:]), func() { reader.Until(link(2) + ".click() ?? true") })
 	if isCurrent {
@@ -88,7 +100,7 @@ type busyHarbor struct {
 	t                 *testing.T
 	api               load.API
 	words             *mathrand.Rand
-	community         string
+	community, owner  string   // ID; token
 	channels, authors []string // IDs; tokens
 }
 
@@ -97,7 +109,7 @@ func newBusyHarbor(t *testing.T, server *webtest.Server) *busyHarbor {
 	h := &busyHarbor{t: t, api: load.API{Base: server.URL}, words: mathrand.New(mathrand.NewPCG(1, 2))}
 	owner, err := h.api.Setup(t.Context())
 	h.check(err)
-	h.community = owner.Community
+	h.community, h.owner = owner.Community, owner.Token
 	_, reader, err := h.api.Register(t.Context(), "reader", owner.Invite)
 	h.check(err)
 	roles := "/api/roles/community/" + h.community

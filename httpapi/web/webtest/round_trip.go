@@ -24,8 +24,8 @@ type Meter struct {
 	traffic     Traffic
 }
 
-// Traffic is what a Meter has counted. Bytes include both directions, and the headers of HTTP.
-type Traffic struct{ RoundTrips, Bytes int }
+// Traffic is what a Meter has counted. Received and Sent are the browser's bytes, with the uncompressed headers of HTTP/1.1.
+type Traffic struct{ RoundTrips, Received, Sent int }
 
 // NewMeter starts a Meter. It holds nothing back outside of Count.
 func (s *Server) NewMeter(t testing.TB) *Meter {
@@ -55,11 +55,15 @@ func (s *Server) NewMeter(t testing.TB) *Meter {
 }
 
 func (m *Meter) forward(to io.WriteCloser, from io.Reader, isResponse bool) {
+	count := &m.traffic.Sent
+	if isResponse {
+		count = &m.traffic.Received
+	}
 	for {
 		buffer := make([]byte, 32<<10)
 		n, err := from.Read(buffer)
 		deliver := func() {
-			m.traffic.Bytes += n
+			*count += n
 			if _, writeErr := to.Write(buffer[:n]); err != nil || writeErr != nil {
 				_ = to.Close()
 			}

@@ -1,5 +1,6 @@
 import { connectionState, read } from "../wire/connection";
 import type { Start, StartChannel } from "../wire/types";
+import { readStart } from "./known-lists";
 import { loadable, loader } from "./loader";
 import type { Loadable, Resource, Subject } from "./resource";
 import { lastCommunity, route } from "./route";
@@ -24,7 +25,7 @@ type Screen = NonNullable<Start["screen"]>;
 function request() {
   const place = route.peek();
   const communityId = (place.at === "community" ? place.communityId : lastCommunity()) ?? "";
-  const answer = read("start.get", { communityId, unread: "any", screen: "true" });
+  const answer = readStart(communityId);
   return { communityId, answer, screen: answer.then(({ screen }) => screen).catch(() => undefined) };
 }
 

@@ -10,6 +10,7 @@ import { cacheStorage } from "../wire/secure";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
 import { deleteOfflineCopy } from "./file-store";
 import { fromScreen, loadWithScreen, onInitialData, requestInitialData } from "./initial-data";
+import { forgetKnownLists } from "./known-lists";
 import { loadable } from "./loader";
 import { setupToken } from "./setup-token";
 import { deleteStoredData } from "./stored-data";
@@ -89,6 +90,7 @@ async function showLogin(publicInfo = fetchPublicInfo()) {
   clearAccessToken();
   remember(wasLoggedInKey, undefined);
   void deleteOfflineCopy();
+  forgetKnownLists();
   me.value = undefined;
   const [status, settings] = await publicInfo;
   if (status.setupToken) setupToken.value = status.setupToken;

@@ -1310,6 +1310,12 @@ export interface ChannelPermissionsUpdated {
   channelId: string;
 }
 
+export interface ChannelState {
+  unread: number;
+  mentions: number;
+  level: "all" | "mentions" | "none" | null;
+}
+
 export interface ChannelThreads {
   threads: Message[];
   continuationToken?: string;
@@ -2774,6 +2780,8 @@ export interface GetStart {
   communityId?: string;
   unread?: "count" | "any";
   screen?: "true" | "false";
+  knownChannels?: string;
+  knownPermissions?: string;
 }
 
 export interface GetThread {
@@ -5827,6 +5835,7 @@ export interface Start {
   followedThreads?: FollowedThread[];
   savedMessages?: string[];
   unreadReminders?: string[];
+  digests?: StartDigests;
   screen?: Screen;
 }
 
@@ -5884,6 +5893,12 @@ export interface StartCommunity {
 
 export interface StartConnectionTest {
   node?: number | null;
+}
+
+export interface StartDigests {
+  channels: string;
+  permissions: string;
+  states?: ChannelState[][];
 }
 
 export interface StartGroup {
