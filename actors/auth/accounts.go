@@ -7,7 +7,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/expirable"
 	"golang.org/x/sync/singleflight"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -42,7 +41,7 @@ func checkAccount(account *persistence.AccountState, tokenID protocol.AnyID, ses
 type accounts struct {
 	now   func() time.Time
 	load  func(protocol.UserID) (*persistence.AccountState, error) // returns nil if the user does not exist
-	cache *expirable.LRU[protocol.UserID, cachedAccount]
+	cache *expiringCache[protocol.UserID, cachedAccount]
 	loads singleflight.Group
 	// revisions count invalidations. A cached account may be used only while the counter of its user has not changed.
 	revisions [revisionCounters]atomic.Uint32
@@ -55,7 +54,7 @@ type cachedAccount struct {
 }
 
 func newAccounts(now func() time.Time, load func(protocol.UserID) (*persistence.AccountState, error)) *accounts {
-	cache := expirable.NewLRU[protocol.UserID, cachedAccount](maxAccounts, nil /* onEvict */, accountLifetime)
+	cache := newExpiringCache[protocol.UserID, cachedAccount](maxAccounts, accountLifetime)
 	return &accounts{now: now, load: load, cache: cache}
 }
 

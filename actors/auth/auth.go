@@ -10,8 +10,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/expirable"
-
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -48,14 +46,13 @@ type Authenticator struct {
 
 	cfg      Config
 	accounts *accounts
-	verified *expirable.LRU[tokenHash, accessToken] // valid access tokens, for verifyAccess
+	verified *expiringCache[tokenHash, accessToken] // valid access tokens, for verifyAccess
 
 	accessSecret atomic.Pointer[[]byte]
 	importedKeys atomic.Pointer[[]string] // the keys with which other chat servers signed imported refresh tokens
 }
 
 // New returns the Authenticator of a node and starts the actor that receives the invalidations of other nodes.
-// Call it once per process: each of its two caches has a goroutine that never ends.
 func New(cfg Config) (*Authenticator, error) {
 	if len(cfg.AccessSecret) == 0 || len(cfg.RefreshSecret) == 0 {
 		return nil, errors.New("auth: Config.AccessSecret and Config.RefreshSecret must be set")
@@ -68,7 +65,7 @@ func New(cfg Config) (*Authenticator, error) {
 	a := &Authenticator{cfg: cfg, Passwords: newPasswords(passwordsAtOnce)}
 	a.ReplaceAccessSecret(cfg.AccessSecret)
 	a.accounts = newAccounts(cfg.Now, a.loadAccount)
-	a.verified = expirable.NewLRU[tokenHash, accessToken](maxVerifiedTokens, nil /* onEvict */, verifiedLifetime)
+	a.verified = newExpiringCache[tokenHash, accessToken](maxVerifiedTokens, verifiedLifetime)
 	cfg.Node.OnLoss(a.accounts.invalidateAll) // messages to this node were lost, perhaps invalidations
 	cfg.Node.OnDeath(a.handleDeadNode)
 	if _, err := cfg.Node.Spawn(ActorName, a.actorProps()); err != nil {
