@@ -37,6 +37,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
+	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -186,6 +187,9 @@ func (s *server) startPeriodic() {
 		repeat(storageCheckInterval, s.checkStorage),
 		repeat(storageCheckInterval, s.watchDisk()),
 		repeat(blob.RenewInterval, s.renewClaim),
+	}
+	if pg := s.cfg.postgres; pg != nil {
+		s.periodic = append(s.periodic, repeat(embedded.PaceInterval, pg.PaceAutovacuum(s.db)))
 	}
 }
 
