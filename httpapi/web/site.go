@@ -128,6 +128,9 @@ func (s *Site) ServeFile(w http.ResponseWriter, r *http.Request) {
 	cacheControl := "no-cache"
 	if s.isBuiltIn && strings.HasPrefix(name, "assets/") {
 		cacheControl = "public, max-age=31536000, immutable"
+		// Browsers send Origin for an import, but not for fetch. Both must use the same entry of their cache.
+		w.Header().Del("Vary")
+		w.Header().Del("Access-Control-Allow-Origin")
 	}
 	w.Header().Set("Cache-Control", cacheControl)
 	send(w, r, name, f)

@@ -37,7 +37,7 @@ func (f *fileRequests) record(r *http.Request) {
 	if strings.HasPrefix(r.URL.Path, "/api/") || r.Header.Get("Upgrade") != "" {
 		return
 	}
-	isHeld := scriptOrStyle.MatchString(r.URL.Path) && r.Header.Get("If-None-Match") == "" // storing the offline copy revalidates them
+	isHeld := scriptOrStyle.MatchString(r.URL.Path)
 	f.mu.Lock()
 	f.list = append(f.list, r.Clone(context.Background()))
 	if isHeld {

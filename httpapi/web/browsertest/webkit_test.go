@@ -1,7 +1,9 @@
 package browsertest
 
 import (
+	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -58,4 +60,30 @@ func TestMainFlowInWebKit(t *testing.T) {
 	bea.Click("Jump to")
 	bea.Fill("Jump to", "p")
 	bea.Until(`document.querySelector("dialog [role=listbox]").clientHeight > 60`)
+}
+
+// TestWebKitRetriesFailedDownloads exists because WebKit can remember a failed preload, even after a reload.
+func TestWebKitRetriesFailedDownloads(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	var requestsForTexts atomic.Int32
+	proxy := server.NewProxy(t, func(r *http.Request) {
+		if strings.HasPrefix(r.URL.Path, "/assets/texts-") && requestsForTexts.Add(1) == 1 {
+			r.URL.Path = "/assets/gone.js"
+		}
+	})
+	bea := proxy.Front.NewWebKitVisitor(t)
+	bea.Open(server.SetupPath(t))
+	bea.Fill("Username", "bea")
+	bea.Fill("Password", webtest.Password)
+	bea.Fill("Community name", "Heron")
+	bea.Click("Create Heron")
+	bea.See("No messages yet")
+
+	proxy.Stop()
+	bea.Until(`(history.pushState(null, "", "/settings/profile"), dispatchEvent(new PopStateEvent("popstate")))`)
+	bea.See("This page will load once you're reconnected.")
+	bea.Until(`performance.getEntriesByType("resource").filter(({ name }) => name.includes("account-texts-")).length > 2`)
+	proxy.Start()
+	bea.See("Display name")
 }

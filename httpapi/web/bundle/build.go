@@ -75,7 +75,7 @@ func build(clientDir string, languages fs.FS) (map[string][]byte, error) {
 		return nil, err
 	}
 	var links strings.Builder
-	for _, name := range all.early() {
+	for _, name := range all.withImports("main") {
 		fmt.Fprintf(&links, `<link rel="modulepreload" href="/%s.js">`, linker.Modules+name)
 	}
 	placeholders := strings.NewReplacer("{{head.ts}}", "<script>"+strings.TrimSpace(string(head))+"</script>", "{{preload}}", links.String())

@@ -1,9 +1,17 @@
 // Loads the texts, and then runs the client. The page has already requested both.
-import { importWithTexts, loadTexts } from "./text";
+import { loadTexts, loadTextsOf } from "./text";
 
 const retryMs = 3000;
 
-// The bundler turns every import() of a script into a call of this function.
+/** Fills the browser's cache. After a modulepreload link has failed, Safari can refuse its script even after a reload. */
+const download = async (specifier: string) => (await fetch(import.meta.resolve(specifier))).arrayBuffer();
+
+/** The bundler turns every import() of a script into a call of this function. */
+async function importWithTexts(specifier: string): Promise<unknown> {
+  const texts = loadTextsOf(specifier);
+  if (texts) await Promise.all([texts, download(specifier)]);
+  return import(specifier);
+}
 Object.assign(globalThis, { importWithTexts });
 
 // A notification can be clicked before the client listens (notice/listen.ts). The client then starts at its path.

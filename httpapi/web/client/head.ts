@@ -1,6 +1,5 @@
 // This script is part of the page, so it runs before any other file has arrived.
 import { languageKey, storedLanguage } from "./text/choice";
-import { preload } from "./text/preload";
 
 // Applies the user's look before the first paint, so that the page does not flash. state/appearance.ts stores it.
 try {
@@ -9,4 +8,4 @@ try {
   // The browser forbids localStorage. Then the page has the look of the device.
 }
 
-preload(`texts/${storedLanguage(languageKey)}`);
+import(`texts/${storedLanguage(languageKey)}`).catch(() => undefined); // boot.ts handles a failure

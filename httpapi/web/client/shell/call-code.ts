@@ -3,7 +3,7 @@ import { canShareScreen, isInCall } from "../state/call";
 import { pendingWork } from "../wire/pending-work";
 import { addWorklet } from "../wire/secure";
 
-/** For a user who joins muted. `fetch` would fill another cache entry, because responses vary by Origin. */
+/** For a user who joins muted. */
 const cacheGate = async () => addWorklet(new OfflineAudioContext(1, 1, 48000), gateUrl);
 
 const loadCallCode = () =>

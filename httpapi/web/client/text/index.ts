@@ -3,7 +3,6 @@ import { type LanguageModule, textLoaders } from "locales/texts";
 import { languageFor, languageKey, storedLanguage } from "./choice";
 import { compile } from "./compile";
 import { numberFormat } from "./locale";
-import { preload } from "./preload";
 import type { Texts } from "./types";
 
 const files: Record<string, object> = {};
@@ -41,13 +40,12 @@ function addTexts({ catalog }: Pick<LanguageModule, "catalog">) {
   }
 }
 
-/** Downloads a script and its texts side by side, and then runs it. */
-export async function importWithTexts(specifier: string): Promise<unknown> {
-  const textsUrl = loaded.late[specifier];
-  if (textsUrl) {
-    preload(specifier);
-    addTexts(await import(textsUrl));
+/** Loads the texts that a script needs beyond those of the start. Returns undefined if none are missing. */
+export function loadTextsOf(specifier: string): Promise<void> | undefined {
+  const url = loaded.late[specifier];
+  if (!url) return undefined;
+  return import(url).then((texts) => {
+    addTexts(texts);
     delete loaded.late[specifier];
-  }
-  return import(specifier);
+  });
 }
