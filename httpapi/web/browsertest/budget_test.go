@@ -93,7 +93,8 @@ func TestStartStaysWithinBudget(t *testing.T) {
 			bea.Open(channel)
 			bea.See("Welcome to Heron & Hull")
 			bea.Until(`document.documentElement.lang === "` + language + `"`)
-			bea.Until(`Promise.all([caches.match("/offline"), document.fonts.ready, navigator.serviceWorker.ready]).then(([page]) => !!page)`)
+			bea.Until(`Promise.all([caches.match("/offline"), document.fonts.ready, navigator.serviceWorker.ready])
+				.then(([page]) => !!page)`)
 			// Only a browser with a window asks for these.
 			bea.Until(`Promise.all(["/icon.svg", "/icon-192.png", "/manifest.webmanifest"].map(async (path) => (await fetch(path)).blob()))
 				.then(() => true)`)
