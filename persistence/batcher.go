@@ -145,9 +145,9 @@ var useGenericIndexPlan = query(useGenericPlan + `,
 	set_config('enable_seqscan', 'off', true), set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true)`)
 
 // forEachBatchedRow runs the statement of a batcher. It scans each row into the pointers in columns, and calls onRow.
+// The statement must hide its arguments from the planner, as usersArg does.
 func (db *DB) forEachBatchedRow(ctx context.Context, sql string, args, columns []any, onRow func()) error {
-	b := &pgx.Batch{} // Postgres runs a batch as one transaction
-	b.Queue(useGenericPlan)
+	b := &pgx.Batch{}
 	queueEach(b, columns, onRow, sql, args...)
 	return db.pool.SendBatch(ctx, b).Close()
 }

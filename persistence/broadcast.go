@@ -51,6 +51,9 @@ var (
 		FROM message m WHERE id = $1
 		ON CONFLICT DO NOTHING`)
 
+	// hasNewBroadcast is an SQL condition for the membership h.
+	hasNewBroadcast = RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast`)
+
 	// selectBehind returns those of the users $1 who have missed a broadcast. Members who were present have all their
 	// notifications, so it only advances their last_broadcast.
 	selectBehind = query(withBehind + ` ` + usersBehind)
@@ -60,7 +63,7 @@ var (
 			SELECT h.id, h.user_id, ` + RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast
 				AND NOT `+RowExists(`FROM notification n WHERE n.message_id = b.message_id AND n.user_id = h.user_id`)) + ` AS has_missed
 			FROM membership h WHERE h.user_id = ANY (` + usersArg + `)
-				AND ` + RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast`) + `
+				AND ` + hasNewBroadcast + `
 		), advanced AS (
 			UPDATE membership h
 			SET last_broadcast = greatest(last_broadcast, (SELECT max(b.id) FROM broadcast b WHERE b.community_id = h.community_id))

@@ -14,12 +14,6 @@ var (
 	selectCategories = query(`
 		SELECT ` + categoryColumns + ` FROM category k WHERE k.community_id = $1 ORDER BY k.position, k.created_at, k.id`)
 
-	// selectStartCategories returns the categories of all communities of the user $1, and whether the user manages channels there.
-	selectStartCategories = query(`
-		SELECT ` + categoryColumns + `, k.community_id IN (` + permittedCommunities("$1", protocol.ActionUpdateChannel) + `)
-		FROM membership m JOIN category k ON k.community_id = m.community_id
-		WHERE m.user_id = $1 ORDER BY k.position, k.created_at, k.id`)
-
 	upsertCategory = query(`
 		INSERT INTO category (id, name, community_id, created_at, position, preset) VALUES ($1, $2, $3, $4, $5, $6)
 		ON CONFLICT (id) DO UPDATE SET name = $2, position = $5`)
@@ -63,31 +57,5 @@ func queueLayoutChange(b *pgx.Batch, change LayoutChange) {
 	}
 	if change.Deleted != nil {
 		b.Queue(deleteCategory, change.Deleted.ID)
-	}
-}
-
-type startCategory struct {
-	protocol.Category
-	ManagesChannels bool
-}
-
-// fillCategories gives each community of s whose channels are listed the categories that the user may know.
-func fillCategories(s *protocol.Start, categories []startCategory) {
-	hasListedChannel := map[protocol.CategoryID]bool{}
-	byID := make(map[protocol.CommunityID]*protocol.StartCommunity, len(s.Communities))
-	for i := range s.Communities {
-		if community := &s.Communities[i]; community.Channels != nil {
-			community.Categories, byID[community.ID] = []protocol.Category{}, community
-		}
-		for _, c := range s.Communities[i].Channels {
-			if c.CategoryID != nil {
-				hasListedChannel[*c.CategoryID] = true
-			}
-		}
-	}
-	for _, k := range categories {
-		if community := byID[k.CommunityID]; community != nil && (k.ManagesChannels || hasListedChannel[k.ID]) {
-			community.Categories = append(community.Categories, k.Category)
-		}
 	}
 }

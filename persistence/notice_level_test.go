@@ -81,8 +81,8 @@ func TestLevelAllKeepsMentions(t *testing.T) {
 	r.exec(`INSERT INTO notification (id, user_id, type, author_id, created_at)
 		SELECT gen_random_uuid(), $1, CASE i WHEN 0 THEN 'USER_MENTION' ELSE 'CHANNEL_MESSAGE' END, $2, now() + i * interval '1 second'
 		FROM generate_series(0, $3::int) AS i`, r.me, r.user, protocol.MaxNotifications)
-	start, err := r.db.FirstScreen(t.Context(), r.me, protocol.CommunityID{1}, 100, nil, 1)
-	if err != nil || start.Notifications.UnreadItems[protocol.MaxNotifications-1].Type != protocol.NoticeUserMention {
+	own, err := r.db.OwnRows(t.Context(), persistence.OwnRowsQuery{User: r.me, MaxUnread: 100, Now: 1})
+	if err != nil || own.Start.Notifications.UnreadItems[protocol.MaxNotifications-1].Type != protocol.NoticeUserMention {
 		t.Errorf("the first screen lacks the mention: %v", err)
 	}
 	_, err = r.db.SweepExcessNotifications(t.Context(), 0, protocol.UserID{})

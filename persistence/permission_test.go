@@ -312,20 +312,14 @@ func TestQueriesFollowRules(t *testing.T) {
 		r.notifyAll()
 		for n, u := range m.users {
 			seen := r.whatUserSees(u.id, m.channels)
-			mayList := false
 			for i, c := range m.channels {
-				mayList = mayList || !c.deleted && rules.ChannelActions(m.member(u), m.channel(u, i)).Has(protocol.ChannelList.Permission)
-			}
-			for i, c := range m.channels {
-				exists, reads, member := !m.deleted && !c.deleted, m.reads(u, i), m.member(u)
+				exists, reads := !m.deleted && !c.deleted, m.reads(u, i)
 				for query, want := range map[string]bool{
-					"events": reads, "unread": reads, "overview": reads, "unstored": reads, "call": reads, "file": reads, "read by": reads,
+					"events": reads, "unread": reads, "overview": reads, "unstored": reads, "file": reads, "read by": reads,
 					// Nobody is notified who can't log in.
 					"notified": reads && !u.banned,
 					// An export is a request, and those of instance owners may read everything.
 					"export": reads || exists && u.instanceOwner,
-					// The first screen lists what the operation channel.list does.
-					"listed": exists && mayList && rules.ListsChannel(member, m.channel(u, i)),
 				} {
 					if got := seen[query+c.id.String()]; got != want {
 						t.Errorf("%s, %+v, community deleted: %t: %s is %t", names[n], c, deleted, query, got)
@@ -339,7 +333,6 @@ func TestQueriesFollowRules(t *testing.T) {
 // fillChannel gives a channel a call, and two messages of which every user has read the first. The second mentions
 // @channel and has a file. The IDs of that message and of the file equal the channel's.
 func (r *reader) fillChannel(id protocol.ChannelID) {
-	r.exec(`INSERT INTO voice_room (id, node) VALUES ($1, 'n')`, id)
 	r.exec(`INSERT INTO message (id, channel_id, seq, author_id, spans) VALUES (gen_random_uuid(), $1, 1, $2, '[]'), ($1, $1, 2, $2, '[]')`, id, r.user)
 	r.exec(`INSERT INTO read_receipt (id, user_id, channel_id, last_read_seq, last_read_sent_at)
 		SELECT gen_random_uuid(), id, $1, 1, now() FROM app_user`, id)
@@ -366,16 +359,6 @@ func (r *reader) whatUserSees(user protocol.UserID, channels []channelModel) map
 	}
 	overview, err := r.db.Overview(ctx, user, &protocol.AskOverview{Unread: true}, nil)
 	check(err)
-	start, err := r.db.FirstScreen(ctx, user, protocol.CommunityID{}, protocol.MaxOverviewUnread, nil, farFuture)
-	check(err)
-	for _, community := range start.Communities {
-		for _, c := range community.Channels {
-			seen["listed"+c.ID.String()] = true
-		}
-	}
-	for _, call := range start.Calls {
-		seen["call"+call.ChannelID.String()] = true
-	}
 	var receipts bytes.Buffer
 	check(r.db.ExportAccount(ctx, user, func(file string) (io.Writer, error) {
 		if file == "readReceipts.jsonl" {

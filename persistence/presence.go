@@ -24,7 +24,7 @@ var (
 	selectPresenceAudience = query(forEachUser(`
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
 		UNION ALL SELECT 0, user_id FROM (` + selectGroupMates + `) AS mates
-		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))
+		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT (SELECT $2::bigint))`))
 
 	// selectVisibleUsers reads a VisibleUser for each of the users $2 who shares a community with $1, or is an acquaintance.
 	selectVisibleUsers = query(`

@@ -3,6 +3,7 @@ package persistence
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	"github.com/jackc/pgx/v5"
 
@@ -121,12 +122,15 @@ const appearanceColumns = `s.id, s.user_id, s.theme_mode, s.accent_color, s.inte
 // ensureSettings returns a query for the columns of the row s of the user $2. It writes only if there is none, and then inserts
 // one with the ID $1 at the time $3. The update changes nothing, but DO NOTHING would not return a concurrent call's row.
 func ensureSettings(table, columns string) string {
-	return query(`
-		WITH found AS (SELECT * FROM ` + table + ` WHERE user_id = $2), inserted AS (
-			INSERT INTO ` + table + ` AS s (id, user_id, created_at, updated_at) SELECT $1, $2, $3, $3 WHERE NOT EXISTS (SELECT FROM found)
-			ON CONFLICT (user_id) DO UPDATE SET updated_at = s.updated_at RETURNING *
-		)
-		SELECT ` + columns + ` FROM (TABLE found UNION ALL TABLE inserted) AS s`)
+	return query(`WITH ` + ensuredSettings(table) + ` SELECT ` + columns + ` FROM own_` + table + ` AS s`)
+}
+
+// ensuredSettings is the WITH list of ensureSettings. It names the row "own_" and the table.
+func ensuredSettings(table string) string {
+	return fmt.Sprintf(`found_%[1]s AS (SELECT * FROM %[1]s WHERE user_id = $2), new_%[1]s AS (
+		INSERT INTO %[1]s AS s (id, user_id, created_at, updated_at) SELECT $1, $2, $3, $3 WHERE NOT EXISTS (SELECT FROM found_%[1]s)
+		ON CONFLICT (user_id) DO UPDATE SET updated_at = s.updated_at RETURNING *
+	), own_%[1]s AS (TABLE found_%[1]s UNION ALL TABLE new_%[1]s)`, table)
 }
 
 var (

@@ -51,13 +51,6 @@ var (
 
 	selectShownEvents = query(shownEvents + ` AND ` + isOpenEvent + ` ORDER BY e.starts_at, e.id`)
 	selectShownEvent  = query(shownEvents + ` AND e.id = $3`)
-
-	// selectStartEvents returns up to $3 events that the user $1 sees. Those of the community $2 come first.
-	selectStartEvents = query(`
-		SELECT e.community_id, e.id, e.channel_id, e.name, e.status, e.starts_at FROM scheduled_event e
-		WHERE e.community_id = ANY (ARRAY (SELECT community_id FROM membership WHERE user_id = $1))
-			AND ` + isOpenEvent + ` AND ` + seesEvent("$1") + `
-		ORDER BY e.community_id IS DISTINCT FROM $2, e.starts_at, e.id LIMIT $3`)
 )
 
 // ShownEvents returns the open events of a community that a user sees, the earliest first.
@@ -69,19 +62,4 @@ func (db *DB) ShownEvents(ctx context.Context, user protocol.UserID, community p
 func (db *DB) ShownEvent(ctx context.Context, user protocol.UserID, community protocol.CommunityID,
 	id protocol.AnyID) (protocol.ShownEvent, error) {
 	return readRowOrError(ctx, db, "read event", protocol.ErrEventNotFound, scanShownEvent, selectShownEvent, user, community, id)
-}
-
-type startEvent struct {
-	Community protocol.CommunityID
-	Summary   protocol.EventSummary
-}
-
-func fillEvents(s *protocol.Start, events []startEvent) {
-	byCommunity := map[protocol.CommunityID][]protocol.EventSummary{}
-	for _, e := range events {
-		byCommunity[e.Community] = append(byCommunity[e.Community], e.Summary)
-	}
-	for i := range s.Communities {
-		s.Communities[i].Events = byCommunity[s.Communities[i].ID]
-	}
 }

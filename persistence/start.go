@@ -3,184 +3,177 @@ package persistence
 import (
 	"context"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// viewableChannels is a query: the channels s in which the user $1 has READ_CHANNEL.
-const viewableChannels = `SELECT s.id FROM channel s,
-	channel_permission($1, 'READ_CHANNEL', s.community_id, s.id, s.is_private AND NOT s.private_by_override, s.view_overridden)
-	WHERE s.deleted_at IS NULL`
+// OwnRowsQuery asks for the part of a first screen that is the user's own. The communities' actors have the rest.
+type OwnRowsQuery struct {
+	User      protocol.UserID
+	Shown     protocol.CommunityID // its scheduled events come first
+	MaxUnread int                  // counting stops here in each channel
+	Receipts  []UnstoredReceipt
+	Now       protocol.Instant
+
+	Readable []protocol.ChannelID     // the query checks no permissions for these
+	Recent   []protocol.RecentMessage // of the readable channels, and of any groups
+}
+
+// OwnRows is the answer to an OwnRowsQuery.
+type OwnRows struct {
+	// Start lacks the communities, the groups, the users of the calls, and what only the node knows.
+	Start         protocol.Start
+	Appearance    protocol.Appearance
+	Blocked       []protocol.PublicUser
+	InstanceRoles []protocol.Role
+
+	Communities                  []protocol.CommunityID // in the order of joining
+	Groups                       []protocol.DirectGroup
+	UnreadChannels, UnreadGroups []protocol.Unread
+	Levels                       []ChannelLevel
+	Events                       []CommunityEvent
+	Unstored                     []protocol.Place // whose recent message the counts have missed
+
+	followed  []followedThread
+	mayReview bool
+}
+
+// ChannelLevel is the notification level that a user has chosen for a channel.
+type ChannelLevel struct {
+	Channel protocol.ChannelID
+	Level   *string
+}
+
+// CommunityEvent is an open scheduled event.
+type CommunityEvent struct {
+	Community protocol.CommunityID
+	Summary   protocol.EventSummary
+}
+
+// withLimit replaces the argument $2 of a query.
+func withLimit(sql string, limit int) string {
+	return strings.ReplaceAll(sql, "$2", strconv.Itoa(limit))
+}
+
+// The arguments of selectOwnRows are those of unreadArgs, and then Readable ($8), Shown ($9), and Recent ($10 to $12).
+const readableArg = `(SELECT unnest($8::uuid[]))`
 
 var (
-	// selectStartChannels returns up to $3 channels of the list of the user $1 (see rules.ListsChannel), with zeros in place
-	// of the unread counts. The channels of the community $2 come first, because IS DISTINCT FROM is false for them.
-	// OFFSET 0 makes Postgres check the permissions in a community once, and not for each channel.
-	selectStartChannels = query(`
-		SELECT ` + channelColumns + `, 0, 0, NULL::uuid, o.level -- FirstScreen fills in the unread messages
-		FROM (
-			SELECT m.community_id, m.joined_at, m.id,
-				m.community_id IN (` + permittedCommunities("$1", protocol.ActionUpdateChannel) + `)
-					AND (NOT co.from_discord OR m.community_id IN (` + permittedCommunities("$1", protocol.ActionCreateMember) + `))
-					AND (m.community_id IN (` + permittedCommunities("$1", protocol.ActionReadChannel) + `)
-						OR EXISTS (` + viewableChannels + ` AND s.community_id = m.community_id)) AS lists_all
-			FROM membership m JOIN community co ON co.id = m.community_id
-			WHERE m.user_id = $1 AND co.deleted_at IS NULL OFFSET 0
-		) AS own JOIN channel c ON c.community_id = own.community_id
-		LEFT JOIN channel_notification_override o ON o.user_id = $1 AND o.channel_id = c.id
-		WHERE c.deleted_at IS NULL AND (own.lists_all OR c.id IN (` + viewableChannels + `))
-		ORDER BY own.community_id IS DISTINCT FROM $2, own.joined_at, own.id, c.type, c.position, c.created_at, c.id LIMIT $3`)
+	joinedCommunities = `SELECT community_id FROM membership WHERE user_id = $1 AND ` + isLiveCommunity("community_id")
+	joinedGroups      = `SELECT group_id FROM direct_message_group_member WHERE user_id = $1`
 
-	// selectUnreadSums adds up the unread messages ($2) and mentions ($3) of the channels $1 by community.
-	selectUnreadSums = query(`
-		SELECT c.community_id, sum(u.unread)::int, sum(u.mentions)::int
-		FROM unnest($1::uuid[], $2::int[], $3::int[]) AS u (id, unread, mentions) JOIN channel c ON c.id = u.id
-		WHERE c.archived_at IS NULL GROUP BY 1`)
+	ownCalls = `
+		SELECT id, NULL::uuid FROM voice_room WHERE id = ANY ($8)
+		UNION ALL SELECT NULL, id FROM voice_room WHERE id IN (` + joinedGroups + `) LIMIT $2`
 
-	// selectStartCalls returns the channel or the group of each running call that the user $1 may see.
-	selectStartCalls = query(`
-		SELECT r.id, NULL::uuid FROM voice_room r JOIN readable_channels($1) AS readable ON readable.id = r.id
-		UNION ALL
-		SELECT NULL, r.id FROM voice_room r JOIN direct_message_group_member g ON g.group_id = r.id AND g.user_id = $1
-		LIMIT $2`)
+	ownEvents = `
+		SELECT e.community_id, e.id, e.channel_id, e.name, e.status, e.starts_at FROM scheduled_event e
+		WHERE e.community_id = ANY (ARRAY (` + joinedCommunities + `)) AND ` + isOpenEvent + `
+			AND (e.channel_id IS NULL OR e.channel_id IN ` + readableArg + `)
+		ORDER BY e.community_id IS DISTINCT FROM $9, e.starts_at, e.id LIMIT $2`
 
-	selectUnreadNotifications = query(`
+	ownUnreadNotifications = `
 		SELECT id, type, channel_id, direct_message_group_id, parent_message_id FROM (
 			SELECT * FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed ORDER BY ` + keptFirst + ` LIMIT $2
-		) AS kept ORDER BY created_at DESC, id DESC`)
+		) AS kept ORDER BY created_at DESC, id DESC`
 
-	countFriendRequests = query(`SELECT count(*) FROM (SELECT FROM friendship WHERE user_b_id = $1 AND status = 'PENDING' LIMIT $2) AS f`)
+	ownUnstoredPlaces = `
+		SELECT n.channel_id, n.group_id FROM unnest($10::uuid[], $11::uuid[], $12::uuid[]) AS n (channel_id, group_id, message_id)
+		WHERE CASE WHEN n.group_id IS NULL OR n.group_id IN (` + joinedGroups + `)
+			THEN NOT ` + RowExists(`FROM message m WHERE m.id = n.message_id`) + ` END`
 
-	selectOwnState = query(`
-		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending
-			AND ` + isLiveCommunity("community_id") + `),
-			(` + selectPreferences + `), (` + selectFollowedThreads + `),
-			ARRAY (SELECT message_id FROM saved_message WHERE user_id = $1), ARRAY (` + selectUnreadReminders + `),
-			` + languageOf("$1", "''") + `
-		FROM app_user WHERE id = $1`)
+	ownInstanceRoles = `
+		SELECT r.id, r.name, r.actions, r.created_at, r.is_default, coalesce(r.kind, ''), ` + roleSettings + `
+		FROM role_assignment a JOIN role r ON r.id = a.role_id
+		WHERE a.user_id = $1 AND a.community_id IS NULL ORDER BY r.created_at, r.id`
+
+	ownState = `
+		SELECT ` + publicUserColumns + `, availability, ` + languageOf("$1", "''") + `,
+			ARRAY (` + joinedCommunities + ` ORDER BY joined_at, id), ARRAY (` + joinedCommunities + ` AND pending),
+			(` + selectPreferences + `), (` + followedThreadsWhere(`head.channel_id = ANY ($8)`) + `),
+			ARRAY (SELECT message_id FROM saved_message WHERE user_id = $1),
+			ARRAY (` + withLimit(selectUnreadReminders, protocol.MaxListedReminders) + `), ARRAY (` + selectClosedGroups + `),
+			(SELECT count(*) FROM (SELECT FROM friendship WHERE user_b_id = $1 AND status = 'PENDING' LIMIT $2) AS f),
+			(` + countUnreadNotifications + `), (` + selectLastLinkEvent + `), (` + selectMayReview + `)
+		FROM app_user u WHERE u.id = $1`
 )
 
-// FirstScreen reads everything that a client needs for its first screen. shown is the community on that screen. At most
-// protocol.MaxStartChannels channels are listed, beginning with those of that community. unstored has the user's read
-// receipts that may not be in the database yet. The caller must add the members of the calls, the time and the version.
-// Counting stops at maxUnread in each channel.
-func (db *DB) FirstScreen(
-	ctx context.Context, user protocol.UserID, shown protocol.CommunityID, maxUnread int, unstored []UnstoredReceipt, now protocol.Instant,
-) (*protocol.Start, error) {
-	if err := db.catchUp(ctx, user); err != nil {
+var ownRows = subqueries[OwnRows]{
+	rowInto(withLimit(ownState, protocol.MaxFriends), func(r *OwnRows) []any {
+		s := &r.Start
+		return []any{
+			&s.User, &s.Availability, &s.Language, &r.Communities, &s.PendingCommunities, &s.Preferences, &r.followed, &s.SavedMessages,
+			&s.UnreadReminders, &s.ClosedDirectMessages, &s.FriendRequests, &s.Notifications.Unread, &s.LastLinkEventAt, &r.mayReview,
+		}
+	}),
+	listInto(countUnreadIn("channel_id", channelsSince(`channel c`)+` WHERE c.id = ANY ($8)`), scanStruct[protocol.Unread],
+		func(r *OwnRows) *[]protocol.Unread { return &r.UnreadChannels }),
+	listInto(strings.ReplaceAll(selectUnreadGroups, "$7", strconv.Itoa(protocol.MaxOverviewUnread)), scanStruct[protocol.Unread],
+		func(r *OwnRows) *[]protocol.Unread { return &r.UnreadGroups }),
+	listInto(withLimit(selectDirectGroups, protocol.MaxStartGroups), scanDirectGroup,
+		func(r *OwnRows) *[]protocol.DirectGroup { return &r.Groups }),
+	listInto(`SELECT channel_id, level FROM channel_notification_override WHERE user_id = $1`, scanStruct[ChannelLevel],
+		func(r *OwnRows) *[]ChannelLevel { return &r.Levels }),
+	listInto(withLimit(ownEvents, protocol.MaxStartEvents), scanStruct[CommunityEvent],
+		func(r *OwnRows) *[]CommunityEvent { return &r.Events }),
+	listInto(withLimit(ownCalls, protocol.MaxStartCalls), scanLeadingFields[protocol.StartCall],
+		func(r *OwnRows) *[]protocol.StartCall { return &r.Start.Calls }),
+	listInto(withLimit(ownUnreadNotifications, protocol.MaxNotifications), scanStruct[protocol.UnreadNotification],
+		func(r *OwnRows) *[]protocol.UnreadNotification { return &r.Start.Notifications.UnreadItems }),
+	listInto(withLimit(selectBlocked, protocol.MaxFriends), scanStruct[protocol.PublicUser],
+		func(r *OwnRows) *[]protocol.PublicUser { return &r.Blocked }),
+	listInto(selectMutes, scanStruct[protocol.Mute], func(r *OwnRows) *[]protocol.Mute { return &r.Start.Mutes }),
+	listInto(ownInstanceRoles, scanStruct[protocol.Role], func(r *OwnRows) *[]protocol.Role { return &r.InstanceRoles }),
+	listInto(ownUnstoredPlaces, scanStruct[protocol.Place], func(r *OwnRows) *[]protocol.Place { return &r.Unstored }),
+}
+
+var (
+	// ensureOwnSettings also chooses the plan of selectOwnRows, for which planning takes many times as long as reading.
+	ensureOwnSettings = query(`
+		WITH ` + ensuredSettings("user_notification_settings") + `, ` + ensuredSettings("user_appearance_settings") + `
+		SELECT n.*, a.* FROM (SELECT ` + settingsColumns + ` FROM own_user_notification_settings s) AS n,
+			(SELECT ` + appearanceColumns + ` FROM own_user_appearance_settings s) AS a, (` + useGenericPlan + `) AS setting`)
+
+	// selectOwnRows returns no row if the user has yet to catch up with a broadcast, unless $13 is true.
+	selectOwnRows = query(`SELECT ` + ownRows.columns() + ` WHERE $13 OR NOT EXISTS (
+		SELECT FROM membership h WHERE h.user_id = $1 AND ` + hasNewBroadcast + `)`)
+)
+
+// OwnRows usually takes two statements in one round trip.
+func (db *DB) OwnRows(ctx context.Context, q OwnRowsQuery) (*OwnRows, error) {
+	r, err := db.readOwnRows(ctx, q, false /* has caught up */)
+	if err == nil && r == nil {
+		if err = db.catchUp(ctx, q.User); err == nil {
+			r, err = db.readOwnRows(ctx, q, true /* has caught up */)
+		}
+	}
+	if err != nil {
 		return nil, err
 	}
-	s := &protocol.Start{Communities: []protocol.StartCommunity{}, DirectMessages: []protocol.StartGroup{}, Calls: []protocol.StartCall{}}
-	var communities []protocol.Community
-	var channels []protocol.StartChannel
-	var categories []startCategory
-	var events []startEvent
-	var groups []protocol.DirectGroup
-	var channelUnreads, groupUnreads []protocol.Unread
-	b := &pgx.Batch{}
-	b.Queue(useGenericPlan) // planning takes several times as long as reading
-	queueRowOrZero(b, &s.User, selectPublicUser, user)
-	queueList(b, &communities, scanStruct[protocol.Community], selectCommunitiesOf, user)
-	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, shown, protocol.MaxStartChannels+1)
-	queueList(b, &categories, scanStruct[startCategory], selectStartCategories, user)
-	queueList(b, &events, scanStruct[startEvent], selectStartEvents, user, shown, protocol.MaxStartEvents)
-	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, unreadArgs(user, unstored, maxUnread)...)
-	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
-	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, unreadArgs(user, unstored, protocol.MaxOverviewUnread)...)
-	queueList(b, &s.Calls, scanLeadingFields[protocol.StartCall], selectStartCalls, user, protocol.MaxStartCalls)
-	b.Queue(selectLastLinkEvent, user).QueryRow(func(row pgx.Row) error { return row.Scan(&s.LastLinkEventAt) })
-	queueRowOrZero(b, &s.Notifications.Unread, countUnreadNotifications, user)
-	queueRowOrZero(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)
-	queueList(b, &s.Notifications.UnreadItems, scanStruct[protocol.UnreadNotification], selectUnreadNotifications, user, protocol.MaxNotifications)
-	queueRowOrZero(b, &s.FriendRequests, countFriendRequests, user, protocol.MaxFriends)
-	b.Queue(selectOwnState, user, protocol.MaxListedReminders).QueryRow(func(row pgx.Row) error {
-		var followed []followedThread
-		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed, &s.SavedMessages, &s.UnreadReminders,
-			&s.Language)
-		s.FollowedThreads = withTitles(followed)
-		return replaceNoRows(err, nil)
+	r.Start.FollowedThreads = withTitles(r.followed)
+	if r.mayReview {
+		r.Start.OpenReports, err = db.ReportCounts(ctx, q.User)
+	}
+	return r, err
+}
+
+func (db *DB) readOwnRows(ctx context.Context, q OwnRowsQuery, hasCaughtUp bool) (found *OwnRows, err error) {
+	r, b := &OwnRows{}, &pgx.Batch{}
+	b.Queue(ensureOwnSettings, protocol.NewRandomID[protocol.AnyID](), q.User, q.Now).QueryRow(func(row pgx.Row) error {
+		return row.Scan(fieldPointers(&r.Start.Notifications.Settings, &r.Appearance)...)
 	})
-	queueList(b, &s.Mutes, scanStruct[protocol.Mute], selectMutes, user)
-	queueList(b, &s.ClosedDirectMessages, pgx.RowTo[protocol.GroupID], selectClosedGroups, user)
-	var mayReview bool
-	queueRowOrZero(b, &mayReview, selectMayReview, user)
-	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
-		return nil, TranslateError(err, "read first screen of "+user.String())
-	}
-	if err := db.fillCommunities(ctx, s, communities, channels, channelUnreads); err != nil {
-		return nil, err
-	}
-	fillCategories(s, categories)
-	fillEvents(s, events)
-	unread := make(map[protocol.GroupID]protocol.Unread, len(groupUnreads))
-	for _, u := range groupUnreads {
-		unread[*u.DirectMessageGroupID] = u
-	}
-	for _, g := range groups {
-		u := unread[g.ID]
-		s.DirectMessages = append(s.DirectMessages, protocol.StartGroup{
-			DirectGroup: g, Unread: u.UnreadCount, Mentions: u.MentionCount, LastReadMessageID: u.LastReadMessageID,
-		})
-	}
-	var err error
-	if mayReview {
-		s.OpenReports, err = db.ReportCounts(ctx, user)
-	}
-	return s, err
-}
-
-// fillCommunities adds the communities with their channels and unread counts to s. If there are more channels than
-// protocol.MaxStartChannels, the last communities get only the sums of their counts, and nil as the list of channels.
-func (db *DB) fillCommunities(
-	ctx context.Context, s *protocol.Start, communities []protocol.Community, channels []protocol.StartChannel, unread []protocol.Unread,
-) error {
-	index := make(map[protocol.CommunityID]int, len(communities)) // in s.Communities
-	for i, c := range communities {
-		index[c.ID] = i
-		s.Communities = append(s.Communities, protocol.StartCommunity{Community: c, Channels: []protocol.StartChannel{}})
-	}
-	tooMany := len(channels) > protocol.MaxStartChannels // FirstScreen reads one channel more than the limit to detect this
-	if tooMany {
-		last := channels[len(channels)-1].CommunityID // the limit may have cut this community's list, so drop all its channels
-		channels = slices.DeleteFunc(channels, func(c protocol.StartChannel) bool { return c.CommunityID == last })
-	}
-	unreadOf := make(map[protocol.ChannelID]protocol.Unread, len(unread))
-	for _, u := range unread {
-		unreadOf[*u.ChannelID] = u
-	}
-	for _, c := range channels {
-		i, known := index[c.CommunityID]
-		if !known { // the user joined the community after the query that listed the communities
-			continue
+	args := slices.Concat(unreadArgs(q.User, q.Receipts, q.MaxUnread), []any{q.Readable, q.Shown}, Columns(q.Recent), []any{hasCaughtUp})
+	b.Queue(selectOwnRows, args...).Query(func(rows pgx.Rows) error {
+		if !rows.Next() {
+			return rows.Err()
 		}
-		u, community := unreadOf[c.ID], &s.Communities[i]
-		c.Unread, c.Mentions, c.LastReadMessageID = u.UnreadCount, u.MentionCount, u.LastReadMessageID
-		community.Channels = append(community.Channels, c)
-		if c.ArchivedAt == nil {
-			community.Unread, community.Mentions = community.Unread+u.UnreadCount, community.Mentions+u.MentionCount
-		}
-	}
-	if !tooMany {
-		return nil
-	}
-	sums, err := db.sumByCommunity(ctx, unread) // err is returned below; the caller then discards s
-	for i := range s.Communities {
-		if c := &s.Communities[i]; len(c.Channels) == 0 {
-			c.Channels, c.Unread, c.Mentions = nil, sums[c.ID].Unread, sums[c.ID].Mentions
-		}
-	}
-	return err
-}
-
-type unreadSum struct{ Unread, Mentions int }
-
-func (db *DB) sumByCommunity(ctx context.Context, unread []protocol.Unread) (map[protocol.CommunityID]unreadSum, error) {
-	channels, counts, mentions := make([]protocol.ChannelID, len(unread)), make([]int, len(unread)), make([]int, len(unread))
-	for i, u := range unread {
-		channels[i], counts[i], mentions[i] = *u.ChannelID, u.UnreadCount, u.MentionCount
-	}
-	sums, err := CollectMap[protocol.CommunityID, unreadSum](ctx, db.pool, selectUnreadSums, channels, counts, mentions)
-	return sums, TranslateError(err, "add up unread messages of communities")
+		found = r
+		return ownRows.scan(rows, r)
+	})
+	err = db.pool.SendBatch(ctx, b).Close()
+	return found, TranslateError(err, "read first screen of "+q.User.String())
 }

@@ -36,3 +36,6 @@ type ReloadData struct{}
 
 // ReloadKeys asks a node to load the keys that another one has replaced. The answer is *Done when it uses them.
 type ReloadKeys struct{}
+
+// NodeActor is the name of the actor on each node that answers requests about that node, such as AskUnstored.
+const NodeActor = "node"

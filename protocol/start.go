@@ -64,7 +64,7 @@ type Start struct {
 // Screen has the replies of the other operations that a first screen needs. A reply is absent if its operation has failed.
 type Screen struct {
 	Instance      *PublicSettings `json:"instance,omitempty"` // instance.public
-	Blocked       []PublicUser    `json:"blocked"`            // block.list
+	Blocked       []PublicUser    `json:"blocked"`            // block.list, without lastSeen
 	Appearance    Appearance      `json:"appearance"`         // appearance.get
 	InstanceRoles UserRoles       `json:"instanceRoles"`      // role.mineOfInstance
 

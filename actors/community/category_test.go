@@ -45,11 +45,8 @@ func (w *world) flatList() string {
 func (w *world) categoriesOf(user protocol.Caller) (names []string) {
 	w.t.Helper()
 	listed := *w.mustSucceed(w.run(w.s.listCategories(w.turn(user), protocol.ListCategories{}))).reply.(*[]protocol.Category)
-	start, err := w.db.FirstScreen(w.t.Context(), user.UserID, w.s.id, protocol.MaxOverviewUnread, nil, w.now)
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	if got := start.Communities[0].Categories; !slices.Equal(got, listed) {
+	sidebar := w.mustSucceed(w.run(w.s.answerSidebar(w.turn(user), &protocol.AskSidebar{Caller: user}))).reply.(*protocol.Sidebar)
+	if got := sidebar.Categories; !slices.Equal(got, listed) {
 		w.t.Errorf("the first screen has the categories %v, the list %v", got, listed)
 	}
 	for _, k := range listed {

@@ -221,6 +221,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).answerAccess)   // from channel actors
 	turn.OnMessage(k, (*State).messageSeen)    // likewise
 	turn.OnMessage(k, (*State).recordPresence) // from user actors
+	turn.OnMessage(k, (*State).answerSidebar)  // likewise
 	turn.OnMessage(k, (*State).answerOnlineCount)
 	turn.OnMessage(k, (*State).checkPresence) // a timer
 	turn.OnMessage(k, (*State).answerOnlineMembers)

@@ -16,9 +16,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
-// nodeActor is the name of the actor on each node that answers the requests of a NodeDirectory.
-const nodeActor = "node"
-
 // Timeouts for requests to all nodes. They are short, because one of the nodes may have just failed.
 const (
 	nodeLoadTimeout = 2 * time.Second
@@ -37,6 +34,8 @@ type LocalNode struct {
 	ReloadKeys func(context.Context) (persistence.KeyState, error)
 	// UnstoredPlaces is Service.UnstoredPlaces: it lists a user's places that have unstored messages.
 	UnstoredPlaces func(context.Context, protocol.UserID) ([]protocol.Place, error)
+	// RecentMessages is Service.RecentMessages.
+	RecentMessages func() []protocol.RecentMessage
 }
 
 // NodeDirectory sends requests to all nodes of the cluster. A nil *NodeDirectory, as in most tests, has no nodes.
@@ -52,7 +51,7 @@ func NewNodeDirectory(n *cluster.Node, log *slog.Logger) *NodeDirectory {
 
 // Serve starts the actor that answers requests to this node by calling the functions in local.
 func (d *NodeDirectory) Serve(local LocalNode) error {
-	_, err := d.node.Spawn(nodeActor, actor.PropsFromFunc(func(ctx actor.Context) {
+	_, err := d.node.Spawn(protocol.NodeActor, actor.PropsFromFunc(func(ctx actor.Context) {
 		reply := cluster.Replier(ctx)
 		switch m := ctx.Message().(type) { // an actor must not wait, so slow functions run on other goroutines
 		case *protocol.AskNodeLoad:
@@ -79,6 +78,10 @@ func (d *NodeDirectory) Serve(local LocalNode) error {
 				reply(&protocol.Done{}, err)
 			}()
 		case *protocol.AskUnstored:
+			if m.Unchecked {
+				reply(&protocol.Unstored{Recent: local.RecentMessages()}, nil)
+				return
+			}
 			go func() {
 				defer panics.Log(d.log, "list unstored messages")
 				limited, cancel := context.WithTimeout(context.Background(), unstoredTimeout)
@@ -103,7 +106,7 @@ func (d *NodeDirectory) askAll(ctx context.Context, msg any) []cluster.NodeAnswe
 	if d == nil {
 		return nil
 	}
-	return d.node.AskAllNodes(ctx, nodeActor, msg)
+	return d.node.AskAllNodes(ctx, protocol.NodeActor, msg)
 }
 
 // Reload makes all nodes reload their data. It is needed after an import, which writes directly to Postgres. The error
@@ -196,7 +199,7 @@ func (d *NodeDirectory) drain(ctx context.Context, id string) error {
 		return protocol.Conflict(protocol.ReasonStorageNotShared, "No other node can serve all files: give them the same --files and --blob-url first")
 	}
 	d.log.Info("an owner of the instance drains a node", "node", id)
-	_, err := d.node.AskNode(ctx, id, nodeActor, &protocol.StartDrain{})
+	_, err := d.node.AskNode(ctx, id, protocol.NodeActor, &protocol.StartDrain{})
 	return err
 }
 

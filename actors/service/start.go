@@ -13,14 +13,20 @@ func init() {
 	afterActorUntyped(protocol.StartGet, (*Service).completeFirstScreen)
 }
 
-// completeFirstScreen completes the user actor's data for a client's first screen (protocol.Start). It makes the unread counts
-// include unstored messages. Then it adds the users in each voice call, and the server's time and version.
-func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
-	start, err := cluster.ReplyAs[protocol.Start](s.recountIfUnstored(c, reply))
+// completeFirstScreen completes the user actor's data for a client's first screen (protocol.Start). It adds the users in each
+// voice call, the replies of other operations, and the server's time and version.
+func (s *Service) completeFirstScreen(c anyCommand, reply any) (_ any, err error) {
+	if !s.dispatcher.HasRevision(protocol.FirstScreenRevision) { // an older user actor doesn't wait for unstored messages
+		reply, err = s.recountIfUnstored(c, reply)
+	}
+	start, err := cluster.ReplyAs[protocol.Start](reply, err)
 	if err != nil {
 		return nil, err
 	}
 	var asks sync.WaitGroup
+	if start.Screen != nil {
+		s.completeScreen(c, start.Screen, &asks)
+	}
 	for i := range start.Calls {
 		asks.Go(func() {
 			defer panics.Log(s.cfg.Log, "list the users of a call")
@@ -44,4 +50,26 @@ func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
 		start.NeedsFactor, err = s.cfg.DB.HasPrivilegedRole(c, caller.UserID)
 	}
 	return start, err
+}
+
+// completeScreen runs the operations themselves, with their permission checks. Their actors answer from memory.
+func (s *Service) completeScreen(c anyCommand, screen *protocol.Screen, asks *sync.WaitGroup) {
+	shown := c.AnyCommand.(*protocol.Command[protocol.GetStart]).Req.CommunityID
+	in := protocol.Input{Path: map[string]string{"communityId": shown, "userId": c.By().UserID.String()}}
+	run := func(op *protocol.Operation) any {
+		reply, _ := s.dispatcher.Do(c, op, c.By(), in) // a client that misses the reply asks for it, and gets the error
+		return reply
+	}
+	asks.Go(func() { screen.Instance, _ = run(&protocol.InstancePublic.Operation).(*protocol.PublicSettings) })
+	id, err := protocol.ParseID[protocol.CommunityID](shown)
+	if err != nil {
+		return
+	}
+	screen.CommunityID = &id
+	asks.Go(func() { screen.Roles, _ = run(&protocol.RoleSummaries.Operation).(*[]protocol.RoleSummary) })
+	asks.Go(func() { screen.Nicknames, _ = run(&protocol.NicknameList.Operation).(*protocol.Nicknames) })
+	asks.Go(func() {
+		screen.Permissions, _ = run(&protocol.PermissionMine.Operation).(*protocol.CommunityPermissions)
+	})
+	asks.Go(func() { screen.Timeout, _ = run(&protocol.ModerationTimeoutStatus.Operation).(*protocol.TimeoutStatus) })
 }

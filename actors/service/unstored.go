@@ -22,17 +22,25 @@ func (s *Service) RememberMessage(id protocol.MessageID, topic protocol.Topic) {
 	s.lastMessages.Add(topic.Place(), id)
 }
 
-// UnstoredPlaces lists the places that the user may read and from which this node has received an unstored message.
-func (s *Service) UnstoredPlaces(ctx context.Context, user protocol.UserID) ([]protocol.Place, error) {
-	var candidates []protocol.Place
-	var lastMessages []protocol.MessageID
+// RecentMessages lists the last message of each place that this node has received, if it may be unstored.
+func (s *Service) RecentMessages() (recent []protocol.RecentMessage) {
 	for _, place := range s.lastMessages.Keys() {
 		id, _ := s.lastMessages.Peek(place)
 		if !dispatch.MayBeUnstored(id) { // a message counts as stored once the timestamp in its id is a few seconds old
 			s.lastMessages.Remove(place)
 			continue
 		}
-		candidates, lastMessages = append(candidates, place), append(lastMessages, id)
+		recent = append(recent, protocol.RecentMessage{In: place, ID: id})
+	}
+	return recent
+}
+
+// UnstoredPlaces lists the places that the user may read and from which this node has received an unstored message.
+func (s *Service) UnstoredPlaces(ctx context.Context, user protocol.UserID) ([]protocol.Place, error) {
+	var candidates []protocol.Place
+	var lastMessages []protocol.MessageID
+	for _, m := range s.RecentMessages() {
+		candidates, lastMessages = append(candidates, m.In), append(lastMessages, m.ID)
 	}
 	if len(candidates) == 0 {
 		return nil, nil

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/actors/user/screen"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -155,10 +156,14 @@ func (s *State) getFirstScreen(t turn.Turn, req protocol.GetStart) (turn.Outcome
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	var shown protocol.CommunityID                   // the community that the client shows
-	_ = shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
-	positions := s.unstoredPositions(t.Now)
-	return turn.AwaitResult(func(ctx context.Context) (*protocol.Start, error) {
-		return s.db.FirstScreen(ctx, s.id, shown, maxUnread(req.Unread, protocol.MaxOverviewUnread), positions, t.Now)
-	}, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) { return turn.Outcome{Reply: start}, nil })
+	r := &screen.Request{
+		DB: s.db, Node: s.node, Caller: t.Caller, Communities: s.communities, WithScreen: req.Screen == "true",
+		Query: persistence.OwnRowsQuery{
+			User: s.id, MaxUnread: maxUnread(req.Unread, protocol.MaxOverviewUnread), Receipts: s.unstoredPositions(t.Now), Now: t.Now,
+		},
+	}
+	_ = r.Query.Shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
+	return turn.AwaitResult(r.Read, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) {
+		return turn.Outcome{Reply: start}, nil
+	})
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -12,6 +13,7 @@ import (
 // State is a user in memory.
 type State struct {
 	db       *persistence.DB
+	node     *cluster.Node
 	id       protocol.UserID
 	nodes    func() []string                                              // returns the ids of all nodes
 	sendPush func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push

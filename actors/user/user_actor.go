@@ -32,7 +32,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		if err != nil {
 			return nil, err
 		}
-		s.sendPush = sendPush
+		s.node, s.sendPush = env.Node, sendPush
 		s.nodes = func() []string { return env.Node.View().IDs() } // the ids of all nodes of the cluster
 		return s, nil
 	}

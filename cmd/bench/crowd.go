@@ -154,9 +154,9 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 		r.otherCPUs = otherCPUs
 		*c.results = append(*c.results, r)
 	}
-	printMostFrequent("requests", report.Requests, messages)
-	printMostFrequent("events", report.Events, messages)
-	printMostFrequent("statements", callsByStatement(cost), messages)
+	printMostFrequent("requests per message", report.Requests, messages)
+	printMostFrequent("events per message", report.Events, messages)
+	printMostFrequent("statements per message", callsByStatement(cost), messages)
 	c.results.print(os.Stdout)
 	if failed := warmUp.Failed + report.Failed; failed > 0 {
 		fail("%d requests failed, the first one with: %w", failed, cmp.Or(warmUp.FirstFailure, report.FirstFailure))
@@ -235,12 +235,12 @@ func callsByStatement(cost large.Cost) map[string]int {
 	return calls
 }
 
-// printMostFrequent prints the largest counts, divided by the number of messages.
-func printMostFrequent(what string, counts map[string]int, messages float64) {
+// printMostFrequent prints the largest counts, divided by the number of messages or people.
+func printMostFrequent(what string, counts map[string]int, divisor float64) {
 	const lines = 12
 	names := slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
-	fmt.Printf("\nthe most frequent %s, per message:\n", what)
+	fmt.Printf("\nthe most frequent %s:\n", what)
 	for _, name := range names[:min(lines, len(names))] {
-		fmt.Printf("%9.2f  %.120s\n", float64(counts[name])/messages, strings.Join(strings.Fields(name), " "))
+		fmt.Printf("%9.2f  %.120s\n", float64(counts[name])/divisor, strings.Join(strings.Fields(name), " "))
 	}
 }

@@ -21,6 +21,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"fanout": runFanout, // compares floor and transport, without a server
 	"nodes":  runNodes,  // what the nodes of a large cluster cost each other
 	"crowd":  runCrowd,  // what people cost who use the web client
+	"open":   runOpen,   // what it costs when they open it
 	"spread": runSpread, // what more nodes gain
 	"page":   runPage,   // what a reader of the newest messages costs
 	"sizes":  runSizes,  // the same jobs in a small and a large community
@@ -55,7 +56,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|automod|history|search|"+
-			"sizes|page|memberships|messages|recording|call|import|move|fanout|nodes|crowd|spread [flags]")
+			"sizes|page|memberships|messages|recording|call|import|move|fanout|nodes|crowd|open|spread [flags]")
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

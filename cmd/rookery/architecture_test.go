@@ -50,6 +50,7 @@ var layers = []struct {
 	{"actors/service/job", []string{"actors/dispatch", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/conversation", []string{"actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/channel", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
+	{"actors/user", []string{"actors/user/screen", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/dm", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/media", []string{"actors/media/sfu", "actors/media/turnrelay", "actors/voiceroom", "cluster", "persistence", "protocol"}},
 	{"actors/media/botvoice", []string{"protocol"}},

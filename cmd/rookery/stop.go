@@ -130,6 +130,7 @@ func (s *server) localNode() service.LocalNode {
 		ReloadKeys:     s.reloadKeys,
 		// The channels and conversations with messages that are not in Postgres yet.
 		UnstoredPlaces: s.service.UnstoredPlaces,
+		RecentMessages: s.service.RecentMessages,
 	}
 }
 

@@ -180,6 +180,9 @@ func (c hiddenChannel) expectClosed(t *testing.T, when string, nodes []*node) {
 		if list.status != http.StatusOK || strings.Contains(list.body, c.id) || history.status != http.StatusForbidden {
 			t.Errorf("the hidden channel %s: list %v, history %v", when, list, history)
 		}
+		for _, token := range []string{c.memberToken, c.ownerToken} {
+			expectSidebarAgrees(t, n, token, replyOrNil[protocol.Start](t, n, token, "/api/start").Communities[0])
+		}
 	}
 }
 
