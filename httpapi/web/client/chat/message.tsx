@@ -24,7 +24,7 @@ import { answerId } from "../state/thread";
 import { authorOf, isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import { clock, day, moment } from "../text/format";
+import { clock, moment } from "../text/format";
 import type { Message } from "../wire/types";
 import { Controls, Thinking, UsedCommand } from "./bot-parts";
 import { DayLine } from "./day-line";
@@ -75,7 +75,7 @@ function Dated({ message, before, isFirst, isNew, messages }: DatedProps) {
 const answersCommand = ({ extra }: Message) => extra?.interaction?.command && !extra.interaction.followUp;
 const hasTopLine = (message: Message) => isReply(message) || answersCommand(message);
 
-const dayOf = (message: Said) => day(message.sentAt);
+const dayOf = (message: Said) => new Date(message.sentAt).toDateString();
 
 /** Messages of one person within a few minutes stand below one name. */
 const together = 5 * 60_000;

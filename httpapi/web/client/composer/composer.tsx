@@ -1,7 +1,7 @@
-import { type Signal, useSignal } from "@preact/signals";
+import { type Signal, useComputed, useSignal } from "@preact/signals";
 import { ArrowUp, ChartBar, CornerDownLeft, Ellipsis, Plus, Smile } from "lucide";
 import type { ComponentType, RefObject } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { nameWithTime } from "../attachment/file-type";
 import { emojiLabel } from "../emoji/image";
 import { pickEmoji } from "../emoji/picker";
@@ -67,22 +67,24 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
   const fileInput = useRef<HTMLInputElement>(null);
   const label = name === undefined ? text.chat.writeInThread : text.chat.write(name);
   const draftId = parentId ?? where.id;
-  const [draft, setDraft] = useState(() => draftOf(draftId));
-  const oversize = explainOversize(draft);
+  // Only the editor renders at each keystroke, so don't read `draft.value` here, except for a command.
+  const draft = useSignal(useMemo(() => draftOf(draftId), []));
+  const oversize = useComputed(() => explainOversize(draft.value)).value;
+  const hasText = useComputed(() => !isBlank(draft.value)).value;
   const files = uploadsOf(draftId);
   const assistant = useSignal<Assistant>();
   const [isSubmitted, setSubmitted] = useState(false);
   const [showsTools, setShowsTools] = useState(false);
-  const isCommand = CommandInput && mayBeCommand(draft);
+  const isCommand = useComputed(() => mayBeCommand(draft.value)).value && CommandInput !== undefined;
   const refill = (spans: SpanInput[]) => {
     setSubmitted(false);
     editor.current?.fill(spans);
-    setDraft(spans);
+    draft.value = spans;
   };
   useEffect(() => onDraftChanged(draftId, refill), [draftId]);
 
   const handleInput = (spans: SpanInput[]) => {
-    setDraft(spans);
+    draft.value = spans;
     setSubmitted(false);
     keepDraft(draftId, spans);
     if (isBlank(spans) || (CommandInput && mayBeCommand(spans))) stopTyping(where);
@@ -139,12 +141,12 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
         <CommandInput
           where={where}
           parentId={parentId}
-          draft={draft}
+          draft={draft.value}
           editor={editor}
           assistant={assistant}
           isSubmitted={isSubmitted}
           onRefused={() => setSubmitted(false)}
-          sendAsText={() => (send(draft) ? editor.current?.clear() : setSubmitted(false))}
+          sendAsText={() => (send(draft.value) ? editor.current?.clear() : setSubmitted(false))}
         />
       )}
       <ComposerFiles draftId={draftId} />
@@ -154,7 +156,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
         where={where}
         name={label}
         placeholder={name === undefined && narrow.value ? text.chat.reply : label}
-        initial={draft}
+        initial={draft.peek()}
         focus={matchMedia("(pointer: fine)").matches}
         mayBeEmpty={files.length > 0}
         onInput={handleInput}
@@ -220,7 +222,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
           type="submit"
           kind="primary"
           aria-label={text.chat.send}
-          disabled={(isBlank(draft) && !files.length) || oversize !== undefined}
+          disabled={(!hasText && !files.length) || oversize !== undefined}
         >
           <span>{text.chat.send}</span>
           <Icon of={CornerDownLeft} />

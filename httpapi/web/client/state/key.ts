@@ -74,7 +74,8 @@ export const onKeys = (keys: Keys) => (event: KeyboardEvent) => {
  * focused element. Returns a function that ends this.
  */
 export function onPageKeys(keys: Keys, options?: { capture: boolean }): () => void {
-  const handleKey = (event: KeyboardEvent) => document.querySelector(overlays) || run(keys, event);
+  const handleKey = (event: KeyboardEvent) =>
+    keys[combinationOf(event)] && !document.querySelector(overlays) && run(keys, event);
   addEventListener("keydown", handleKey, options);
   return () => removeEventListener("keydown", handleKey, options);
 }
