@@ -23,13 +23,25 @@ func callDevTools[P, R any](p *Person, c cdp.Command[P, R], params P) (result R)
 // CPUSeconds returns the CPU time that all threads of the page's process have used.
 func (p *Person) CPUSeconds() float64 {
 	p.t.Helper()
+	return p.metric("ProcessTime")
+}
+
+// Layouts returns a count of the page's layouts, once it has settled. Only the difference between two calls has a meaning.
+func (p *Person) Layouts() int {
+	p.t.Helper()
+	p.Settle()
+	return int(p.metric("LayoutCount"))
+}
+
+func (p *Person) metric(name string) float64 {
+	p.t.Helper()
 	callDevTools(p, performance.Enable, performance.EnableParams{})
 	for _, metric := range callDevTools(p, performance.GetMetrics, cdp.Empty{}).Metrics {
-		if metric.Name == "ProcessTime" {
+		if metric.Name == name {
 			return metric.Value
 		}
 	}
-	p.t.Fatal("the browser reports no CPU time")
+	p.t.Fatalf("the browser reports no %s", name)
 	return 0
 }
 
