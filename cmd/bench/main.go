@@ -31,6 +31,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"server-fanout":  measure("server-fanout", serverFanout),   // processor time per delivery
 	"server-highest": measure("server-highest", serverHighest), // highest rate of deliveries
 	"memory":         measure("memory", memory),                // of idle connections
+	"idle":           measure("idle", idle),                    // processor time while nothing happens
 	"storm":          measure("storm", storm),                  // many clients connect at once
 	"failover":       measure("failover", failover),            // one of three nodes is killed
 	"drain":          measure("drain", drain),                  // one of three nodes shuts down gracefully
@@ -56,7 +57,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|automod|history|search|"+
-			"sizes|page|memberships|messages|recording|call|import|move|fanout|nodes|crowd|open|spread [flags]")
+			"idle|sizes|page|memberships|messages|recording|call|import|move|fanout|nodes|crowd|open|spread [flags]")
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
