@@ -14,7 +14,6 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/web"
-	"github.com/rookery-chat/rookery/persistence/embedded"
 )
 
 // config holds the values of all settings of the server. The help texts in the define methods explain each of them.
@@ -93,8 +92,6 @@ type config struct {
 
 	settings        *settings.Set
 	isServerRunning bool // a command has found a server that uses the data directory
-
-	postgres *embedded.Postgres // set by openPostgres; nil with --database-url
 }
 
 // define adds all settings of the server to s. The calls have these forms:

@@ -157,7 +157,6 @@ func openPostgres(ctx context.Context, cfg *config, log *slog.Logger) (url strin
 	if err != nil {
 		return "", nil, cfg.blameFullDisk(err)
 	}
-	cfg.postgres = pg
 	return pg.URL(), func() {
 		ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
 		defer cancel()

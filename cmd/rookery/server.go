@@ -37,7 +37,6 @@ import (
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
-	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -187,9 +186,6 @@ func (s *server) startPeriodic() {
 		repeat(storageCheckInterval, s.checkStorage),
 		repeat(storageCheckInterval, s.watchDisk()),
 		repeat(blob.RenewInterval, s.renewClaim),
-	}
-	if pg := s.cfg.postgres; pg != nil {
-		s.periodic = append(s.periodic, repeat(embedded.PaceInterval, pg.PaceAutovacuum(s.db)))
 	}
 }
 

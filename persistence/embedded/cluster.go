@@ -33,6 +33,7 @@ var defaultSettings = map[string]string{
 	"shared_buffers":           "128MB",
 	"wal_compression":          "on",
 	"jit":                      "off", // compiling a query often takes longer than running it
+	"autovacuum_naptime":       "10s", // a new community grows fast, and without new statistics queries take 100 times longer
 	"timezone":                 "UTC",
 	"log_timezone":             "UTC",
 	"logging_collector":        "on",

@@ -62,9 +62,6 @@ func (c *cluster) startOnce(ctx context.Context) (*process, error) {
 	if err := c.writeDataFile("pg_hba.conf", hostAuthentication); err != nil { // the rules for who may log in
 		return nil, fmt.Errorf("start embedded Postgres: %w", err)
 	}
-	if _, err := c.setAutovacuum(true /* frequent */); err != nil {
-		c.log.Warn("the interval of autovacuum could not be set, so queries may be slow after fast growth", "error", err)
-	}
 	output, err := os.OpenFile(filepath.Join(c.dir, startLogFile), os.O_CREATE|os.O_TRUNC|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("start embedded Postgres: %w", err)

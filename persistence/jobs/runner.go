@@ -57,7 +57,6 @@ type Config struct {
 // Runner runs jobs on this node. While the node is the leader, it also inserts the jobs of tasks that are due.
 type Runner struct {
 	client     *river.Client[pgx.Tx]
-	driver     *idleDriver
 	db         *persistence.DB
 	thumbnails *Thumbnails
 
@@ -99,15 +98,14 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	if cfg.SendEmail != nil {
 		river.AddWorker(riverCfg.Workers, &emailWorker{send: cfg.SendEmail})
 	}
-	driver := newIdleDriver(riverpgxv5.New(cfg.DB.Pool()))
-	client, err := river.NewClient[pgx.Tx](driver, riverCfg)
+	client, err := river.NewClient(riverpgxv5.New(cfg.DB.Pool()), riverCfg)
 	if err != nil {
 		return nil, fmt.Errorf("configure scheduled work: %w", err)
 	}
 	if err := client.Start(context.WithoutCancel(ctx)); err != nil {
 		return nil, fmt.Errorf("start scheduled work: %w", err)
 	}
-	return &Runner{client: client, driver: driver, db: cfg.DB, thumbnails: cfg.Thumbnails}, nil
+	return &Runner{client: client, db: cfg.DB, thumbnails: cfg.Thumbnails}, nil
 }
 
 // TaskQueue names the queue in which nodes of a revision store the jobs of tasks. Each revision has its own, because a node
@@ -142,7 +140,6 @@ func riverConfig(cfg Config) *river.Config {
 
 // Stop returns the jobs of this node to the queue, so that other nodes continue them. It waits for them until ctx ends.
 func (r *Runner) Stop(ctx context.Context) error {
-	r.driver.stop()
 	if err := r.client.StopAndCancel(ctx); err != nil {
 		return err
 	}
