@@ -20,6 +20,7 @@ type loginAttempt struct {
 	token         string
 	toResume      *resumeRequest // session that the client wants to resume; nil: a new one
 	withoutUnread bool           // the client wants no counts of unread messages
+	isVersion2    bool           // of the native protocol
 
 	// Set while the login runs.
 	err             error
@@ -42,7 +43,7 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 	c.handshake.timer.Reset(c.server.cfg.Limits.ConnectTimeout)      // covers the wait for other logins and the login itself
 	l := &loginAttempt{
 		server: c.server, codec: c.codec, socket: c.socket, conn: c, token: strings.TrimPrefix(token, "Bearer "),
-		toResume: toResume, withoutUnread: c.handshake.withoutUnread,
+		toResume: toResume, withoutUnread: c.handshake.withoutUnread, isVersion2: c.isVersion2,
 		caller: &protocol.Caller{
 			Conn: protocol.NewRandomID[protocol.ConnID](), Address: c.handshake.address, Agent: c.handshake.userAgent,
 		},

@@ -17,10 +17,10 @@ const maxPingInterval = 30 * time.Second
 type readyEvent struct {
 	Session     string                       `json:"session"` // token to resume the session with
 	User        protocol.PublicUser          `json:"user"`
-	Communities []protocol.CommunityOverview `json:"communities"`
-	DMs         []protocol.GroupOverview     `json:"dms"`
-	ResumeMs    int64                        `json:"resumeMs"`    // how long a session waits for its client
-	HeartbeatMs int64                        `json:"heartbeatMs"` // see maxPingInterval
+	Communities []protocol.CommunityOverview `json:"communities,omitzero"` // only in version 1
+	DMs         []protocol.GroupOverview     `json:"dms,omitzero"`         // likewise
+	ResumeMs    int64                        `json:"resumeMs"`             // how long a session waits for its client
+	HeartbeatMs int64                        `json:"heartbeatMs"`          // see maxPingInterval
 	Limits      readyLimits                  `json:"limits"`
 	ServerTime  protocol.Instant             `json:"serverTime"`
 }
@@ -38,18 +38,22 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	if l.resumed != nil { // the client continues its session, and gets the Events that it has missed
 		return rookeryws.AppendResumed(nil, token, len(l.resumed.Events)), nil
 	}
-	overview, err := l.overview(ctx)
-	if err != nil {
-		return nil, err
-	}
 	limits := l.server.cfg.Limits
 	resumeWindow := max(0, limits.ResumeWindow) // negative: clients cannot return to their sessions
-	payload, err := json.Marshal(readyEvent{
-		Session: token, User: l.connected.User, Communities: overview.Communities, DMs: l.groups(overview),
+	ready := readyEvent{
+		Session: token, User: l.connected.User,
 		ResumeMs: resumeWindow.Milliseconds(), HeartbeatMs: maxPingInterval.Milliseconds(),
 		Limits:     readyLimits{rookeryws.MaxFrame, limits.Frames * frameFactor(l.caller), limits.FrameWindow.Milliseconds()},
 		ServerTime: protocol.InstantOf(time.Now()),
-	})
+	}
+	if !l.isVersion2 {
+		overview, err := l.overview(ctx)
+		if err != nil {
+			return nil, err
+		}
+		ready.Communities, ready.DMs = overview.Communities, l.groups(overview)
+	}
+	payload, err := json.Marshal(ready)
 	if err != nil {
 		return nil, err
 	}
