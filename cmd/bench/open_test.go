@@ -13,7 +13,7 @@ import (
 // statementsPerOpening lets one person after the other open the client, so that they share no statement.
 func statementsPerOpening(t *testing.T, binary string) (sum float64) {
 	t.Helper()
-	run := openRun{binary: binary, people: 60, parallel: 1, channels: 20, nodes: 3}
+	run := openRun{binary: binary, people: 150, parallel: 1, channels: 20, nodes: 3}
 	var cost openCost
 	if err := catch(func() { cost = run.measure(t.Context()) }); err != nil {
 		t.Fatal(err)
