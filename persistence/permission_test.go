@@ -330,7 +330,7 @@ func TestQueriesFollowRules(t *testing.T) {
 	}
 }
 
-// fillChannel gives a channel a call, and two messages of which every user has read the first. The second mentions
+// fillChannel gives a channel two messages of which every user has read the first. The second mentions
 // @channel and has a file. The IDs of that message and of the file equal the channel's.
 func (r *reader) fillChannel(id protocol.ChannelID) {
 	r.exec(`INSERT INTO message (id, channel_id, seq, author_id, spans) VALUES (gen_random_uuid(), $1, 1, $2, '[]'), ($1, $1, 2, $2, '[]')`, id, r.user)

@@ -78,12 +78,12 @@ func (d *NodeDirectory) Serve(local LocalNode) error {
 				reply(&protocol.Done{}, err)
 			}()
 		case *protocol.AskUnstored:
-			if m.Unchecked {
-				reply(&protocol.Unstored{Recent: local.RecentMessages()}, nil)
-				return
-			}
 			go func() {
 				defer panics.Log(d.log, "list unstored messages")
+				if m.Unchecked {
+					reply(&protocol.Unstored{Recent: local.RecentMessages()}, nil)
+					return
+				}
 				limited, cancel := context.WithTimeout(context.Background(), unstoredTimeout)
 				defer cancel()
 				places, err := local.UnstoredPlaces(limited, m.User)

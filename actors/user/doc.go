@@ -40,7 +40,7 @@
 // # Decisions
 //
 //   - Channels store read positions seconds later, for all their readers together. The actor keeps the recent ones, so that
-//     counts include them. It stores a mark itself if more than the position may change: the first mark in a channel, one
+//     counts include them. It stores a mark itself if more than the position may change: one without a count before it, one
 //     after a mention or an unread mark, and every mark in a group. So a badge never waits for a channel's write.
 //   - last_seen is written when the user goes online or offline, and every ten minutes in between. So after a crash it can
 //     be ten minutes early. It only serves to estimate who is online until the actors know; see persistence/last_seen.go.

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	nodeTimeout  = 500 * time.Millisecond // a slower node's unstored messages aren't counted
-	storeTimeout = 2 * time.Second        // likewise for a slower conversation
+	nodeTimeout   = 500 * time.Millisecond // a slower node's unstored messages aren't counted
+	storeTimeout  = 2 * time.Second        // likewise for a slower conversation
+	othersTimeout = 5 * time.Second        // the channels of slower communities are omitted, unless the client shows them
 )
 
 // Request is one user's request for a first screen.
@@ -26,13 +27,14 @@ type Request struct {
 	Query       persistence.OwnRowsQuery // Read fills in Readable and Recent
 	WithScreen  bool
 
-	sidebars map[protocol.CommunityID]*sidebar // nil for a community that doesn't know the user
-	channels int                               // in all sidebars so far
+	sidebars       map[protocol.CommunityID]*sidebar // nil for a community that doesn't know the user
+	channels       int                               // in all sidebars so far
+	othersDeadline time.Time
 }
 
 // Read returns the first screen.
 func (r *Request) Read(ctx context.Context) (*protocol.Start, error) {
-	r.sidebars = map[protocol.CommunityID]*sidebar{}
+	r.sidebars, r.othersDeadline = map[protocol.CommunityID]*sidebar{}, time.Now().Add(othersTimeout)
 	if err := r.addSidebars(ctx, r.Communities); err != nil {
 		return nil, err
 	}

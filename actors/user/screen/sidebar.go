@@ -32,14 +32,12 @@ func (r *Request) addSidebars(ctx context.Context, communities []protocol.Commun
 		}
 	}
 	for ids := range slices.Chunk(missing, parallelAsks) {
-		answers := make([]*protocol.Sidebar, len(ids))
+		answers := make([]*sidebar, len(ids))
 		var asks errgroup.Group
 		for i, id := range ids {
 			asks.Go(func() (err error) {
 				defer panics.Recover(&err)
-				if answers[i], err = r.askSidebar(ctx, id); protocol.HasCode(err, protocol.CodeForbidden) {
-					return nil // the user is just joining or leaving, which an event tells the client
-				}
+				answers[i], err = r.askSidebar(ctx, id)
 				return err
 			})
 		}
@@ -47,10 +45,10 @@ func (r *Request) addSidebars(ctx context.Context, communities []protocol.Commun
 			return err
 		}
 		for i, id := range ids {
-			r.sidebars[id] = nil
+			r.sidebars[id] = answers[i]
 			if answer := answers[i]; answer != nil {
 				r.channels += len(answer.Channels)
-				r.sidebars[id] = &sidebar{answer, r.omitsChannels(id)}
+				answer.omitsChannels = answer.omitsChannels || r.omitsChannels(id)
 				r.Query.Readable = append(r.Query.Readable, answer.Readable...)
 			}
 		}
@@ -62,34 +60,48 @@ func (r *Request) omitsChannels(id protocol.CommunityID) bool {
 	return r.channels > protocol.MaxStartChannels && id != r.Query.Shown
 }
 
-func (r *Request) askSidebar(ctx context.Context, id protocol.CommunityID) (*protocol.Sidebar, error) {
-	if r.Node.View().LowestRevision() < protocol.FirstScreenRevision {
-		return r.askOlderNode(ctx, id)
+// askSidebar returns nil if the user is just joining or leaving, which an event tells the client.
+func (r *Request) askSidebar(ctx context.Context, id protocol.CommunityID) (*sidebar, error) {
+	limited := ctx
+	if id != r.Query.Shown {
+		var cancel context.CancelFunc
+		limited, cancel = context.WithDeadline(ctx, r.othersDeadline)
+		defer cancel()
 	}
-	ask := &protocol.AskSidebar{Caller: r.Caller, OmitChannels: r.omitsChannels(id)}
-	return cluster.ReplyAs[protocol.Sidebar](r.Node.Ask(ctx, string(protocol.KindCommunity), id.String(), ask))
-}
-
-// askOlderNode derives a sidebar from the community's outline and the user's topics.
-func (r *Request) askOlderNode(ctx context.Context, id protocol.CommunityID) (*protocol.Sidebar, error) {
-	ask := &protocol.Command[protocol.GetOutline]{Caller: r.Caller, Req: protocol.GetOutline{CommunityID: id}}
-	outline, err := cluster.ReplyAs[protocol.Outline](r.Node.Ask(ctx, string(protocol.KindCommunity), id.String(), ask))
-	if err != nil {
+	answer, err := r.askCommunity(limited, id)
+	if protocol.HasCode(err, protocol.CodeForbidden) {
+		return nil, nil
+	}
+	isUnavailable := err != nil && id != r.Query.Shown // that must not keep the user from the other communities
+	if isUnavailable {
+		answer, err = r.DB.SidebarWithoutChannels(ctx, r.Caller.UserID, id)
+	}
+	if answer == nil || err != nil {
 		return nil, err
 	}
-	topics, err := r.DB.Topics(ctx, r.Caller.UserID)
-	s, isJoined := &protocol.Sidebar{Community: outline.Community}, setOf(topics)
-	for _, k := range outline.Categories {
-		s.Categories = append(s.Categories, k.Category)
+	return &sidebar{answer, isUnavailable}, nil
+}
+
+func (r *Request) askCommunity(ctx context.Context, id protocol.CommunityID) (*protocol.Sidebar, error) {
+	ask := func(msg any) (any, error) { return r.Node.Ask(ctx, string(protocol.KindCommunity), id.String(), msg) }
+	if r.Node.View().LowestRevision() >= protocol.FirstScreenRevision {
+		return cluster.ReplyAs[protocol.Sidebar](ask(&protocol.AskSidebar{Caller: r.Caller, OmitChannels: r.omitsChannels(id)}))
 	}
-	for _, c := range outline.Channels {
-		s.Channels = append(s.Channels, c.Channel)
-		if isJoined[protocol.ChannelTopic(c.ID)] {
-			s.Readable = append(s.Readable, c.ID)
-		}
-		if c.ArchivedAt != nil {
-			s.Archived = append(s.Archived, c.ID)
-		}
+	s, err := r.DB.SidebarWithoutChannels(ctx, r.Caller.UserID, id)
+	if s == nil || err != nil {
+		return nil, err
 	}
-	return s, err
+	list := protocol.ListChannels{CommunityID: id}
+	channels, err := cluster.ReplyAs[[]protocol.Channel](ask(&protocol.Command[protocol.ListChannels]{Caller: r.Caller, Req: list}))
+	var categories *[]protocol.Category
+	if err == nil {
+		command := &protocol.Command[protocol.ListCategories]{Caller: r.Caller, Req: protocol.ListCategories(list)}
+		categories, err = cluster.ReplyAs[[]protocol.Category](ask(command))
+	}
+	if err == nil {
+		s.Channels, s.Categories = *channels, *categories
+	} else if !protocol.HasCode(err, protocol.CodeForbidden) {
+		return nil, err
+	}
+	return s, nil
 }

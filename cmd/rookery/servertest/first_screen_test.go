@@ -49,7 +49,8 @@ func expectSidebarAgrees(t *testing.T, n *node, token string, got protocol.Start
 		counts := *replyOrNil[[]protocol.Unread](t, n, token, "/api/read-receipts/unread-counts")
 		for _, c := range *channels {
 			listed := protocol.StartChannel{Channel: c}
-			if i := slices.IndexFunc(counts, func(u protocol.Unread) bool { return u.ChannelID != nil && *u.ChannelID == c.ID }); i >= 0 {
+			i := slices.IndexFunc(counts, func(u protocol.Unread) bool { return u.ChannelID != nil && *u.ChannelID == c.ID })
+			if i >= 0 {
 				listed.Unread, listed.Mentions = min(counts[i].UnreadCount, protocol.MaxOverviewUnread), counts[i].MentionCount
 				listed.LastReadMessageID = counts[i].LastReadMessageID
 			}
@@ -141,7 +142,8 @@ func TestFirstScreenAgreesWithOperations(t *testing.T) {
 	scene := stage.newCommunity(t, personaOf('O'))
 	c := &changingCommunity{Rand: rand.New(rand.NewPCG(testSeed(t), 0)), t: t, nodes: stage.nodes, ownerToken: scene.token}
 	var community protocol.Community
-	if err := c.anyNode().api().WithToken(c.ownerToken).Call(within(t), "POST", "/api/community", map[string]any{"name": "c"}, &community); err != nil {
+	owner := c.anyNode().api().WithToken(c.ownerToken)
+	if err := owner.Call(within(t), "POST", "/api/community", map[string]any{"name": "c"}, &community); err != nil {
 		t.Fatal(err)
 	}
 	c.id = community.ID.String()
@@ -162,7 +164,8 @@ func TestFirstScreenAgreesWithOperations(t *testing.T) {
 			continue
 		}
 		done++
-		_ = c.anyNode().api().WithToken(c.ownerToken).Call(within(t), "POST", "/api/messages", load.MessageBody(c.pick(c.channels...), "hi"), nil)
+		body := load.MessageBody(c.pick(c.channels...), "hi")
+		_ = c.anyNode().api().WithToken(c.ownerToken).Call(within(t), "POST", "/api/messages", body, nil) // it may be archived
 		for _, user := range c.users {
 			token, path := stage.token(t, parsedID[protocol.AnyID](user), newID()), "/api/start?screen=true&communityId="+c.id
 			start := replyOrNil[protocol.Start](t, c.anyNode(), token, path)
@@ -174,7 +177,8 @@ func TestFirstScreenAgreesWithOperations(t *testing.T) {
 					lengths[len(got.Channels)] = true
 				}
 			}
-			expectSameReply(t, "the communities", communities, replyOrNil[[]protocol.Community](t, c.anyNode(), token, "/api/community/mine"))
+			mine := replyOrNil[[]protocol.Community](t, c.anyNode(), token, "/api/community/mine")
+			expectSameReply(t, "the communities", communities, mine)
 		}
 	}
 	if len(lengths) < 2 {
@@ -214,5 +218,24 @@ func TestFirstScreenIsBounded(t *testing.T) {
 		if isListed := i < 3 || i == 39; c.Unread != 1 || isListed != (len(c.Channels) == 500) || isListed == (c.Channels == nil) {
 			t.Errorf("community %d has %d channels and %d unread messages", i, len(c.Channels), c.Unread)
 		}
+	}
+}
+
+func TestFirstScreenWithUnavailableCommunity(t *testing.T) {
+	t.Parallel()
+	database := pgtest.URL(t)
+	n := startNode(t, "--database-url", database)
+	scene := newStage(t, database, n).newScene(t, personaOf('m'))
+	tx, err := scene.stage.db.Begin(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = tx.Rollback(t.Context()) }()
+	if _, err := tx.Exec(within(t), `LOCK TABLE category`); err != nil { // so that the community can't load
+		t.Fatal(err)
+	}
+	start := replyOrNil[protocol.Start](t, n, scene.token, "/api/start")
+	if c := start.Communities[0]; c.Name == "" || c.Unread == 0 || c.Channels != nil || len(start.DirectMessages) == 0 {
+		t.Errorf("got %+v, want the DMs, and the community's count without its channels", start)
 	}
 }

@@ -132,6 +132,7 @@ async function endSession(): Promise<boolean> {
 const followLogout = () =>
   phase.peek() === "in" && !isLoggingOut.peek() && !recall(wasLoggedInKey) && location.reload();
 addEventListener("storage", ({ key }) => key === pendingLogoutKey && followLogout());
+addEventListener("storage", ({ key, newValue }) => key === wasLoggedInKey && !newValue && forgetKnownLists());
 document.addEventListener("visibilitychange", followLogout);
 
 onInitialData((data) => {
