@@ -90,7 +90,8 @@ func (db *DB) countUnreadPlaces(ctx context.Context, questions []unreadQuestion)
 	var answer unreadAnswer
 	b := &pgx.Batch{}
 	b.Queue(useGenericIndexPlan)
-	queueEach(b, fieldPointers(&i, &answer), func() { answers[questions[i]] = answer }, selectUnreadPlaces.forPlace(questions[0].In), args...)
+	queueEach(b, fieldPointers(&i, &answer), func() { answers[questions[i]] = answer },
+		selectUnreadPlaces.forPlace(questions[0].In), args...)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return nil, err
 	}

@@ -39,7 +39,8 @@ func (s *Service) pageUsers(ctx context.Context, ids []protocol.UserID) []protoc
 	profiles, _ := s.cfg.DB.Profiles(ctx, slices.Collect(maps.Keys(missing)))
 	for _, p := range profiles {
 		author := protocol.Author{ID: p.ID, Username: p.Username, DisplayName: p.DisplayName, AvatarID: p.AvatarID}
-		user := protocol.PageUser{SenderProfile: protocol.SenderProfile{Author: author, Role: p.Role, Bot: p.Bot}, Placeholder: p.Placeholder}
+		sender := protocol.SenderProfile{Author: author, Role: p.Role, Bot: p.Bot}
+		user := protocol.PageUser{SenderProfile: sender, Placeholder: p.Placeholder}
 		users = append(users, user)
 		if !p.Placeholder { // imports and claims change placeholders without an invalidation
 			s.cachedUsers.Add(p.ID, cachedUser{user, missing[p.ID], start.Add(cachedUserLifetime)})

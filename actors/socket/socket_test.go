@@ -157,7 +157,8 @@ func TestQuietPushDoesNotAllocate(t *testing.T) {
 	conn.socket.compresses = true
 	f = NewFrame(Event{Name: "e", Payload: fmt.Appendf(nil, `"%1000d"`, 1)})
 	compressed := f.withCompression()
-	if n := testing.AllocsPerRun(500, func() { sender.Push(conn.socket, f, 1, Now()); sender.WriteQuiet() }); n != 0 || !compressed.isBinary {
+	if n := testing.AllocsPerRun(500, func() { sender.Push(conn.socket, f, 1, Now()); sender.WriteQuiet() }); n != 0 ||
+		!compressed.isBinary {
 		t.Errorf("%v allocations per large event; compressed: %t", n, compressed.isBinary)
 	}
 	reply := []byte(`{"id":1,"ok":null}`)

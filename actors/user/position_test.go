@@ -174,10 +174,12 @@ func TestFirstMarkAfterOpening(t *testing.T) {
 		mentioned         int64
 		through           bool
 	}{
-		"nothing else to store":      {nothing, nothing, 2, false},
-		"never read":                 {func(r *reader) { r.exec(`DELETE FROM read_receipt`) }, nothing, 2, false},
-		"unread notification":        {notify, nothing, 2, true},
-		"notification being made":    {func(r *reader) { r.exec(`INSERT INTO notice (message_id) SELECT id FROM message`) }, nothing, 2, true},
+		"nothing else to store": {nothing, nothing, 2, false},
+		"never read":            {func(r *reader) { r.exec(`DELETE FROM read_receipt`) }, nothing, 2, false},
+		"unread notification":   {notify, nothing, 2, true},
+		"notification being made": {
+			func(r *reader) { r.exec(`INSERT INTO notice (message_id) SELECT id FROM message`) }, nothing, 2, true,
+		},
 		"mention after the count":    {nothing, nothing, 3, true},
 		"marked as unread":           {markUnread, nothing, 2, true},
 		"marked as unread meanwhile": {nothing, markUnread, 2, true},
@@ -197,7 +199,8 @@ func TestFirstMarkAfterOpening(t *testing.T) {
 			r.run(r.s.rememberOpening(r.turn(), &opened))
 			before := r.statements.n.Load()
 			r.run(r.s.markRead(r.turn(), &protocol.AdvanceReadPosition{
-				In: r.in, Seq: 3, SentAt: r.now, WithoutEcho: protocol.ConnID{1}, Pending: &protocol.PendingRead{At: r.now, MentionedSeq: c.mentioned},
+				In: r.in, Seq: 3, SentAt: r.now, WithoutEcho: protocol.ConnID{1},
+				Pending: &protocol.PendingRead{At: r.now, MentionedSeq: c.mentioned},
 			}))
 			if through := r.statements.n.Load() > before; through != c.through {
 				t.Errorf("written through: %v, after %+v", through, opened)

@@ -43,7 +43,8 @@ func (p *Person) loadPage(wantedDetails string, startReply []byte) error {
 	defer p.mu.Unlock()
 	if p.newest == "" && loaded.newest != "" { // otherwise events keep it up to date
 		p.newest = loaded.newest
-		if position := []byte(`"lastReadMessageId":"` + p.newest); bytes.Contains(details, position) || bytes.Contains(startReply, position) {
+		position := []byte(`"lastReadMessageId":"` + p.newest)
+		if bytes.Contains(details, position) || bytes.Contains(startReply, position) {
 			p.read = p.newest
 		}
 		p.receipts.trigger()

@@ -78,7 +78,8 @@ func build(clientDir string, languages fs.FS) (map[string][]byte, error) {
 	for _, name := range all.withImports("main") {
 		fmt.Fprintf(&links, `<link rel="modulepreload" href="/%s.js">`, linker.Modules+name)
 	}
-	placeholders := strings.NewReplacer("{{head.ts}}", "<script>"+strings.TrimSpace(string(head))+"</script>", "{{preload}}", links.String())
+	placeholders := strings.NewReplacer("{{head.ts}}", "<script>"+strings.TrimSpace(string(head))+"</script>",
+		"{{preload}}", links.String())
 	files[linker.Page] = []byte(placeholders.Replace(string(files[linker.Page])))
 	return files, nil
 }
