@@ -169,7 +169,8 @@ async function loadStart(timeline: MessageWindow) {
   const showsUnread = wasLoaded && timeline.atEnd.peek() && (messages === 0 || timeline.firstUnread.peek());
   if (leftAt ? timeline.has(leftAt.messageId) : showsUnread) return;
   // Another load would wait behind the adjacent page, which the list has requested by now.
-  if (!wasLoaded && !leftAt && messages > 0 && lastRead && timeline.has(lastRead)) return scrollToStart(timeline);
+  const isCurrent = !wasLoaded || !(timeline.isStale.peek() || timeline.atEnd.peek());
+  if (isCurrent && !leftAt && messages > 0 && lastRead && timeline.has(lastRead)) return scrollToStart(timeline);
   if (leftAt) await timeline.goTo(leftAt.messageId, leftAt).catch(() => timeline.toEnd());
   else if (messages > maxUnreadInPage && lastRead) await timeline.goTo(lastRead).catch(() => timeline.toEnd());
   else await timeline.toEnd();

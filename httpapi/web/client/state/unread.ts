@@ -250,7 +250,7 @@ export async function countWithPage<T extends { unread?: Counted }>(
   const wasUnconfirmed = unconfirmed.has(id);
   if (endAnnouncement(id)) uncounted.add(id);
   opening.set(id, pending);
-  const page = await request.finally(() => opening.delete(id));
+  const page = await request.finally(() => opening.get(id) === pending && opening.delete(id));
   if (!page.unread) return page;
   uncounted.delete(id);
   const lacksMark = wasUnconfirmed || unconfirmed.has(id);
