@@ -25,16 +25,32 @@ export const resultOf = <T>(request: IDBRequest<T>) =>
     request.onerror = () => reject(request.error);
   });
 
+// WebKit freezes a page in the back/forward cache with its transactions, which then block those of all other pages.
+const unfinished = new Set<IDBTransaction>();
+let untilShown: Promise<unknown> | undefined;
+addEventListener("pagehide", ({ persisted }) => {
+  if (!persisted) return;
+  untilShown = new Promise((resolve) => addEventListener("pageshow", resolve, { once: true }));
+  for (const transaction of unfinished)
+    try {
+      transaction.abort();
+    } catch {
+      // It is already committing.
+    }
+});
+
 /** Runs a transaction, and waits until it is complete. `run` must wait for nothing but its requests. */
 export async function inTransaction<T>(
   mode: IDBTransactionMode,
   run: (store: IDBObjectStore) => Promise<T>,
 ): Promise<T> {
+  await untilShown;
   const transaction = (await open()).transaction(storeName, mode);
+  unfinished.add(transaction);
   const completion = new Promise((resolve, reject) => {
     transaction.oncomplete = resolve;
     transaction.onabort = () => reject(transaction.error);
-  });
+  }).finally(() => unfinished.delete(transaction));
   const [result] = await Promise.all([run(transaction.objectStore(storeName)), completion]);
   return result;
 }

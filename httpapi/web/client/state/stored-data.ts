@@ -6,5 +6,6 @@ const personalKey = /^(outbox$|uploads$|recent$|known-lists$|draft:|unread:|smal
 /** Deletes the user's drafts, unsent messages, files and offline copy. The page must load again afterwards. */
 export async function deleteStoredData() {
   await deleteStoredFiles().catch(() => undefined); // there are none
-  for (const key of Object.keys(localStorage)) if (personalKey.test(key)) localStorage.removeItem(key);
+  for (const storage of [localStorage, sessionStorage])
+    for (const key of Object.keys(storage)) if (personalKey.test(key)) storage.removeItem(key);
 }
