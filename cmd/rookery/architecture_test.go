@@ -22,7 +22,7 @@ var layers = []struct {
 	{"cmd/bench", []string{"cmd/load", "actors/importer/discord/discordtest", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"cmd/load", nil},
 	{"cmd/load/large", []string{"persistence", "protocol"}},
-	{"cmd/load/crowd", []string{"cmd/load"}},
+	{"cmd/load/crowd", []string{"cmd/load", "protocol"}},
 	{"httpapi", []string{"httpapi", "persistence", "protocol"}},
 	{"httpapi/help", []string{"deploy/docs"}},
 	{"httpapi/login", []string{"httpapi/login/", "httpapi/ratelimit", "persistence", "protocol"}},

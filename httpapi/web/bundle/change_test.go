@@ -20,9 +20,9 @@ func must(t *testing.T, err error) {
 }
 
 // copySources returns a copy of the client's sources and one of the languages.
-func copySources(t *testing.T) (client, languages string) {
+func copySources(t *testing.T, packages string) (client, languages string) {
 	t.Helper()
-	packages, root := testenv.File(t, "httpapi/web/client/node_modules"), t.TempDir()
+	root := t.TempDir()
 	client = filepath.Join(root, "httpapi/web/client")
 	must(t, os.CopyFS(filepath.Join(root, "protocol"), os.DirFS("../../../protocol")))
 	must(t, os.MkdirAll(client, 0o700))
@@ -57,7 +57,7 @@ func changedFiles(before, after map[string][]byte) (names []string) {
 // including the page.
 func TestSmallChangesTouchFewFiles(t *testing.T) {
 	t.Parallel()
-	client, languages := copySources(t)
+	client, languages := copySources(t, testenv.File(t, "httpapi/web/client/node_modules"))
 	rebuild := func() (built, served map[string][]byte) {
 		built, err := build(client, os.DirFS(languages))
 		must(t, err)
