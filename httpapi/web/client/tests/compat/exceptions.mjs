@@ -34,6 +34,7 @@ export const exceptions = [
       "css.properties.content-visibility",
       "css.properties.overscroll-behavior",
       "css.properties.scrollbar-color",
+      "css.properties.scrollbar-gutter",
       "css.properties.scrollbar-width",
       "css.properties.text-wrap.pretty",
       "css.selectors.selection",
