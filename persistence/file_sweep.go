@@ -25,7 +25,8 @@ var noBackupIsRunning = fmt.Sprintf(`NOT EXISTS (SELECT FROM pg_locks
 var (
 	selectDeletedFiles = query(`
 		SELECT id, storage_type, storage_path, coalesce(thumbnail_path, ''), file_type = 'IMAGE' FROM file
-		WHERE deleted_at IS NOT NULL AND id > $1 AND NOT ` + isEvidence + ` AND ` + noBackupIsRunning + ` ORDER BY id LIMIT $2`)
+		WHERE deleted_at IS NOT NULL AND id > $1 AND NOT ` + isEvidence + ` AND NOT ` + IsFileInTrash + `
+			AND ` + noBackupIsRunning + ` ORDER BY id LIMIT $2`)
 
 	// deleteFileRows keeps a row until clients were notified of the deletion (untold_after IS NULL), for one day at most.
 	deleteFileRows = query(`

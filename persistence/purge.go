@@ -40,6 +40,12 @@ var purges = []purge{
 		self: query(`DELETE FROM removed_thread WHERE message_id = $1`),
 	},
 	{
+		kind: "trash item",
+		next: query(`SELECT id FROM trash_item WHERE kept_until IS NULL LIMIT 1 FOR NO KEY UPDATE`),
+		rows: []string{deleteRows("trash_row", "item_id")},
+		self: deleteTrashItem,
+	},
+	{
 		kind: "channel",
 		next: query(`SELECT id FROM channel WHERE deleted_at IS NOT NULL AND kept_until IS NULL
 			ORDER BY deleted_at, id LIMIT 1 FOR NO KEY UPDATE`),

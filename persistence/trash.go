@@ -14,8 +14,11 @@ import (
 // A channel or community with deleted_at is in the trash while it has kept_until. PurgeDeleted takes only those without it, so
 // nothing that it has begun to delete can be restored. Retention and erasure go on in the trash.
 
+// trashPeriod is an SQL expression, which is null if deletions are permanent at once.
+const trashPeriod = `make_interval(days => (SELECT nullif(trash_days, 0) FROM instance_settings))`
+
 // endOfTrashPeriod is an SQL expression for the kept_until of something that is deleted at the time $2.
-const endOfTrashPeriod = `$2::timestamptz + make_interval(days => (SELECT nullif(trash_days, 0) FROM instance_settings))`
+const endOfTrashPeriod = `$2::timestamptz + ` + trashPeriod
 
 // isLiveOrTrashed is an SQL condition on the channel or community c.
 const isLiveOrTrashed = `(c.deleted_at IS NULL OR c.kept_until IS NOT NULL)`
@@ -32,7 +35,7 @@ var (
 		UNION ALL SELECT c.name, c.kept_until IS NOT NULL, NULL FROM community c WHERE c.id = target.id`)
 )
 
-// TrashSettings reads how long deleted channels and communities are kept.
+// TrashSettings reads how long the trash keeps its items.
 func (db *DB) TrashSettings(ctx context.Context) (protocol.TrashSettings, error) {
 	return readRowOrZero(ctx, db, "read the settings of the trash", scanStruct[protocol.TrashSettings], selectTrashSettings)
 }
@@ -45,11 +48,12 @@ func (db *DB) SetTrashSettings(ctx context.Context, settings protocol.TrashSetti
 	}), "store the settings of the trash")
 }
 
-// ExpireTrash leaves the channels and communities whose time is up to PurgeDeleted.
+// ExpireTrash leaves everything whose time is up to PurgeDeleted.
 func (db *DB) ExpireTrash(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(expireTrashedCommunities, now)
 	b.Queue(expireTrashedChannels, now)
+	b.Queue(expireTrashItems, now)
 	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "expire the trash")
 }
 
@@ -62,22 +66,26 @@ func selectTrashPage(table, condition string) string {
 		ORDER BY c.deleted_at DESC, c.id DESC LIMIT ` + strconv.Itoa(protocol.TrashPageSize+1))
 }
 
-// trashPage returns an empty page for a malformed token. A token has the time too, because its item may have been restored.
-func (db *DB) trashPage(ctx context.Context, sql, token string, args ...any) (protocol.TrashPage, error) {
-	page := protocol.TrashPage{Items: []protocol.TrashItem{}}
+func (db *DB) trashPage(ctx context.Context, sql, token string, args ...any) (page protocol.TrashPage, err error) {
+	cursor := func(i protocol.TrashItem) (protocol.Instant, protocol.AnyID) { return i.DeletedAt, i.ID }
+	page.Items, page.ContinuationToken, err = listTrash(ctx, db, cursor, sql, token, args...)
+	return page, err
+}
+
+// listTrash returns an empty page for a malformed token. A token has the time too, because its item may have been restored.
+func listTrash[Item any](ctx context.Context, db *DB, cursor func(Item) (protocol.Instant, protocol.AnyID), sql, token string,
+	args ...any) (items []Item, next *string, err error) {
 	timeText, idText, _ := strings.Cut(token, "_")
 	millis, errTime := strconv.ParseUint(timeText, 10, 46 /* bits: within the years that Postgres has */)
 	id, errID := protocol.ParseID[protocol.AnyID](idText)
 	if isValid := token == "" || errTime == nil && errID == nil; !isValid {
-		return page, nil
+		return []Item{}, nil, nil
 	}
-	args = append([]any{protocol.Instant(millis), id}, args...)
-	items, err := listRows(ctx, db, "list the trash", scanStruct[protocol.TrashItem], sql, args...)
+	items, err = listRows(ctx, db, "list the trash", scanStruct[Item], sql, append([]any{protocol.Instant(millis), id}, args...)...)
 	if len(items) > protocol.TrashPageSize {
 		items = items[:protocol.TrashPageSize]
-		last := items[len(items)-1]
-		page.ContinuationToken = new(fmt.Sprintf("%d_%s", int64(last.DeletedAt), last.ID))
+		at, last := cursor(items[len(items)-1])
+		next = new(fmt.Sprintf("%d_%s", int64(at), last))
 	}
-	page.Items = append(page.Items, items...)
-	return page, err
+	return items, next, err
 }

@@ -1,6 +1,6 @@
 package protocol
 
-// The trash has the deleted channels and communities that can still be restored. The web client calls it "Recently deleted".
+// The trash has what staff have removed and can still restore. The web client calls it "Recently deleted".
 
 // TrashPageSize is the number of items on a page of the trash.
 const TrashPageSize = 50

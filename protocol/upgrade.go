@@ -11,12 +11,14 @@ const (
 	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1.0.0.
 	OldestRevision Revision = 3
 	// CurrentRevision is the revision of this node.
-	CurrentRevision Revision = 6
+	CurrentRevision Revision = 7
 
 	// BatchingRevision has brought bundles of messages, compressed events, ImpliedEventsKey and MarkReads.
 	BatchingRevision Revision = 5
 	// FirstScreenRevision has brought the first screen from the memory of actors.
 	FirstScreenRevision Revision = 6
+	// TrashRevision has brought the trash for messages, roles, members and accounts.
+	TrashRevision Revision = 7
 )
 
 // ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.

@@ -48,6 +48,11 @@ func New() *turn.Kind[State] {
 
 	turn.On(k, protocol.CommunityRestore, (*State).restoreCommunity, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.CommunityPurge, (*State).purgeCommunity, turn.Structural)
+	turn.On(k, protocol.TrashList, (*State).grantTrashItems)
+	turn.On(k, protocol.TrashRestore, (*State).restoreTrashItem, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.TrashPurge, (*State).purgeTrashItem, turn.Structural)
+	turn.On(k, protocol.AuditPreviewUndo, grantUndo[protocol.PreviewUndo])
+	turn.On(k, protocol.AuditUndo, grantUndo[protocol.UndoActions])
 	turn.On(k, protocol.TrashChannels, (*State).grantTrash)
 	turn.On(k, protocol.ChannelRestore, (*State).restoreChannel, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ChannelPurge, (*State).purgeChannel, turn.Structural)

@@ -7,6 +7,7 @@ func init() {
 	atEdge(protocol.TrashSettingsSet, (*Service).setTrashSettings)
 	atEdge(protocol.TrashCommunities, (*Service).trashedCommunities)
 	afterActor(protocol.TrashChannels, (*Service).trashedChannels)
+	afterActor(protocol.TrashList, (*Service).listTrash)
 }
 
 func (s *Service) trashSettings(c command[protocol.None]) (protocol.TrashSettings, error) {
@@ -23,4 +24,8 @@ func (s *Service) trashedCommunities(c command[protocol.ListTrashedCommunities])
 
 func (s *Service) trashedChannels(c command[protocol.ListTrashedChannels], _ *protocol.TimedGrant) (protocol.TrashPage, error) {
 	return s.cfg.DB.TrashedChannels(c, c.Req)
+}
+
+func (s *Service) listTrash(c command[protocol.ListTrash], g *protocol.TrashGrant) (protocol.CommunityTrashPage, error) {
+	return s.cfg.DB.CommunityTrash(c, c.Req, c.Caller.UserID, g)
 }

@@ -32,12 +32,15 @@ const (
 	countFiles   = `SELECT storage_type, count(*), sum(size)::bigint FROM (` + selectFiles + `) AS f GROUP BY storage_type`
 )
 
-// keptFiles returns the condition for the files whose bytes are kept. A database that is not upgraded yet has no reports.
+// keptFiles returns the condition for the files whose bytes are kept. A database that is not upgraded yet lacks some tables.
 func (c *creator) keptFiles() string {
-	if slices.ContainsFunc(c.summary.Tables, func(t Table) bool { return t.Name == "report_file" }) {
-		return `deleted_at IS NULL OR id IN (SELECT file_id FROM report_file)`
+	kept := `deleted_at IS NULL`
+	for table, keeps := range map[string]string{"report_file": `id IN (SELECT file_id FROM report_file)`, "trash_item": persistence.IsFileInTrash} {
+		if slices.ContainsFunc(c.summary.Tables, func(t Table) bool { return t.Name == table }) {
+			kept += ` OR ` + keeps
+		}
 	}
-	return `deleted_at IS NULL`
+	return kept
 }
 
 // listFiles adds up the number and size of the files, and opens the cursor from which addFiles reads their paths.

@@ -1,0 +1,92 @@
+package community
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// trashKind says who sees the items of one kind, and how they come back.
+type trashKind struct {
+	needs        protocol.Action // in the item's channel if it has one, where the caller must also be able to read
+	needsTopRole bool            // because the item may have been hidden from the caller
+	// restore replies with a *protocol.RestoredTrashItem.
+	restore func(*State, turn.Turn, persistence.TrashItemRow) (turn.Outcome, error)
+}
+
+var trashKinds = map[protocol.TrashKind]trashKind{
+	protocol.TrashedChannel: {needs: protocol.ActionDeleteChannel, needsTopRole: true},
+}
+
+func (s *State) trashGrant(t turn.Turn) *protocol.TrashGrant {
+	grant := &protocol.TrashGrant{InChannels: map[protocol.TrashKind][]protocol.ChannelID{}}
+	for name, kind := range trashKinds {
+		if s.callerActions(t.Caller).Has(kind.needs) && (!kind.needsTopRole || s.decidesSight(t.Caller)) {
+			grant.Kinds = append(grant.Kinds, name)
+		}
+	}
+	for _, c := range s.channels {
+		actions := s.channelActions(t.Caller, c)
+		for name, kind := range trashKinds {
+			if actions.Has(protocol.ActionReadMessage) && actions.Has(kind.needs) {
+				grant.InChannels[name] = append(grant.InChannels[name], c.ID)
+			}
+		}
+	}
+	return grant
+}
+
+func (s *State) grantTrashItems(t turn.Turn, _ protocol.ListTrash) (turn.Outcome, error) {
+	grant := s.trashGrant(t)
+	if s.notFound || grant.IsEmpty() {
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	return turn.Outcome{Reply: grant}, nil
+}
+
+func grantUndo[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
+	grant := s.trashGrant(t)
+	grant.Audit = s.auditGrant(t)
+	return turn.Outcome{Reply: grant}, nil
+}
+
+// withTrashItem continues with an item that the caller may see, and describes it in the audit log.
+func (s *State) withTrashItem(t turn.Turn, id protocol.AnyID,
+	next func(turn.Turn, persistence.TrashItemRow) (turn.Outcome, error)) (turn.Outcome, error) {
+	grant := s.trashGrant(t)
+	if s.notFound || grant.IsEmpty() {
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	return turn.AwaitResult(func(ctx context.Context) (persistence.TrashItemRow, error) {
+		return s.db.TrashItem(ctx, s.id, id)
+	}, func(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
+		if !grant.Includes(item.Kind, item.Channel) {
+			return turn.Outcome{}, protocol.ErrNotInTrash
+		}
+		if r := t.Audit; r != nil {
+			r.Channel, r.User, r.Target = item.Channel, item.User, item.Target
+			r.Add("trashKind", nil, item.Kind)
+			r.Add("itemCount", nil, item.Count)
+		}
+		return next(t, item)
+	})
+}
+
+func (s *State) restoreTrashItem(t turn.Turn, req protocol.RestoreTrashItem) (turn.Outcome, error) {
+	return s.withTrashItem(t, req.ItemID, func(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
+		return trashKinds[item.Kind].restore(s, t, item)
+	})
+}
+
+func (s *State) purgeTrashItem(t turn.Turn, req protocol.PurgeTrashItem) (turn.Outcome, error) {
+	if !s.actsAsOwner(t.Caller) {
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	return s.withTrashItem(t, req.ItemID, func(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
+		return turn.AwaitReply(func(ctx context.Context) (protocol.None, error) {
+			return protocol.None{}, s.db.PurgeTrashItem(ctx, t.Lease, item.ID)
+		})
+	})
+}

@@ -1,0 +1,112 @@
+package protocol
+
+import (
+	"slices"
+
+	"github.com/google/uuid"
+)
+
+// TrashKind says what an item in the trash is.
+type TrashKind string
+
+// Kinds of items.
+const (
+	TrashedChannel    TrashKind = "CHANNEL" // has its own operations: ChannelRestore and ChannelPurge
+	TrashedMessages   TrashKind = "MESSAGES"
+	TrashedThread     TrashKind = "THREAD" // or a forum post
+	TrashedThreadName TrashKind = "THREAD_NAME"
+	TrashedReactions  TrashKind = "REACTIONS"
+	TrashedCategory   TrashKind = "CATEGORY"
+	TrashedRole       TrashKind = "ROLE"
+	TrashedHolders    TrashKind = "ROLE_HOLDERS" // a role that was taken from many members at once
+	TrashedAlias      TrashKind = "ALIAS_GROUP"
+	TrashedEmoji      TrashKind = "EMOJI"
+	TrashedSound      TrashKind = "SOUND"
+	TrashedEvent      TrashKind = "EVENT"
+	TrashedRule       TrashKind = "AUTOMOD_RULE"
+	TrashedNote       TrashKind = "NOTE"
+	TrashedKick       TrashKind = "KICK"
+	TrashedBan        TrashKind = "BAN"
+)
+
+// TrashItemID returns the ID of the item with what an act has removed in a channel. Outside of channels, it's the act's own ID.
+func TrashItemID(act AnyID, channel ChannelID) AnyID {
+	if channel.IsZero() {
+		return act
+	}
+	return AnyID(uuid.NewSHA1(uuid.UUID(act), channel[:]))
+}
+
+// CommunityTrashItem is what one act has removed. An act in several channels, such as a ban's cleanup, has an item in each.
+type CommunityTrashItem struct {
+	ID        AnyID      `json:"id"`
+	Kind      TrashKind  `json:"kind"`      // such as MESSAGES, ROLE or BAN; later versions can add kinds
+	Name      string     `json:"name"`      // for messages, the beginning of one; can be empty
+	Count     int        `json:"count"`     // of the messages, reactions or members; for a role, of its holders
+	ChannelID *ChannelID `json:"channelId"` // where it was
+	Username  *string    `json:"username"`  // of the author or member; null: there are several, or none
+	DeletedAt Instant    `json:"deletedAt"`
+	KeptUntil Instant    `json:"keptUntil"`
+	DeletedBy *string    `json:"deletedBy"` // a username; null: the account is deleted
+	Restoring bool       `json:"restoring"` // it's coming back in batches
+}
+
+// CommunityTrashPage has the most recently deleted items first.
+type CommunityTrashPage struct {
+	Items             []CommunityTrashItem `json:"items"`
+	ContinuationToken *string              `json:"continuationToken,omitempty"` // for the next page; absent on the last one
+}
+
+// ListTrash lists the items of the kinds that the caller may restore, in the channels that they can read.
+type ListTrash struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	// TargetID selects the items of the caller's latest act on a message, role, user or the like: the first one in its request.
+	TargetID          *AnyID `query:"targetId" json:"targetId" rule:"queryUUID"`
+	Kind              string `query:"kind" json:"kind" rule:"optional,string"`
+	ContinuationToken string `query:"continuationToken" json:"continuationToken" rule:"optional,string"`
+}
+
+// RestoreTrashItem brings an item back. It grants nothing that the caller couldn't grant.
+type RestoreTrashItem struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ItemID      AnyID       `path:"itemId" json:"itemId" rule:"pathUUID"`
+}
+
+// RestoredTrashItem is the reply to RestoreTrashItem.
+type RestoredTrashItem struct {
+	Restoring bool `json:"restoring"` // the rest follows in the background
+}
+
+// PurgeTrashItem deletes an item permanently. Only the community's owner and instance owners may do that.
+type PurgeTrashItem RestoreTrashItem
+
+// TrashGrant says which items the caller may see and restore.
+type TrashGrant struct {
+	Kinds      []TrashKind               `json:"k"` // outside of channels
+	InChannels map[TrashKind][]ChannelID `json:"c"`
+	Audit      *AuditGrant               `json:"a"`
+}
+
+// IsEmpty reports whether the caller may see no items.
+func (g *TrashGrant) IsEmpty() bool { return len(g.Kinds)+len(g.InChannels) == 0 }
+
+// Includes takes the zero channel for an item outside of channels.
+func (g *TrashGrant) Includes(kind TrashKind, channel ChannelID) bool {
+	return channel.IsZero() && slices.Contains(g.Kinds, kind) || slices.Contains(g.InChannels[kind], channel)
+}
+
+// Operations on the trash of a community. Each kind of item needs its own permission.
+var (
+	TrashList = DefineGranted[ListTrash, TrashGrant, CommunityTrashPage](Operation{
+		Name: "trash.list", Method: "GET", Path: "/api/trash/items/{communityId}",
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Revision: TrashRevision,
+	})
+	TrashRestore = Define[RestoreTrashItem, RestoredTrashItem](Operation{
+		Name: "trash.restore", Method: "POST", Path: "/api/trash/items/{communityId}/{itemId}/restore", Status: 200,
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Revision: TrashRevision, Audit: Logged(),
+	})
+	TrashPurge = Define[PurgeTrashItem, None](Operation{
+		Name: "trash.purge", Method: "DELETE", Path: "/api/trash/items/{communityId}/{itemId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Reauth: true, Revision: TrashRevision, Audit: Logged(),
+	})
+)
