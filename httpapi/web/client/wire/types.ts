@@ -38,6 +38,8 @@ export interface Operations {
   "attachment.add": { in: AddAttachment; out: Message };
   "audit.list": { in: ListAudit; out: AuditLog };
   "audit.listOfServer": { in: ListServerAudit; out: AuditLog };
+  "audit.previewUndo": { in: PreviewUndo; out: UndoPreview };
+  "audit.undo": { in: UndoActions; out: UndoProgress };
   "automod.create": { in: CreateAutoModRule; out: AutoModRule };
   "automod.delete": { in: DeleteAutoModRule; out: unknown };
   "automod.dryRun": { in: TryAutoModRule; out: DryRun };
@@ -471,6 +473,9 @@ export interface Operations {
   "trash.channels": { in: ListTrashedChannels; out: TrashPage };
   "trash.communities": { in: ListTrashedCommunities; out: TrashPage };
   "trash.configure": { in: TrashSettings; out: TrashSettings };
+  "trash.list": { in: ListTrash; out: CommunityTrashPage };
+  "trash.purge": { in: PurgeTrashItem; out: unknown };
+  "trash.restore": { in: RestoreTrashItem; out: RestoredTrashItem };
   "trash.settings": { in: Record<string, never>; out: TrashSettings };
   "typing.show": { in: ShowTyping; out: unknown };
   "upload.create": { in: CreateUpload; out: Upload };
@@ -895,7 +900,7 @@ export interface AuditEntry {
   changes: AuditChange[];
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 export interface AuditLog {
   entries: AuditEntry[];
@@ -1574,6 +1579,24 @@ export interface CommunityStats {
   language?: string;
   memberCount: number;
   channelCount: number;
+}
+
+export interface CommunityTrashItem {
+  id: string;
+  kind: string;
+  name: string;
+  count: number;
+  channelId: string | null;
+  username: string | null;
+  deletedAt: string;
+  keptUntil: string;
+  deletedBy: string | null;
+  restoring: boolean;
+}
+
+export interface CommunityTrashPage {
+  items: CommunityTrashItem[];
+  continuationToken?: string;
 }
 
 export interface CommunityUpdated {
@@ -3541,6 +3564,13 @@ export interface ListTimeouts {
   continuationToken?: string;
 }
 
+export interface ListTrash {
+  communityId: string;
+  targetId?: string | null;
+  kind?: string;
+  continuationToken?: string;
+}
+
 export interface ListTrashedChannels {
   communityId: string;
   continuationToken?: string;
@@ -4453,6 +4483,12 @@ export interface PreviewServerRetention {
   logRetentionDays?: number | null;
 }
 
+export interface PreviewUndo {
+  communityId: string;
+  actorId: string;
+  since: string;
+}
+
 export interface PrivacySettings {
   directMessages: "everyone" | "communities" | "friends";
   publicAs?: "named" | "anonymous" | "hidden";
@@ -4552,6 +4588,11 @@ export interface PurgeChannel {
 
 export interface PurgeCommunity {
   id: string;
+}
+
+export interface PurgeTrashItem {
+  communityId: string;
+  itemId: string;
 }
 
 export interface PushDevice {
@@ -5078,9 +5119,18 @@ export interface RestoreCommunity {
   id: string;
 }
 
+export interface RestoreTrashItem {
+  communityId: string;
+  itemId: string;
+}
+
 export interface RestoredChannel {
   channel: Channel;
   madePrivate: boolean;
+}
+
+export interface RestoredTrashItem {
+  restoring: boolean;
 }
 
 export interface RetentionCount {
@@ -6178,6 +6228,31 @@ export interface UnblockUser {
 export interface UndeafenMember {
   communityId: string;
   userId: string;
+}
+
+export interface UndoActions {
+  communityId: string;
+  actorId: string;
+  since: string;
+  continuationToken?: string;
+}
+
+export interface UndoGroup {
+  kind: string;
+  state: "POSSIBLE" | "MANUAL" | "FINAL" | "GONE" | "REFUSED";
+  count: number;
+  names: string[];
+}
+
+export interface UndoPreview {
+  groups: UndoGroup[];
+  messages: number;
+}
+
+export interface UndoProgress {
+  undone: number;
+  failed: UndoGroup[];
+  continuationToken?: string;
 }
 
 export interface UnlinkSSO {
