@@ -67,11 +67,13 @@ const isHiddenEntry = `(NOT $3::boolean AND CASE
 // mayReadLog is an SQL condition: the user $1 may read the log of the row's community_id.
 var mayReadLog = hasPrivilege(protocol.ActionViewModerationLogs)
 
+// auditColumns are those of a storedAuditEntry.
+const auditColumns = `e.id, e.created_at, e.kind, e.source, e.actor_id, ` + isHiddenEntry + `, e.user_id, e.had_user AND e.user_id IS NULL,
+	e.channel_id, e.target_id, e.target_name, e.reason, e.changes, (extract(epoch FROM e.created_at) * 1000000)::bigint`
+
 // auditPage selects storedAuditEntry rows. The filter by user skips hidden entries, or it would reveal whom they are about.
 func auditPage(table, inLog string) string {
-	return `(SELECT e.id, e.created_at, e.kind, e.source, e.actor_id, ` + isHiddenEntry + `, e.user_id, e.had_user AND e.user_id IS NULL,
-			e.channel_id, e.target_id, e.target_name, e.reason, e.changes, (extract(epoch FROM e.created_at) * 1000000)::bigint
-		FROM ` + table + ` AS e
+	return `(SELECT ` + auditColumns + ` FROM ` + table + ` AS e
 		WHERE ` + inLog + ` AND ($7::uuid IS NULL OR e.actor_id = $7) AND ($8::uuid IS NULL OR e.user_id = $8 AND NOT ` + isHiddenEntry + `)
 			AND ($9::text[] IS NULL OR e.kind = ANY ($9)) AND ($11::uuid IS NULL OR (e.created_at, e.id) < ($10::timestamptz, $11))
 		ORDER BY e.created_at DESC, e.id DESC LIMIT $12)`

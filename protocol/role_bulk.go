@@ -20,7 +20,7 @@ type RoleMembersChanged struct {
 // RoleAssignMany sends roleAssigned or roleUnassigned only to the member that it is about.
 var RoleAssignMany = Define[AssignMany, RoleMembersChanged](Operation{
 	Name: "role.assignMany", Method: "PATCH", Path: "/api/roles/community/{communityId}/{roleId}/users",
-	Home: KindCommunity, Key: "communityId", Permission: ActionUpdateMember, Audit: Logged("userIds", "assigned"),
+	Home: KindCommunity, Key: "communityId", Permission: ActionUpdateMember, Audit: Logged("assigned"),
 })
 
 // EventRoleMembersChanged tells all members of an AssignMany. It names no users, so that its size doesn't multiply.

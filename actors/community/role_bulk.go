@@ -31,6 +31,7 @@ func (s *State) assignMany(t turn.Turn, req protocol.AssignMany) (turn.Outcome, 
 			change.UserIDs = append(change.UserIDs, user)
 		}
 	}
+	t.Audit.Add("userIds", nil, change.UserIDs)
 	if len(change.UserIDs) == 0 {
 		return turn.Outcome{Reply: &change}, nil
 	}

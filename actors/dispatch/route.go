@@ -18,6 +18,7 @@ const (
 var slowOperations = map[string]bool{
 	protocol.ReplayCapture.Name: true, protocol.NodeDrain.Name: true,
 	protocol.InstanceStatsGet.Name: true, protocol.StorageInstance.Name: true,
+	protocol.AuditUndo.Name: true, // runs other operations
 	protocol.DoctorRun.Name: true, // waits for other servers
 	// These wait for an identity provider.
 	protocol.SSOStart.Name: true, protocol.SSOLogin.Name: true, protocol.SSOStartOwn.Name: true, protocol.SSOFinishOwn.Name: true,

@@ -38,6 +38,8 @@ CREATE INDEX ON trash_row (item_id, source);
 CREATE INDEX ON trash_row (user_id) WHERE user_id IS NOT NULL;
 CREATE INDEX ON trash_row (message_id) WHERE message_id IS NOT NULL;
 
+ALTER TABLE audit_entry ADD COLUMN undone boolean NOT NULL DEFAULT false;
+
 ALTER TABLE file ADD COLUMN trash_id uuid; -- a deleted file keeps its bytes while this item exists
 
 -- Restoring a file takes it out of the trash. So does deleting it again, as erasure does.

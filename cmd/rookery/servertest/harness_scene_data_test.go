@@ -95,7 +95,7 @@ func (s *scene) addCommunity() {
 	s.addTrash()
 }
 
-// addTrash adds a deleted channel, and a deleted community whose owner is the caller if that is an admin.
+// addTrash adds a deleted channel, an empty item, and a deleted community whose owner is the caller if that is an admin.
 func (s *scene) addTrash() {
 	now, later, owner := time.Now(), time.Now().Add(24*time.Hour), s.id("founder")
 	if s.caller.community == "Community Admin" {
@@ -103,6 +103,8 @@ func (s *scene) addTrash() {
 	}
 	s.setVar("trashedChannel", s.insertNew("channel", "name,community_id,position,deleted_at,kept_until,former_readers",
 		"trashed", s.id("community"), 5, now, later, `{"newMembers":true}`))
+	s.setVar("trashItem", s.insertNew("trash_item", "act_id,kind,community_id,channel_id,deleted_at,kept_until",
+		newID(), protocol.TrashedMessages, s.id("community"), s.id("general"), now, later))
 	s.setVar("trashedCommunity", s.insertNew("community", "name,owner_id,deleted_at,kept_until",
 		"trashed-"+s.vars["communitySuffix"], owner, now, later))
 }

@@ -1,0 +1,146 @@
+package servertest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rookery-chat/rookery/actors/rules/undo"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// undoRequest lacks its closing brace.
+const undoRequest = `{"communityId":"$community","actorId":"$actor","since":"$since"`
+
+// newRogueAdmin returns a scene whose caller is an admin in the founder's community.
+func (s *stage) newRogueAdmin(t *testing.T) *interactionTest {
+	t.Helper()
+	it := &interactionTest{scene: s.newScene(t, personaOf('A')), t: t}
+	s.exec(t, `UPDATE community SET owner_id = $2 WHERE id = $1`, it.id("community"), it.id("founder"))
+	it.tokens = map[string]string{"me": it.token}
+	for _, name := range []string{"founder", "target", "witness", "owner"} {
+		it.tokens[name] = s.token(t, it.id(name), newID())
+	}
+	it.vars["actor"], it.vars["since"] = it.vars["me"], time.Now().Add(-time.Hour).UTC().Format(time.RFC3339)
+	return it
+}
+
+// undoAll returns the failures as kind=state.
+func (it *interactionTest) undoAll(caller string) (undone int64, failed string) {
+	it.t.Helper()
+	for token := ""; ; {
+		progress := it.must(caller, "audit.undo", undoRequest+`,"continuationToken":"`+token+`"}`)
+		undone += progress.Get("undone").Int()
+		for _, group := range progress.Get("failed").Array() {
+			failed += " " + group.Get("kind").Str + "=" + group.Get("state").Str
+		}
+		if token = progress.Get("continuationToken").Str; token == "" {
+			return undone, strings.TrimSpace(failed)
+		}
+	}
+}
+
+func (it *interactionTest) expectUndone(caller string, want int64, wantFailed string) {
+	it.t.Helper()
+	if undone, failed := it.undoAll(caller); undone != want || failed != wantFailed {
+		it.t.Errorf("undone: %d, failed: %q; want %d and %q", undone, failed, want, wantFailed)
+	}
+}
+
+func (it *interactionTest) awaitRestores() {
+	it.t.Helper()
+	await(it.t, "the end of all restores", func() bool { return it.stage.countRows(it.t, `SELECT count(*) FROM trash_item WHERE restoring`) == 0 })
+}
+
+func TestUndo(t *testing.T) {
+	t.Parallel()
+	database := pgtest.URL(t)
+	nodes := startCluster(t, database, 1)
+	stage := newStage(t, database, nodes...)
+	for name, check := range map[string]func(*interactionTest){
+		"a rampage": checkUndoesRampage, "later changes stay": checkUndoKeepsLaterChanges, "no escalation": checkUndoGrantsNothing,
+		"an accomplice": checkUndoDisarmsAccomplice,
+	} {
+		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
+	}
+	for _, r := range readMatrix(t) {
+		_, hasInverse := undo.Inverses[r.name]
+		if hasInverse && (undo.Losses[r.name] == undo.Nothing || r.name == "role.assignMany" || r.name == "publication.set") {
+			t.Run(r.name, func(t *testing.T) {
+				it := stage.newRogueAdmin(t)
+				it.must("me", r.name, r.request)
+				it.expectUndone("founder", 1, "")
+			})
+		}
+	}
+	expectCleanLogs(t, nodes...)
+}
+
+func checkUndoesRampage(it *interactionTest) {
+	view := func() string {
+		return it.must("witness", "channel.list", `{"communityId":"$community"}`).Get("#.[id,name]").Raw +
+			it.must("witness", "message.list", `{"channelId":"$general"}`).Get("messages.#.[id,pinned,replyCount,reactions]").Raw
+	}
+	before := view()
+	it.must("me", "message.removeMany", `{"channelId":"$general","messageIds":["$message","$pinned"]}`)
+	it.must("me", "webhook.delete", `{"channelId":"$general","webhookId":"$webhook"}`)
+	it.must("me", "channel.update", `{"id":"$general","name":"once"}`)
+	it.must("me", "channel.update", `{"id":"$general","name":"twice"}`)
+	it.must("me", "channel.delete", `{"id":"$general"}`)
+	it.must("me", "channel.create", `{"communityId":"$community","name":"general","type":"TEXT","isPrivate":false}`)
+	it.must("me", "moderation.unban", `{"communityId":"$community","userId":"$banned"}`)
+	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.#.count", "[1,1,1,2,1,1]", "groups.4.names", `["webhook"]`,
+		"groups.#.state", `["MANUAL","POSSIBLE","POSSIBLE","POSSIBLE","FINAL","POSSIBLE"]`)
+	it.expectUndone("founder", 5, "")
+	it.awaitRestores()
+	if after := view(); after != before {
+		it.t.Errorf("before: %s\nafter: %s", before, after)
+	}
+	it.expectUndone("founder", 0, "")
+	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), `groups.#(state=="POSSIBLE")`, "")
+	it.vars["since"] = "yesterday"
+	it.mustFail("founder", "audit.undo", undoRequest+"}", protocol.ReasonValidationFailed)
+}
+
+func checkUndoKeepsLaterChanges(it *interactionTest) {
+	it.must("me", "channel.update", `{"id":"$general","name":"spam","topic":"spam"}`)
+	it.must("founder", "channel.update", `{"id":"$general","name":"lobby"}`)
+	it.must("me", "moderation.timeout", `{"communityId":"$community","userId":"$target","durationSeconds":60}`)
+	it.must("founder", "moderation.timeout", `{"communityId":"$community","userId":"$target","durationSeconds":600}`)
+	it.must("me", "role.assignMany", `{"communityId":"$community","userIds":["$target","$witness"],"roleId":"$given","assigned":true}`)
+	it.expectUndone("founder", 2, "moderation.timeout=GONE")
+	it.expect(it.must("founder", "channel.get", `{"id":"$general"}`), "name", "lobby", "topic", "")
+	if !it.holds("target", "given") || it.holds("witness", "given") {
+		it.t.Error("only the earlier holder must keep the role")
+	}
+}
+
+func (it *interactionTest) holds(user, role string) bool {
+	return it.stage.countRows(it.t, `SELECT count(*) FROM role_assignment WHERE user_id = $1 AND role_id = $2`, it.id(user), it.id(role)) > 0
+}
+
+func checkUndoGrantsNothing(it *interactionTest) {
+	it.must("me", "role.update", `{"communityId":"$community","roleId":"$role","actions":["VIEW_MODERATION_LOGS","UPDATE_MEMBER"]}`)
+	it.must("me", "role.assign", `{"communityId":"$community","userId":"$witness","roleId":"$role"}`)
+	it.must("founder", "channel.update", `{"id":"$hidden","name":"plot"}`)
+	it.must("founder", "role.unassign", `{"communityId":"$community","userId":"$me","roleId":"$adminRole"}`)
+	it.vars["actor"] = it.vars["founder"]
+	it.expect(it.must("witness", "audit.previewUndo", undoRequest+"}"), "groups.1.state", "REFUSED", "groups.1.names", "[]")
+	it.expectUndone("witness", 0, "role.unassign=REFUSED channel.update=REFUSED")
+}
+
+func checkUndoDisarmsAccomplice(it *interactionTest) {
+	const target = `{"communityId":"$community","userId":"$target"`
+	it.must("me", "role.assign", target+`,"roleId":"$moderatorRole"}`)
+	it.must("me", "role.unassign", target+`,"roleId":"$given"}`)
+	it.must("me", "moderation.kick", target+"}")
+	it.undoAll("founder")
+	it.must("founder", "member.add", target+"}")
+	if it.holds("target", "moderatorRole") {
+		it.t.Error("the role that was given before the kick is back")
+	}
+	if it.undoAll("founder"); !it.holds("target", "given") {
+		it.t.Error("the role that was taken before the kick is lost")
+	}
+}

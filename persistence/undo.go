@@ -1,0 +1,77 @@
+package persistence
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// LoggedAction is an entry of a community's audit log, with what the trash has of it. Even a hidden entry has all its fields.
+type LoggedAction struct {
+	Entry    storedAuditEntry
+	IsUndone bool
+	Username string // of the affected user
+	Items    []ActionItem
+}
+
+// ActionItem is an item in the trash, or a deleted channel.
+type ActionItem struct {
+	ID               protocol.AnyID
+	Kind             protocol.TrashKind
+	Channel          *protocol.ChannelID
+	Count            int
+	InDeletedChannel bool
+}
+
+// Token continues a list after the action.
+func (a *LoggedAction) Token() string { return a.Entry.token() }
+
+var (
+	selectLoggedActions = query(`
+		SELECT ` + auditColumns + `, e.undone, coalesce((SELECT username FROM app_user WHERE id = e.user_id), ''), (
+			SELECT json_agg(item ORDER BY channel NULLS FIRST) FROM (
+				SELECT i.id, i.kind, i.channel_id AS channel, i.count, c.deleted_at IS NOT NULL AS "inDeletedChannel"
+				FROM trash_item i LEFT JOIN channel c ON c.id = i.channel_id
+				WHERE i.act_id = e.id AND i.kept_until IS NOT NULL AND NOT i.restoring
+				UNION ALL SELECT c.id, 'CHANNEL', NULL, 1, false FROM channel c
+				WHERE e.kind = 'channel.delete' AND c.id = e.target_id AND c.deleter_id = e.actor_id AND isfinite(c.kept_until)) AS item)
+		FROM audit_entry e
+		WHERE e.community_id = $6 AND e.actor_id = $7 AND e.created_at >= $8
+			AND ($10::uuid IS NULL OR (e.created_at, e.id) < ($9::timestamptz, $10))
+		ORDER BY e.created_at DESC, e.id DESC LIMIT $11`)
+
+	selectRoleIDsOfCommunity = query(`SELECT id FROM role WHERE community_id = $1`)
+	markUndone               = query(`UPDATE audit_entry SET undone = true WHERE id = $1`)
+)
+
+// LoggedActions lists what q.Actor has done since a time, the newest first.
+func (db *DB) LoggedActions(ctx context.Context, q AuditQuery, since time.Time) (actions []LoggedAction, err error) {
+	at, id, ok := parseAuditToken(q.Token)
+	if !ok {
+		return nil, nil
+	}
+	b := &pgx.Batch{}
+	b.Queue(planForArguments)
+	queueList(b, &actions, scanStruct[LoggedAction], selectLoggedActions, q.args(q.Actor, since, at, id, q.Limit)...)
+	err = db.pool.SendBatch(ctx, b).Close()
+	return actions, TranslateError(err, "list the actions to undo")
+}
+
+// PresentSubject reads the fields that an entry has compared, which are nil if the subject is gone, and the community's roles.
+func (db *DB) PresentSubject(ctx context.Context, subject protocol.AuditSubject, community protocol.CommunityID,
+	e protocol.AuditEntry) (fields json.RawMessage, roles []protocol.AnyID, err error) {
+	b := &pgx.Batch{}
+	queueRowOrZero(b, &fields, auditSubjects[subject], e.TargetID, community, e.UserID, "" /* code */)
+	queueList(b, &roles, pgx.RowTo[protocol.AnyID], selectRoleIDsOfCommunity, community)
+	err = db.pool.SendBatch(ctx, b).Close()
+	return fields, roles, TranslateError(err, "read what to undo")
+}
+
+// MarkUndone keeps an entry from being undone twice.
+func (db *DB) MarkUndone(ctx context.Context, entry protocol.AnyID) error {
+	return db.exec(ctx, "mark an action as undone", markUndone, entry)
+}
