@@ -40,6 +40,7 @@ func TestExportIsComplete(t *testing.T) {
 		"account_export":         "this export",
 		"login_challenge":        "secret",
 		"reauthentication":       "lasts ten minutes",
+		"probation":              "lasts a week, and repeats an entry of the audit log",
 		"password_reset":         "secret",
 		"placeholder_claim":      "secret",
 		"desktop_code":           "secret",

@@ -95,6 +95,9 @@ func audited(ctx context.Context, tx pgx.Tx, r *protocol.AuditRecord, change fun
 		return err
 	}
 	changes := diffValues(protocol.AuditChange{}, before, after)
+	if err := recordHandover(ctx, tx, r, changes); err != nil {
+		return err
+	}
 	if isUnchanged := r.Subject != "" && len(changes) == 0; isUnchanged || r.IsSkipped {
 		return nil
 	}

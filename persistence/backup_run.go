@@ -19,13 +19,13 @@ var (
 			coalesce((SELECT ended_at FROM backup_run WHERE kind = 'SCHEDULED' ORDER BY id DESC LIMIT 1), now()), ` + keyID + `
 		FROM backup_series s JOIN pg_database d ON d.datname = current_database()`)
 	selectBackupRuns = query(`
-		SELECT kind, name, started_at, is_running, error, files, missing_files, is_stored FROM backup_run ORDER BY id DESC`)
+		SELECT kind, name, started_at, is_running, error, files, missing_files, is_stored, is_unconfirmed FROM backup_run ORDER BY id DESC`)
 
 	// insertBackupRun also forgets the runs of its kind before the last 100, unless they are stored.
 	insertBackupRun = query(`
 		WITH forgotten AS (
 			DELETE FROM backup_run WHERE id IN (SELECT id FROM backup_run WHERE kind = $1 AND NOT is_stored ORDER BY id DESC OFFSET 100))
-		INSERT INTO backup_run (kind, name, is_running, files, missing_files) VALUES ($1, $2, $3, $4, $5)`)
+		INSERT INTO backup_run (kind, name, is_running, files, missing_files, is_unconfirmed) VALUES ($1, $2, $3, $4, $5, $6)`)
 	endBackupRun = query(`
 		UPDATE backup_run SET is_running = false, ended_at = now(), error = $1, files = $2, missing_files = $3 WHERE is_running`)
 
@@ -70,7 +70,7 @@ func (db *DB) BackupState(ctx context.Context) (s BackupState, err error) {
 
 // RecordBackup records a backup that begins, or one that has succeeded outside the destination.
 func (db *DB) RecordBackup(ctx context.Context, b protocol.Backup) error {
-	return db.exec(ctx, "record backup", insertBackupRun, b.Kind, b.Name, b.IsRunning, b.Files, b.MissingFiles)
+	return db.exec(ctx, "record backup", insertBackupRun, b.Kind, b.Name, b.IsRunning, b.Files, b.MissingFiles, b.IsUnconfirmed)
 }
 
 // SetBacksUpToDataFolder sets that field of the BackupState.

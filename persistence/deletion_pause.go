@@ -10,7 +10,7 @@ import (
 )
 
 // Whatever deletes content because of its age pauses after a restore, and after the clock has jumped ahead. A jump while
-// the server was off looks like a long downtime, so that pauses too.
+// the server was off looks like a long downtime, so that pauses too. So does the lack of an owner who could object.
 const (
 	deletionPause = 48 * time.Hour
 	maxClockStep  = 24 * time.Hour
@@ -21,9 +21,10 @@ const (
 
 // The reasons of a pause.
 const (
-	pausedByRestore = "RESTORE"
-	pausedByJump    = "CLOCK_JUMP"
-	pausedBySkew    = "CLOCK_SKEW"
+	pausedByRestore   = "RESTORE"
+	pausedByJump      = "CLOCK_JUMP"
+	pausedBySkew      = "CLOCK_SKEW"
+	pausedByProbation = "PROBATION"
 )
 
 // clockRecord is what the nodes have last seen of Postgres's clock. It is a row of instance_secret, because a restore
@@ -35,7 +36,8 @@ type clockRecord struct {
 }
 
 var (
-	selectClockRecord = query(`SELECT coalesce((SELECT value FROM instance_secret WHERE name = 'clock'), '{}')::json, clock_timestamp()`)
+	selectClockRecord = query(`
+		SELECT coalesce((SELECT value FROM instance_secret WHERE name = 'clock'), '{}')::json, clock_timestamp(), ` + allOwnersOnProbation)
 	lockClockRecord   = query(`SELECT pg_advisory_xact_lock(hashtext('clock'), 0)`)
 	upsertClockRecord = query(`
 		INSERT INTO instance_secret (name, value) VALUES ('clock', $1::json::text) ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
@@ -65,7 +67,11 @@ func (r clockRecord) advance(now, nodeNow time.Time) clockRecord {
 
 func readClockRecord(ctx context.Context, q querier, nodeNow protocol.Instant) (stored, current clockRecord, err error) {
 	var now time.Time
-	err = q.QueryRow(ctx, selectClockRecord).Scan(&stored, &now)
+	var lacksOwner bool
+	err = q.QueryRow(ctx, selectClockRecord).Scan(&stored, &now, &lacksOwner)
+	if lacksOwner {
+		return stored, clockRecord{SeenAt: now, PausedUntil: now.Add(deletionPause), Reason: pausedByProbation}, err
+	}
 	return stored, stored.advance(now, nodeNow.Time()), err
 }
 

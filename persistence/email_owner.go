@@ -17,6 +17,9 @@ const EmailBackupProblem EmailKind = "BACKUP_PROBLEM"
 // EmailPendingRetention tells an owner about shorter retention periods, at most once an hour.
 const EmailPendingRetention EmailKind = "PENDING_RETENTION"
 
+// EmailProbation tells an owner about accounts on probation, at most once an hour.
+const EmailProbation EmailKind = "PROBATION"
+
 // EmailBackupAction tells the server's owners that one of them has downloaded, turned off or deleted backups.
 const EmailBackupAction EmailKind = "BACKUP_ACTION"
 

@@ -34,7 +34,7 @@ func (k EmailKind) limits() emailLimits {
 		return emailLimits{lifetime: 24 * time.Hour, window: 24 * time.Hour, perAccount: 10, perServer: 500}
 	case EmailPasswordReset: // links outlast the window, so whoever uses up the limit leaves the user a working link
 		return emailLimits{lifetime: time.Hour, window: time.Hour, perAccount: 3}
-	case EmailPendingRetention:
+	case EmailPendingRetention, EmailProbation:
 		return emailLimits{lifetime: retentionDelay, window: time.Hour, perAccount: 1}
 	case EmailBackupProblem, EmailLowDisk:
 		return emailLimits{lifetime: 24 * time.Hour, window: 24 * time.Hour, perAccount: 1}

@@ -225,6 +225,7 @@ func (m *BegunMerge) store(ctx context.Context, tx pgx.Tx, b *pgx.Batch, now pro
 	b.Queue(moveAliasMemberships, m.Placeholder, m.Into)
 	b.Queue(moveGroupMemberships, m.Placeholder, m.Into, now)
 	b.Queue(movePairs, m.Placeholder, m.Into)
+	b.Queue(moveProbations, m.Placeholder, m.Into)
 	b.Queue(moveLinkEvents, m.Placeholder, m.Into)
 	b.Queue(supersedeSnowflake, m.Placeholder, m.Into)
 	b.Queue(moveSnowflake, m.Placeholder, m.Into)

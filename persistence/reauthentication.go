@@ -6,7 +6,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// hasFreshLogin is an SQL condition: the session $2 of the user $1 has reauthenticated or logged in less than $4 before $3.
+const hasFreshLogin = `(EXISTS (SELECT FROM reauthentication WHERE user_id = $1 AND session_id = $2 AND expires_at > $3)
+	OR EXISTS (SELECT FROM refresh_token WHERE user_id = $1 AND family_id = $2 AND is_from_login AND created_at + $4::interval > $3))`
+
 var (
+	selectIsLoginStale = query(`SELECT NOT ` + hasFreshLogin)
+
 	storeReauthentication = query(`
 		INSERT INTO reauthentication (user_id, session_id, expires_at) VALUES ($1, $2, $3)
 		ON CONFLICT (user_id, session_id) DO UPDATE SET expires_at = excluded.expires_at`)
@@ -32,4 +38,10 @@ func (db *DB) CheckReauthenticated(ctx context.Context, caller protocol.Caller, 
 		return protocol.ErrReauthenticationRequired
 	}
 	return err
+}
+
+// IsLoginStale reports whether the caller's session has neither logged in nor reauthenticated recently.
+func (db *DB) IsLoginStale(ctx context.Context, caller protocol.Caller, now protocol.Instant) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "check for a fresh login", selectIsLoginStale,
+		caller.UserID, caller.Session, now, protocol.ReauthenticationLifetime)
 }

@@ -83,7 +83,7 @@ func applyDuePeriod(table, kind string) string {
 		) AS due WHERE id = due.target_id`)
 }
 
-// RetentionStatus returns the pending periods that a user can cancel as an owner, and the pause of deletion.
+// RetentionStatus returns the pending periods that a user can cancel as an owner, the probations, and the pause of deletion.
 func (db *DB) RetentionStatus(ctx context.Context, caller protocol.Caller, now protocol.Instant) (protocol.RetentionStatus, error) {
 	const operation = "read pending retention periods"
 	status := protocol.RetentionStatus{Pending: []protocol.PendingRetention{}}
@@ -101,6 +101,10 @@ func (db *DB) RetentionStatus(ctx context.Context, caller protocol.Caller, now p
 	}
 	status.Pending, err = listRows(ctx, db, operation, scanStruct[protocol.PendingRetention], selectPendingRetention,
 		caller.UserID, caller.Owner, retentionDelay, clock.PausedUntil, protocol.MaxPendingRetention)
+	if err == nil && caller.Owner {
+		status.Probations, err = listRows(ctx, db, operation, scanStruct[protocol.Probation], selectProbations,
+			probationPeriod, clock.PausedUntil, protocol.MaxProbations)
+	}
 	return status, err
 }
 

@@ -77,8 +77,8 @@ var (
 
 	insertRefreshToken = query(`
 		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at,
-			device_name, user_agent, ip_address, device_id, request_hash, has_nonce)
-		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10, $11, true)`)
+			device_name, user_agent, ip_address, device_id, request_hash, has_nonce, is_from_login)
+		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10, $11, true, $12)`)
 
 	deleteRefreshTokens = query(`DELETE FROM refresh_token WHERE user_id = $1 AND family_id = ANY ($2::uuid[])`)
 
@@ -149,10 +149,10 @@ type RefreshToken struct {
 }
 
 // values returns the arguments of insertRefreshToken.
-func (t *RefreshToken) values() []any {
+func (t *RefreshToken) values(isFromLogin bool) []any {
 	return []any{
 		t.ID, t.User, t.Session, t.TokenHash[:], t.At, t.Expires,
-		t.DeviceName, t.UserAgent, nullIfEmpty(t.IPAddress), t.DeviceID, t.RequestHash,
+		t.DeviceName, t.UserAgent, nullIfEmpty(t.IPAddress), t.DeviceID, t.RequestHash, isFromLogin,
 	}
 }
 
@@ -182,7 +182,7 @@ func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok 
 		b.Queue(replaceSession, t.User, t.ReplacedSession, t.Session, t.At, maxSessions-1) // leaves room for the new session
 		b.Queue(inheritSubscriptions, t.User, t.ReplacedSession, t.Session)
 		b.Queue(trimReplaced, t.User, maxReplaced)
-		b.Queue(insertRefreshToken, t.values()...)
+		b.Queue(insertRefreshToken, t.values(true /* from a login */)...)
 		b.Queue(storeNetwork, t.User, t.Network, t.At)
 		b.Queue(trimNetworks, t.User, maxNetworks)
 		return tx.SendBatch(ctx, b).Close()

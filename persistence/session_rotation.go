@@ -91,7 +91,7 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 	}
 	addToken := func() (Rotation, error) {
 		next.Session, r.Valid = r.Session, true
-		_, err := tx.Exec(ctx, insertRefreshToken, next.values()...)
+		_, err := tx.Exec(ctx, insertRefreshToken, next.values(false /* from a refresh */)...)
 		return r, err
 	}
 	if next.RequestHash != nil { // the old token's row may have been swept since

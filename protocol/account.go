@@ -66,7 +66,7 @@ var (
 	AccountResetLink = Define[MakeResetLink, ResetLink](Operation{
 		Name: "account.resetLink", Method: "POST", Path: "/api/users/admin/{id}/password-reset",
 		Home: KindEdge, Permission: ActionUpdateUser,
-		Audit: Logged(),
+		Audit: Logged(), HandsOver: HandsOverAccount,
 	})
 	AccountReset = Define[ResetPassword, Success](Operation{
 		Name: "account.reset", Method: "POST", Path: "/api/account/password-reset", Status: 200, Public: true,

@@ -92,6 +92,10 @@ type AuditRecord struct {
 	Subject   AuditSubject
 	Values    []AuditValue // besides those of the Subject
 	IsSkipped bool
+
+	// These decide on a probation, which begins in the same transaction.
+	HandsOver Handover
+	Caller    Caller
 }
 
 // AuditValue is a field with its old and new value, which must be encodable as JSON. nil means that there is none.
@@ -144,6 +148,8 @@ func (o *Operation) AuditRecord(cmd AnyCommand, home Origin) *AuditRecord {
 	}
 	r := NewAuditRecord(o.Name, cmd.By())
 	r.Subject, r.ID = o.Audit.Subject, auditIDOf(cmd)
+	r.HandsOver = o.HandsOver
+	r.Caller = cmd.By()
 	for field, value := range reflect.ValueOf(cmd).Elem().FieldByName("Req").Fields() {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		r.readField(name, value)

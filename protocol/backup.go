@@ -34,6 +34,8 @@ type Backup struct {
 	Files        int64      `json:"files"`
 	MissingFiles int64      `json:"missingFiles"` // those of the files that the storage didn't have
 	IsStored     bool       `json:"isStored"`     // it was in the destination during the last backup
+
+	IsUnconfirmed bool `json:"-"` // started without a fresh login, so it replaces only others like it
 }
 
 // HasSucceeded reports whether the backup has ended without an error.

@@ -36,6 +36,9 @@ type Factors struct {
 	Required             bool      `json:"required"` // as in FactorPolicy
 	Passkeys             []Passkey `json:"passkeys"`
 	PasskeyDomain        string    `json:"passkeyDomain"` // passkeys work only on pages with this host name
+
+	// IsLoginStale asks clients to reauthenticate before they give someone access, which would otherwise begin a probation.
+	IsLoginStale bool `json:"isLoginStale,omitempty"`
 }
 
 // AuthenticatorSetup has the secret for an authenticator app. It takes effect with AddAuthenticator.

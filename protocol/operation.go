@@ -162,6 +162,7 @@ type Operation struct {
 	PeopleOnly bool     // bots may not call it; AllowsBots knows more such operations
 	BotsOnly   bool     // only bots may call it
 	Reauth     bool     // the session must have reauthenticated recently, see SessionReauthenticate
+	HandsOver  Handover // without a fresh login, the account that gets it is on probation
 
 	Revision Revision // what all nodes of the cluster must have; 0: any
 

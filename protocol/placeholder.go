@@ -51,13 +51,13 @@ var (
 	PlaceholderLink = Define[MakeClaimLink, ClaimLink](Operation{
 		Name: "placeholder.link", Method: "POST", Path: "/api/users/admin/{id}/claim-link",
 		Home: KindEdge, Permission: ActionUpdateUser,
-		Audit: Logged(),
+		Audit: Logged(), HandsOver: HandsOverAccount,
 	})
 	PlaceholderMemberLink = DefineGranted[MakeMemberClaimLink, ClaimLinkGrant, ClaimLink](Operation{
 		Name: "placeholder.memberLink", Method: "POST",
 		Path: "/api/membership/community/{communityId}/user/{userId}/claim-link", Home: KindCommunity, Key: "communityId",
 		Permission: ActionUpdateCommunity,
-		Audit:      Logged(),
+		Audit:      Logged(), HandsOver: HandsOverAccount,
 	})
 	// PlaceholderGet is a POST request, so that the token does not appear in the logs of proxies.
 	PlaceholderGet = Define[GetClaim, Claim](Operation{

@@ -88,6 +88,7 @@ var (
 	ReasonOwnFactorMissing         = defineReason("OWN_FACTOR_MISSING")
 	ReasonPasskeyRefused           = defineReason("PASSKEY_REFUSED")
 	ReasonReauthenticationRequired = defineReason("REAUTHENTICATION_REQUIRED")
+	ReasonOnProbation              = defineReason("ON_PROBATION")
 	ReasonSecondFactorRequired     = defineReason("SECOND_FACTOR_REQUIRED")
 	ReasonTooManyCodes             = defineReason("TOO_MANY_CODES")
 	ReasonTooManyPasskeys          = defineReason("TOO_MANY_PASSKEYS")

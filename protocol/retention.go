@@ -18,7 +18,7 @@ type PendingRetention struct {
 
 // DeletionPause is a time in which the server deletes no content automatically.
 type DeletionPause struct {
-	Reason string  `json:"reason" enum:"RESTORE,CLOCK_JUMP,CLOCK_SKEW"`
+	Reason string  `json:"reason" enum:"RESTORE,CLOCK_JUMP,CLOCK_SKEW,PROBATION"`
 	Until  Instant `json:"until"`
 }
 
@@ -26,6 +26,8 @@ type DeletionPause struct {
 type RetentionStatus struct {
 	Pending []PendingRetention `json:"pending"` // those of the server, then of communities, then of channels
 	Pause   *DeletionPause     `json:"pause"`
+
+	Probations []Probation `json:"probations,omitempty"` // only for the server's owners
 }
 
 // RetentionPreview estimates what new periods would delete when they take effect. Except for the server's owners, it

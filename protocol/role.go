@@ -315,7 +315,7 @@ var (
 	InstanceRoleUpdate = Define[UpdateInstanceRole, Role](Operation{
 		Name: "instanceRole.update", Method: "PUT", Path: "/api/roles/instance/{roleId}",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings,
-		Audit: LoggedChange(AuditRole),
+		Audit: LoggedChange(AuditRole), HandsOver: HandsOverPermissions,
 	})
 	InstanceRoleDelete = Define[DeleteInstanceRole, None](Operation{
 		Name: "instanceRole.delete", Method: "DELETE", Path: "/api/roles/instance/{roleId}", Status: 204,
@@ -325,7 +325,7 @@ var (
 	InstanceRoleAssign = Define[AssignInstanceRole, None](Operation{
 		Name: "instanceRole.assign", Method: "POST", Path: "/api/roles/instance/{roleId}/assign", Status: 204,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateUser,
-		Audit: LoggedChange(AuditUser),
+		Audit: LoggedChange(AuditUser), HandsOver: HandsOverPermissions,
 	})
 	InstanceRoleUnassign = Define[UnassignInstanceRole, None](Operation{
 		Name: "instanceRole.unassign", Method: "DELETE", Path: "/api/roles/instance/{roleId}/users/{userId}", Status: 204,

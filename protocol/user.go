@@ -122,17 +122,17 @@ var (
 	UserRole = Define[SetUserRole, AdminUser](Operation{
 		Name: "user.role", Method: "PATCH", Path: "/api/users/admin/{id}/role",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateUser,
-		Audit: LoggedChange(AuditUser),
+		Audit: LoggedChange(AuditUser), HandsOver: HandsOverAccount,
 	})
 	AccountSetPassword = Define[SetPassword, AdminUser](Operation{
 		Name: "account.setPassword", Method: "PATCH", Path: "/api/users/admin/{id}/password", Rate: RatePassword,
 		Home: KindEdge, Permission: ActionUpdateUser,
-		Audit: Logged(),
+		Audit: Logged(), HandsOver: HandsOverAccount,
 	})
 	UserBan = Define[SetUserBan, AdminUser](Operation{
 		Name: "user.ban", Method: "PATCH", Path: "/api/users/admin/{id}/ban",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionBanUser,
-		Audit: LoggedChange(AuditUser),
+		Audit: LoggedChange(AuditUser), HandsOver: HandsOverPermissions,
 	})
 )
 

@@ -174,6 +174,12 @@ func (c *call) checkReauthenticated(ctx context.Context, isValid bool) error {
 		return nil
 	case op.Resource == protocol.ResourceInstance && !permitted(op, c.caller):
 		return protocol.ErrForbidden
+	case op.WaitsForProbation():
+		if isOnProbation, err := c.d.cfg.DB.IsOnProbation(ctx, c.caller); err != nil {
+			return err
+		} else if isOnProbation {
+			return protocol.ErrOnProbation
+		}
 	}
 	return c.d.cfg.DB.CheckReauthenticated(ctx, c.caller, protocol.InstantOf(time.Now()))
 }

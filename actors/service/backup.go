@@ -25,7 +25,11 @@ func (s *Service) backupStatus(c command[protocol.None]) (protocol.BackupStatus,
 }
 
 func (s *Service) startBackup(c command[protocol.None]) (protocol.BackupStatus, error) {
-	if err := s.cfg.Backups.Start(c); err != nil {
+	hasFreshLogin, err := s.cfg.DB.MayActIrreversibly(c, c.Caller, now())
+	if err != nil {
+		return protocol.BackupStatus{}, err
+	}
+	if err := s.cfg.Backups.Start(c, hasFreshLogin); err != nil {
 		return protocol.BackupStatus{}, err
 	}
 	return s.cfg.Backups.Status(c)

@@ -17,6 +17,9 @@ func (s *server) checkRetention(ctx context.Context) {
 	if err == nil {
 		err = s.db.AdvancePendingRetention(ctx, now)
 	}
+	if err == nil {
+		err = s.db.AdvanceProbations(ctx, now)
+	}
 	if err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err) {
 		s.log.Warn("checking the clock and the retention periods failed; it is retried in a minute", "error", err)
 	}

@@ -156,11 +156,11 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 		return nil, err
 	}
 	s.watchKeys(ctx) // before the first client
-	s.checkRetention(ctx)
 	s.startPeriodic()
 	if err := s.startJobs(ctx); err != nil {
 		return nil, err
 	}
+	s.checkRetention(ctx) // after startJobs, because it sends emails
 	s.startImports()
 	s.startPreviews()
 	return s, nil

@@ -2,6 +2,7 @@ package login
 
 import (
 	"context"
+	"time"
 
 	"github.com/rookery-chat/rookery/httpapi/login/otp"
 	"github.com/rookery-chat/rookery/persistence"
@@ -18,7 +19,12 @@ func init() {
 
 func (s *Service) listFactors(ctx context.Context, r *Request, _ *protocol.None) (*Reply, error) {
 	factors, err := s.cfg.DB.Factors(ctx, r.Caller.UserID)
+	if err != nil {
+		return nil, err
+	}
 	factors.PasskeyDomain = s.passkeys.Domain()
+	const margin = time.Minute // for the request that follows
+	factors.IsLoginStale, err = s.cfg.DB.IsLoginStale(ctx, r.Caller, protocol.InstantOf(s.cfg.Now().Add(margin)))
 	return replyWith(factors, err)
 }
 

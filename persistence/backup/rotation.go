@@ -97,6 +97,9 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, keep in
 	if full, ok := errors.AsType[*disk.FullError](err); ok { // after other errors, the next attempt continues with the stored files
 		err = fmt.Errorf("the backup doesn't fit in %s: %d MB are free, and copies of uploads must leave %d MB, the archive %d MB",
 			full.Dir, full.Free>>20, (2*full.Reserve())>>20, full.Reserve()>>20)
+		if slices.ContainsFunc(s.state.Runs, func(b protocol.Backup) bool { return b.Name == name && b.IsUnconfirmed }) {
+			return nil, errors.Join(err, s.prune(ctx, keepAll))
+		}
 		return nil, errors.Join(err, s.prune(ctx, keepFewer(keep)))
 	}
 	if err != nil {
@@ -121,13 +124,18 @@ func keepAll(complete []protocol.Backup) []protocol.Backup { return complete }
 func keepNone([]protocol.Backup) []protocol.Backup         { return nil }
 
 // keepNewest counts backups, so that a wrong clock deletes none. Manual backups never replace a scheduled one, and end
-// with the scheduled one before them.
+// with the scheduled one before them. Unconfirmed ones count separately, so that a stolen session can't push out the others.
 func keepNewest(scheduled int) rotation {
 	return func(complete []protocol.Backup) (kept []protocol.Backup) {
-		left := map[protocol.BackupKind]int{protocol.BackupScheduled: scheduled, protocol.BackupManual: keptManual}
+		const unconfirmed protocol.BackupKind = "UNCONFIRMED"
+		left := map[protocol.BackupKind]int{protocol.BackupScheduled: scheduled, protocol.BackupManual: keptManual, unconfirmed: keptManual}
 		for _, b := range complete {
-			if left[b.Kind] > 0 && left[protocol.BackupScheduled] > 0 {
-				left[b.Kind]--
+			kind := b.Kind
+			if b.IsUnconfirmed {
+				kind = unconfirmed
+			}
+			if left[kind] > 0 && left[protocol.BackupScheduled] > 0 {
+				left[kind]--
 				kept = append(kept, b)
 			}
 		}

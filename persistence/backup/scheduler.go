@@ -83,7 +83,7 @@ func (s *Scheduler) read(ctx context.Context) (status protocol.BackupStatus, isD
 func (s *Scheduler) Check(ctx context.Context) error {
 	status, isDue, err := s.read(ctx)
 	if mayHaveDied := status.LastAttempt != nil && status.LastAttempt.IsRunning; isDue || mayHaveDied {
-		if err = s.start(ctx, protocol.BackupScheduled); err == nil {
+		if err = s.start(ctx, protocol.Backup{Kind: protocol.BackupScheduled}); err == nil {
 			status, err = s.Status(ctx)
 		}
 	}
@@ -104,14 +104,14 @@ func (s *Scheduler) refusal() error {
 }
 
 // Start starts a manual backup, unless a backup is running.
-func (s *Scheduler) Start(ctx context.Context) error {
+func (s *Scheduler) Start(ctx context.Context, hasFreshLogin bool) error {
 	if s.plan.Destination == "" {
 		return s.refusal()
 	}
-	return s.start(ctx, protocol.BackupManual)
+	return s.start(ctx, protocol.Backup{Kind: protocol.BackupManual, IsUnconfirmed: !hasFreshLogin})
 }
 
-func (s *Scheduler) start(ctx context.Context, kind protocol.BackupKind) error {
+func (s *Scheduler) start(ctx context.Context, b protocol.Backup) error {
 	lock, err := s.source.DB.LockBackups(ctx)
 	if errors.Is(err, protocol.ErrBackupRunning) {
 		return nil
@@ -120,15 +120,17 @@ func (s *Scheduler) start(ctx context.Context, kind protocol.BackupKind) error {
 		return err
 	}
 	_, isDue, err := s.read(ctx) // another node may just have finished
-	isWanted, name := err == nil && (isDue || kind == protocol.BackupManual), newName(time.Now())
+	isWanted := err == nil && (isDue || b.Kind == protocol.BackupManual)
 	if isWanted {
-		err = s.source.DB.RecordBackup(ctx, protocol.Backup{Kind: kind, Name: name, IsRunning: true})
+		b.Name = newName(time.Now())
+		b.IsRunning = true
+		err = s.source.DB.RecordBackup(ctx, b)
 	}
 	if err != nil || !isWanted {
 		lock.Release()
 		return err
 	}
-	go s.run(lock, name)
+	go s.run(lock, b.Name)
 	return nil
 }
 
@@ -189,7 +191,7 @@ func (s *Scheduler) SetEnabled(ctx context.Context, isEnabled bool) error {
 	if err := s.source.DB.SetBacksUpToDataFolder(ctx, isEnabled); err != nil {
 		return err
 	}
-	return s.start(ctx, protocol.BackupScheduled) // if one is due
+	return s.start(ctx, protocol.Backup{Kind: protocol.BackupScheduled}) // if one is due
 }
 
 // DeleteAll deletes the backups in the data folder. Owners can't delete those in the operator's destination.

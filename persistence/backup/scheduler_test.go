@@ -105,7 +105,7 @@ func TestRotation(t *testing.T) {
 	}
 	s.must(os.Remove(filepath.Join(s.dir, path)))
 	for range 7 {
-		s.await(s.Start(t.Context()))
+		s.await(s.Start(t.Context(), true))
 	}
 	s.night()
 	s.expectEntries("*.tar.zst", 2+3)
@@ -125,6 +125,17 @@ func TestRotation(t *testing.T) {
 	}
 	s.expectEntries("2*", 2*2)
 	s.expectEntries("files/*/*", 2)
+}
+
+func TestUnconfirmedBackupsReplaceOnlyEachOther(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	confirmed := s.await(s.Start(t.Context(), true)).LastSuccess.Name
+	for range 4 {
+		s.await(s.Start(t.Context(), false))
+	}
+	s.expectEntries(confirmed+".tar.zst", 1)
+	s.expectEntries("*.tar.zst", 1+3)
 }
 
 // expectWarning makes a scheduled backup that must be stored, and not be retried.
@@ -313,7 +324,7 @@ func TestOptionsWithOldestArchive(t *testing.T) {
 	if sessions := to.texts(`SELECT id::text FROM refresh_token`); salts.Access == "" || salts.Cluster == "" || len(sessions) > 0 {
 		t.Errorf("got %+v, %v, and sessions %v", salts, err, sessions)
 	}
-	if err := to.schedule("").Start(t.Context()); err == nil || !strings.Contains(err.Error(), "end-copy") {
+	if err := to.schedule("").Start(t.Context(), true); err == nil || !strings.Contains(err.Error(), "end-copy") {
 		t.Errorf("a backup of the copy: %v", err)
 	}
 	if state, err := to.db.BackupState(t.Context()); err != nil || state.BacksUpToDataFolder {

@@ -258,6 +258,22 @@ func (w Email) PendingRetentionSubject() string {
 	return w.l.text("email.pendingRetention.subject")
 }
 
+func (w Email) ProbationAdvice(user string) string {
+	return w.l.text("email.probation.advice", "user", user)
+}
+
+func (w Email) ProbationBody(server string) string {
+	return w.l.text("email.probation.body", "server", server)
+}
+
+func (w Email) ProbationButton() string {
+	return w.l.text("email.probation.button")
+}
+
+func (w Email) ProbationSubject() string {
+	return w.l.text("email.probation.subject")
+}
+
 func (w Email) ProviderLinkedBody(provider string, user string) string {
 	return w.l.text("email.providerLinked.body", "provider", provider, "user", user)
 }

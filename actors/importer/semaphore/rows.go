@@ -73,7 +73,8 @@ func (s *source) selectTable(tbl table, extraColumns ...string) string {
 func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) error {
 	return func(ctx context.Context, to *importer.Store) (err error) {
 		// The checks read s.hasOtherOwners: if this instance has its own owners, imported owners become ordinary users.
-		if to.Import != nil { // a dry run may have no database
+		s.hasOtherOwners = s.cfg.WithoutStaff
+		if to.Import != nil && !s.hasOtherOwners { // a dry run may have no database
 			if s.hasOtherOwners, err = to.Import.HasOtherOwners(ctx); err != nil {
 				return err
 			}

@@ -22,6 +22,8 @@ type Config struct {
 	Bucket   string // URL of the old server's S3 bucket; empty: its objects are looked up in Files
 	// RefreshKey is the JWT_REFRESH_SECRET with which the old server signs logins. Empty: users have to log in again.
 	RefreshKey string
+	// WithoutStaff makes the old server's owners and admins ordinary users, even if all owners here have come from it.
+	WithoutStaff bool
 }
 
 // connectTimeout applies to each address of the database host, unless the URL of the database sets a timeout.

@@ -28,7 +28,8 @@ func (t *task) openDatabase(ctx context.Context, zipPath string) (job importer.J
 		return job, nil, &failure{text: semaphore.Explain(err, nil /* no database */) + "."}
 	}
 	// RefreshSecret is the key with which the old server signs logins. If the owner has given it, users stay logged in.
-	cfg := semaphore.Config{Database: database, Files: zipPath, RefreshKey: t.RefreshSecret}
+	// A stolen session could name a database that poses as the old server, and has another owner.
+	cfg := semaphore.Config{Database: database, Files: zipPath, RefreshKey: t.RefreshSecret, WithoutStaff: true}
 	job, closeSource, err = t.openWithRetries(ctx, cfg)
 	switch {
 	case err == nil:

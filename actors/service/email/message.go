@@ -54,7 +54,7 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/instance/overview"
 	case persistence.EmailBackupProblem, persistence.EmailBackupAction:
 		path = "/instance/backups"
-	case testKind, persistence.EmailCommunityDeleted, persistence.EmailPendingRetention:
+	case testKind, persistence.EmailCommunityDeleted, persistence.EmailPendingRetention, persistence.EmailProbation:
 		path = "/"
 	default:
 	}

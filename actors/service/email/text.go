@@ -46,6 +46,8 @@ func wordingOf(e *persistence.Email, language *locales.Language, server string) 
 			words.PendingRetentionSubject(), words.PendingRetentionBody(server),
 			words.PendingRetentionButton(), words.PendingRetentionAdvice(user),
 		}
+	case persistence.EmailProbation:
+		return &wording{words.ProbationSubject(), words.ProbationBody(server), words.ProbationButton(), words.ProbationAdvice(user)}
 	case persistence.EmailLowDisk:
 		return &wording{words.LowDiskSubject(), words.LowDiskBody(server, detail), words.LowDiskButton(), words.LowDiskAdvice(user)}
 	case testKind:

@@ -57,7 +57,7 @@ func (u *factorUser) try(operation string, fields ...any) factorReply {
 
 func (u *factorUser) decode(got answer) (reply factorReply) {
 	u.t.Helper()
-	if err := json.Unmarshal([]byte(got.body), &reply); err != nil {
+	if err := json.Unmarshal([]byte(got.body), &reply); err != nil && got.body != "" {
 		u.t.Fatalf("%v in %s", err, got)
 	}
 	return reply

@@ -31,3 +31,31 @@ func TestOwnerIsConfirmed(t *testing.T) {
 	bea.Click("Make owner")
 	bea.Until(owners + `.then((count) => count === 2)`)
 }
+
+func TestProbation(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	bea.Register("oskar", bea.Invite())
+	bea.Register("mallory", bea.Invite())
+	server.ExecSQL(t, `UPDATE refresh_token SET created_at = created_at - interval '1 hour'`)
+	bea.Until(`ask("GET", "/api/users/admin/list?search=mallory")
+		.then(({ users }) => ask("PATCH", "/api/users/admin/" + users[0].id + "/role", { role: "OWNER" })).then(() => true)`)
+
+	const warning = "without a password confirmation"
+	bea.Open("/instance/users") // also refreshes the session, which is no fresh login
+	bea.Click("oskar")
+	bea.ClickOn(`document.querySelector("dialog[open] [role=switch][aria-label=Owner]")`)
+	bea.Click("Make owner")
+	fillAndSubmit(bea, "Your password", webtest.Password)
+	bea.SeeNot("Make oskar an owner?")
+
+	bea.Open("/")
+	bea.See(warning)
+	bea.Click("Review")
+	bea.See("Changed by bea.")
+	bea.Screenshot("probation")
+	bea.Click("Approve")
+	bea.SeeNot(warning) // so oskar isn't on probation
+}

@@ -11,7 +11,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { downloadArchive } from "../settings/download";
 import { Heading } from "../settings/heading";
-import { confirmed } from "../settings/reauthenticate";
+import { confirmed, withFreshLogin } from "../settings/reauthenticate";
 import { PageHead } from "../settings/table";
 import { text } from "../text";
 import { ago, moment } from "../text/format";
@@ -46,7 +46,7 @@ export function Backups() {
           <Button
             kind="primary"
             aria-disabled={isRunning}
-            onClick={() => command("backup.start", {}).then(onChange, toastFailure)}
+            onClick={() => withFreshLogin(() => command("backup.start", {})).then(onChange, toastFailure)}
           >
             {isRunning ? text.backup.running : text.backup.backUpNow}
           </Button>

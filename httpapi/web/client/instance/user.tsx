@@ -9,6 +9,7 @@ import { toastFailure } from "../parts/toast";
 import { Placeholder } from "../people/placeholder";
 import { Confirm } from "../settings/confirm";
 import { LinkEventsOf } from "../settings/link-events";
+import { withFreshLogin } from "../settings/reauthenticate";
 import { UserRoles } from "../settings/user-roles";
 import { me } from "../state/me";
 import { isServerOwner, mayOnServer } from "../state/permission";
@@ -38,6 +39,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
   const hasLogin = !user.placeholder && !user.bot;
   const own = id === me.value?.id;
   const isOwner = isServerOwner(me.value);
+  const setBan = (banned: boolean) => command("user.ban", { id, banned });
   if (deleting) return <DeleteUser user={user} onDelete={onChange} onClose={() => setDeleting(false)} />;
   if (changingOwner) return <ConfirmOwner user={user} onChange={onChange} onClose={() => setChangingOwner(false)} />;
   return (
@@ -93,7 +95,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
             label={text.instance.isBanned}
             hint={text.instance.banNote}
             checked={banned}
-            onChange={(on) => command("user.ban", { id, banned: on }).then(onChange, refused)}
+            onChange={(on) => (on ? setBan(true) : withFreshLogin(() => setBan(false))).then(onChange, refused)}
           />
         )}
         {mayOnServer("DELETE_USER") && !own && !isServerOwner(user) && !user.deletingSince && (
@@ -123,7 +125,7 @@ function ConfirmOwner({ user, onChange, onClose }: Props) {
   const change = () =>
     rest<AdminUser>("PATCH", `/api/users/admin/${user.id}/role`, { role: isOwner ? "USER" : "OWNER" }).then(onChange);
   return (
-    <Confirm title={title(nameOf(user))} button={button} action={change} onClose={onClose}>
+    <Confirm title={title(nameOf(user))} button={button} action={() => withFreshLogin(change)} onClose={onClose}>
       {note}
     </Confirm>
   );
@@ -132,7 +134,7 @@ function ConfirmOwner({ user, onChange, onClose }: Props) {
 /** Creates a link with which a user who has forgotten his password can set a new one. */
 function Reset({ user }: { user: string }) {
   const [link, setLink] = useState<ResetLink>();
-  const make = () => command("account.resetLink", { id: user }).then(setLink, toastFailure);
+  const make = () => withFreshLogin(() => command("account.resetLink", { id: user })).then(setLink, toastFailure);
   if (link)
     return (
       <div class={css.link}>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
 import { toastFailure } from "../parts/toast";
+import { withFreshLogin } from "../settings/reauthenticate";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
@@ -21,9 +22,10 @@ export function Placeholder({ user, community }: Props) {
   const byServer = mayOnServer("UPDATE_USER");
   const mayInvite = byServer || (community !== undefined && mayInCommunity("UPDATE_COMMUNITY", community));
   const make = () =>
-    (byServer || community === undefined
-      ? command("placeholder.link", { id: user.id })
-      : command("placeholder.memberLink", { communityId: community, userId: user.id })
+    withFreshLogin(() =>
+      byServer || community === undefined
+        ? command("placeholder.link", { id: user.id })
+        : command("placeholder.memberLink", { communityId: community, userId: user.id }),
     ).then(setLink, toastFailure);
   return (
     <div class={css.placeholder}>

@@ -24,6 +24,13 @@ export async function confirmed<T>(request: () => Promise<T>): Promise<T> {
   return request();
 }
 
+/** For a request that succeeds without a fresh login too, but then with a delay, such as a new owner's probation. */
+export async function withFreshLogin<T>(request: () => Promise<T>): Promise<T> {
+  const account = await read("account.factors", {});
+  if (account.isLoginStale) await prompt((props) => <Reauthenticate account={account} {...props} />);
+  return request();
+}
+
 function Reauthenticate({ account, onDone, onClose }: PromptProps<void> & { account: Factors }) {
   const withPasskey = async () => {
     const passkey = await signWithPasskey(await command("session.reauthChallenge", {}));

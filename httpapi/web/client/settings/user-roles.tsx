@@ -5,6 +5,7 @@ import { useRead } from "../parts/use-load";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
+import { withFreshLogin } from "./reauthenticate";
 
 type DefaultRole = keyof typeof text.instance.roles;
 
@@ -29,9 +30,8 @@ export function UserRoles({ user: userId, only }: Props) {
   const shown = only ? allRoles.filter(({ kind }) => kind === only) : allRoles;
   const change = async (roleId: string, on: boolean) => {
     const assignment = { roleId, userId };
-    await (on ? command("instanceRole.assign", assignment) : command("instanceRole.unassign", assignment)).catch(
-      toastFailure,
-    );
+    const assign = () => withFreshLogin(() => command("instanceRole.assign", assignment));
+    await (on ? assign() : command("instanceRole.unassign", assignment)).catch(toastFailure);
     await assigned.reload();
   };
   return (

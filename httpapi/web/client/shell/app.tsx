@@ -28,6 +28,7 @@ import { me, needsFactor, phase } from "../state/me";
 import { drawer, narrow } from "../state/panel";
 import { isServerOwner } from "../state/permission";
 import { useLeaveForPublicPage } from "../state/public-page";
+import { hasProbations } from "../state/retention";
 import { isSettings, lastCommunity, route } from "../state/route";
 import { unreadInInbox } from "../state/saved";
 import { text } from "../text";
@@ -43,6 +44,7 @@ import { UpdateBar } from "./update";
 const Account = onDemand(async () => (await import("../account/account")).Account);
 const Arrival = onDemand(async () => (await import("../account/arrival")).Arrival);
 const Instance = onDemand(async () => (await import("../instance/instance")).Instance);
+const ProbationBar = onDemand(async () => (await import("../instance/probation")).ProbationBar);
 const CommunitySettings = onDemand(async () => (await import("../community/settings")).CommunitySettings);
 const Inbox = onDemand(async () => (await import("../notice/inbox")).Inbox);
 const Saved = onDemand(async () => (await import("../notice/saved")).Saved);
@@ -114,6 +116,7 @@ function LoggedIn() {
           {needsFactor.value && <FactorBar />}
           {isServerOwner(me.value) && <StorageBar />}
           <RetentionBar />
+          {hasProbations.value && <ProbationBar />}
           {currentOffer.value && <OfferBar />}
           {call.value && <CallStrip />}
           {call.value && <InterruptedShareBar />}

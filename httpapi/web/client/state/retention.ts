@@ -1,7 +1,9 @@
+import { computed } from "@preact/signals";
 import { command, read } from "../wire/connection";
 import type { PendingRetention, RetentionStatus } from "../wire/types";
 import { loadable } from "./loader";
-import { instance } from "./me";
+import { instance, me } from "./me";
+import { isServerOwner } from "./permission";
 
 /** A channel, a community, or the server if it has neither ID. */
 export type RetentionTarget = Partial<Pick<PendingRetention, "channelId" | "communityId">>;
@@ -15,6 +17,8 @@ export const retentionStatus = loadable<RetentionStatus>({
   maxAge: 60_000,
   load: () => read("retention.status", {}),
 });
+
+export const hasProbations = computed(() => isServerOwner(me.value) && !!retentionStatus.value?.probations);
 
 export function previewRetention({ channelId, communityId }: RetentionTarget, periods: Record<string, number>) {
   if (channelId) return read("retention.previewChannel", { channelId, ...periods });

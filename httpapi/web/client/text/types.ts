@@ -365,6 +365,7 @@ export type Texts = {
       "user": {
         "role": string;
         "ban": string;
+        "approve": string;
         "delete": string;
         "erase": string;
       };
@@ -3308,6 +3309,14 @@ export type Texts = {
       "friends": string;
     };
   };
+  "probation": {
+    "warning": string;
+    "title": string;
+    "lead": string;
+    "ends": (time: Value) => string;
+    "approve": string;
+    "manage": string;
+  };
   "publication": {
     "note": string;
     "privacyLink": string;
@@ -3496,6 +3505,7 @@ export type Texts = {
     "OWN_FACTOR_MISSING": string;
     "PASSKEY_REFUSED": string;
     "REAUTHENTICATION_REQUIRED": string;
+    "ON_PROBATION": string;
     "SECOND_FACTOR_REQUIRED": string;
     "TOO_MANY_CODES": string;
     "TOO_MANY_PASSKEYS": string;
@@ -3835,6 +3845,7 @@ export type Texts = {
       "RESTORE": string;
       "CLOCK_JUMP": string;
       "CLOCK_SKEW": string;
+      "PROBATION": string;
     };
     "importExpires": {
       "messages": (count: number) => string;
