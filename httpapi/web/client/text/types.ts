@@ -333,6 +333,10 @@ export type Texts = {
       "report": {
         "close": string;
       };
+      "trash": {
+        "restore": string;
+        "purge": string;
+      };
     };
     "serverKinds": {
       "instance": {
@@ -559,6 +563,8 @@ export type Texts = {
       "userLimit": string;
       "windowSeconds": string;
       "words": string;
+      "trashKind": string;
+      "itemCount": string;
     };
     "values": {
       "TEXT": string;
