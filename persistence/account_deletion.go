@@ -94,6 +94,7 @@ var detachStatements = []string{
 	setNull("channel_membership", "added_by"),
 	setNull("custom_emoji", "created_by"),
 	setNull("sound", "created_by"),
+	deleteTrashedEvents,
 	setNull("scheduled_event", "creator_id"),
 	setNull("webhook", "created_by"),
 	deleteReportsOfUser,

@@ -28,7 +28,6 @@ var (
 	selectAliasTaken = query(`SELECT EXISTS (SELECT FROM alias_group WHERE community_id = $1 AND name = $2 AND id <> $3)`)
 	insertAlias      = query(`INSERT INTO alias_group (id, name, community_id, created_at) VALUES ($1, $2, $3, $4)`)
 	renameAlias      = query(`UPDATE alias_group SET name = $2 WHERE id = $1`)
-	deleteAlias      = query(`DELETE FROM alias_group WHERE id = $1`)
 
 	// removeAliasMentions removes the mentions of the alias group $1 from at most $2 messages.
 	removeAliasMentions = removeMentions("alias_id",
@@ -45,7 +44,10 @@ var (
 		DELETE FROM alias_group_member WHERE alias_group_id = $1 AND user_id <> ALL ($2) RETURNING user_id`)
 )
 
-var errNoAlias = protocol.NotFound(protocol.ReasonAliasGroupNotFound, "Alias group not found")
+var (
+	errTooManyAliases = protocol.Conflict(protocol.ReasonTooManyAliasGroups, "The community has as many alias groups as it can have")
+	errNoAlias        = protocol.NotFound(protocol.ReasonAliasGroupNotFound, "Alias group not found")
+)
 
 // CommunityOfAlias finds the community of an alias group, which never changes, or returns NotFound.
 func (db *DB) CommunityOfAlias(ctx context.Context, id protocol.AliasGroupID) (protocol.CommunityID, error) {
@@ -120,8 +122,7 @@ func checkNewAlias(ctx context.Context, tx pgx.Tx, g protocol.AliasGroup, errMem
 	if errMembers != nil {
 		return errMembers
 	}
-	errFull := protocol.Conflict(protocol.ReasonTooManyAliasGroups, "The community has as many alias groups as it can have")
-	return refuseIf(ctx, tx, errFull, hasAtLeastNAliases, g.CommunityID, protocol.MaxAliasGroups)
+	return refuseIf(ctx, tx, errTooManyAliases, hasAtLeastNAliases, g.CommunityID, protocol.MaxAliasGroups)
 }
 
 // changeAlias locks an alias group of the community and runs change in the same transaction, or returns NotFound.
@@ -151,13 +152,13 @@ func (db *DB) RenameAlias(ctx context.Context, lease Lease, community protocol.C
 	return g, err
 }
 
-// DeleteAlias deletes an alias group.
+// DeleteAlias moves an alias group to the trash.
 //
 // First it removes the group's mentions from messages, in many short transactions. During one long transaction, nobody
 // could edit these messages or mention the group. Then it deletes the group. Triggers in the database remove the
 // mentions that were added in the meantime.
-func (db *DB) DeleteAlias(ctx context.Context, lease Lease, community protocol.CommunityID,
-	id protocol.AliasGroupID) error {
+func (db *DB) DeleteAlias(ctx context.Context, lease Lease, item *TrashItemRow) error {
+	community, id := item.Community, protocol.AliasGroupID(item.Target)
 	onlyCheck := func(pgx.Tx) error { return nil }
 	if err := db.changeAlias(ctx, lease, community, id, onlyCheck); err != nil {
 		return err // the lease is lost, or there is no such group
@@ -169,7 +170,7 @@ func (db *DB) DeleteAlias(ctx context.Context, lease Lease, community protocol.C
 	return db.changeAlias(ctx, lease, community, id, func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
 		b.Queue(disableTableScans)
-		b.Queue(deleteAlias, id)
+		queueTrashObject(b, item)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

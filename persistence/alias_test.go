@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -54,7 +55,9 @@ func TestDeleteAliasOfManyMessages(t *testing.T) {
 	defer cancel()
 	lease := pgtest.TakeLease(t, m.db, "community", nest.String())
 	done := make(chan error, 1)
-	go func() { done <- m.db.DeleteAlias(ctx, lease, nest, group) }()
+	item := persistence.NewTrashItem(nil, protocol.TrashedAlias, nest, 1)
+	item.Target = protocol.AnyID(group)
+	go func() { done <- m.db.DeleteAlias(ctx, lease, item) }()
 	pgtest.AwaitBlocked(t, m.db, tx.Conn())
 	if n := m.count(`SELECT count(*) FROM message WHERE spans::text LIKE '%"aliasId":"%'`); n != 1 {
 		t.Errorf("%d messages mention the group while one of them is locked, want 1", n)

@@ -203,5 +203,9 @@ func (a *arrival) join(ctx context.Context, m protocol.GuildMembership) error {
 	for _, role := range m.Roles {
 		roles.Roles = append(roles.Roles, protocol.RoleID(ImportedID(discordOrigin, "role", role)))
 	}
-	return roles.Store(ctx, a.tx)
+	if err := roles.Store(ctx, a.tx); err != nil {
+		return err
+	}
+	_, err = giveWaitingHoldings(ctx, a.tx, user, community)
+	return err
 }

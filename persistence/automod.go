@@ -13,7 +13,6 @@ var (
 	selectAutoModRules = query(`SELECT id, settings FROM automod_rule WHERE community_id = $1 ORDER BY created_at, id`)
 	putAutoModRule     = query(`
 		INSERT INTO automod_rule (id, community_id, settings) VALUES ($1, $2, $3) ON CONFLICT (id) DO UPDATE SET settings = excluded.settings`)
-	deleteAutoModRule = query(`DELETE FROM automod_rule WHERE id = $1`)
 
 	selectScreeningCommunities = query(`
 		SELECT m.community_id FROM membership m
@@ -50,11 +49,6 @@ func (db *DB) PutAutoModRule(ctx context.Context, lease Lease, community protoco
 		return err
 	}
 	return db.fencedExec(ctx, lease, "store AutoMod rule", putAutoModRule, r.ID, community, string(settings))
-}
-
-// DeleteAutoModRule deletes a rule.
-func (db *DB) DeleteAutoModRule(ctx context.Context, lease Lease, id protocol.AnyID) error {
-	return db.fencedExec(ctx, lease, "delete AutoMod rule", deleteAutoModRule, id)
 }
 
 // ScreeningCommunities lists those of a user's communities that have AutoMod rules.

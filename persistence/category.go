@@ -30,6 +30,7 @@ type LayoutChange struct {
 	Categories []protocol.Category // new, renamed or moved
 	Moved      []protocol.Channel  // with a new position or category
 	Deleted    *protocol.Category
+	Trash      *TrashItemRow // keeps Deleted restorable
 	Overrides  []OverrideChange
 }
 
@@ -41,6 +42,9 @@ func (db *DB) ChangeLayout(ctx context.Context, lease Lease, change LayoutChange
 }
 
 func queueLayoutChange(b *pgx.Batch, change LayoutChange) {
+	if change.Trash != nil {
+		queueTrashObject(b, change.Trash)
+	}
 	for _, k := range change.Categories {
 		b.Queue(upsertCategory, k.ID, k.Name, k.CommunityID, k.CreatedAt, k.Position, k.Preset)
 	}

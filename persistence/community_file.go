@@ -13,8 +13,6 @@ var (
 	lockUploadFor = query(`
 		SELECT resource_type = $2 AND community_id IS NOT DISTINCT FROM $3, coalesce(greatest(width, height), 0)
 		FROM file WHERE id = $1 AND deleted_at IS NULL FOR SHARE`)
-
-	lockUploader = query(`SELECT FROM app_user WHERE id = (SELECT uploaded_by FROM file WHERE id = $1) FOR NO KEY UPDATE`)
 )
 
 // lockCommunityFile checks and locks the file of a new emoji, sound or cover. For an image, it returns the longer side in pixels.
@@ -31,13 +29,4 @@ func lockCommunityFile(ctx context.Context, tx pgx.Tx, file protocol.FileID, res
 		return 0, protocol.BadRequest(protocol.ReasonUploadTargetNotAllowed, "The file was not uploaded as a "+resourceType+" of this community")
 	}
 	return side, nil
-}
-
-// deletionWithFile returns the statements that delete an emoji or sound, and mark its file as deleted unless something else uses it.
-func deletionWithFile(deleteRow string, id protocol.AnyID, file protocol.FileID, now protocol.Instant) *pgx.Batch {
-	b := &pgx.Batch{}
-	b.Queue(lockUploader, file) // a trigger changes the uploader's used storage; users are locked before files
-	b.Queue(deleteRow, id)
-	b.Queue(markUnsharedFilesDeleted, []protocol.FileID{file}, now)
-	return b
 }

@@ -17,7 +17,6 @@ var (
 		INSERT INTO custom_emoji (id, community_id, name, file_id, created_by, created_at) VALUES ($1, $2, $3, $4, $5, $6)`)
 
 	renameEmoji = query(`UPDATE custom_emoji SET name = $2 WHERE id = $1`)
-	deleteEmoji = query(`DELETE FROM custom_emoji WHERE id = $1`)
 )
 
 var errHugeEmoji = protocol.BadRequest(protocol.ReasonImageTooLarge,
@@ -40,9 +39,4 @@ func (db *DB) CreateEmoji(ctx context.Context, lease Lease, e protocol.CustomEmo
 // RenameEmoji returns a conflict if the name is taken.
 func (db *DB) RenameEmoji(ctx context.Context, lease Lease, id protocol.EmojiID, name string) error {
 	return db.fencedExec(ctx, lease, "rename emoji", renameEmoji, id, name)
-}
-
-// DeleteEmoji deletes a custom emoji, and marks its file as deleted unless something else shows it.
-func (db *DB) DeleteEmoji(ctx context.Context, lease Lease, e protocol.CustomEmoji, now protocol.Instant) error {
-	return db.fencedBatch(ctx, lease, "delete emoji", deletionWithFile(deleteEmoji, protocol.AnyID(e.ID), e.FileID, now))
 }

@@ -154,7 +154,8 @@ type NewMember struct {
 // AddedMember is what Postgres knows about a new member.
 type AddedMember struct {
 	IsInstanceOwner, IsPending bool
-	Newcomer                   *Newcomer // nil for a bot
+	Newcomer                   *Newcomer  // nil for a bot
+	Returned                   []Holdings // one, if a kick or ban was undone
 }
 
 // AddMember stores a membership. It returns NotFound if the
@@ -196,7 +197,11 @@ func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (added Ad
 		if !n.Channel.IsZero() {
 			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), m.JoinedAt, m.UserID, n.Channel, n.AddedBy)
 		}
-		return tx.SendBatch(ctx, b).Close()
+		if err := tx.SendBatch(ctx, b).Close(); err != nil || bot {
+			return err
+		}
+		added.Returned, err = giveWaitingHoldings(ctx, tx, m.UserID, m.CommunityID)
+		return err
 	})
 	return added, err
 }
@@ -216,14 +221,15 @@ func queueRemoval(b *pgx.Batch, community protocol.CommunityID, lost *LostAccess
 	b.Queue(deleteMembership, community, users)
 }
 
-// RemoveMember ends a membership. If errIfOwner is not nil, it refuses to remove an instance owner and returns that error.
-func (db *DB) RemoveMember(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, errIfOwner error) (LostAccess, error) {
+// RemoveMember is KickMember without an entry in the moderation log.
+func (db *DB) RemoveMember(ctx context.Context, lease Lease, act ModerationAct) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
-	queueRemoval(b, community, &lost, user)
-	b.Queue(preventArrival, community, user)
+	queueTrashMembers(ctx, b, act, 0 /* until */, act.Target)
+	queueRemoval(b, act.Community, &lost, act.Target)
+	b.Queue(preventArrival, act.Community, act.Target)
 	err := db.fencedTx(ctx, lease, "remove member", func(tx pgx.Tx) error {
-		if err := refuseIf(ctx, tx, errIfOwner, selectIsInstanceOwner, user); err != nil {
+		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil {
 			return err
 		}
 		return tx.SendBatch(ctx, b).Close()

@@ -48,7 +48,9 @@ var (
 	selectNotesAreFull = query(`SELECT count(*) >= $4 FROM member_note WHERE community_id = $1 AND user_id = $2 AND id <> $3`)
 	insertMemberNote   = query(`
 		INSERT INTO member_note (community_id, user_id, id, author_id, text, created_at) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT (id) DO NOTHING`)
-	deleteMemberNote = query(`DELETE FROM member_note WHERE community_id = $1 AND id = $2 AND user_id <> $3 AND (author_id = $3 OR $4)`)
+	selectIsOwnNote = query(`
+		SELECT author_id IS NOT DISTINCT FROM $3 FROM member_note
+		WHERE community_id = $1 AND id = $2 AND user_id <> $3 AND (author_id = $3 OR $4)`)
 
 	exportJoins = query(`
 		SELECT json_build_object('communityId', community_id, 'joinedAt', ` + iso("joined_at") + `, 'leftAt', ` + iso("left_at") + `,
@@ -97,9 +99,19 @@ func (db *DB) AddMemberNote(ctx context.Context, lease Lease, community protocol
 	})
 }
 
-// DeleteMemberNote deletes one of a moderator's own notes, or for a manager any note about someone else.
-func (db *DB) DeleteMemberNote(ctx context.Context, lease Lease, req protocol.DeleteMemberNote, by protocol.UserID, isManager bool) error {
+// DeleteMemberNote deletes one of a moderator's own notes. A manager can also move any note about someone else to the trash.
+func (db *DB) DeleteMemberNote(ctx context.Context, lease Lease, item *TrashItemRow, isManager bool) error {
 	return db.fencedTx(ctx, lease, "delete note", func(tx pgx.Tx) error {
-		return execExpectingChange(ctx, tx, errNoNote, deleteMemberNote, req.CommunityID, req.NoteID, by, isManager)
+		var isOwn bool
+		if err := tx.QueryRow(ctx, selectIsOwnNote, item.Community, item.Target, item.By, isManager).Scan(&isOwn); err != nil {
+			return replaceNoRows(err, errNoNote)
+		}
+		b := &pgx.Batch{}
+		if isOwn {
+			b.Queue(trashObjects[item.Kind].remove, item.Target)
+		} else {
+			queueTrashObject(b, item)
+		}
+		return tx.SendBatch(ctx, b).Close()
 	})
 }

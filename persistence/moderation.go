@@ -95,6 +95,7 @@ func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, ter
 			return terms.ErrIfShorter
 		})
 	}
+	queueTrashMembers(ctx, b, act, terms.Until, act.Target)
 	b.Queue(putBans, act.Community, act.At, []protocol.UserID{act.Target}, act.Moderator, act.Reason, terms.Until, terms.DeleteMessagesSince)
 	queueRemoval(b, act.Community, &lost, act.Target)
 	err = db.moderate(ctx, lease, act, b)
@@ -104,6 +105,7 @@ func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, ter
 // KickMember ends a membership. The user may join the community again.
 func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
+	queueTrashMembers(ctx, b, act, 0 /* until */, act.Target)
 	queueRemoval(b, act.Community, &lost, act.Target)
 	b.Queue(preventArrival, act.Community, act.Target)
 	err = db.moderate(ctx, lease, act, b)

@@ -90,7 +90,7 @@ func (db *DB) ChangeOverrides(ctx context.Context, lease Lease, change OverrideC
 	return db.fencedBatch(ctx, lease, "change overrides", b)
 }
 
-// QueueOverrides adds a change to a batch. Nothing else may insert overrides, because channels have columns that depend on them.
+// QueueOverrides adds a change to a batch. Only RestoreRole also inserts overrides: channels have columns that depend on them.
 func QueueOverrides(b *pgx.Batch, change OverrideChange) {
 	var allowsView, deniesView bool
 	for _, o := range change.Overrides {

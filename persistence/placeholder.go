@@ -238,6 +238,7 @@ func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quo
 }
 
 func queueActivation(b *pgx.Batch, placeholder protocol.UserID, n NewUser, quota int64, activated *protocol.PublicUser) {
+	b.Queue(forgetTrashedHoldings, placeholder)
 	b.Queue(resetCommunityJoinTimes, placeholder, n.At)
 	b.Queue(resetChannelJoinTimes, placeholder, n.At)
 	b.Queue(activatePlaceholder, placeholder, n.Username, n.Email, n.PasswordHash, quota, n.At).QueryRow(func(row pgx.Row) error {

@@ -234,6 +234,9 @@ func (m *BegunMerge) store(ctx context.Context, tx pgx.Tx, b *pgx.Batch, now pro
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return err
 	}
+	if _, err := giveWaitingHoldings(ctx, tx, m.Into, m.Communities...); err != nil {
+		return err
+	}
 	m.Communities = append(m.Communities, sanctionedIn...)
 	_, err = tx.Exec(ctx, insertUnacknowledgedGroups, m.Groups) // each group's actor must announce its new member
 	return err

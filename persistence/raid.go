@@ -100,6 +100,7 @@ func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned 
 			return err
 		}
 		b := &pgx.Batch{}
+		queueTrashMembers(ctx, b, act, 0 /* until */, banned.Users...)
 		b.Queue(logRaidBans, act.Community, banned.Users, act.Moderator, act.Action, act.Reason, act.Metadata, act.At)
 		if act.Action != protocol.LogKick {
 			b.Queue(putBans, act.Community, act.At, banned.Users, act.Moderator, act.Reason, nil /* forever */, ban.DeleteMessagesSince)

@@ -80,11 +80,11 @@ func (db *DB) UpdateRoles(ctx context.Context, lease Lease, community protocol.C
 	return db.fencedBatch(ctx, lease, "update roles", b)
 }
 
-// DeleteRole deletes a role. The foreign key deletes its assignments.
-func (db *DB) DeleteRole(ctx context.Context, lease Lease, id protocol.RoleID, lost *LostSight) error {
+// DeleteRole moves a role to the trash, with its assignments and overrides.
+func (db *DB) DeleteRole(ctx context.Context, lease Lease, item *TrashItemRow, lost *LostSight) error {
 	b := &pgx.Batch{}
 	lost.queue(b)
-	b.Queue(deleteRole, id)
+	queueTrashObject(b, item)
 	return db.fencedBatch(ctx, lease, "delete role", b)
 }
 

@@ -21,7 +21,6 @@ var (
 	updateSound = query(`
 		UPDATE sound SET name = coalesce($3, name), emoji = CASE WHEN $4 THEN $5 ELSE emoji END
 		WHERE id = $1 AND community_id = $2 RETURNING ` + soundColumns)
-	deleteSound = query(`DELETE FROM sound WHERE id = $1`)
 )
 
 // Sounds returns the sounds of a community by name.
@@ -59,13 +58,14 @@ func (db *DB) UpdateSound(ctx context.Context, lease Lease, u protocol.UpdateSou
 	return s, err
 }
 
-// DeleteSound deletes a sound, and marks its file as deleted.
-func (db *DB) DeleteSound(ctx context.Context, lease Lease, d protocol.DeleteSound, now protocol.Instant) error {
+// DeleteSound moves a sound and its file to the trash.
+func (db *DB) DeleteSound(ctx context.Context, lease Lease, item *TrashItemRow) error {
 	return db.fencedTx(ctx, lease, "delete sound", func(tx pgx.Tx) error {
-		var s protocol.Sound
-		if err := tx.QueryRow(ctx, selectSound, d.SoundID, d.CommunityID).Scan(fieldPointers(&s)...); err != nil {
-			return replaceNoRows(err, protocol.ErrSoundNotFound)
+		if err := execExpectingChange(ctx, tx, protocol.ErrSoundNotFound, selectSound, item.Target, item.Community); err != nil {
+			return err
 		}
-		return tx.SendBatch(ctx, deletionWithFile(deleteSound, protocol.AnyID(s.ID), s.FileID, now)).Close()
+		b := &pgx.Batch{}
+		queueTrashObject(b, item)
+		return tx.SendBatch(ctx, b).Close()
 	})
 }

@@ -71,7 +71,7 @@ func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome
 // may have a mention of the group. A turn.Message without an ID goes to every actor of its Kind.
 func (s *State) deleteAlias(t turn.Turn, req protocol.DeleteAlias) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteAlias(ctx, t.Lease, s.id, req.GroupID)
+		return s.db.DeleteAlias(ctx, t.Lease, s.trashItemFor(ctx, t, protocol.TrashedAlias, req.GroupID))
 	}, func(turn.Turn) (turn.Outcome, error) {
 		deleted := &protocol.AliasDeleted{Group: req.GroupID}
 		return turn.Outcome{

@@ -61,8 +61,8 @@ func (s *State) putAutoModRule(t turn.Turn, id protocol.AnyID, sent protocol.Aut
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	if settings.Enabled && settings.TimeoutSeconds > 0 && !s.callerActions(t.Caller).Has(protocol.ActionTimeoutUser) {
-		return turn.Outcome{}, errAutoModTimeout
+	if err := checkRuleTimeout(&settings, s.callerActions(t.Caller)); err != nil {
+		return turn.Outcome{}, err
 	}
 	reply := s.ruleAsSeenBy(t.Caller, protocol.AutoModRule{ID: id, AutoModSettings: settings})
 	stored, list := reply, slices.Clone(s.autoMod.rules)
@@ -81,13 +81,22 @@ func (s *State) putAutoModRule(t turn.Turn, id protocol.AnyID, sent protocol.Aut
 	return s.changeAutoModRules(list, &settings, &reply, func(ctx context.Context) error { return s.db.PutAutoModRule(ctx, t.Lease, s.id, stored) })
 }
 
+func checkRuleTimeout(rule *protocol.AutoModSettings, callerActions protocol.ActionSet) error {
+	if rule.Enabled && rule.TimeoutSeconds > 0 && !callerActions.Has(protocol.ActionTimeoutUser) {
+		return errAutoModTimeout
+	}
+	return nil
+}
+
 func (s *State) deleteAutoModRule(t turn.Turn, req protocol.DeleteAutoModRule) (turn.Outcome, error) {
 	i := s.autoModRuleIndex(req.RuleID)
 	if i < 0 {
 		return turn.Outcome{}, errNoAutoModRule
 	}
 	remaining := slices.Delete(slices.Clone(s.autoMod.rules), i, i+1)
-	return s.changeAutoModRules(remaining, nil /* unchecked */, nil /* reply */, func(ctx context.Context) error { return s.db.DeleteAutoModRule(ctx, t.Lease, req.RuleID) })
+	return s.changeAutoModRules(remaining, nil /* unchecked */, nil /* reply */, func(ctx context.Context) error {
+		return s.db.TrashObject(ctx, t.Lease, s.trashItemFor(ctx, t, protocol.TrashedRule, req.RuleID))
+	})
 }
 
 // changeAutoModRules checks the entries of a new rule and compiles all rules outside the turn. Then it stores the change, and

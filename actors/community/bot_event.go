@@ -8,8 +8,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxApprovalsForBots limits the events about pending members who are approved at once, because the rules were removed.
-const maxApprovalsForBots = 500
+// maxMemberEventsForBots limits the events about members whom one request changes, such as by removing the rules or restoring a role.
+const maxMemberEventsForBots = 500
 
 func (s *State) hasBots() bool { return s.botCount() > 0 }
 
@@ -40,7 +40,7 @@ func (s *State) withMemberUpdate(now protocol.Instant, user protocol.UserID, eve
 func (s *State) approveAll(now protocol.Instant) (events []protocol.Event) {
 	approved := slices.Collect(maps.Keys(s.pending))
 	clear(s.pending)
-	for _, user := range approved[:min(len(approved), maxApprovalsForBots)] {
+	for _, user := range approved[:min(len(approved), maxMemberEventsForBots)] {
 		events = append(events, s.memberChangedEvents(now, user, protocol.MemberChangeUpdated)...)
 	}
 	return events

@@ -11,7 +11,7 @@
 //   - sight: whether a channel is in a member's list, and whether the member's sockets are in its topic (sight.go).
 //   - restricted: a channel that is private, or that an override hides from anyone. Its events don't go to all members.
 //   - default roles: Community Admin, Moderator and Member, which every new community has. All others are custom roles.
-//   - trash: deleted channels and communities that can be restored. Only Postgres has them.
+//   - trash: what staff have removed, while it can be restored. Only Postgres has it.
 //   - rank: the height of a member's highest role. Members may act only on lower roles and ranks; see rules.RoleOrder.
 //
 // # A member loses a right

@@ -97,7 +97,7 @@ func (s *State) deleteEmoji(t turn.Turn, req protocol.DeleteEmoji) (turn.Outcome
 		return turn.Outcome{}, errNoEmoji
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteEmoji(ctx, t.Lease, e, t.Now)
+		return s.db.TrashObject(ctx, t.Lease, s.trashItemFor(ctx, t, protocol.TrashedEmoji, e.ID))
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.emoji = newEmojiList(s.emoji.without(e.ID))
 		event := protocol.EventEmojiDeleted.With(protocol.EmojiDeleted{CommunityID: s.id, EmojiID: e.ID})

@@ -150,6 +150,9 @@ func (s *State) changeLayout(
 ) (turn.Outcome, error) {
 	categories, change := s.planLayout(categories, channels)
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
+		if k := change.Deleted; k != nil {
+			change.Trash = s.trashItemFor(ctx, t, protocol.TrashedCategory, k.ID)
+		}
 		err := s.db.ChangeLayout(ctx, t.Lease, change)
 		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the change, so only reply
 			return func(turn.Turn) (turn.Outcome, error) { return turn.Outcome{Reply: reply()}, nil }, nil

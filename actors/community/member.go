@@ -44,7 +44,9 @@ func (s *State) addMemberWith(t turn.Turn, req protocol.AddMember, invite string
 		s.setInstanceOwner(req.UserID, stored.IsInstanceOwner)
 		s.recordPending(req.UserID, stored.IsPending)
 		added.Membership.Pending = stored.IsPending
+		returned := s.holdingsReturned(stored.Returned)
 		out, err := s.publishMember(t, req.UserID, &added.Membership)
+		out.Events = append(out.Events, returned...)
 		out.Timers = append(out.Timers, s.recordNewcomer(stored.Newcomer, t.Now)...)
 		out.Messages = slices.Concat(out.Messages, s.requestNameScreening(req.UserID), s.announceJoin(req.UserID, t.Now))
 		return out, err
@@ -281,7 +283,9 @@ func (s *State) removeByModerator(t turn.Turn, user protocol.UserID) (turn.Outco
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: t.Caller.UserID}
 	e := s.toMembersAnd(user, protocol.EventUserKicked.With(payload))
 	return s.endMembership(user, e, func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.RemoveMember(ctx, t.Lease, s.id, user, errKickRank /* instance owners cannot be removed */)
+		act := s.logEntry(t, user, protocol.LogKick, nil /* reason */)
+		act.ErrIfOwner = errKickRank
+		return s.db.RemoveMember(ctx, t.Lease, act)
 	})
 }
 

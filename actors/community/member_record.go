@@ -23,6 +23,6 @@ func (s *State) addMemberNote(t turn.Turn, req protocol.CreateMemberNote) (turn.
 func (s *State) deleteMemberNote(t turn.Turn, req protocol.DeleteMemberNote) (turn.Outcome, error) {
 	isManager := s.callerActions(t.Caller).Has(protocol.ActionUpdateCommunity)
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteMemberNote(ctx, t.Lease, req, t.Caller.UserID, isManager)
+		return s.db.DeleteMemberNote(ctx, t.Lease, s.trashItemFor(ctx, t, protocol.TrashedNote, req.NoteID), isManager)
 	}, turn.ReplyWith(nil))
 }

@@ -316,19 +316,23 @@ func (s *State) planOverrides(
 	if err := s.checkOverrideTargets(old, change.Overrides); err != nil {
 		return change, err
 	}
+	return change, s.checkOverrideChange(caller, c, old, next, keepAccess)
+}
+
+func (s *State) checkOverrideChange(caller protocol.Caller, c protocol.Channel, old, next *rules.Overrides, keepAccess bool) error {
 	if caller.Owner {
-		return change, nil
+		return nil
 	}
 	if !s.callerActions(caller).Has(protocol.ActionManageChannelPermissions) {
 		if caller.Bot {
-			return change, errBotOverrides
+			return errBotOverrides
 		}
-		return change, protocol.ErrForbidden
+		return protocol.ErrForbidden
 	}
 	if err := s.overrideEditor(caller, c).CheckChange(old, next); err != nil {
-		return change, err
+		return err
 	}
-	return change, s.checkSightWithOverrides(caller, c, old, next, keepAccess)
+	return s.checkSightWithOverrides(caller, c, old, next, keepAccess)
 }
 
 // checkOverrideTargets refuses unknown roles, and users who are not members unless they have an override already.
@@ -426,6 +430,11 @@ func (s *State) permissionsUpdatedEvent(channel protocol.ChannelID) protocol.Eve
 	return protocol.EventChannelPermissionsUpdated.With(protocol.ChannelPermissionsUpdated{CommunityID: s.id, ChannelID: channel})
 }
 
+func (s *State) overridesChangedEvents(c protocol.Channel) []protocol.Event {
+	updated := s.channelEvent(protocol.EventChannelUpdated, c) // for the preset and the sync
+	return []protocol.Event{updated, s.permissionsUpdatedEvent(c.ID).To(updated.Topics...)}
+}
+
 // publishOverrides publishes an applied change after the given events, and replies when the channels enforce it.
 func (s *State) publishOverrides(
 	t turn.Turn, change persistence.OverrideChange, sight sightChange, reply any, events ...protocol.Event,
@@ -435,8 +444,7 @@ func (s *State) publishOverrides(
 	}
 	for _, id := range change.Channels {
 		c, _ := s.channelByID(id)
-		updated := s.channelEvent(protocol.EventChannelUpdated, c) // for the preset and the sync
-		events = append(events, updated, s.permissionsUpdatedEvent(id).To(updated.Topics...))
+		events = append(events, s.overridesChangedEvents(c)...)
 	}
 	out, err := s.invalidateAccessIn(t, change.Channels, allUsers, replyIfAcknowledged(turn.Outcome{Reply: reply}), events...)
 	return s.publishSight(out, sight), err

@@ -322,7 +322,7 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, 
 			`Cannot delete role "%s" because it is assigned to %d user(s). Remove all role assignments first.`, role.Name, n))
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteRole(ctx, t.Lease, role.ID, nil /* no lost sight */)
+		return s.db.DeleteRole(ctx, t.Lease, s.trashItemFor(ctx, t, protocol.TrashedRole, role.ID), nil /* no lost sight */)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return turn.Outcome{Events: []protocol.Event{s.forgetRole(role.ID)}}, nil
 	})

@@ -7,10 +7,11 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const maxRolesOfMember = 50
+const maxRolesOfMember = persistence.MaxRolesOfMember
 
 // assignRole gives a member a role. The caller must have every action that the role allows, and be above both.
 func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, error) {
@@ -168,7 +169,7 @@ func (s *State) forceDeleteRole(t turn.Turn, req protocol.ForceDeleteRole) (turn
 	}
 	lostSight := s.lostSight(s.channels, func(draft *State) { draft.forgetRole(role.ID) })
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteRole(ctx, t.Lease, role.ID, lostSight)
+		return s.db.DeleteRole(ctx, t.Lease, s.trashItemFor(ctx, t, protocol.TrashedRole, role.ID), lostSight)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		watch := s.watchSight(s.channelIDs()...)
 		deleted := s.forgetRole(role.ID)

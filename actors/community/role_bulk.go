@@ -36,7 +36,13 @@ func (s *State) assignMany(t turn.Turn, req protocol.AssignMany) (turn.Outcome, 
 		return turn.Outcome{Reply: &change}, nil
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.AssignMany(ctx, t.Lease, change)
+		if req.Assigned {
+			return s.db.AssignMany(ctx, t.Lease, change)
+		}
+		item := s.trashItemFor(ctx, t, protocol.TrashedHolders, role.ID)
+		item.Name = role.Name
+		item.Count = len(change.UserIDs)
+		return s.db.UnassignMany(ctx, t.Lease, item, change.UserIDs)
 	}, func(t turn.Turn) (turn.Outcome, error) { return s.manyAssigned(t, role, change) })
 }
 
@@ -53,7 +59,7 @@ func (s *State) manyAssigned(t turn.Turn, role protocol.Role, change protocol.Ro
 	if change.Assigned {
 		eventFor = s.roleAssignedEvent
 	}
-	events := []protocol.Event{s.toMembers(protocol.EventRoleMembersChanged.With(protocol.RoleChanged{CommunityID: s.id, RoleID: role.ID, RoleName: role.Name}))}
+	events := []protocol.Event{s.roleMembersChangedEvent(role)}
 	sights := sightChange{channels: s.channelIDs()}
 	for _, user := range change.UserIDs {
 		watch := s.watchSightOf(user)
@@ -63,4 +69,8 @@ func (s *State) manyAssigned(t turn.Turn, role protocol.Role, change protocol.Ro
 	}
 	out, err := s.invalidateAccess(t, change.UserIDs, replyIfAcknowledged(turn.Outcome{Reply: &change}), events...)
 	return s.publishSight(out, sights), err
+}
+
+func (s *State) roleMembersChangedEvent(role protocol.Role) protocol.Event {
+	return s.toMembers(protocol.EventRoleMembersChanged.With(protocol.RoleChanged{CommunityID: s.id, RoleID: role.ID, RoleName: role.Name}))
 }

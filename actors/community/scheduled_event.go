@@ -127,7 +127,13 @@ func (s *State) deleteEvent(t turn.Turn, req protocol.DeleteEvent) (turn.Outcome
 	return s.withManagedEvent(t, req.EventID, func(e protocol.ScheduledEvent) (turn.Outcome, error) {
 		limitEventAudit(t.Audit, channelOfEvent(&e), protocol.ChannelID{})
 		return turn.Await(func(ctx context.Context) error {
-			return s.db.DeleteEvent(ctx, t.Lease, e.ID)
+			item := s.trashItemFor(ctx, t, protocol.TrashedEvent, e.ID)
+			item.Channel = channelOfEvent(&e)
+			item.User = protocol.ValueOr(e.CreatorID, protocol.UserID{})
+			if item.User == item.By { // people's own deletions are final
+				return s.db.DeleteEvent(ctx, t.Lease, e.ID)
+			}
+			return s.db.TrashObject(ctx, t.Lease, item)
 		}, func(turn.Turn) (turn.Outcome, error) {
 			return turn.Outcome{Events: []protocol.Event{protocol.EventScheduledEventDeleted.With(e).To(topicOfEvent(&e))}}, nil
 		})

@@ -51,7 +51,7 @@ func (s *State) updateSound(t turn.Turn, req protocol.UpdateSound) (turn.Outcome
 
 func (s *State) deleteSound(t turn.Turn, req protocol.DeleteSound) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteSound(ctx, t.Lease, req, t.Now)
+		return s.db.DeleteSound(ctx, t.Lease, s.trashItemFor(ctx, t, protocol.TrashedSound, req.SoundID))
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return turn.Outcome{Events: s.soundEvents(protocol.EventSoundDeleted, req.SoundID)}, nil
 	})

@@ -18,6 +18,18 @@ type trashKind struct {
 
 var trashKinds = map[protocol.TrashKind]trashKind{
 	protocol.TrashedChannel: {needs: protocol.ActionDeleteChannel, needsTopRole: true},
+
+	protocol.TrashedCategory: {needs: protocol.ActionUpdateChannel, restore: (*State).restoreCategory},
+	protocol.TrashedRole:     {needs: protocol.ActionDeleteRole, restore: (*State).restoreRole},
+	protocol.TrashedHolders:  {needs: protocol.ActionUpdateMember, restore: (*State).restoreMembers},
+	protocol.TrashedKick:     {needs: protocol.ActionKickUser, restore: (*State).restoreMembers},
+	protocol.TrashedBan:      {needs: protocol.ActionUnbanUser, restore: (*State).restoreMembers},
+	protocol.TrashedAlias:    {needs: protocol.ActionDeleteAliasGroup, restore: (*State).restoreAlias},
+	protocol.TrashedEmoji:    {needs: protocol.ActionManageEmojis, restore: (*State).restoreEmoji},
+	protocol.TrashedSound:    {needs: protocol.ActionDeleteSoundboardSound, restore: (*State).restoreSound},
+	protocol.TrashedEvent:    {needs: protocol.ActionManageEvents, restore: (*State).restoreEvent},
+	protocol.TrashedRule:     {needs: protocol.ActionUpdateCommunity, restore: (*State).restoreAutoModRule},
+	protocol.TrashedNote:     {needs: protocol.ActionUpdateCommunity, restore: (*State).restoreNote},
 }
 
 func (s *State) trashGrant(t turn.Turn) *protocol.TrashGrant {
@@ -61,7 +73,7 @@ func (s *State) withTrashItem(t turn.Turn, id protocol.AnyID,
 	}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.TrashItemRow, error) {
 		return s.db.TrashItem(ctx, s.id, id)
-	}, func(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
+	}, func(_ turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
 		if !grant.Includes(item.Kind, item.Channel) {
 			return turn.Outcome{}, protocol.ErrNotInTrash
 		}

@@ -1,0 +1,121 @@
+package community
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// restoreMembers undoes a kick, a ban, or the removal of a role from many members. It adds no one to the community.
+func (s *State) restoreMembers(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]persistence.Holdings, error) {
+		return s.db.TrashedHoldings(ctx, item.ID)
+	}, func(_ turn.Turn, trashed []persistence.Holdings) (turn.Outcome, error) {
+		for _, h := range trashed {
+			if err := s.checkHoldings(t, h); err != nil {
+				return turn.Outcome{}, err
+			}
+		}
+		by := t.Caller.UserID
+		return turn.AwaitResult(func(ctx context.Context) (persistence.RestoredMembers, error) {
+			return s.db.RestoreMembers(ctx, t.Lease, item, by, t.Now)
+		}, func(t turn.Turn, r persistence.RestoredMembers) (turn.Outcome, error) {
+			return s.membersRestored(t, by, r)
+		})
+	})
+}
+
+// checkHoldings returns an error unless the caller could give a user the roles and private channels that they lack.
+func (s *State) checkHoldings(t turn.Turn, h persistence.Holdings) (err error) {
+	roles := slices.Clone(s.roster.rolesOf(h.User))
+	for _, role := range s.missingRoles(h) {
+		roles = append(roles, role.ID)
+		if !s.isSelfAssignable(role) {
+			err = cmp.Or(err, s.checkMayRestore(t, protocol.ActionUpdateMember), s.checkAssignment(t, role, h.User))
+		}
+	}
+	for _, id := range h.Channels {
+		if c, _ := s.channelByID(id); !c.IsPrivate || s.privateMembers[id][h.User] {
+			continue
+		}
+		if _, err := s.managedChannel(t.Caller, id); err != nil {
+			return errHiddenFromEditor
+		}
+		err = cmp.Or(err, s.checkMayRestore(t, protocol.ActionCreateMember))
+	}
+	return cmp.Or(err, s.checkSightWithRoles(t.Caller, h.User, roles))
+}
+
+// missingRoles returns the roles in h that exist, and that its user doesn't have.
+func (s *State) missingRoles(h persistence.Holdings) (missing []protocol.Role) {
+	for _, role := range s.roles {
+		if slices.Contains(h.Roles, role.ID) && !slices.Contains(s.roster.rolesOf(h.User), role.ID) {
+			missing = append(missing, role)
+		}
+	}
+	return missing
+}
+
+// membersRestored sends all members one event for each role, and only the first unban, because clients reload after each.
+func (s *State) membersRestored(t turn.Turn, by protocol.UserID, r persistence.RestoredMembers) (turn.Outcome, error) {
+	var events []protocol.Event
+	for i, user := range r.Unbanned {
+		event := protocol.EventUserUnbanned.With(protocol.UserUnbanned{CommunityID: s.id, UserID: user, ModeratorID: by})
+		if i == 0 {
+			events = append(events, s.toMembers(event))
+		} else if s.hasBots() {
+			events = append(events, event.ToBots(protocol.CommunityTopic(s.id)))
+		}
+	}
+	var users []protocol.UserID
+	sights := sightChange{channels: s.channelIDs()}
+	isAnnounced := map[protocol.RoleID]bool{}
+	for _, h := range r.Members {
+		if !s.roster.has(h.User) { // added by another actor, so reloadMember follows
+			continue
+		}
+		for _, role := range s.missingRoles(h) {
+			events = append(events, s.roleAssignedEvent(h.User, role).To(protocol.UserTopic(h.User)))
+			if !isAnnounced[role.ID] {
+				isAnnounced[role.ID] = true
+				events = append(events, s.roleMembersChangedEvent(role))
+			}
+		}
+		watch := s.watchSightOf(h.User)
+		events = append(events, s.withMemberUpdate(t.Now, h.User, s.applyHoldings(h)...)...)
+		sights.groups = append(sights.groups, watch().groups...)
+		users = append(users, h.User)
+	}
+	if len(users) == 0 {
+		return restoredOutcome(events...), nil
+	}
+	out, err := s.invalidateAccess(t, users, replyIfAcknowledged(restoredOutcome()), events...)
+	return s.publishSight(out, sights), err
+}
+
+// holdingsReturned applies what has waited for a member who rejoins, and returns the events.
+func (s *State) holdingsReturned(list []persistence.Holdings) (events []protocol.Event) {
+	for _, h := range list {
+		for _, role := range s.missingRoles(h) {
+			events = append(events, s.roleAssignedEvent(h.User, role))
+		}
+		events = append(events, s.applyHoldings(h)...)
+	}
+	return events
+}
+
+// applyHoldings puts stored holdings into the state, and returns the events about private channels and the nickname.
+func (s *State) applyHoldings(h persistence.Holdings) (events []protocol.Event) {
+	s.roster.put(h.User, h.Roles)
+	for _, id := range h.Channels {
+		if c, exists := s.channelByID(id); exists && !s.privateMembers[id][h.User] {
+			s.recordPrivateMember(id, h.User)
+			events = append(events, s.channelMembersChangedEvents(c)...)
+		}
+	}
+	return append(events, s.changeNickname(h.User, h.Nickname)...)
+}
