@@ -54,8 +54,8 @@ var (
 		DELETE FROM trash_row WHERE id = ANY (ARRAY (
 			SELECT id FROM (
 				SELECT t.id, cardinality(held.roles) + dense_rank() OVER (PARTITION BY t.user_id ORDER BY r.position, r.id) > $4
-					OR r.pick_one AND EXISTS (SELECT FROM role picked WHERE picked.id = ANY (held.roles) AND picked.group_name = r.group_name)
-					AS is_surplus
+					OR r.pick_one AND EXISTS (SELECT FROM role picked WHERE picked.id = ANY (held.roles)
+						AND picked.group_name = r.group_name) AS is_surplus
 				FROM trash_row t JOIN role r ON r.id = (t.content ->> 'role_id')::uuid, LATERAL (
 					SELECT ` + rolesOfUser("t.user_id", "$2") + ` AS roles OFFSET 0) AS held
 				WHERE t.item_id = $1 AND t.source = 'role_assignment' AND ` + isRowOfUsers("$3") + ` AND r.id <> ALL (held.roles)

@@ -57,7 +57,8 @@ var (
 			UPDATE community_ban b SET delete_messages_since = NULL, active = old.user_id IS NOT NULL,
 				created_at = coalesce(old.created_at, b.created_at),
 				expires_at = CASE WHEN old.user_id IS NULL THEN b.expires_at ELSE old.expires_at END,
-				moderator_id = CASE WHEN old.user_id IS NULL THEN b.moderator_id ELSE (SELECT id FROM app_user WHERE id = old.moderator_id) END
+				moderator_id = CASE WHEN old.user_id IS NULL THEN b.moderator_id
+					ELSE (SELECT id FROM app_user WHERE id = old.moderator_id) END
 			FROM unnest(` + usersInItem + `) AS t (user_id)
 			LEFT JOIN ` + trashed("community_ban") + ` AS old ON old.user_id = t.user_id AND coalesce(old.expires_at > $5, true)
 			WHERE b.community_id = $2 AND b.user_id = t.user_id AND b.active AND b.created_at <= $3 AND ` + laterBan + ` IS NULL

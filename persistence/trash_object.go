@@ -32,7 +32,9 @@ func newTrashObject(table string, o trashObject) trashObject {
 
 var trashObjects = map[protocol.TrashKind]trashObject{
 	protocol.TrashedRole: newTrashObject("role", trashObject{
-		copies: []string{trashRows("role_assignment", `r.role_id = $2`), trashRows("permission_override", `r.role_id = $2`), countTrashedUsers},
+		copies: []string{
+			trashRows("role_assignment", `r.role_id = $2`), trashRows("permission_override", `r.role_id = $2`), countTrashedUsers,
+		},
 		rename: numberTakenName("role", " ", 50),
 	}),
 	protocol.TrashedCategory: newTrashObject("category", trashObject{

@@ -97,7 +97,8 @@ func TestRestoreRoleOfThousands(t *testing.T) {
 	w := newCrewWorld(t)
 	w.exec(`
 		WITH u AS (
-			INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'u' || n, 'x' FROM generate_series(2, $3) n RETURNING id
+			INSERT INTO app_user (id, username, password_hash)
+			SELECT gen_random_uuid(), 'u' || n, 'x' FROM generate_series(2, $3) n RETURNING id
 		), m AS (INSERT INTO membership (id, user_id, community_id, pending) SELECT id, id, $1, false FROM u)
 		INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT id, id, $1, $2 FROM u`, w.s.id, w.crew, holders)
 	w.reload()
