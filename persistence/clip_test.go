@@ -106,6 +106,7 @@ func TestClipsOutliveMessages(t *testing.T) {
 	m.mustStore(&persistence.DetachedRow{Message: msg.ID, File: c.File, At: 1}, &persistence.DetachedRow{Message: msg.ID, File: other, At: 1})
 	wantDeleted(other, "the attachments were removed")
 	msg, other = show(3)
+	m.trash(msg.ID, 0)
 	m.mustStore(&persistence.HideMessageRow{ID: msg.ID, At: 1, By: m.user})
 	wantDeleted(other, "the message was removed")
 	_, other = show(4)

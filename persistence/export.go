@@ -162,6 +162,7 @@ var exportParts = []exportPart{
 		ORDER BY r.last_read_at, r.id`)},
 	{"readPosts.jsonl", exportPostReads},
 	{"threadNames.jsonl", exportThreadNames},
+	{"removedMessages.jsonl", exportTrashedMessages},
 	{"joins.jsonl", exportJoins},
 	{"reports.jsonl", exportComplaints},
 	{"memberNotes.jsonl", exportMemberNotes},

@@ -159,7 +159,8 @@ const recordUnpublishedDeletion = `untold_after = CASE
 	WHEN EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id)
 	THEN '00000000-0000-0000-0000-000000000000'::uuid END`
 
-var lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
+var lockFile = query(`SELECT uploaded_by FROM file
+	WHERE id = $1 AND (deleted_at IS NULL OR resource_type = 'MESSAGE_ATTACHMENT' AND ` + IsFileInTrash + `) FOR UPDATE`)
 
 // selectIsSharedFile must run after lockFile: until the file is locked, a community or group can make it its picture.
 var selectIsSharedFile = query(`SELECT ` + isSharedFile + ` FROM file f WHERE f.id = $1`)

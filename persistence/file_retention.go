@@ -54,9 +54,17 @@ const isExpiredPreview = `(f.deleted_at IS NULL AND f.resource_type = 'LINK_PREV
 		LEFT JOIN channel c ON c.id = m.channel_id LEFT JOIN community co ON co.id = c.community_id
 		WHERE m.id = f.message_id AND NOT ` + isKeptPin + ` AND m.sent_at < $2::timestamptz - ` + filePeriod + `))`
 
+// isExpiredInTrash is like isExpired, for the files of removed messages.
+const isExpiredInTrash = `(f.trash_id IS NOT NULL AND f.resource_type IN ('MESSAGE_ATTACHMENT', 'LINK_PREVIEW')
+	AND coalesce((SELECT bool_and(NOT ` + isKeptPin + ` AND coalesce(m.sent_at < $2::timestamptz - ` + filePeriod + `, false))
+		FROM message m CROSS JOIN instance_settings i JOIN channel c ON c.id = m.channel_id JOIN community co ON co.id = c.community_id
+		WHERE m.id = ANY (ARRAY (SELECT f.message_id UNION ALL SELECT a.message_id FROM message_attachment a WHERE a.file_id = f.id
+			UNION ALL SELECT t.message_id FROM trash_message t
+			WHERE t.item_id = f.trash_id AND t.saved IS NOT NULL AND f.id = ANY (t.file_ids)))), false))`
+
 var (
 	sweepUnused  = newFileSweep(`(` + isUnused + ` OR ` + isUnusedAvatar + `)`)
-	sweepExpired = newFileSweep(`(` + isExpired + ` OR ` + isExpiredPreview + `)`)
+	sweepExpired = newFileSweep(`(` + isExpired + ` OR ` + isExpiredPreview + ` OR ` + isExpiredInTrash + `)`)
 
 	selectHasRetention = query(`
 		SELECT EXISTS (SELECT FROM instance_settings WHERE file_retention_days IS NOT NULL)

@@ -106,6 +106,7 @@ func TestRemovedThreadDeletesFiles(t *testing.T) {
 		t.Error("FileAccess.MessageVisible is true, but the thread was deleted")
 	}
 	m.exec(`UPDATE message SET deleted_at = NULL WHERE id = $1`, root.ID)
+	m.trash(root.ID, 1)
 	m.mustStore(&persistence.HideMessageRow{ID: root.ID, At: now, By: m.user})
 	for f, want := range map[protocol.FileID]int64{uploadedBefore: 0, uploadedFor: 0, kept: 1} {
 		if n := m.count(`SELECT count(*) FROM file WHERE id = $1 AND deleted_at IS NULL`, f); n != want {

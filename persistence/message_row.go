@@ -189,7 +189,7 @@ var deleteMessages = newStatement(Statement{
 	WITH found AS (
 		SELECT id, EXISTS (SELECT FROM message r WHERE r.parent_message_id = m.id OFFSET 500) AS many_replies,
 			m.parent_message_id IS NULL AND EXISTS (SELECT FROM notification n WHERE n.message_id = m.id OFFSET 1000) AS many_notifications
-		FROM message m WHERE id = ANY ($1::uuid[])
+		FROM message m WHERE id = ANY ($1::uuid[]) AND NOT ($3::boolean AND m.deleted_at IS NOT NULL AND ` + hasTrashedReplies + `)
 	), decided AS (
 		SELECT id, many_replies OR many_notifications AS only_mark FROM found
 	), marked AS (
@@ -219,6 +219,7 @@ var deleteMessages = newStatement(Statement{
 		return []any{
 			Column(rows, func(r *DeleteMessageRow) protocol.MessageID { return r.ID }),
 			rows[len(rows)-1].(*DeleteMessageRow).At, // for all rows, because their times hardly differ
+			true,                                     // see SpareRepliesRow
 		}
 	},
 })

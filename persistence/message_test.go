@@ -70,6 +70,14 @@ func (m *messages) store(rows ...persistence.Row) []error {
 	return errs
 }
 
+// trash stores the rows that precede a HideMessageRow.
+func (m *messages) trash(id protocol.MessageID, replies int) {
+	m.t.Helper()
+	item := persistence.NewTrashItem(nil, protocol.TrashedMessages, protocol.CommunityID{}, 1)
+	item.Channel = m.channel
+	m.mustStore(item, &persistence.TrashMessageRow{Item: item.ID, Message: id, Part: persistence.PartMessage, Replies: replies, At: 1})
+}
+
 // mustStore is store for rows that must not fail.
 func (m *messages) mustStore(rows ...persistence.Row) {
 	m.t.Helper()
@@ -210,6 +218,7 @@ func TestFileStaysWhileAMessageShowsIt(t *testing.T) {
 			return &persistence.DeleteMessageRow{ID: id, At: 1}
 		},
 		"removed": func(id protocol.MessageID, _ protocol.FileID) persistence.Row {
+			m.trash(id, 0)
 			return &persistence.HideMessageRow{ID: id, At: 1, By: m.user}
 		},
 		"detached": func(id protocol.MessageID, f protocol.FileID) persistence.Row {

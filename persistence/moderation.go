@@ -97,6 +97,7 @@ func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, ter
 	}
 	queueTrashMembers(ctx, b, act, terms.Until, act.Target)
 	b.Queue(putBans, act.Community, act.At, []protocol.UserID{act.Target}, act.Moderator, act.Reason, terms.Until, terms.DeleteMessagesSince)
+	queueBanCleanupAct(ctx, b, act.Community, terms.DeleteMessagesSince, act.Target)
 	queueRemoval(b, act.Community, &lost, act.Target)
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err

@@ -3,14 +3,22 @@ package persistence
 import (
 	"context"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// banCleanupAct is an SQL expression. Older versions have stored no act.
+const banCleanupAct = `coalesce(cleanup_act_id, md5(community_id::text || extract(epoch FROM created_at))::uuid)`
+
 var (
 	selectBanCleanups = query(`
-		SELECT community_id, array_agg(user_id), moderator_id, reason, created_at, delete_messages_since FROM community_ban
-		WHERE delete_messages_since IS NOT NULL
-		GROUP BY community_id, moderator_id, reason, created_at, delete_messages_since ORDER BY created_at LIMIT $1`)
+		SELECT community_id, array_agg(user_id), moderator_id, reason, created_at, delete_messages_since, ` + banCleanupAct + `
+		FROM community_ban WHERE delete_messages_since IS NOT NULL AND ($2::uuid IS NULL OR community_id = $2 AND user_id = ANY ($3))
+		GROUP BY community_id, moderator_id, reason, created_at, delete_messages_since, cleanup_act_id ORDER BY created_at LIMIT $1`)
+
+	// setBanCleanupAct follows putBans.
+	setBanCleanupAct = query(`UPDATE community_ban SET cleanup_act_id = $3 WHERE community_id = $1 AND user_id = ANY ($2)`)
 
 	// selectMessagesOfBanned spares what the user has written after an unban.
 	selectMessagesOfBanned = query(`
@@ -44,11 +52,24 @@ type BanCleanup struct {
 	Reason    *string
 	BannedAt  protocol.Instant
 	Since     protocol.Instant // older messages stay
+	Act       protocol.AnyID
+}
+
+// queueBanCleanupAct makes the cleanup of a ban, if it has one, a part of the same act.
+func queueBanCleanupAct(ctx context.Context, b *pgx.Batch, in protocol.CommunityID, since protocol.Instant, users ...protocol.UserID) {
+	if record := AuditOf(ctx); record != nil && since != 0 {
+		b.Queue(setBanCleanupAct, in, users, record.ID)
+	}
 }
 
 // BanCleanups lists at most limit unfinished cleanups, the oldest first.
 func (db *DB) BanCleanups(ctx context.Context, limit int) ([]BanCleanup, error) {
-	return listRows(ctx, db, "list bans that delete messages", scanStruct[BanCleanup], selectBanCleanups, limit)
+	return listRows(ctx, db, "list bans that delete messages", scanStruct[BanCleanup], selectBanCleanups, limit, nil, nil)
+}
+
+// BanCleanupOf returns the cleanup of users who were just banned together, or nil.
+func (db *DB) BanCleanupOf(ctx context.Context, in protocol.CommunityID, users []protocol.UserID) (*BanCleanup, error) {
+	return readRowOrNil(ctx, db, "read a ban that deletes messages", scanStruct[BanCleanup], selectBanCleanups, 1, in, users)
 }
 
 // MessagesOfBanned lists at most limit messages and thread replies that a cleanup has yet to delete, the newest first.

@@ -7,9 +7,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// HideMessageRow marks a message as deleted because a moderator has removed it. The text stays in the database as a record,
-// but nobody can see the message or its replies. The row also unpins the message. It deletes the notifications of the message
-// and its replies, and marks their files as deleted, except clips of screen shares. Hiding a reply lowers its thread's count.
+// HideMessageRow hides a message and its replies from everyone, and unpins it. It deletes their notifications. Hiding a reply
+// lowers its thread's count. The TrashMessageRow before it takes the files.
 type HideMessageRow struct {
 	ID     protocol.MessageID
 	At     protocol.Instant
@@ -21,7 +20,6 @@ type HideMessageRow struct {
 //
 //	deleted       marks the messages. It skips those that are already marked, so a retry does not lower a reply count twice
 //	long_threads  leaves threads of over 500 replies to PurgeDeleted, because they would block other writes for too long
-//	files         marks the files of the messages and of short threads. For simplicity, all get the latest of the times $2
 //	withdrawnAs   deletes the notifications of the messages and of short threads
 //	unindexed     makes a job remove the messages from the search index
 //	last UPDATE   lowers reply counts. It skips parents in "deleted", because a statement cannot update a row twice
@@ -40,11 +38,6 @@ var hideMessages = newStatement(Statement{
 		RETURNING message_id AS id
 	), short_threads AS (
 		SELECT id FROM deleted EXCEPT SELECT id FROM long_threads
-	), with_replies AS (
-		SELECT id FROM deleted UNION SELECT id FROM message WHERE parent_message_id = ANY (ARRAY (SELECT id FROM short_threads))
-	), files AS (
-		UPDATE file SET deleted_at = coalesce(deleted_at, (SELECT max(at) FROM unnest($2::timestamptz[]) AS at))
-		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT id FROM with_replies`) + `)
 	), ` + withdrawnAs(`
 			SELECT id FROM notification WHERE message_id = ANY (ARRAY (SELECT id FROM deleted))
 			UNION SELECT id FROM notification WHERE parent_message_id = ANY (ARRAY (SELECT id FROM short_threads))`) + `, unindexed AS (` + recordDeletedForSearch + `

@@ -121,6 +121,7 @@ var moveStatements = []string{
 		)
 		SELECT seq FROM moved`),
 	moveRows("message", "pinned_by"),
+	moveRows("trash_message", "user_id"),
 	moveRows("file", "uploaded_by"),
 	moveThreadCreator,
 	moveRows("custom_emoji", "created_by"),

@@ -21,6 +21,9 @@ type purge struct {
 	rows     []string // run first, in order: each deletes or changes the rows of one table that refer to the object
 	messages string   // selects messages of the object, which are deleted next; empty: it has none
 	self     string   // deletes the object after its rows and messages; takes only $1
+
+	// first runs before all of these, until it finds nothing. It may be nil.
+	first func(ctx context.Context, tx pgx.Tx, id protocol.AnyID, limit int) (found bool, err error)
 }
 
 // purges run in this order. Notifications are deleted before messages: otherwise a foreign key would delete all
@@ -28,22 +31,23 @@ type purge struct {
 // A step locks its channel or community, because an import can reuse the ID as soon as another node has ended the purge.
 var purges = []purge{
 	{
-		// The table removed_thread lists threads with over 500 replies that a moderator has removed. Their messages
-		// stay as a record. Only the notifications and files of the replies are deleted.
+		// The table removed_thread lists threads with over 500 replies that a moderator has removed. The replies
+		// lose their notifications. They lose their files only if an older version has removed them, without the trash.
 		kind: "removed thread",
-		next: query(`SELECT message_id FROM removed_thread LIMIT 1`),
+		next: query(`SELECT message_id FROM removed_thread LIMIT 1 FOR UPDATE`),
 		rows: []string{
 			withdrawBatch(`SELECT id FROM notification WHERE parent_message_id = $1 LIMIT $2`),
-			query(`UPDATE file SET deleted_at = now() WHERE id IN (
+			query(`UPDATE file SET deleted_at = now() WHERE NOT ` + isMessageInTrash("$1") + ` AND id IN (
 				SELECT id FROM file WHERE deleted_at IS NULL AND resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(threadReplies) + `) LIMIT $2)`),
 		},
 		self: query(`DELETE FROM removed_thread WHERE message_id = $1`),
 	},
 	{
-		kind: "trash item",
-		next: query(`SELECT id FROM trash_item WHERE kept_until IS NULL LIMIT 1 FOR NO KEY UPDATE`),
-		rows: []string{deleteRows("trash_row", "item_id")},
-		self: deleteTrashItem,
+		kind:  "trash item",
+		next:  query(`SELECT id FROM trash_item WHERE kept_until IS NULL LIMIT 1 FOR NO KEY UPDATE`),
+		first: purgeTrashedMessages,
+		rows:  []string{deleteRows("trash_row", "item_id"), deleteRows("trash_message", "item_id")},
+		self:  deleteTrashItem,
 	},
 	{
 		kind: "channel",
@@ -143,6 +147,11 @@ func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error
 
 // purgeStep deletes some of the rows or messages of an object or, when there are none left, the object itself.
 func purgeStep(ctx context.Context, tx pgx.Tx, p purge, id protocol.AnyID, limit int) error {
+	if p.first != nil {
+		if found, err := p.first(ctx, tx, id, limit); found || err != nil {
+			return err
+		}
+	}
 	for _, sql := range p.rows {
 		tag, err := tx.Exec(ctx, sql, id, limit)
 		if err != nil || tag.RowsAffected() > 0 { // a step ends with the first statement that changes rows
@@ -191,11 +200,15 @@ func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, er
 			}
 			messages = append(messages, parent)
 		}
-		b := &pgx.Batch{}
-		b.Queue(disableTableScans)
-		b.Queue(deleteMessages.SQL, messages, now)
-		b.Queue(keepSeqs.SQL, keepSeqs.Args([]Row{keepSeq})...)
-		return tx.SendBatch(ctx, b).Close()
+		return purgeKeepingSeq(ctx, tx, messages, keepSeq)
 	})
 	return found && err == nil, err
+}
+
+func purgeKeepingSeq(ctx context.Context, tx pgx.Tx, messages []protocol.MessageID, keepSeq *KeepSeqRow) error {
+	b := &pgx.Batch{}
+	b.Queue(disableTableScans)
+	b.Queue(deleteMessages.SQL, messages, keepSeq.At, false /* spares no replies */)
+	b.Queue(keepSeqs.SQL, keepSeqs.Args([]Row{keepSeq})...)
+	return tx.SendBatch(ctx, b).Close()
 }

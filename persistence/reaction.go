@@ -49,14 +49,23 @@ type ClearReactionsRow struct {
 	Message protocol.MessageID
 	Emoji   string
 	User    *protocol.UserID // nil: of all users
+	Item    protocol.AnyID   // of the trash, which gets them; may be zero
 }
 
 var clearReactions = newStatement(Statement{
 	Name: "clear reactions",
 	SQL: `
-	DELETE FROM message_reaction r
-	USING unnest($1::uuid[], $2::text[], $3::uuid[]) AS d (message_id, emoji, user_id)
-	WHERE r.message_id = d.message_id AND r.emoji = d.emoji AND (d.user_id IS NULL OR r.user_id = d.user_id)`,
+	WITH cleared AS (
+		DELETE FROM message_reaction r
+		USING unnest($1::uuid[], $2::text[], $3::uuid[], $4::uuid[]) AS d (message_id, emoji, user_id, item_id)
+		WHERE r.message_id = d.message_id AND r.emoji = d.emoji AND (d.user_id IS NULL OR r.user_id = d.user_id)
+		RETURNING d.item_id, r.user_id, r.message_id, to_jsonb(r)
+	), saved AS (
+		INSERT INTO trash_row (source, item_id, user_id, message_id, content)
+		SELECT 'message_reaction', * FROM cleared WHERE item_id IS NOT NULL
+	)
+	UPDATE trash_item i SET count = i.count + (SELECT count(*) FROM cleared WHERE item_id = i.id)
+	WHERE i.id = ANY ($4::uuid[]) AND i.kind = 'REACTIONS'`,
 })
 
 // Statement implements Row.

@@ -12,7 +12,11 @@ type ClearedThreadRow struct {
 	ThroughSeq int64 // later replies begin a new thread
 	By         protocol.UserID
 	Reason     *string
+	Act        protocol.AnyID
 }
+
+// clearedThreadAct is an SQL expression. Older versions have stored no act.
+const clearedThreadAct = `coalesce(act_id, message_id)`
 
 var insertClearedThreads = newStatement(Statement{
 	Name: "clear threads",
@@ -24,9 +28,10 @@ var insertClearedThreads = newStatement(Statement{
 	), unsubscribed AS (
 		DELETE FROM thread_subscriber WHERE parent_message_id = ANY ($1::uuid[])
 	)
-	INSERT INTO cleared_thread (message_id, through_seq, removed_by, reason)
-	SELECT n.* FROM unnest($1::uuid[], $2::bigint[], $3::uuid[], $4::text[]) AS n (id, seq, by, reason) JOIN cleared USING (id)
-	ON CONFLICT (message_id) DO UPDATE SET through_seq = excluded.through_seq, removed_by = excluded.removed_by, reason = excluded.reason`,
+	INSERT INTO cleared_thread (message_id, through_seq, removed_by, reason, act_id)
+	SELECT n.* FROM unnest($1::uuid[], $2::bigint[], $3::uuid[], $4::text[], $5::uuid[]) AS n (id, seq, by, reason, act) JOIN cleared USING (id)
+	ON CONFLICT (message_id) DO UPDATE SET through_seq = excluded.through_seq, removed_by = excluded.removed_by,
+		reason = excluded.reason, act_id = excluded.act_id`,
 })
 
 // Statement implements Row.
@@ -44,7 +49,7 @@ type ClearedThread struct {
 
 var (
 	selectClearedThreads = query(`
-		SELECT t.message_id, t.through_seq, t.removed_by, t.reason, m.channel_id, ARRAY (
+		SELECT t.message_id, t.through_seq, t.removed_by, t.reason, ` + clearedThreadAct + `, m.channel_id, ARRAY (
 			SELECT r.id FROM message r WHERE r.parent_message_id = t.message_id AND r.seq <= t.through_seq AND r.deleted_at IS NULL
 			ORDER BY r.seq DESC LIMIT $3)
 		FROM cleared_thread t JOIN message m ON m.id = t.message_id WHERE $1::uuid IS NULL OR t.message_id = $1 LIMIT $2`)

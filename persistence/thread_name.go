@@ -45,29 +45,43 @@ type EmptiedRow struct {
 	ID       protocol.MessageID
 	At       protocol.Instant
 	IsErased bool // the message also loses its author
+	InTrash  bool // a TrashMessageRow has saved it all
 }
+
+const (
+	emptiedIDs     = `ARRAY (SELECT id FROM emptied)`
+	withoutContent = `edited_at = NULL, reply_to_id = NULL, reply_notifies = false, pending_attachments = 0`
+)
+
+// deleteContent continues a WITH query that has defined "emptied". A permanent deletion also reaches what is in the trash.
+var deleteContent = `files AS (
+		UPDATE file SET deleted_at = coalesce(deleted_at, (SELECT max(at) FROM emptied)), message_id = NULL
+		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT id FROM emptied WHERE NOT in_trash`) + `)
+	), saved AS (
+		DELETE FROM trash_message WHERE message_id = ANY (ARRAY (SELECT id FROM emptied WHERE NOT in_trash))
+			AND (part IN ('content', 'reactions') OR saved -> 'thread' -> 'automatic' IS NOT NULL)
+	), attachments AS (
+		DELETE FROM message_attachment WHERE message_id = ANY (` + emptiedIDs + `)
+	), reactions AS (
+		DELETE FROM message_reaction WHERE message_id = ANY (` + emptiedIDs + `)
+	), mentions AS (
+		DELETE FROM message_mention WHERE message_id = ANY (` + emptiedIDs + `)
+	), polls AS (
+		DELETE FROM poll WHERE message_id = ANY (` + emptiedIDs + `)
+	), notices AS (
+		DELETE FROM notice WHERE message_id = ANY (` + emptiedIDs + `)
+	), reviewed AS (
+		INSERT INTO notification_review (message_id) SELECT id FROM message WHERE id = ANY (` + emptiedIDs + `)
+	)`
 
 var emptyMessages = newStatement(Statement{
 	Name: "empty first messages",
 	SQL: `
-	WITH files AS (
-		UPDATE file SET deleted_at = coalesce(deleted_at, (SELECT max(at) FROM unnest($2::timestamptz[]) AS at)), message_id = NULL
-		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT unnest($1::uuid[])`) + `)
-	), attachments AS (
-		DELETE FROM message_attachment WHERE message_id = ANY ($1::uuid[])
-	), reactions AS (
-		DELETE FROM message_reaction WHERE message_id = ANY ($1::uuid[])
-	), mentions AS (
-		DELETE FROM message_mention WHERE message_id = ANY ($1::uuid[])
-	), polls AS (
-		DELETE FROM poll WHERE message_id = ANY ($1::uuid[])
-	), notices AS (
-		DELETE FROM notice WHERE message_id = ANY ($1::uuid[])
-	), reviewed AS (
-		INSERT INTO notification_review (message_id) SELECT id FROM message WHERE id = ANY ($1::uuid[])
-	)
-	UPDATE message m SET edited_at = NULL, reply_to_id = NULL, reply_notifies = false, pending_attachments = 0, author_id = CASE WHEN NOT e.is_erased THEN m.author_id END
-	FROM unnest($1::uuid[], $3::boolean[]) AS e (id, is_erased) WHERE m.id = e.id`,
+	WITH emptied AS (
+		SELECT * FROM unnest($1::uuid[], $2::timestamptz[], $3::boolean[], $4::boolean[]) AS e (id, at, is_erased, in_trash)
+	), ` + deleteContent + `
+	UPDATE message m SET ` + withoutContent + `, author_id = CASE WHEN NOT e.is_erased THEN m.author_id END
+	FROM emptied e WHERE m.id = e.id`,
 })
 
 // Statement implements Row.

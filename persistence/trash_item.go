@@ -11,7 +11,7 @@ import (
 // Each act of staff that removes something inside a community adds an item to the trash. The item holds the deleted rows
 // (trash_row.go) and files (file.trash_id). Without a trash period, it starts without kept_until, so PurgeDeleted takes it.
 
-// TrashItemRow stores an item, unless it exists.
+// TrashItemRow stores an item. Each batch of a ban's cleanup stores it again, and may find messages only after reactions.
 type TrashItemRow struct {
 	ID, Act   protocol.AnyID // see protocol.TrashItemID
 	Kind      protocol.TrashKind
@@ -36,17 +36,23 @@ func NewTrashItem(r *protocol.AuditRecord, kind protocol.TrashKind, community pr
 var insertTrashItems = newStatement(Statement{
 	Name: "insert trash items",
 	SQL: `
-	INSERT INTO trash_item (id, act_id, kind, community_id, channel_id, target_id, user_id, name, count, deleter_id, deleted_at, kept_until)
+	INSERT INTO trash_item AS i
+		(id, act_id, kind, community_id, channel_id, target_id, user_id, name, count, deleter_id, deleted_at, kept_until)
 	SELECT n.id, n.act, n.kind, coalesce(n.community, c.community_id), c.id, coalesce(n.target, n.member),
 		(SELECT u.id FROM app_user u WHERE u.id = n.member FOR KEY SHARE), n.name, n.count, n.by, n.at, n.at + ` + trashPeriod + `
 	FROM unnest($1::uuid[], $2::uuid[], $3::text[], $4::uuid[], $5::uuid[], $6::uuid[], $7::uuid[], $8::text[], $9::int[], $10::uuid[],
 		$11::timestamptz[]) AS n (id, act, kind, community, channel, target, member, name, count, by, at)
 	LEFT JOIN channel c ON c.id = n.channel WHERE n.channel IS NULL OR c.id IS NOT NULL
-	ON CONFLICT (id) DO NOTHING`,
+	ON CONFLICT (id) DO UPDATE SET user_id = CASE WHEN i.user_id = excluded.user_id THEN i.user_id END,
+		kind = CASE WHEN excluded.kind = 'MESSAGES' THEN excluded.kind ELSE i.kind END,
+		count = CASE WHEN excluded.kind = 'MESSAGES' AND i.kind <> excluded.kind THEN 0 ELSE i.count END`,
 })
 
 // Statement implements Row.
 func (*TrashItemRow) Statement() *Statement { return insertTrashItems }
+
+// Key implements Keyed.
+func (r *TrashItemRow) Key() any { return r.ID }
 
 // queueTrashItem is for removals that are written through.
 func queueTrashItem(b *pgx.Batch, item *TrashItemRow) {

@@ -21,7 +21,8 @@ func isGrantedItem(grant string) string {
 }
 
 var selectCommunityTrash = query(`
-	SELECT i.id, i.kind, i.name, i.count, i.channel_id, (SELECT username FROM app_user WHERE id = i.user_id),
+	SELECT i.id, i.kind, coalesce(` + trashedMessageName + `, i.name), i.count, i.channel_id,
+		(SELECT username FROM app_user WHERE id = i.user_id),
 		i.deleted_at, i.kept_until, (SELECT username FROM app_user WHERE id = i.deleter_id), i.restoring
 	FROM ` + communityTrash + ` AS i
 	WHERE ($2::uuid IS NULL OR (i.deleted_at, i.id) < ($1::timestamptz, $2)) AND ` + isGrantedItem("$4") + ` AND $5::text IN ('', i.kind)

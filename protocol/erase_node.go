@@ -5,7 +5,7 @@ package protocol
 type EraseMessages struct {
 	Messages []MessageID `json:"m"`           // at most MaxErased
 	Expired  bool        `json:"e"`           // true if retention is the reason; then pinned messages and those with replies stay
-	Removal  *Removal    `json:"r,omitempty"` // set for a ban or a removed thread; then texts without replies stay in Postgres as a record
+	Removal  *Removal    `json:"r,omitempty"` // moves them to the trash
 }
 
 // Removal says which moderator has removed messages, and why.
@@ -13,6 +13,15 @@ type Removal struct {
 	By       UserID  `json:"b"`
 	Reason   *string `json:"r"`
 	OfThread bool    `json:"t,omitempty"` // they are the replies of a thread whose deletion bots have already received
+	OfReport bool    `json:"p,omitempty"` // the server's staff act on a report about Target
+
+	Act    AnyID     `json:"a"` // see TrashItemID
+	Target MessageID `json:"m"`
+}
+
+// RestoreMessages asks a channel to restore the next batch of an item in the trash. The answer is *RestoredTrashItem.
+type RestoreMessages struct {
+	Item AnyID `json:"i"`
 }
 
 // An Addition is what a user has added to anyone's message: a reaction, or the name of its thread.
@@ -25,6 +34,7 @@ type Addition struct {
 // EraseAdditions is EraseMessages for additions. It spares a name that someone else has replaced.
 type EraseAdditions struct {
 	Additions []Addition `json:"a"` // at most MaxErased
+	Removal   *Removal   `json:"r,omitempty"`
 }
 
 // MaxErased is the largest number of messages in one EraseMessages.

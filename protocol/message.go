@@ -145,7 +145,8 @@ type EditMessage struct {
 // content: see NamedThread.Emptied.
 type DeleteMessage struct {
 	ID MessageID `path:"id" json:"id" rule:"pathUUID"`
-	// Without KeepReplies, the replies of a thread without a name are deleted too, as in Semaphore Chat.
+	// Without KeepReplies, the replies of a thread without a name are deleted too, as in Semaphore Chat. But if the
+	// caller wrote the message and others have replied, the replies always stay.
 	KeepReplies bool `json:"keepReplies" rule:"optional,bool"`
 }
 

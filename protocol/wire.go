@@ -136,6 +136,7 @@ var wireTypes = typesOf(map[string]any{
 	"repeats":             Repeats{},
 	"replayList":          ReplayList{},
 	"replayPart":          ReplayPart{},
+	"restoreMessages":     RestoreMessages{},
 	"rooms":               MoveSockets{},
 	"roomsMoved":          TopicsChanged{},
 	"rosterChanged":       RosterChanged{},

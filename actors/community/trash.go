@@ -2,6 +2,7 @@ package community
 
 import (
 	"context"
+	"slices"
 
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
@@ -10,13 +11,19 @@ import (
 
 // trashKind says who sees the items of one kind, and how they come back.
 type trashKind struct {
-	needs        protocol.Action // in the item's channel if it has one, where the caller must also be able to read
-	needsTopRole bool            // because the item may have been hidden from the caller
+	needs        protocol.Action   // in the item's channel if it has one, where the caller must also be able to read
+	alternatives []protocol.Action // in a channel, each of these is enough too
+	needsTopRole bool              // because the item may have been hidden from the caller
 	// restore replies with a *protocol.RestoredTrashItem.
 	restore func(*State, turn.Turn, persistence.TrashItemRow) (turn.Outcome, error)
 }
 
 var trashKinds = map[protocol.TrashKind]trashKind{
+	protocol.TrashedMessages:   removedMessages(protocol.ActionDeleteMessage),
+	protocol.TrashedThread:     removedMessages(protocol.ActionDeleteMessage, protocol.ActionManageThreads),
+	protocol.TrashedThreadName: removedMessages(protocol.ActionManageThreads),
+	protocol.TrashedReactions:  removedMessages(),
+
 	protocol.TrashedChannel: {needs: protocol.ActionDeleteChannel, needsTopRole: true},
 
 	protocol.TrashedCategory: {needs: protocol.ActionUpdateChannel, restore: (*State).restoreCategory},
@@ -42,7 +49,7 @@ func (s *State) trashGrant(t turn.Turn) *protocol.TrashGrant {
 	for _, c := range s.channels {
 		actions := s.channelActions(t.Caller, c)
 		for name, kind := range trashKinds {
-			if actions.Has(protocol.ActionReadMessage) && actions.Has(kind.needs) {
+			if actions.Has(protocol.ActionReadMessage) && (actions.Has(kind.needs) || slices.ContainsFunc(kind.alternatives, actions.Has)) {
 				grant.InChannels[name] = append(grant.InChannels[name], c.ID)
 			}
 		}

@@ -33,6 +33,7 @@ func (c *client) apply(t testingT, e protocol.Event) {
 	if e.Name == "newThreadReply" || e.Name == "updateThreadReply" || e.Name == "deleteThreadReply" {
 		return // the list does not show replies
 	}
+	c.isStale = c.isStale || e.Name == "gap"
 	id := p.MessageID
 	if e.Name == "threadReplyCountUpdated" {
 		id = *p.Parent

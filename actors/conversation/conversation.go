@@ -124,6 +124,7 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.ThreadUpdate, stateOf, (*State).updateThread, turn.WritesRows)
 	onOperation(k, protocol.ThreadRemoveName, stateOf, (*State).removeThreadName, turn.WritesRows)
 	onMessage(k, stateOf, (*State).eraseAdditions, turn.WritesRows)
+	onMessage(k, stateOf, (*State).restoreMessages, turn.Structural)
 	onOperation(k, protocol.ThreadRemove, stateOf, (*State).removeThread, turn.WritesRows)
 	onOperation(k, protocol.ThreadFollowers, stateOf, (*State).listFollowers)
 	onOperation(k, protocol.ThreadAddFollower, stateOf, (*State).addFollower)

@@ -11,6 +11,7 @@
 // A named thread is part of its first message (MessageExtra.Thread), so it needs no state or events of its own. In a forum,
 // every message outside of threads has one and is called a post. Postgres derives the lists of posts from these messages.
 // A deleted message whose replies stay is "emptied": it remains without content (thread_deletion.go).
+// What staff remove in a channel goes to the trash (trash.go). Authors' deletions, erasure and retention are permanent.
 //
 // send.go shows the path of a new message from the request to the stored row and the event.
 //

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
-	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -33,6 +32,7 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		return turn.Outcome{}, nil
 	}
 	var loaded storedMessages
+	var isStopped bool
 	needsParents := !req.Expired || s.rules.Forum() != nil // a post can lose its accepted answer
 	return s.loadThenRun(loadJob{
 		reachesTrash: true,
@@ -40,12 +40,20 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		// message that is deleted while they load it counts as not found.
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
+			if isStopped, err = s.storage.isStopped(ctx, req.Removal); err != nil {
+				return err
+			}
 			if loaded, err = s.storage.messages(ctx, req.Messages); err != nil || !needsParents {
 				return err
 			}
 			return s.storage.addParents(ctx, loaded)
 		},
-		run: func(t turn.Turn) (turn.Outcome, error) { return s.erase(t, req, loaded), nil },
+		run: func(t turn.Turn) (turn.Outcome, error) {
+			if isStopped {
+				return turn.Outcome{}, errRemovalStopped
+			}
+			return s.erase(t, req, loaded), nil
+		},
 	}), nil
 }
 
@@ -57,13 +65,9 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 		OnStored:  s.storage.wakeNotice, // makes package notice withdraw the notifications about the messages
 		OnRefused: stopActivation,
 	}
-	var notices, deletions []persistence.Row
-	var deleted, published []*protocol.Message
+	var deleted, published, unseen []*protocol.Message
 	intervalWasRunning := s.erasures.published > 0
-	removedAt := permanently
-	if req.Removal != nil {
-		removedAt = t.Now
-	}
+	r := s.continueRemoval(t, protocol.TrashedMessages, req.Removal)
 	for _, id := range loaded.repliesFirst(req.Messages) {
 		wasInMemory := s.byID[id] != nil
 		if e := s.findWithParent(id, loaded); e != nil { // nil if the message is already hidden or deleted
@@ -71,10 +75,10 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 				continue // the pins of channels and messages with replies do not expire
 			}
 			if e.msg.ReplyCount > 0 {
-				s.emptyLoaded(t, &out, e, loaded, true /* erased */)
+				s.emptyLoaded(t, &out, e, r, loaded, true /* erased */)
 				continue
 			}
-			s.removeLoaded(e, loaded, removedAt)
+			s.removeLoaded(e, loaded, r.time())
 			deleted = append(deleted, e.msg)
 			if wasInMemory || s.erasures.published < maxErasureEvents {
 				s.erasures.published++
@@ -82,22 +86,20 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 			} else {
 				s.erasures.withheld = true
 			}
-		} else if req.Removal == nil {
+			continue
+		}
+		unseen = append(unseen, &protocol.Message{ID: id})
+		if r == nil {
 			s.deleteQuotes(id, permanently) // the quotes of a removed message still name its author
 		}
-		var deletion persistence.Row = &persistence.DeleteMessageRow{ID: id, At: t.Now}
-		if r := req.Removal; r != nil {
-			deletion = &persistence.HideMessageRow{ID: id, At: t.Now, By: r.By, Reason: r.Reason}
-		}
-		notices, deletions = append(notices, &persistence.DeleteNoticesRow{Message: id}), append(deletions, deletion)
 	}
 	if req.Removal == nil || !req.Removal.OfThread {
 		out.Events = append(out.Events, s.messagesDeletedEvents(published...)...)
 	}
-	out.Rows = slices.Concat(out.Rows, notices, deletions) // rows of one kind in a row share a statement
-	out.Rows = append(out.Rows, s.keepSeqRow(t))           // if the newest message was deleted, its seq must not be reused
-	s.storage.pageCache.Clear()                            // any cached page may show a reply count that has changed
-	s.updateFirstMessages(t, &out, loaded, deleted...)
+	out.Rows = append(out.Rows, s.deletionRows(t, r, slices.Concat(deleted, unseen)...)...)
+	s.storage.pageCache.Clear() // any cached page may show a reply count that has changed
+	s.updateFirstMessages(t, &out, r, loaded, deleted...)
+	r.storeWith(&out)
 	if !intervalWasRunning && s.erasures.published > 0 {
 		out.Timers = []turn.Timer{{After: erasureInterval, Msg: &erasureTimer{}}}
 	}
@@ -107,11 +109,19 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 // endErasureInterval publishes one "gap" event if any deletions of the interval had no events of their own.
 func (s *State) endErasureInterval(t turn.Turn, _ *erasureTimer) (turn.Outcome, error) {
 	var out turn.Outcome
-	if s.erasures.withheld && !s.isDeleted() {
-		// Both fields list places to reload: those with missed new messages, and those with missed changes such as deletions.
-		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}}
-		out.Events = []protocol.Event{s.recordEvent(t, protocol.EventGap.With(gap))}
+	if s.erasures.withheld {
+		out.Events = s.gapEvents(t)
 	}
 	s.erasures = erasures{}
 	return out, nil
+}
+
+// gapEvents makes clients load the conversation again.
+func (s *State) gapEvents(t turn.Turn) []protocol.Event {
+	if s.isDeleted() {
+		return nil
+	}
+	// Both fields list places to reload: those with missed new messages, and those with missed changes such as deletions.
+	gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}}
+	return []protocol.Event{s.recordEvent(t, protocol.EventGap.With(gap))}
 }

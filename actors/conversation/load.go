@@ -61,11 +61,21 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	}}
 }
 
-// startLoad returns an outcome that calls j.load on another goroutine, and then runJob in a turn.
+// startLoad returns an outcome that calls j.load on another goroutine, and then runJob in a turn. It waits for a batch that is
+// being restored, and loads again if another has begun in the meantime.
 func (s *State) startLoad(j loadJob) turn.Outcome {
+	restore := s.lastRestore
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
+		if restore != nil {
+			<-restore // its own timeout ends it
+		}
 		err := j.load(ctx) // not returned, because runJob must run in any case: later jobs wait for it
-		return s.afterRenewingAccess(j, func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, err) }), nil
+		return s.afterRenewingAccess(j, func(t turn.Turn) (turn.Outcome, error) {
+			if err == nil && restore != s.lastRestore {
+				return s.startLoad(j), nil
+			}
+			return s.runJob(t, j, err)
+		}), nil
 	}}
 }
 

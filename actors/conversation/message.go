@@ -132,44 +132,6 @@ func (s *State) checkOwnMessage(t turn.Turn, op *protocol.Operation, e *entry) e
 	return s.rules.CheckChange(t) // also fails if the caller may not change anything at present, as during a timeout
 }
 
-// deleteMessage deletes a message of the caller, or of anybody if the caller is a moderator.
-func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Outcome, error) {
-	needs := protocol.MessageDelete.Permission
-	if s.group != nil { // authors who have left a group may still delete their messages
-		needs = protocol.ActionNone
-	}
-	return s.withMessageAndParent(t, req.ID, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		if e == nil {
-			if s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil {
-				return turn.Outcome{}, protocol.ErrForbidden // non-members must not learn which messages exist
-			}
-			return turn.Outcome{}, errNoMessage
-		}
-		if !rules.CanDelete(t.Caller.UserID, ownerFor(t.Caller, e.msg), s.rules.ActionsOf(t.Caller)) {
-			return turn.Outcome{}, protocol.ErrForbidden
-		}
-		auditUnlessOwn(t, e.msg.AuthorID)
-		if t.Caller.Answers != nil { // reaches only its own messages
-			t.Audit.Skip()
-		}
-		if e.msg.ReplyCount > 0 && (req.KeepReplies || e.msg.Thread() != nil) {
-			return s.emptyFirstMessage(t, e, false /* not erased */), nil
-		}
-		s.removeWithReplies(e, permanently)
-		out := turn.Outcome{
-			Reply: &protocol.None{},
-			Rows: []persistence.Row{
-				&persistence.DeleteNoticesRow{Message: req.ID}, &persistence.DeleteMessageRow{ID: req.ID, At: t.Now}, s.keepSeqRow(t),
-			},
-			OnStored:  s.storage.wakeNotice, // package notice withdraws the notifications about the message
-			Events:    s.deletionEvents(t, e.msg),
-			OnRefused: stopActivation,
-		}
-		s.updateFirstMessages(t, &out, nil /* loaded */, e.msg)
-		return out, nil
-	})
-}
-
 // stopActivation runs when Postgres refuses a deletion. The next activation loads the messages again.
 func stopActivation(turn.Turn, error) turn.Outcome { return turn.Outcome{Stop: true} }
 

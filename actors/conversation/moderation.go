@@ -29,43 +29,26 @@ func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string,
 	}
 }
 
-// deleteByModerator deletes a message. Unlike deleteMessage, it leaves the text in Postgres as a record, unless replies stay.
+// deleteByModerator moves a message to the trash, and adds an entry to the moderation log.
 func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn.Outcome, error) {
 	return s.withMessageAndParent(t, req.MessageID, protocol.MessageDeleteByModerator.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if e == nil {
 			return s.replyNotFound(req.MessageID)
 		}
-		if !req.KeepReplies || e.msg.ReplyCount == 0 {
-			return s.removeAsModerator(t, e, req.Reason), nil
-		}
-		if isEmptied(e.msg) {
+		if req.KeepReplies && e.msg.ReplyCount > 0 && isEmptied(e.msg) {
 			return turn.Outcome{}, errRemoved
 		}
-		out := s.emptyFirstMessage(t, e, false /* not erased */)
-		out.Reply, out.Rows = &protocol.Moderated{Success: true, Message: messageRemoved}, append(out.Rows, s.logRemoval(t, e.msg, req.Reason))
-		return out, nil
+		return s.removeAndLog(t, e, s.newRemoval(t, protocol.TrashedMessages, e.msg.ID, req.Reason), req.KeepReplies), nil
 	})
 }
 
-// logRemoval completes the audit entry, and returns the entry of the moderation log.
-func (s *State) logRemoval(t turn.Turn, m *protocol.Message, reason *string) persistence.Row {
-	auditAuthor(t, m.AuthorID)
-	return s.moderationRow(t, m.ID, protocol.LogDeleteMessage, reason, encode(struct {
+func (s *State) removeAndLog(t turn.Turn, e *entry, r *removal, keepsReplies bool) turn.Outcome {
+	auditAuthor(t, e.msg.AuthorID)
+	out := s.deleteOne(t, e, r, keepsReplies)
+	out.Reply = &protocol.Moderated{Success: true, Message: messageRemoved}
+	out.Rows = append(out.Rows, s.moderationRow(t, e.msg.ID, protocol.LogDeleteMessage, r.Reason, encode(struct {
 		AuthorID *protocol.UserID `json:"authorId"`
-	}{m.AuthorID}))
-}
-
-func (s *State) removeAsModerator(t turn.Turn, e *entry, reason *string) turn.Outcome {
-	s.removeWithReplies(e, t.Now) // HideMessageRow hides the replies too
-	rows := []persistence.Row{
-		&persistence.DeleteNoticesRow{Message: e.msg.ID},
-		&persistence.HideMessageRow{ID: e.msg.ID, At: t.Now, By: t.Caller.UserID, Reason: rules.TruncateReason(reason)},
-		s.logRemoval(t, e.msg, reason),
-	}
-	out := s.moderationOutcome(e.msg.ID, messageRemoved, rows, s.deletionEvents(t, e.msg))
-	out.OnStored = s.storage.wakeNotice // wakes package notice, which withdraws the notifications about the message
-	out.OnRefused = stopActivation
-	s.updateFirstMessages(t, &out, nil /* loaded */, e.msg)
+	}{e.msg.AuthorID})))
 	return out
 }
 

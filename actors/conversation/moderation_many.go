@@ -31,38 +31,33 @@ func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded st
 		Reply:    &protocol.Moderated{Success: true, Message: "Messages deleted successfully"},
 		OnStored: s.storage.wakeNotice, OnRefused: stopActivation,
 	}
-	var hidden []persistence.Row
 	var deleted []*protocol.Message
 	var details protocol.LogDetails
-	reason := rules.TruncateReason(req.Reason)
+	r := s.newRemoval(t, protocol.TrashedMessages, req.MessageIDs[0], req.Reason)
 	for _, id := range loaded.repliesFirst(req.MessageIDs) {
 		e := s.findWithParent(id, loaded)
 		switch {
 		case e == nil || e.msg.ReplyCount > 0 && isEmptied(e.msg):
 			continue
 		case e.msg.ReplyCount > 0:
-			s.emptyLoaded(t, &out, e, loaded, false /* not erased */)
+			s.emptyLoaded(t, &out, e, r, loaded, false /* not erased */)
 		default:
 			s.removeLoaded(e, loaded, t.Now)
 			out.Events, deleted = append(out.Events, s.deletionEventsForAll(t, e.msg)...), append(deleted, e.msg)
-			out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id})
-			hidden = append(hidden, &persistence.HideMessageRow{ID: id, At: t.Now, By: t.Caller.UserID, Reason: reason})
 		}
-		if details.MessageCount++; details.MessageCount == 1 {
-			details.AuthorID = e.msg.AuthorID
-		} else if details.AuthorID != nil && (e.msg.AuthorID == nil || *e.msg.AuthorID != *details.AuthorID) {
-			details.AuthorID = nil
-		}
+		details.MessageCount++
 	}
 	if details.MessageCount == 0 {
 		return turn.Outcome{}, errNoMessage
 	}
+	out.Rows = append(out.Rows, s.deletionRows(t, r, deleted...)...)
+	details.AuthorID = r.item.User.Ptr()
 	auditAuthor(t, details.AuthorID)
 	t.Audit.Add("messageCount", nil, details.MessageCount)
 	out.Events = append(out.Events, s.messagesDeletedEvents(deleted...)...)
-	out.Rows = append(out.Rows, hidden...) // after all notices, so that each kind of row takes one statement
 	out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))
-	s.updateFirstMessages(t, &out, loaded, deleted...)
+	s.updateFirstMessages(t, &out, r, loaded, deleted...)
+	r.storeWith(&out)
 	return out, nil
 }
 

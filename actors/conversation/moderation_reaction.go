@@ -34,12 +34,15 @@ func (s *State) clearReactions(t turn.Turn, req protocol.ClearReactions) (turn.O
 		auditAuthor(t, e.msg.AuthorID)
 		t.Audit.Add("reactionCount", nil, len(e.reactions)-len(remaining))
 		s.setReactions(e, remaining)
+		r := s.newRemoval(t, protocol.TrashedReactions, req.MessageID, nil /* reason */)
 		rows, events := []persistence.Row{logged}, []protocol.Event(nil)
 		for _, emoji := range removedEmoji {
-			rows = append(rows, &persistence.ClearReactionsRow{Message: req.MessageID, Emoji: emoji, User: req.UserID})
+			rows = append(rows, r.clearReactions(req.MessageID, emoji, req.UserID))
 			events = append(events, s.allReactionsEvent(t, e, emoji, req.UserID))
 		}
 		events = append(events, s.reactionsClearedEvents(e.msg, req, removedEmoji)...)
-		return s.moderationOutcome(req.MessageID, done, rows, events), nil
+		out := s.moderationOutcome(req.MessageID, done, rows, events)
+		r.storeWith(&out)
+		return out, nil
 	})
 }

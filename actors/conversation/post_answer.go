@@ -23,11 +23,12 @@ func (s *State) withThreadAndAnswer(t turn.Turn, req protocol.UpdateThread, run 
 }
 
 // withdrawAnswer makes a post unsolved if a deleted reply was its accepted answer.
-func (s *State) withdrawAnswer(t turn.Turn, out *turn.Outcome, post *entry, deleted protocol.MessageID) {
+func (s *State) withdrawAnswer(t turn.Turn, out *turn.Outcome, r *removal, post *entry, deleted protocol.MessageID) {
 	thread := protocol.ValueOr(post.msg.Thread(), protocol.NamedThread{})
 	if thread.AnswerID == nil || *thread.AnswerID != deleted {
 		return
 	}
+	r.saveState(post.msg, &protocol.NamedThread{Solved: true, AnswerID: &deleted})
 	thread.AnswerID, thread.Solved = nil, false
 	changed := s.setThread(t, post, rules.WithThread(*post.msg, thread))
 	out.Rows, out.Events = append(out.Rows, changed.Rows...), append(out.Events, changed.Events...)

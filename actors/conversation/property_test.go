@@ -95,7 +95,18 @@ func (rt *randomTest) actions() map[string]func(*rapid.T) {
 		},
 		"delete": func(*rapid.T) { rt.deleteAny() },
 		"remove as moderator": func(*rapid.T) {
-			_, _ = do(rt.testConversation, (*State).deleteByModerator, by(rt.moderator), protocol.RemoveMessage{MessageID: rt.anyMessage()})
+			if !rt.channel.IsZero() {
+				_, _ = do(rt.testConversation, (*State).deleteByModerator, by(rt.moderator), protocol.RemoveMessage{MessageID: rt.anyMessage()})
+			}
+		},
+		"restore": func(*rapid.T) {
+			rt.flush()
+			if items := (&trashScene{testConversation: rt.testConversation}).items(); len(items) > 0 {
+				item := rapid.SampledFrom(items).Draw(rt.r, "item")
+				rt.mustPerform(rt.state.restoreMessages(rt.turn(protocol.Caller{}), &protocol.RestoreMessages{Item: item}))
+				rt.checkPages()
+				rt.restart() // restoring has evicted the messages that check compares
+			}
 		},
 		"add reaction": func(*rapid.T) {
 			_, _ = do(rt.testConversation, (*State).addReaction, rt.anyCaller(), protocol.AddReaction{MessageID: rt.anyMessage(), Emoji: rt.anyEmoji()})

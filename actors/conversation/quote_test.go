@@ -88,7 +88,7 @@ func TestQuoteFollowsItsOriginal(t *testing.T) {
 			s.runErasure(&protocol.EraseMessages{Removal: &protocol.Removal{By: bob}}, []*protocol.Message{s.original})
 		}, "removed"},
 		"removal, then erasure": {func(s scene) { s.mustRemove(bob, s.original.ID); s.erase(s.original) }, "deleted"},
-		"thread deleted":        {func(s scene) { s.mustDelete(by(alice), s.parent.ID) }, "deleted"},
+		"first message deleted": {func(s scene) { s.mustDelete(by(alice), s.parent.ID) }, "secret"},
 		"thread removed":        {func(s scene) { s.mustRemove(bob, s.parent.ID) }, "deleted"},
 		"account deleted": {func(s scene) {
 			s.flush()

@@ -57,6 +57,8 @@ type State struct {
 	// Messages deleted while a load was running. The load may still return them or their replies, which must be ignored.
 	deletedDuringLoad map[protocol.MessageID]struct{}
 	erasures          erasures // counts the messages that a background job deletes, to limit their events
+
+	lastRestore chan struct{} // closed when the latest batch from the trash has ended; nil: there was none
 }
 
 // entry is a message in memory. Never change msg or reactions in place: replies, rows and events point to them.

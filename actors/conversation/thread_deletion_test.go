@@ -13,7 +13,7 @@ func TestRepliesOutliveTheirFirstMessage(t *testing.T) {
 	alice, bob, moderator := env.users[0], env.users[1], env.users[2]
 	for name, request := range map[string]func(*testConversation, protocol.MessageID) (any, error){
 		"the author": func(conv *testConversation, id protocol.MessageID) (any, error) {
-			return do(conv, (*State).deleteMessage, by(alice), protocol.DeleteMessage{ID: id, KeepReplies: true})
+			return do(conv, (*State).deleteMessage, by(alice), protocol.DeleteMessage{ID: id})
 		},
 		"a moderator": func(conv *testConversation, id protocol.MessageID) (any, error) {
 			return do(conv, (*State).deleteByModerator, by(moderator), protocol.RemoveMessage{MessageID: id, KeepReplies: true})
@@ -29,6 +29,9 @@ func TestRepliesOutliveTheirFirstMessage(t *testing.T) {
 		},
 	} {
 		for _, conv := range []*testConversation{env.newChannel(t), env.newForum(t), env.newGroup(t)} {
+			if conv.channel.IsZero() && (name == "a moderator" || name == "a selection") {
+				continue // groups have no moderators
+			}
 			conv.rules.allow(moderator, protocol.ActionDeleteAnyMessage)
 			first := conv.send(alice, "secret")
 			reply := conv.reply(bob, first.ID, "answer")

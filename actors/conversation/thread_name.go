@@ -52,12 +52,20 @@ func (s *State) removeThreadName(t turn.Turn, req protocol.RemoveThreadName) (tu
 		t.Audit.Add("threadName", chosenName(*e.msg.Thread()), "")
 		if rules.CheckRemoveName(e.msg, t.Caller.UserID, protocol.ActionSet{}) == nil {
 			t.Audit.Skip()
+			return s.dropThreadName(t, e, nil /* permanently */), nil
 		}
-		return s.dropThreadName(t, e), nil
+		r := s.newRemoval(t, protocol.TrashedThreadName, e.msg.ID, nil /* reason */)
+		out := s.dropThreadName(t, e, r)
+		r.storeWith(&out)
+		return out, nil
 	})
 }
 
-func (s *State) dropThreadName(t turn.Turn, e *entry) turn.Outcome {
+func (s *State) dropThreadName(t turn.Turn, e *entry, r *removal) turn.Outcome {
+	if r != nil {
+		r.addAuthor(e.msg.ThreadNamer().Ptr())
+		r.saveName(e.msg)
+	}
 	return s.setThread(t, e, rules.WithoutThreadName(*e.msg, s.rules.Forum() != nil))
 }
 

@@ -42,9 +42,13 @@ func (s *State) deleteReportedMessage(t turn.Turn, req protocol.DeleteReportedMe
 	return turn.AwaitResult(func(ctx context.Context) (persistence.ReportTarget, error) {
 		return s.db.ReportedMessage(ctx, t.Lease, t.Caller.UserID, req.ReportID)
 	}, func(_ turn.Turn, m persistence.ReportTarget) (turn.Outcome, error) {
-		var erase any = &protocol.EraseMessages{Messages: []protocol.MessageID{m.ID}}
+		var removal *protocol.Removal // direct messages have no trash
+		if !m.Channel.IsZero() {
+			removal = &protocol.Removal{By: t.Caller.UserID, OfReport: true, Act: t.Audit.ID, Target: m.ID}
+		}
+		var erase any = &protocol.EraseMessages{Messages: []protocol.MessageID{m.ID}, Removal: removal}
 		if m.OfThreadName {
-			erase = &protocol.EraseAdditions{Additions: []protocol.Addition{{Message: m.ID, User: m.Accused}}}
+			erase = &protocol.EraseAdditions{Additions: []protocol.Addition{{Message: m.ID, User: m.Accused}}, Removal: removal}
 		}
 		return turn.Outcome{
 			Asks: []turn.Ask{{Kind: m.Kind(), ID: m.Place.ID().String(), Msg: erase}},

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
-	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -24,7 +23,7 @@ func TestClosingDMNeedsItsConfirmation(t *testing.T) {
 		if !errors.Is(err, tt.want) {
 			t.Errorf("new setting, the group answers %v: error = %v, want %v", tt.answer, err, tt.want)
 		}
-		if err := s.beginBanCleanup(t.Context(), persistence.BanCleanup{Users: []protocol.UserID{stranger}}); !errors.Is(err, tt.want) {
+		if err := s.beginBanCleanup(t.Context(), protocol.NewID[protocol.CommunityID](), stranger); !errors.Is(err, tt.want) {
 			t.Errorf("ban, the group answers %v: error = %v, want %v", tt.answer, err, tt.want)
 		}
 	}

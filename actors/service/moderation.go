@@ -3,7 +3,6 @@ package service
 import (
 	"context"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/service/job"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -21,18 +20,14 @@ func init() {
 }
 
 func (s *Service) afterBan(c command[protocol.BanMember], reply *protocol.Moderated) (*protocol.Moderated, error) {
-	return reply, s.beginBanCleanup(c, persistence.BanCleanup{
-		Community: c.Req.CommunityID, Users: []protocol.UserID{c.Req.UserID}, Moderator: c.Caller.UserID,
-		Reason: rules.TruncateReason(c.Req.Reason), Since: c.Req.DeleteMessagesSince(now()),
-	})
+	return reply, s.beginBanCleanup(c, c.Req.CommunityID, c.Req.UserID)
 }
 
-// beginBanCleanup stops the direct messages of banned users to the members, and begins to delete their messages unless
-// cleanup.Since is 0.
-func (s *Service) beginBanCleanup(ctx context.Context, cleanup persistence.BanCleanup) error {
-	err := s.closeRefusingGroups(ctx, cleanup.Users...)
-	if cleanup.Since != 0 {
-		job.BanCleanups{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.Begin(ctx, cleanup)
+// beginBanCleanup stops the direct messages of banned users to the members, and begins the cleanup of their ban if it has one.
+func (s *Service) beginBanCleanup(ctx context.Context, community protocol.CommunityID, users ...protocol.UserID) error {
+	err := s.closeRefusingGroups(ctx, users...)
+	if cleanup, _ := s.cfg.DB.BanCleanupOf(ctx, community, users); cleanup != nil { // after an error, the job begins it
+		job.BanCleanups{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.Begin(ctx, *cleanup)
 	}
 	return err
 }

@@ -1,8 +1,6 @@
 package service
 
 import (
-	"github.com/rookery-chat/rookery/actors/rules"
-	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -16,8 +14,5 @@ func (s *Service) reviewNewcomers(c command[protocol.ReviewNewcomers], g *protoc
 }
 
 func (s *Service) afterRaidBan(c command[protocol.BanRaiders], banned *protocol.BannedRaiders) (*protocol.BannedRaiders, error) {
-	return banned, s.beginBanCleanup(c, persistence.BanCleanup{
-		Community: c.Req.CommunityID, Users: banned.UserIDs, Moderator: c.Caller.UserID,
-		Reason: rules.TruncateReason(c.Req.Reason), Since: c.Req.CleanupSince(now()),
-	})
+	return banned, s.beginBanCleanup(c, c.Req.CommunityID, banned.UserIDs...)
 }

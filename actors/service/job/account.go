@@ -33,7 +33,7 @@ func (w *Worker) eraseSome(ctx context.Context, account persistence.ErasingAccou
 	if len(messages) == 0 {
 		names, err := w.DB.ThreadNamesToErase(ctx, account.User, protocol.MaxErased /* limit */)
 		if err != nil || len(names) > 0 {
-			return eraseAdditions(ctx, w.Node, w.Log, names) > 0, err
+			return eraseAdditions(ctx, w.Node, w.Log, names, nil /* permanently */) > 0, err
 		}
 		// finished is false during the first seconds of an erasure, because the last messages may still be unstored.
 		finished, err := w.DB.FinishErasure(ctx, account, now)

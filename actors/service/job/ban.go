@@ -67,7 +67,7 @@ func (b BanCleanups) deleteBatch(ctx context.Context, c persistence.BanCleanup) 
 	if err != nil {
 		return 0, 0, err
 	}
-	removal := &protocol.Removal{By: c.Moderator, Reason: c.Reason}
+	removal := &protocol.Removal{By: c.Moderator, Reason: c.Reason, Act: c.Act}
 	for place, ids := range groupByPlace(messages) {
 		if _, err := dispatch.AskPlace(ctx, b.Cluster, place, &protocol.EraseMessages{Messages: ids, Removal: removal}); err != nil {
 			b.Log.Debug("messages of a banned user stay until the next run, because their channel did not answer",
@@ -80,7 +80,7 @@ func (b BanCleanups) deleteBatch(ctx context.Context, c persistence.BanCleanup) 
 	if err != nil {
 		return 0, 0, err
 	}
-	return len(messages) + len(additions), deleted + eraseAdditions(ctx, b.Cluster, b.Log, additions), nil
+	return len(messages) + len(additions), deleted + eraseAdditions(ctx, b.Cluster, b.Log, additions, removal), nil
 }
 
 func groupByPlace(messages []persistence.PlacedMessage) map[protocol.Place][]protocol.MessageID {

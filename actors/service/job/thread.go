@@ -45,7 +45,8 @@ func (c ClearedThreads) removeBatches(ctx context.Context, first protocol.Messag
 		return false, err
 	}
 	for _, t := range threads {
-		erase := &protocol.EraseMessages{Messages: t.Replies, Removal: &protocol.Removal{By: t.By, Reason: t.Reason, OfThread: true}}
+		removal := &protocol.Removal{By: t.By, Reason: t.Reason, OfThread: true, Act: t.Act, Target: t.First}
+		erase := &protocol.EraseMessages{Messages: t.Replies, Removal: removal}
 		if _, err := dispatch.AskPlace(ctx, c.Cluster, protocol.InChannel(t.Channel), erase); err != nil {
 			c.Log.Debug("replies of a removed thread stay until the next run, because their channel did not answer", "in", t.Channel, "error", err)
 			continue

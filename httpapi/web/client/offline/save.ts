@@ -54,6 +54,9 @@ export function keepOfflineCopy() {
   const outdate = (id = "") => checkedAt.delete(id) && saveSoon();
   on("deleteMessage", (event) => outdate(conversationOf(event).id));
   on("updateMessage", ({ message }) => outdate(conversationOf(message).id));
+  on("gap", ({ changes }) => {
+    for (const stream of changes) outdate(stream.split(":")[1]);
+  });
   on("lastMessageDeleted", (_, { ch }) => outdate(ch?.split(":")[1]));
 }
 

@@ -33,6 +33,7 @@ export async function openThread(id: string): Promise<void> {
   if (openedId !== id || thread.peek()?.parent.id === id) return;
   const replies = new MessageWindow(conversationOf(parent), repliesOf(id), id);
   batch(() => {
+    deletedThread.value = undefined;
     subscribed.value = details.isSubscribed;
     thread.value = { parent, replies };
   });
@@ -41,6 +42,7 @@ export async function openThread(id: string): Promise<void> {
 
 export function closeThread(id: string) {
   if (openedId === id) openedId = undefined;
+  if (deletedThread.peek() === id) deletedThread.value = undefined;
   if (thread.peek()?.parent.id === id) thread.value = undefined;
 }
 
@@ -124,8 +126,9 @@ on("updateThreadReply", ({ reply, parentMessageId }) => replies(parentMessageId)
 on("deleteThreadReply", ({ replyId, parentMessageId }) => replies(parentMessageId)?.remove(replyId));
 on("updateMessage", ({ message }) => changeParent(message.id, replaceBy(message)));
 on("deleteMessage", ({ messageId }) => {
-  if (messageId === openedId) deletedThread.value = messageId;
+  const isOpen = messageId === openedId || messageId === deletedThread.peek();
   closeThread(messageId);
+  if (isOpen) deletedThread.value = messageId;
 });
 on("threadReplyCountUpdated", ({ parentMessageId, replyCount, lastReplyAt }) =>
   changeParent(parentMessageId, (message) => ({ ...message, replyCount, lastReplyAt })),
@@ -139,9 +142,11 @@ onReactions(({ messageId, parentMessageId }, change) => {
   changeParent(messageId, change);
 });
 function refresh() {
+  const deleted = deletedThread.peek();
+  if (deleted) openThread(deleted).catch(() => undefined); // it succeeds if the thread was restored
   const open = thread.peek();
   if (!open) return;
-  void open.replies.refresh(); // reports a failure of the connection or a refusal
+  void open.replies.refreshAnew(); // reports a failure of the connection or a refusal
   refreshSubscribed(open.parent.id);
   read("message.get", { id: open.parent.id }).then(
     (parent) => changeParent(parent.id, replaceBy(parent)),

@@ -263,7 +263,7 @@ on("gap", ({ messages, changes }) => {
 });
 
 async function loadMissed(timeline: MessageWindow) {
-  await timeline.refresh();
+  await timeline.refreshAnew();
   if (timeline.unseen().length > 0) recount(timeline.conversation); // no event has counted them
 }
 

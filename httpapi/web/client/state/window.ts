@@ -202,6 +202,13 @@ export class MessageWindow {
     });
   }
 
+  /** Unlike `refresh`, it doesn't rely on a running request, whose answer may be older than a change on the server. */
+  async refreshAnew(): Promise<void> {
+    const running = this.loading.get("refresh");
+    if (running) await running;
+    return this.refresh();
+  }
+
   private async pageAround(messageId?: string): Promise<Page | undefined> {
     if (!messageId) return undefined;
     return this.source.around(messageId).catch((reason: Failure) => {
