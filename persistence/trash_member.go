@@ -92,6 +92,8 @@ func queueTrashMembers(ctx context.Context, b *pgx.Batch, act ModerationAct, unt
 	}
 	if len(users) == 1 {
 		item.User = users[0]
+	} else if len(users) > 1 {
+		item.Target = protocol.AnyID(users[0]) // clients find the item by the first user in the reply
 	}
 	queueTrashItem(b, item)
 	b.Queue(trashMembers, item.ID, act.Community, users, until)

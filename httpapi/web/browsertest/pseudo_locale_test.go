@@ -44,6 +44,7 @@ var notFromCatalog = []string{
 // featureScreens continue after screens. The tests of their features check their accessibility.
 var featureScreens = []screen{
 	{name: "list of settings", open: func(p *webtest.Person) {
+		closeDialogs(p)
 		p.ClickOn(`document.querySelector("nav [aria-expanded]")`)
 		p.See("Raid protection")
 	}},

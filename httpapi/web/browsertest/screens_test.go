@@ -185,9 +185,10 @@ var screens = []screen{
 	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},
 	{"alias groups", func(p *webtest.Person) { p.Click("Reset"); openPath("C/settings/groups", "crew")(p) }, pane},
 	{"invites of the community", openPath("C/settings/invites", "Everyone's invite links"), pane},
-	{"recently deleted", openPath("C/settings/trash", "No recently deleted channels"), pane},
+	{"recently deleted", openPath("C/settings/trash", "Restoring lifts the ban"), pane},
 	{"bans", openPath("C/settings/bans", "noor"), pane},
 	{"log", openPath("C/settings/log", "noor"), pane},
+	{"undo actions", func(p *webtest.Person) { p.Click("actions from here on"); p.See("Since") }, dialog},
 }
 
 // phoneScreens are those that differ on a phone.

@@ -1,6 +1,7 @@
 package browsertest
 
 import (
+	"path"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -27,7 +28,7 @@ func TestUndoDeletion(t *testing.T) {
 	bea.See("Kept until")
 	bea.Screenshot("trash-channels")
 	bea.Click("Restore general")
-	bea.See("No recently deleted channels.")
+	bea.See("Nothing to restore.")
 	oskar.Go(general)
 	oskar.See("Is the kettle on?")
 
@@ -56,4 +57,130 @@ func TestUndoDeletion(t *testing.T) {
 	bea.SeeNot("@oskar will become an admin")
 	bea.See("oskar")
 	bea.Screenshot("owner")
+}
+
+// TestUndoToast undoes removals by keyboard, above a dialog, and with several items.
+func TestUndoToast(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
+	general := bea.PathOf("general")
+	const question = "Is the kettle on?"
+	oskar.Post(general, question)
+	const submit = `document.querySelector("dialog[open] [type=submit]")`
+
+	menu(bea, question)
+	bea.Click("Delete as moderator")
+	bea.See("For 14 days, this can be undone")
+	bea.ClickOn(submit)
+	oskar.SeeNot(question)
+	bea.See("1 message deleted")
+	bea.Press("Ctrl+Z")
+	oskar.See(question)
+
+	menu(bea, question)
+	bea.Click("Select messages")
+	bea.Click("Delete messages")
+	bea.ClickOn(submit)
+	oskar.SeeNot(question)
+	bea.See("1 message deleted")
+	bea.Fill("Message", "typo")
+	bea.Press("Ctrl+Z") // belongs to the text box now
+	bea.Press("F6")
+	bea.Until(`document.activeElement.innerText === "Undo"`)
+	bea.Press("Enter")
+	oskar.See(question)
+	bea.Until(`document.activeElement.matches("textarea")`)
+
+	messageID := latestMessageID(oskar, general)
+	for _, emoji := range []string{"👎", "🤡"} {
+		webtest.Ask[any](oskar, "POST", "/api/messages/reactions", map[string]string{"messageId": messageID, "emoji": emoji})
+	}
+	bea.See("🤡")
+	menu(bea, question)
+	bea.Click("Remove reactions")
+	bea.Click("Remove oskar's 👎")
+	oskar.SeeNot("👎")
+	bea.See("1 reaction removed")
+	bea.Screenshot("undo-toast")
+	checkAccessibility(t, bea, screen{name: "toast", part: dialog})
+	bea.Click("Undo")
+	oskar.See("👎")
+	bea.Click("Remove oskar's 👎")
+	bea.See("1 reaction removed")
+	bea.Press("Escape") // the toast outlasts the dialog
+	oskar.SeeNot("👎")
+	bea.Click("Undo")
+	oskar.See("👎")
+
+	bea.RightClick("oskar")
+	bea.Click("Ban")
+	bea.Click("1 hour")
+	bea.ClickOn(submit)
+	bea.SeeNot(question)
+	bea.Click("Undo")
+	bea.See("They'll get their roles back")
+	bea.See(question)
+}
+
+func latestMessageID(p *webtest.Person, channelPath string) string {
+	type page struct{ Messages []struct{ ID string } }
+	return webtest.Ask[page](p, "GET", "/api/messages/channel/"+path.Base(channelPath), nil).Messages[0].ID
+}
+
+// TestUndoActions cleans up after a moderator on a phone: single items in Recently deleted, and the rest from the audit log.
+func TestUndoActions(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Phone)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Desktop, "oskar", bea.Invite())
+	general := bea.PathOf("general")
+	settings := path.Dir(general) + "/settings/"
+	roles := "/api/roles/community/" + path.Base(path.Dir(general))
+	crew := webtest.Ask[struct{ ID string }](bea, "POST", roles, map[string]any{"name": "Crew", "actions": []string{"DELETE_ANY_MESSAGE"}})
+	oskarID := webtest.Ask[struct{ ID string }](oskar, "GET", "/api/users/profile", nil).ID
+	webtest.Ask[any](bea, "POST", roles+"/assign", map[string]any{"userId": oskarID, "roleId": crew.ID})
+	for _, message := range []string{"Tide tables", "Old gossip", "Mooring fees", "Regatta dates"} {
+		bea.Post(general, message)
+		menu(oskar, message)
+		oskar.Click("Delete as moderator")
+		oskar.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
+		oskar.SeeNot(message)
+	}
+
+	oskar.Go(settings + "trash")
+	oskar.Click("Restore Tide tables")
+	bea.See("Tide tables")
+	oskar.SeeNot("Delete now")
+	oskar.Go(general)
+	bea.Go(settings + "trash")
+	bea.See("Old gossip")
+	bea.Screenshot("trash-items")
+	bea.Click("Delete now: Old gossip")
+	bea.Click("Delete permanently")
+	bea.Fill("Your password", webtest.Password)
+	bea.Press("Enter")
+	bea.SeeNot("Old gossip")
+
+	bea.Go(settings + "log")
+	bea.ClickOn(`[...document.querySelectorAll("main li")].find((li) => li.innerText.includes("Message deleted"))?.querySelector("button")`)
+	bea.See("1 action will be undone.")
+	bea.Click("Cancel")
+	bea.Fill("Done by", "osk")
+	bea.Click("Filter by oskar")
+	bea.Screenshot("undo-log")
+	bea.Click("Undo their actions")
+	bea.See("2 actions will be undone. 2 messages will be restored.")
+	bea.See("Already undone")
+	bea.Screenshot("undo-preview")
+	checkAccessibility(t, bea, screen{name: "preview", part: dialog})
+	bea.Click("Undo actions")
+	bea.See("2 actions were undone.")
+	bea.Screenshot("undo-done")
+	oskar.See("Mooring fees")
+	oskar.See("Regatta dates")
+	oskar.SeeNot("Old gossip")
 }

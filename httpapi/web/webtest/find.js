@@ -48,6 +48,7 @@
       const box = e?.getClientRects()[0]; // the first line of a link that has several
       const center = box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
       const toast = center && document.elementFromPoint(center.x, center.y)?.closest("[popover=manual]:has(+ [role=status])");
+      if (toast?.hasAttribute("data-region") && !toast.contains(e)) toast.querySelector("button + button").click(); // Undo stays for long
       return toast && !toast.contains(e) ? undefined : center; // a toast would take the click, and leaves by itself
     };
     const before = isSettled() && measure();

@@ -1,5 +1,7 @@
 import { openConfirm } from "../parts/confirm";
 import { openDialogOnDemand } from "../parts/open";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Category } from "../wire/types";
@@ -14,7 +16,7 @@ export const openCategorySettings = (category: Category) =>
 export const confirmCategoryDeletion = ({ id, communityId, name }: Category) =>
   openConfirm({
     title: text.channel.deleteCategoryTitle(name),
-    note: text.channel.deleteCategoryNote,
+    note: withUndoNote(text.channel.deleteCategoryNote),
     button: text.channel.deleteCategory,
-    action: () => command("category.delete", { communityId, id }),
+    action: () => command("category.delete", { communityId, id }).then(() => offerUndo(communityId, id)),
   });

@@ -5,6 +5,7 @@ import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { warningForClosing } from "../settings/offline-warning";
 import { UndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -26,7 +27,7 @@ export const confirmChannelDeletion = (channel: Channel) =>
       </>
     ),
     button: text.channel.deleteChannel,
-    action: () => command("channel.delete", { id: channel.id }),
+    action: () => command("channel.delete", { id: channel.id }).then(() => offerUndo(channel.communityId, channel.id)),
   });
 
 /** Archives a channel after a confirmation, or restores it. */

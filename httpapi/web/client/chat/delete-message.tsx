@@ -3,7 +3,10 @@ import { Markdown } from "../markdown/markdown";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { toastFailure } from "../parts/toast";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { channelOf } from "../state/channel";
+import { me } from "../state/me";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Message } from "../wire/types";
@@ -29,18 +32,22 @@ export function DeleteMessage() {
   const close = () => {
     candidate.value = undefined;
   };
+  const channel = channelOf(message.channelId ?? "");
+  const isByStaff = channel && message.authorId !== me.value?.id;
   const remove = () => {
     close();
-    command("message.delete", { id: message.id, keepReplies: true }).catch(toastFailure);
+    command("message.delete", { id: message.id, keepReplies: true }).then(
+      () => isByStaff && offerUndo(channel.communityId, message.id),
+      toastFailure,
+    );
   };
-  const channel = channelOf(message.channelId ?? "");
   const isPost = message.extra?.thread && channel?.forum;
   return (
     <Dialog title={isPost ? text.chat.deletePostTitle : text.chat.deleteTitle} onClose={close}>
       <div class={css.quote}>
         <Markdown spans={message.spans} />
       </div>
-      <p>{consequenceOf(message)}</p>
+      <p>{isByStaff ? withUndoNote(text.chat.deleteOthers) : consequenceOf(message)}</p>
       {channel?.publication && message.replyCount > 0 && <p>{text.chat.deleteUnpublishes}</p>}
       <DialogActions>
         <Button onClick={close}>{text.common.cancel}</Button>

@@ -18,6 +18,7 @@ import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import { offerUndo } from "../settings/undo-offer";
 import { me } from "../state/me";
 import { isPublished, may } from "../state/permission";
 import { setPinned } from "../state/pin";
@@ -69,7 +70,10 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
         </MenuItem>
       )}
       {mayRemoveThreadName(first) && (
-        <MenuItem icon={Eraser} onClick={() => removeThreadName(first.id).catch(toastFailure)}>
+        <MenuItem
+          icon={Eraser}
+          onClick={() => removeThreadName(first.id).then(() => offerUndo(channel.communityId, first.id), toastFailure)}
+        >
           {isPost ? text.forum.removeTitle : text.forum.removeName}
         </MenuItem>
       )}

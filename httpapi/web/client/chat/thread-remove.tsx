@@ -3,6 +3,8 @@ import { ReasonField } from "../moderation/reason";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Form } from "../parts/form";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { panel } from "../state/panel";
 import { channelAround } from "../state/thread-name";
 import { text } from "../text";
@@ -17,6 +19,7 @@ export function RemoveThread({ first, onClose }: { first: Message; onClose: () =
   const submit = async () => {
     await command("thread.remove", { parentMessageId: first.id, reason: reason.trim() || undefined });
     onClose();
+    offerUndo(channelAround(first)?.communityId, first.id);
     const open = panel.peek();
     if (open?.show === "thread" && open.parentId === first.id) panel.value = undefined;
   };
@@ -26,9 +29,11 @@ export function RemoveThread({ first, onClose }: { first: Message; onClose: () =
         {({ busy }) => (
           <>
             <p>
-              {isPost
-                ? text.forum.deleteNote(first.extra?.thread?.name || text.forum.untitled)
-                : text.forum.deleteThreadNote}
+              {withUndoNote(
+                isPost
+                  ? text.forum.deleteNote(first.extra?.thread?.name || text.forum.untitled)
+                  : text.forum.deleteThreadNote,
+              )}
             </p>
             <ReasonField label={text.moderation.reason} value={reason} onChange={setReason} />
             <DialogActions>

@@ -21,7 +21,7 @@ import { Invites } from "./invites";
 import { Joining } from "./joining";
 import { Members } from "./members";
 import { Overview } from "./overview";
-import { TrashedChannels } from "./trash";
+import { CommunityTrash } from "./trash-page";
 
 const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   overview: Overview,
@@ -38,7 +38,7 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   automod: AutoMod,
   raids: Raids,
   bans: Bans,
-  trash: TrashedChannels,
+  trash: CommunityTrash,
   log: AuditLog,
 };
 

@@ -7,42 +7,13 @@ import { toast, toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
-import { channelsIn } from "../state/channel";
 import { communities } from "../state/community";
-import { actsAsOwner } from "../state/rank";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command, read } from "../wire/connection";
 import type { TrashItem, TrashPage } from "../wire/types";
 
 const asPage = ({ items, continuationToken }: TrashPage) => ({ rows: items, next: continuationToken });
-
-/** The settings page with a community's deleted channels. */
-export function TrashedChannels({ communityId }: { communityId: string }) {
-  const list = usePages<TrashItem>("channels", communityId, (continuationToken) =>
-    read("trash.channels", { communityId, continuationToken }).then(asPage),
-  );
-  useReloadWith(channelsIn(communityId).value?.length, list);
-  const [madePrivate, setMadePrivate] = useState<string[]>([]);
-  const restore = async (channelId: string) => {
-    const restored = await command("channel.restore", { communityId, channelId });
-    if (restored.madePrivate) setMadePrivate((names) => [...names, restored.channel.name]);
-    else toast(text.trash.restored(restored.channel.name));
-  };
-  const purge = (channelId: string) => command("channel.purge", { communityId, channelId });
-  return (
-    <div class={page.form}>
-      <p class={page.lead}>{text.trash.channelsLead}</p>
-      {madePrivate.map((name) => (
-        <p key={name} role="alert">
-          {text.trash.madePrivate(name)}
-        </p>
-      ))}
-      {list.rows?.length === 0 && <p class={page.note}>{text.trash.noChannels}</p>}
-      <Items list={list} restore={restore} purge={actsAsOwner(communityId) ? purge : undefined} />
-    </div>
-  );
-}
 
 /** The deleted communities that the user may restore. Shows nothing if there are none. */
 export const TrashedCommunities = ({ onRestored }: { onRestored?: () => void }) => (
@@ -71,15 +42,18 @@ export function TrashedCommunityList({ list, onRestored }: { list: ItemsProps["l
   );
 }
 
-const detailsOf = ({ deletedAt, deletedBy, keptUntil }: TrashItem) =>
+export const detailsOf = (
+  { deletedAt, deletedBy, keptUntil }: TrashItem,
+  describeTime = (time: string) => text.trash.deleted(moment(time)),
+) =>
   [
-    text.trash.deleted(moment(deletedAt)),
+    describeTime(deletedAt),
     text.moderation.by(deletedBy ?? text.chat.deletedUser),
     Date.parse(keptUntil) > Date.now() ? text.trash.keptUntil(moment(keptUntil)) : text.trash.overdue,
   ].join(" · ");
 
 /** Loads a list again when the number of its live counterparts changes, as after someone else's deletion. */
-function useReloadWith(count: number | undefined, list: ItemsProps["list"]) {
+export function useReloadWith(count: number | undefined, list: { source: { invalidate(): void } }) {
   const previous = useRef(count);
   useEffect(() => {
     if (previous.current !== count) list.source.invalidate();

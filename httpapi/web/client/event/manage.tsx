@@ -4,6 +4,8 @@ import { openConfirm } from "../parts/confirm";
 import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog, openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { isOpenEvent } from "../state/event";
 import { eventFields, setStatus } from "../state/event-detail";
 import { go, pathOf } from "../state/route";
@@ -33,8 +35,11 @@ function ManageMenu({ event, ...menu }: MenuProps & { event: ScheduledEvent }) {
     openConfirm({ ...text.event.cancel, cancelLabel: text.event.keep, action: () => setStatus(event, "canceled") });
   const remove = async () => {
     await command("scheduledEvent.delete", eventFields(event));
+    offerUndo(communityId, event.id);
     go(pathOf.events(communityId), { replace: true });
   };
+  const confirmDelete = () =>
+    openConfirm({ ...text.event.delete, note: withUndoNote(text.event.delete.note), action: remove });
   return (
     <Menu label={event.name} titled {...menu}>
       {isOpenEvent(event) && (
@@ -57,7 +62,7 @@ function ManageMenu({ event, ...menu }: MenuProps & { event: ScheduledEvent }) {
           {text.event.end.button}
         </MenuItem>
       )}
-      <MenuItem icon={Trash2} danger onClick={() => openConfirm({ ...text.event.delete, action: remove })}>
+      <MenuItem icon={Trash2} danger onClick={confirmDelete}>
         {text.event.delete.button}
       </MenuItem>
     </Menu>

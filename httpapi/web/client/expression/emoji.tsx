@@ -11,6 +11,8 @@ import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { customEmojiIn, typedAs } from "../state/emoji";
 import { nameHere } from "../state/nickname";
 import { isDeleted, userOf } from "../state/user";
@@ -113,9 +115,9 @@ function EmojiRow({ emoji }: { emoji: CustomEmoji }) {
   const confirmDelete = () =>
     openConfirm({
       title: text.emoji.deleteTitle(name),
-      note: text.emoji.deleteNote,
+      note: withUndoNote(text.emoji.deleteNote),
       button: text.emoji.deleteButton,
-      action: () => command("emoji.delete", { communityId, emojiId }),
+      action: () => command("emoji.delete", { communityId, emojiId }).then(() => offerUndo(communityId, emojiId)),
     });
   return (
     <Row

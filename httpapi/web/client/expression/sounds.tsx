@@ -6,6 +6,8 @@ import { FileDrop } from "../parts/file-drop";
 import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { audioOf, soundsIn } from "../state/sound";
@@ -95,9 +97,9 @@ function SoundRow({ sound, onEdit }: { sound: Sound; onEdit?: () => void }) {
   const confirmDelete = () =>
     openConfirm({
       title: text.sound.deleteTitle(name),
-      note: text.sound.deleteNote,
+      note: withUndoNote(text.sound.deleteNote),
       button: text.sound.deleteButton,
-      action: () => command("sound.delete", { communityId, soundId }),
+      action: () => command("sound.delete", { communityId, soundId }).then(() => offerUndo(communityId, soundId)),
     });
   return (
     <Row

@@ -8,6 +8,7 @@ export function Sheet({ onClose }: { onClose: () => void }) {
   const otherKeys = [
     { keys: "F6", name: () => text.find.nextRegion },
     { keys: "Shift+F6", name: () => text.find.previousRegion },
+    { keys: "Ctrl+Z", name: () => text.trash.undoShortcut },
     { keys: "ArrowUp+ArrowDown", name: () => text.find.moveInList },
     { keys: "Enter", name: () => text.find.send },
     { keys: "Shift+Enter", name: () => text.find.newLine },

@@ -13,7 +13,7 @@ import { isServerOwner } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
 
-/** The setting for how long deleted channels and communities can be restored. */
+/** The setting for how long deleted items can be restored. */
 export function TrashPeriod() {
   const settings = useRead("settings", "trash.settings", {});
   const [chosen, setChosen] = useState<number>();

@@ -1,9 +1,10 @@
-import { KeyRound, Shield, Siren, SquareTerminal, UserRound } from "lucide";
+import { KeyRound, Shield, Siren, SquareTerminal, Undo2, UserRound } from "lucide";
 import { Avatar } from "../parts/avatar";
 import { BotTag } from "../parts/bot-tag";
-import { Button } from "../parts/button";
+import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
+import { openDialog } from "../parts/open";
 import * as pageCss from "../parts/page.module.css";
 import { usePages } from "../parts/use-pages";
 import { roleName, roleSummaries } from "../state/member-role";
@@ -18,6 +19,7 @@ import * as css from "./audit.module.css";
 import { Changes } from "./audit-changes";
 import { labelsByKind } from "./audit-kinds";
 import { useReloadWhenModerated } from "./moderated";
+import { UndoActions } from "./undo-actions";
 
 interface Props {
   /** Without it, the entries are the server's. */
@@ -103,6 +105,13 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
         {entry.reason && <q dir="auto">{entry.reason}</q>}
         <Changes entry={entry} nameOf={nameOf} />
       </div>
+      {communityId && actor && source === "USER" && (
+        <IconButton
+          icon={Undo2}
+          label={text.undo.sinceEntry(nameHere(actor))}
+          onClick={() => openDialog(UndoActions, { communityId, userId: actor.id, since: entry.createdAt })}
+        />
+      )}
     </li>
   );
 }

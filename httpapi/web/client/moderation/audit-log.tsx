@@ -1,9 +1,10 @@
-import { X } from "lucide";
+import { Undo2, X } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Field } from "../parts/field";
 import { Icon } from "../parts/icon";
 import { useKeptFocus } from "../parts/kept-focus";
+import { openDialog } from "../parts/open";
 import { SelectField } from "../parts/select";
 import { useId } from "../parts/use-id";
 import { PersonPicker } from "../settings/person";
@@ -13,6 +14,7 @@ import { language, text } from "../text";
 import * as css from "./audit.module.css";
 import { AuditEntries } from "./audit-entries";
 import { labelsByKind } from "./audit-kinds";
+import { UndoActions } from "./undo-actions";
 
 /** The page with the audit log of a community, or without one, of the server. */
 export function AuditLog({ communityId }: { communityId?: string }) {
@@ -27,6 +29,13 @@ export function AuditLog({ communityId }: { communityId?: string }) {
         <UserFilter label={text.audit.actor} userId={actorId} onChange={setActorId} />
         <UserFilter label={text.audit.user} userId={userId} onChange={setUserId} />
       </div>
+      {communityId && actorId && (
+        <p class={css.undo}>
+          <Button icon={Undo2} onClick={() => openDialog(UndoActions, { communityId, userId: actorId })}>
+            {text.undo.open}
+          </Button>
+        </p>
+      )}
       <AuditEntries communityId={communityId} kinds={kinds} actorId={actorId} userId={userId} />
     </>
   );

@@ -5,6 +5,8 @@ import { openConfirm } from "../parts/confirm";
 import { TextArea } from "../parts/field";
 import { Form, FormActions } from "../parts/form";
 import { useKeptFocus } from "../parts/kept-focus";
+import { UndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
@@ -34,9 +36,12 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
   const confirmDeletion = (noteId: string) =>
     openConfirm({
       title: text.report.deleteMemberNoteTitle,
-      note: text.report.cannotBeUndone,
+      note: <UndoNote by="staff" />,
       button: text.report.deleteMemberNote,
-      action: () => command("moderation.deleteNote", { communityId, noteId }).finally(onChange),
+      action: () =>
+        command("moderation.deleteNote", { communityId, noteId })
+          .then(() => offerUndo(communityId, noteId, { onRestored: onChange }))
+          .finally(onChange),
     });
   return (
     <div class={css.list} {...useKeptFocus<HTMLDivElement>()}>

@@ -3,6 +3,9 @@ import { Dialog, SubmitActions } from "../parts/dialog";
 import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
+import { channelOf } from "../state/channel";
 import { nameHere } from "../state/nickname";
 import { userOf } from "../state/user";
 import { text } from "../text";
@@ -26,6 +29,7 @@ export function RemoveMessage({ message, onClose }: { message: Message; onClose:
         reason: reason.trim() || undefined,
       });
       onClose();
+      offerUndo(channelOf(message.channelId ?? "")?.communityId, message.id);
     } catch (failure) {
       setError(explain(failure));
     }
@@ -33,7 +37,7 @@ export function RemoveMessage({ message, onClose }: { message: Message; onClose:
   return (
     <Dialog title={text.moderation.removeMessageTitle(nameHere(userOf(message.authorId ?? "")))} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
-        <p class={css.lead}>{text.moderation.removeMessageNote}</p>
+        <p class={css.lead}>{withUndoNote(text.moderation.removeMessageNote)}</p>
         {message.replyCount > 0 && (
           <Rows>
             <SwitchRow

@@ -9,6 +9,8 @@ import { reveal } from "../parts/reveal";
 import { Row, Rows } from "../parts/rows";
 import { useLoad } from "../parts/use-load";
 import { PersonRow } from "../settings/person";
+import { offerUndo } from "../settings/undo-offer";
+import { channelOf } from "../state/channel";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -31,6 +33,8 @@ export function RemoveReactions({ messageId, onClose }: { messageId: string; onC
       await command("reaction.clear", { messageId, ...filter });
       setError("");
       if ((await message.reload())?.reactions.length === 0) onClose();
+      const channel = channelOf(message.peek()?.channelId ?? "");
+      offerUndo(channel?.communityId, messageId, { onRestored: () => message.invalidate() });
     } catch (failure) {
       setError(explain(failure));
     }

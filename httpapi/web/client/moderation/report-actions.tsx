@@ -2,6 +2,8 @@ import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { openDialog } from "../parts/open";
 import { toast, toastFailure } from "../parts/toast";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { isServerOwner, may, mayInCommunity, maySanction } from "../state/permission";
 import { outranks } from "../state/rank";
 import { go, pathOf } from "../state/route";
@@ -71,7 +73,7 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
       </Button>
     );
   const remove = (id: string) =>
-    confirmDeletion(() =>
+    confirmDeletion(report, () =>
       command("message.remove", { messageId: id, keepReplies: true }).finally(() => reportModerated({ communityId })),
     );
   return (
@@ -87,7 +89,10 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
         </Button>
       )}
       {messageId && mayDelete && hasName && (
-        <RemoveName action={() => removeThreadName(messageId).finally(() => reportModerated({ communityId }))} />
+        <RemoveName
+          report={report}
+          action={() => removeThreadName(messageId).finally(() => reportModerated({ communityId }))}
+        />
       )}
       {messageId && mayDelete && !ofThreadName && (
         <Button size="small" onClick={() => remove(messageId)}>
@@ -100,14 +105,15 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
   );
 }
 
-function OnServer({ report: { id, userId, messageId, status, ofThreadName } }: EntryProps) {
+function OnServer({ report }: EntryProps) {
+  const { id, userId, messageId, status, ofThreadName } = report;
   const user = userOf(userId ?? "");
   const remove = () => command("report.deleteMessage", { reportId: id });
   return (
     <>
-      {messageId && status === "open" && ofThreadName && <RemoveName action={remove} />}
+      {messageId && status === "open" && ofThreadName && <RemoveName report={report} action={remove} />}
       {messageId && status === "open" && !ofThreadName && (
-        <Button size="small" onClick={() => confirmDeletion(remove)}>
+        <Button size="small" onClick={() => confirmDeletion(report, remove)}>
           {text.report.deleteMessage}
         </Button>
       )}
@@ -120,18 +126,21 @@ function OnServer({ report: { id, userId, messageId, status, ofThreadName } }: E
   );
 }
 
-const RemoveName = ({ action }: { action: () => Promise<unknown> }) => (
-  <Button size="small" onClick={() => action().then(() => toast(text.report.nameRemoved), toastFailure)}>
+const offerUndoOf = ({ communityId, messageId }: Report, message?: string) =>
+  offerUndo(communityId, messageId ?? [], { message, onRestored: () => reportModerated({}) });
+
+const RemoveName = ({ report, action }: { report: Report; action: () => Promise<unknown> }) => (
+  <Button size="small" onClick={() => action().then(() => offerUndoOf(report, text.report.nameRemoved), toastFailure)}>
     {text.report.removeName}
   </Button>
 );
 
-const confirmDeletion = (action: () => Promise<unknown>) =>
+const confirmDeletion = (report: Report, action: () => Promise<unknown>) =>
   openConfirm({
     title: text.report.deleteTitle,
-    note: text.report.deleteNote,
+    note: report.communityId ? withUndoNote(text.report.deleteNote) : text.report.deleteNote,
     button: text.report.deleteMessage,
-    action,
+    action: () => action().then(() => offerUndoOf(report)),
   });
 
 const confirmBan = (id: string, name: string) =>

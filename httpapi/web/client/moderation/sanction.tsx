@@ -23,6 +23,7 @@ import { reveal } from "../parts/reveal";
 import { toast } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { roleName } from "../role/role-name";
+import { offerUndo } from "../settings/undo-offer";
 import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { isRefusal, type Loadable } from "../state/resource";
@@ -92,7 +93,10 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
       if (latest && !shortens && outlasts(latest, seconds)) return setBusy(false);
       await impose(kind, { communityId, userId, reason: reason.trim() || undefined }, seconds, historySeconds);
       reportModerated({ communityId });
-      toast(text.moderation.sanctions[kind].done(name));
+      const message = text.moderation.sanctions[kind].done(name);
+      // After a change to a ban, Undo would lift the original one.
+      if (kind === "timeout" || latest) toast(message);
+      else offerUndo(communityId, userId, { message, onRestored: () => reportModerated({ communityId }) });
       onClose();
     } catch (failure) {
       // The dialog offers only what the moderator may do. So "forbidden" means that the member has a higher rank.

@@ -6,8 +6,8 @@ import { Form, type Values } from "../parts/form";
 import { toast, toastFailure } from "../parts/toast";
 import { saveMessage } from "../state/saved";
 import { text } from "../text";
-import { clock, moment } from "../text/format";
-import { inputValueOf, presets, problemOf } from "./reminder-time";
+import { clock, inputValueOf, moment } from "../text/format";
+import { presets, problemOf } from "./reminder-time";
 import * as css from "./saved.module.css";
 
 interface Props {

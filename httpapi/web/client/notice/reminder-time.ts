@@ -1,3 +1,4 @@
+import { inputValueOf } from "../text/format";
 import { maxReminderDays } from "../wire/limits";
 
 const minute = 60_000;
@@ -11,9 +12,6 @@ export const presets = {
   tomorrow: (now: Date) => morning(now, 1),
   nextMonday: (now: Date) => morning(now, (8 - now.getDay()) % 7 || 7),
 };
-
-/** The value of a datetime-local input. */
-export const inputValueOf = (time: Date) => later(time, -time.getTimezoneOffset()).toISOString().slice(0, 16);
 
 /** Why the value of such an input can't be the time of a reminder. A time that exists twice means the first. */
 export function problemOf(value: string, now: Date) {

@@ -17,13 +17,15 @@ interface Props {
   total: number;
   /** Undefined while the form is incomplete. */
   work?: () => BulkWork;
+  /** Shows the result. */
+  announce?: (message: string) => void;
   onDone: () => void;
   onClose: () => void;
   children: ComponentChildren;
 }
 
 /** The dialog of a change to many members. It shows the progress, and closing it stops the work. */
-export function BulkDialog({ title, button, kind, total, work, onDone, onClose, children }: Props) {
+export function BulkDialog({ title, button, kind, total, work, announce = toast, onDone, onClose, children }: Props) {
   const [handled, setHandled] = useState<number>();
   const status = useRef<HTMLParagraphElement>(null);
   const submit = async () => {
@@ -37,7 +39,7 @@ export function BulkDialog({ title, button, kind, total, work, onDone, onClose, 
     onClose();
     onDone();
     refocus("main");
-    toast(step.done ? text.member.changed({ count: step.value, total }) : text.member.stopped);
+    announce(step.done ? text.member.changed({ count: step.value, total }) : text.member.stopped);
   };
   return (
     <Dialog title={title} sticky onClose={onClose}>

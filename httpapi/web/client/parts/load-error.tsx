@@ -24,7 +24,8 @@ export function LoadError({ of: loadable }: { of: Failing }) {
   }, [loadable, failure]);
   const isMissing = loadable instanceof Loadable && !loadable.isCurrent && loadable.peek() === undefined;
   if (!failure) return isMissing && isDisconnected.value ? <WaitingNote /> : null;
-  const message = `${couldNotLoad([loadable])} ${isRefusal(failure) ? explain(failure) : ""}`;
+  const hasReason = isRefusal(failure) || failure.errorCode === "UPGRADE_IN_PROGRESS";
+  const message = `${couldNotLoad([loadable])} ${hasReason ? explain(failure) : ""}`;
   return <ErrorNote message={message} onRetry={() => loadable.retry()} />;
 }
 

@@ -10,6 +10,8 @@ import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { PersonPicker, PersonRow } from "../settings/person";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { keepUsers } from "../state/user";
@@ -57,9 +59,12 @@ export function Group({ id: groupId, communityId, onChange, onClose }: Props) {
     onClose();
     openConfirm({
       title: text.community.deleteTitle(`@${group.name}`),
-      note: text.member.deleteGroupNote,
+      note: withUndoNote(text.member.deleteGroupNote),
       button: text.member.deleteGroup,
-      action: () => command("alias.delete", { groupId }).then(onChange),
+      action: () =>
+        command("alias.delete", { groupId })
+          .then(() => offerUndo(communityId, groupId, { onRestored: onChange }))
+          .then(onChange),
     });
   };
   return (

@@ -8,6 +8,8 @@ import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { afterWarning, warningForRole } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { isAboveRole, mayManageRole } from "../state/rank";
 import { createRole, holderCounts, isMemberRole, rolesIn } from "../state/role";
@@ -183,9 +185,12 @@ async function confirmDeletion(communityId: string, role: Role) {
   const count = (await holderCounts(communityId).reload())?.get(role.id);
   return openConfirm({
     title: text.role.deleteRoleTitle(role.name),
-    note: count === undefined ? text.role.deleteRoleUncounted : text.role.deleteRoleNote(count),
+    note: withUndoNote(count === undefined ? text.role.deleteRoleUncounted : text.role.deleteRoleNote(count)),
     button: text.role.deleteRole,
     // Deleting a role without members doesn't need the permissions that it gives.
-    action: () => command(count === 0 ? "role.delete" : "role.forceDelete", { communityId, roleId: role.id }),
+    action: () =>
+      command(count === 0 ? "role.delete" : "role.forceDelete", { communityId, roleId: role.id }).then(() =>
+        offerUndo(communityId, role.id),
+      ),
   });
 }

@@ -1,5 +1,6 @@
 import { ArrowLeft, Trash2 } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { reportModerated } from "../moderation/moderated";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { TextField } from "../parts/field";
@@ -8,6 +9,8 @@ import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { SaveBar } from "../settings/save-bar";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { explainRule } from "../text/failure";
 import { command } from "../wire/connection";
@@ -68,9 +71,12 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
   const confirmDelete = () =>
     openConfirm({
       title: text.autoMod.removeTitle,
-      note: text.autoMod.removeNote(stored.name),
+      note: withUndoNote(text.autoMod.removeNote(stored.name)),
       button: text.autoMod.remove,
-      action: () => command("automod.delete", { communityId, ruleId }).then(onClose),
+      action: () =>
+        command("automod.delete", { communityId, ruleId })
+          .then(() => offerUndo(communityId, ruleId, { onRestored: () => reportModerated({ communityId }) }))
+          .then(onClose),
     });
   const fields = { communityId, rule, change, errors };
   return (

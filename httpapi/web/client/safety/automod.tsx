@@ -1,5 +1,6 @@
 import { AtSign, Copy, type IconNode, Link, Pencil, Plus, Ticket, UserPlus, WholeWord } from "lucide";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useReloadWhenModerated } from "../moderation/moderated";
 import { IconButton } from "../parts/button";
 import { HelpLink } from "../parts/help-link";
 import { Icon } from "../parts/icon";
@@ -49,6 +50,7 @@ const describeActions = ({ block, alert, timeoutSeconds }: AutoModRule) =>
 /** The page that lists the AutoMod rules of a community, or edits one of them. */
 export function AutoMod({ communityId }: { communityId: string }) {
   const list = useRead("settings", "automod.list", { communityId });
+  useReloadWhenModerated(communityId, list);
   const [open, setOpen] = useState<AutoModRule>();
 
   const root = useRef<HTMLDivElement>(null);

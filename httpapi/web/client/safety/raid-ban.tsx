@@ -4,7 +4,8 @@ import { Dialog, SubmitActions } from "../parts/dialog";
 import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
-import { toast } from "../parts/toast";
+import { withUndoNote } from "../settings/undo-note";
+import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
@@ -31,13 +32,19 @@ export function BanRaiders({ communityId, userIds, since, onDone, onClose }: Pro
     setBusy(true);
     const terms = { communityId, reason: reason.trim() || undefined, deleteMessagesSince: deletes ? since : undefined };
     try {
-      let banned = 0;
+      const batches: string[][] = [];
       for (const batch of inBatches(userIds))
-        banned += (await command("raid.ban", { ...terms, userIds: batch })).userIds.length;
+        batches.push((await command("raid.ban", { ...terms, userIds: batch })).userIds);
+      const banned = batches.flat().length;
       onClose();
       onDone();
       const skipped = userIds.length - banned;
-      toast(skipped ? `${text.raid.banned(banned)} ${text.raid.skipped(skipped)}` : text.raid.banned(banned));
+      const message = skipped ? `${text.raid.banned(banned)} ${text.raid.skipped(skipped)}` : text.raid.banned(banned);
+      offerUndo(
+        communityId,
+        batches.flatMap((batch) => batch.slice(0, 1)),
+        { message },
+      );
     } catch (failure) {
       setError(explain(failure));
       setBusy(false);
@@ -47,7 +54,7 @@ export function BanRaiders({ communityId, userIds, since, onDone, onClose }: Pro
   return (
     <Dialog title={`${action}?`} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
-        <p class={css.lead}>{text.raid.banNote}</p>
+        <p class={css.lead}>{withUndoNote(text.raid.banNote)}</p>
         <Rows>
           <SwitchRow
             label={text.raid.deleteMessages}

@@ -3,6 +3,7 @@ import { ReasonField } from "../moderation/reason";
 import type { BulkWork } from "../parts/bulk";
 import { BulkDialog } from "../parts/bulk";
 import * as page from "../parts/page.module.css";
+import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
@@ -23,7 +24,12 @@ const durationSeconds = 86_400;
 export function SanctionRaiders({ kind, communityId, userIds, ...dialog }: Props) {
   const [reason, setReason] = useState(text.raid.banReason);
   const terms = { communityId, reason: reason.trim() || undefined };
-  const kick = async (ids: string[]) => (await command("raid.kick", { ...terms, userIds: ids })).userIds.length;
+  const [undoTargets] = useState<string[]>([]);
+  const kick = async (ids: string[]) => {
+    const kicked = (await command("raid.kick", { ...terms, userIds: ids })).userIds;
+    undoTargets.push(...kicked.slice(0, 1));
+    return kicked.length;
+  };
   const timeOut = ([userId = ""]: string[]) =>
     command("moderation.timeout", { ...terms, userId, durationSeconds }).then(
       () => 1,
@@ -39,7 +45,15 @@ export function SanctionRaiders({ kind, communityId, userIds, ...dialog }: Props
   }
   const action = text.raid[`${kind}Count`](userIds.length);
   return (
-    <BulkDialog title={`${action}?`} button={action} kind="danger" total={userIds.length} work={work} {...dialog}>
+    <BulkDialog
+      title={`${action}?`}
+      button={action}
+      kind="danger"
+      total={userIds.length}
+      work={work}
+      announce={kind === "kick" ? (message) => offerUndo(communityId, undoTargets, { message }) : undefined}
+      {...dialog}
+    >
       <p class={page.lead}>{text.raid[`${kind}Note`]}</p>
       <ReasonField label={text.moderation.reason} value={reason} onChange={setReason} />
     </BulkDialog>

@@ -1,7 +1,10 @@
+import { permissionsIn } from "../state/community-permission";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { hasTopRole } from "../state/rank";
 import { text } from "../text";
 import type { Action } from "../wire/types";
+
+const restoringInChannels: Action[] = ["DELETE_ANY_MESSAGE", "DELETE_MESSAGE", "MANAGE_THREADS"];
 
 /** The pages of a community's settings. The user sees a page if he has one of its permissions. */
 const permissionsByPage = {
@@ -19,11 +22,30 @@ const permissionsByPage = {
   automod: ["UPDATE_COMMUNITY"],
   raids: ["KICK_USER"],
   bans: ["VIEW_BAN_LIST"],
-  trash: ["DELETE_CHANNEL"],
+  // As in trashKinds of actors/community/trash.go.
+  trash: [
+    ...restoringInChannels,
+    "DELETE_ROLE",
+    "UPDATE_CHANNEL",
+    "UPDATE_MEMBER",
+    "UPDATE_COMMUNITY",
+    "KICK_USER",
+    "UNBAN_USER",
+    "DELETE_ALIAS_GROUP",
+    "MANAGE_EMOJIS",
+    "DELETE_SOUNDBOARD_SOUND",
+    "MANAGE_EVENTS",
+  ],
   log: ["VIEW_MODERATION_LOGS"],
 } satisfies Record<string, Action[]>;
 
 export type ManagePage = keyof typeof permissionsByPage;
+
+const restoresChannelContent = (communityId: string) =>
+  (mayInCommunity("DELETE_CHANNEL", communityId) && hasTopRole(communityId)) ||
+  [...(permissionsIn(communityId).value?.channels.values() ?? [])].some(({ actions }) =>
+    restoringInChannels.some((action) => actions.includes(action)),
+  );
 
 /** The pages that the user may see. */
 export const pagesFor = (communityId: string) =>
@@ -31,9 +53,9 @@ export const pagesFor = (communityId: string) =>
     .filter(
       (page) =>
         permissionsByPage[page].some((action: Action) => mayInCommunity(action, communityId)) ||
+        (page === "trash" && restoresChannelContent(communityId)) ||
         (page === "invites" && mayOnServer("READ_INSTANCE_INVITE")),
     )
-    .filter((page) => page !== "trash" || hasTopRole(communityId))
     .map((page) => ({ page, name: text.community.pages[page] }));
 
 /** The first settings page that the user may see, if any. */

@@ -8,3 +8,10 @@ export function UndoNote({ by }: { by: keyof typeof text.trash.undo }) {
   if (days === undefined) return null;
   return <>{days === 0 ? text.trash.permanent : text.trash.undo[by](formatDays(days))}</>;
 }
+
+/** Completes the confirmation of a removal that goes to a community's trash. */
+export const withUndoNote = (note: string) => (
+  <>
+    {note} <UndoNote by="staff" />
+  </>
+);

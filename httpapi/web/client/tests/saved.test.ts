@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inputValueOf, presets, problemOf } from "../notice/reminder-time";
+import { presets, problemOf } from "../notice/reminder-time";
+import { inputValueOf } from "../text/format";
 
 const { env } = (globalThis as unknown as { process: { env: { TZ?: string } } }).process;
 env.TZ = "Europe/Paris"; // its clocks change on March 28 and October 31, 2027

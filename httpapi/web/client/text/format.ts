@@ -140,3 +140,7 @@ export const unitList = (parts: string[]) =>
 /** Formats 23 seconds as "0:23". */
 export const formatSeconds = (seconds: number) =>
   `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, "0")}`;
+
+/** The value of a datetime-local input. */
+export const inputValueOf = (time: Date) =>
+  new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);

@@ -1164,6 +1164,7 @@ export type Texts = {
     "communityName": string;
     "unknownMessage": string;
     "conversationMenu": string;
+    "deleteOthers": string;
   };
   "command": {
     "commands": string;
@@ -2657,6 +2658,7 @@ export type Texts = {
       "timeouts": string;
       "unread": string;
       "users": string;
+      "trash": string;
     };
   };
   "login": {
@@ -3809,7 +3811,6 @@ export type Texts = {
     "addNote": string;
     "deleteMemberNote": string;
     "deleteMemberNoteTitle": string;
-    "cannotBeUndone": string;
   };
   "retention": {
     "fields": {
@@ -4291,8 +4292,6 @@ export type Texts = {
   "trash": {
     "title": string;
     "communities": string;
-    "channelsLead": string;
-    "noChannels": string;
     "deleted": (time: Value) => string;
     "keptUntil": (time: Value) => string;
     "overdue": string;
@@ -4309,11 +4308,67 @@ export type Texts = {
       "channel": (duration: Value) => string;
       "owner": (duration: Value) => string;
       "server": (duration: Value) => string;
+      "staff": (duration: Value) => string;
     };
     "period": string;
     "periodHint": string;
     "changePeriod": string;
     "dontKeep": string;
+    "lead": string;
+    "none": string;
+    "kind": string;
+    "allKinds": string;
+    "restoring": string;
+    "restoringInBackground": string;
+    "undone": string;
+    "sanctionUndone": string;
+    "undoButton": string;
+    "undoKeys": (keys: Value) => string;
+    "undoShortcut": string;
+    "purgeItemTitle": string;
+    "purgeItemNote": string;
+    "purgeSanctionNote": string;
+    "effects": {
+      "CHANNEL": string;
+      "KICK": string;
+      "BAN": string;
+    };
+    "kinds": {
+      "MESSAGES": string;
+      "THREAD": string;
+      "THREAD_NAME": string;
+      "REACTIONS": string;
+      "CHANNEL": string;
+      "CATEGORY": string;
+      "ROLE": string;
+      "ROLE_HOLDERS": string;
+      "KICK": string;
+      "BAN": string;
+      "ALIAS_GROUP": string;
+      "EMOJI": string;
+      "SOUND": string;
+      "EVENT": string;
+      "AUTOMOD_RULE": string;
+      "NOTE": string;
+    };
+    "summaries": {
+      "MESSAGES": (count: number) => string;
+      "THREAD": string;
+      "THREAD_NAME": string;
+      "REACTIONS": (count: number) => string;
+      "CHANNEL": string;
+      "CATEGORY": string;
+      "ROLE": string;
+      "ROLE_HOLDERS": (count: number) => string;
+      "KICK": (count: number) => string;
+      "BAN": (count: number) => string;
+      "ALIAS_GROUP": string;
+      "EMOJI": string;
+      "SOUND": string;
+      "EVENT": string;
+      "AUTOMOD_RULE": string;
+      "NOTE": string;
+    };
   };
   "trouble": {
     "noAnswer": string;
@@ -4366,6 +4421,30 @@ export type Texts = {
     "newVersion": string;
     "newVersionInCall": string;
     "reload": string;
+  };
+  "undo": {
+    "open": string;
+    "sinceEntry": (name: Value) => string;
+    "title": (name: Value) => string;
+    "stopFirst": string;
+    "since": string;
+    "chooseTime": string;
+    "loading": string;
+    "nothing": string;
+    "possible": (count: number) => string;
+    "messages": (count: number) => string;
+    "states": {
+      "POSSIBLE": string;
+      "FINAL": string;
+      "REFUSED": string;
+      "MANUAL": string;
+      "GONE": string;
+    };
+    "button": string;
+    "stop": string;
+    "progress": (values: { done: Value; total: Value }) => string;
+    "done": (count: number) => string;
+    "failed": (count: number) => string;
   };
   "webhook": {
     "lead": string;

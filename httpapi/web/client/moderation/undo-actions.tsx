@@ -1,0 +1,156 @@
+import { useRef, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Dialog, DialogActions, SubmitActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form } from "../parts/form";
+import { LoadError } from "../parts/load-error";
+import * as page from "../parts/page.module.css";
+import { Row, Rows } from "../parts/rows";
+import { useDebounced, useLoad } from "../parts/use-load";
+import { me } from "../state/me";
+import { nameHere } from "../state/nickname";
+import { pathOf } from "../state/route";
+import { userOf } from "../state/user";
+import { text } from "../text";
+import { inputValueOf, number } from "../text/format";
+import { command, read } from "../wire/connection";
+import { patiently } from "../wire/patiently";
+import type { UndoGroup, UndoProgress } from "../wire/types";
+import * as css from "./audit.module.css";
+import { labelsByKind } from "./audit-kinds";
+import { reportModerated } from "./moderated";
+
+interface Props {
+  communityId: string;
+  userId: string;
+  /** The default is a day ago. */
+  since?: string;
+  onClose: () => void;
+}
+
+const countOf = (groups: UndoGroup[]) => groups.reduce((sum, { count }) => sum + count, 0);
+
+/** The dialog that undoes what a user or bot has done since a time. Closing it stops the work. */
+export function UndoActions({ communityId, userId: actorId, since: givenTime, onClose }: Props) {
+  // The field shows only minutes, but a given time stays exact until the user changes it.
+  const [initialTime] = useState(givenTime ?? new Date(Date.now() - 86_400_000).toISOString());
+  const [typed, setTyped] = useState<string>();
+  const since = typed === undefined ? initialTime : (new Date(typed).toJSON() ?? "");
+  const { source, preview } = usePreview(communityId, actorId, since);
+  const total = countOf(preview?.groups.filter(({ state }) => state === "POSSIBLE") ?? []);
+  const [progress, setProgress] = useState<UndoProgress>();
+  const isDone = progress && !progress.continuationToken;
+  const status = useRef<HTMLParagraphElement>(null);
+
+  // After a failed request, submitting again continues at the same place.
+  const undo = async () => {
+    let sum = progress ?? { undone: 0, failed: [] };
+    status.current?.focus();
+    do {
+      const continuationToken = sum.continuationToken ?? undefined;
+      const step = await patiently(() => command("audit.undo", { communityId, actorId, since, continuationToken }));
+      sum = { ...step, undone: sum.undone + step.undone, failed: [...sum.failed, ...step.failed] };
+      setProgress(sum);
+    } while (sum.continuationToken && status.current);
+  };
+  const statusText = (busy: boolean) => {
+    if (isDone) {
+      const failed = countOf(progress.failed);
+      return `${text.undo.done(progress.undone)} ${failed > 0 ? text.undo.failed(failed) : ""}`;
+    }
+    if (busy || progress) return text.undo.progress({ done: progress?.undone ?? 0, total });
+    if (!since) return text.undo.chooseTime;
+    if (!preview) return source.failure ? "" : text.undo.loading;
+    if (total === 0) return text.undo.nothing;
+    return `${text.undo.possible(total)} ${preview.messages > 0 ? text.undo.messages(preview.messages) : ""}`;
+  };
+  return (
+    <Dialog title={text.undo.title(nameHere(userOf(actorId)) || text.chat.deletedUser)} wide sticky onClose={onClose}>
+      <Form submit={() => undo().finally(() => reportModerated({ communityId }))}>
+        {({ busy }) => (
+          <>
+            {!progress && actorId !== me.value?.id && (
+              <p class={page.lead}>
+                {text.undo.stopFirst}{" "}
+                <a class={page.help} href={pathOf.member(communityId, actorId)} onClick={onClose}>
+                  {text.moderation.memberPage}
+                </a>
+              </p>
+            )}
+            <TextField
+              name="since"
+              type="datetime-local"
+              label={text.undo.since}
+              value={typed ?? inputValueOf(new Date(initialTime))}
+              disabled={busy || !!progress}
+              onInput={(event) => setTyped(event.currentTarget.value)}
+            />
+            <LoadError of={source} />
+            <p ref={status} class={page.view} role="status" tabIndex={-1}>
+              {statusText(busy)}
+            </p>
+            {!busy && <Groups groups={progress?.failed ?? preview?.groups ?? []} />}
+            {isDone ? (
+              <DialogActions>
+                <Button kind="primary" onClick={onClose}>
+                  {text.common.close}
+                </Button>
+              </DialogActions>
+            ) : (
+              <SubmitActions
+                label={progress && !busy ? text.common.retry : text.undo.button}
+                cancelLabel={busy ? text.undo.stop : undefined}
+                disabled={busy || total === 0}
+                onCancel={onClose}
+              />
+            )}
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
+
+/** It never returns the preview of another time, so that users confirm only what they have seen. */
+function usePreview(communityId: string, actorId: string, chosenTime: string) {
+  const since = useDebounced(chosenTime);
+  const source = useLoad("log", since, async () =>
+    since ? { since, ...(await read("audit.previewUndo", { communityId, actorId, since })) } : null,
+  );
+  return { source, preview: source.value?.since === chosenTime ? source.value : undefined };
+}
+
+const states: UndoGroup["state"][] = ["POSSIBLE", "FINAL", "REFUSED", "MANUAL", "GONE"];
+const maxNames = 5;
+
+const Groups = ({ groups }: { groups: UndoGroup[] }) => (
+  <>
+    {states.map((state) => (
+      <Section key={state} title={text.undo.states[state]} groups={groups.filter((group) => group.state === state)} />
+    ))}
+  </>
+);
+
+/** Groups with the same label, such as the failures of several requests, are one row. */
+function Section({ title, groups }: { title: string; groups: UndoGroup[] }) {
+  if (groups.length === 0) return null;
+  const labels: Record<string, string> = labelsByKind(text.audit.communityKinds);
+  const labelOf = ({ kind }: UndoGroup) => labels[kind] ?? kind;
+  return (
+    <section class={css.undoGroups}>
+      <h3>{title}</h3>
+      <Rows>
+        {[...new Set(groups.map(labelOf))].map((label) => {
+          const alike = groups.filter((group) => labelOf(group) === label);
+          const names = [...new Set(alike.flatMap((group) => group.names))].slice(0, maxNames);
+          if (names.length === maxNames && countOf(alike) > maxNames) names.push("…");
+          return (
+            <Row key={label} title={label} hint={names.join(" · ")}>
+              {number(countOf(alike))}
+            </Row>
+          );
+        })}
+      </Rows>
+    </section>
+  );
+}
