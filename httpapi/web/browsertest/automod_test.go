@@ -52,6 +52,7 @@ func TestAutoMod(t *testing.T) {
 	bea.See("Delete rule?")
 	bea.Click("Delete rule")
 	bea.See("No rules yet")
+	bea.See("AutoMod rule deleted")
 	bea.Go(bea.PathOf("general"))
 	oskar.Click("Send")
 	bea.See("Ahoy, landlubber")

@@ -70,6 +70,7 @@ func TestCustomEmoji(t *testing.T) {
 	bea.Until(`!document.querySelector("dialog")`)
 	bea.Click("Delete :party_rook:")
 	bea.Click("Delete emoji")
+	bea.See("Emoji deleted")
 	oskar.See(":party_rook:")
 	oskar.Click("Deleted emoji 2")
 	oskar.Until(`find("control", "Deleted emoji 1")`)

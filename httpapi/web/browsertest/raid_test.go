@@ -71,4 +71,6 @@ func TestRaid(t *testing.T) {
 	bea.Click("Kick")
 	bea.Click("Kick 1 account")
 	oskar.See("You were removed")
+	bea.Click("Undo")
+	bea.See("They'll get their roles back")
 }

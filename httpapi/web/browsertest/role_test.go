@@ -57,4 +57,6 @@ func TestRoleFromEditorToMention(t *testing.T) {
 	bea.See("1 member will lose this role.")
 	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
 	bea.SeeNot("Night watch")
+	bea.Click("Undo")
+	bea.See("Night watch")
 }

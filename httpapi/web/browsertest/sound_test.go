@@ -127,4 +127,6 @@ func TestSoundboard(t *testing.T) {
 	bea.Click("Delete Horn")
 	bea.Click("Delete sound")
 	oskar.See("No sounds yet.")
+	bea.Click("Undo")
+	oskar.SeeNot("No sounds yet.")
 }
