@@ -146,6 +146,7 @@ type AccountBan struct {
 // it. It returns Forbidden for the administrator's own account, and for the ban of an instance owner.
 func (db *DB) SetAccountBan(ctx context.Context, lease Lease, ban AccountBan) (protocol.AdminUser, error) {
 	var u protocol.AdminUser
+	var ownerless []string
 	err := db.fencedTx(ctx, lease, "ban account", func(tx pgx.Tx) error {
 		var role string
 		err := tx.QueryRow(ctx, lockAccount, ban.User).Scan(&role)
@@ -158,6 +159,9 @@ func (db *DB) SetAccountBan(ctx context.Context, lease Lease, ban AccountBan) (p
 			return protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot ban an instance owner")
 		}
 		if ban.Banned {
+			if ownerless, err = recordOwnerLoss(ctx, tx, ban.User); err != nil {
+				return err
+			}
 			keepNone := protocol.SessionID{}
 			if _, err := endSessionsExcept(ctx, tx, ban.User, keepNone, ban.At); err != nil {
 				return err
@@ -165,6 +169,9 @@ func (db *DB) SetAccountBan(ctx context.Context, lease Lease, ban AccountBan) (p
 		}
 		return tx.QueryRow(ctx, setBan, ban.User, ban.Banned, ban.At, ban.By).Scan(fieldPointers(&u)...)
 	})
+	if err == nil {
+		db.emailOwnerLoss(ctx, ownerless)
+	}
 	return u, err
 }
 

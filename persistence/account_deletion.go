@@ -34,13 +34,14 @@ var (
 
 	selectLeaving = query(`SELECT id FROM app_user WHERE leaving_at IS NOT NULL ORDER BY leaving_at`)
 
-	// lockLeaving waits for transactions that are inserting rows that refer to the account.
-	lockLeaving = query(`SELECT id FROM app_user WHERE id = $1 FOR UPDATE`)
+	// lockLeaving waits for transactions that are inserting rows that refer to the account, and returns whether it's in the trash.
+	lockLeaving = query(`SELECT ` + accountItem + ` IS NOT NULL FROM app_user WHERE id = $1 FOR UPDATE`)
 
 	// markUserFilesDeleted marks as deleted the files that belong to the user, such as the avatar, and the user's unused uploads.
 	markUserFilesDeleted = query(`
-		UPDATE file f SET deleted_at = coalesce(f.deleted_at, $2), user_id = NULL
-		WHERE f.user_id = $1 OR (f.uploaded_by = $1 AND ` + fileNotShown + `)`)
+		UPDATE file f SET deleted_at = coalesce(f.deleted_at, $2), user_id = NULL,
+			trash_id = CASE WHEN f.deleted_at IS NULL THEN ` + accountItem + ` END
+		WHERE f.user_id = $1 OR (f.uploaded_by = $1 AND f.deleted_at IS NULL AND ` + fileNotShown + `)`)
 
 	// deleteUserRow fires triggers that reserve the username in deleted_account, and remove mentions from the copies in reports.
 	deleteUserRow = query(`DELETE FROM app_user WHERE id = $1`)
@@ -69,49 +70,55 @@ const fileNotShown = `f.user_id IS NULL AND f.community_id IS NULL AND f.message
 // hours. So only tables with few rows per user are left to the foreign keys.
 // The statements skip rows that other transactions have locked, to avoid deadlocks. Foreign keys handle those rows later.
 var detachStatements = []string{
-	setNull("message", "author_id"),
-	setNull("message", "pinned_by"),
-	setNull("message", "deleted_by"),
+	detachColumn("message", "author_id"),
+	detachColumn("message", "pinned_by"),
+	detachColumn("message", "deleted_by"),
 	removeUserMentions,
-	deleteRows("message_reaction", "user_id"),
-	deleteVotesOfUser,
-	deleteRows("thread_subscriber", "user_id"),
-	deleteRows("post_read", "user_id"),
-	removeThreadCreator,
-	removeThreadNamer,
-	deleteRows("read_receipt", "user_id"),
+	detachRows("message_reaction", "user_id"),
+	keepingRows("poll_vote", deleteVotesOfUser),
+	detachRows("thread_subscriber", "user_id"),
+	detachRows("post_read", "user_id"),
+	keepingLinks("thread.creatorId", removeThreadCreator),
+	keepingLinks("thread.namedBy", removeThreadNamer),
+	detachRows("read_receipt", "user_id"),
 	deleteRows("notification", "user_id"), // not withdrawn, because the user has no device to inform any more
 	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // caused by the user
-	// The user's uploads lose their uploader. The unused ones are also marked as deleted.
-	query(`
-		UPDATE file f SET uploaded_by = NULL,
-			deleted_at = CASE WHEN ` + fileNotShown + ` THEN coalesce(f.deleted_at, now()) ELSE f.deleted_at END
-		WHERE f.id = ANY (ARRAY (SELECT id FROM file WHERE uploaded_by = $1 LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))`),
-	deleteRows("friendship", "user_a_id"),
-	deleteRows("friendship", "user_b_id"),
-	deleteRows("user_block", "blocker_id"),
-	deleteRows("user_block", "blocked_id"),
-	setNull("channel_membership", "added_by"),
-	setNull("custom_emoji", "created_by"),
-	setNull("sound", "created_by"),
+	keepingLinks("file.uploaded_by", `
+		UPDATE file SET uploaded_by = NULL, deleted_at = now(), trash_id = `+accountItem+` WHERE id = ANY (ARRAY (
+			SELECT id FROM file f WHERE uploaded_by = $1 AND deleted_at IS NULL AND `+fileNotShown+`
+			LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))`),
+	detachColumn("file", "uploaded_by"),
+	detachRows("friendship", "user_a_id"),
+	detachRows("friendship", "user_b_id"),
+	detachRows("user_block", "blocker_id"),
+	detachRows("user_block", "blocked_id"),
+	detachColumn("channel_membership", "added_by"),
+	detachColumn("custom_emoji", "created_by"),
+	detachColumn("sound", "created_by"),
 	deleteTrashedEvents,
-	setNull("scheduled_event", "creator_id"),
-	setNull("webhook", "created_by"),
+	detachColumn("scheduled_event", "creator_id"),
+	detachColumn("webhook", "created_by"),
 	deleteReportsOfUser,
-	setNull("report", "closed_by"),
-	setNull("report_complaint", "reporter_id"),
-	setNull("member_join", "inviter_id"),
-	setNull("member_note", "author_id"),
-	setNull("community_ban", "moderator_id"),
-	setNull("community_timeout", "moderator_id"),
-	setNull("community_voice_mute", "moderator_id"),
-	setNull("community_voice_deafen", "moderator_id"),
-	setNull("moderation_log", "moderator_id"),
-	setNull("moderation_log", "target_user_id"),
-	setNull("audit_entry", "actor_id"),
-	setNull("audit_entry", "user_id"), // for both columns, a trigger removes the user's texts: see audit_forget_authors
-	setNull("app_user", "banned_by"),
+	detachColumn("report", "closed_by"),
+	detachColumn("report_complaint", "reporter_id"),
+	detachColumn("member_join", "inviter_id"),
+	detachColumn("member_note", "author_id"),
+	detachColumn("community_ban", "moderator_id"),
+	detachColumn("community_timeout", "moderator_id"),
+	detachColumn("community_voice_mute", "moderator_id"),
+	detachColumn("community_voice_deafen", "moderator_id"),
+	detachColumn("moderation_log", "moderator_id"),
+	detachColumn("moderation_log", "target_user_id"),
+	detachColumn("audit_entry", "actor_id"),
+	detachColumn("audit_entry", "user_id"), // for both columns, a trigger removes the user's texts: see audit_forget_authors
+	detachColumn("app_user", "banned_by"),
 }
+
+func detachColumn(table, column string) string {
+	return keepingLinks(table+"."+column, setNull(table, column))
+}
+
+func detachRows(table, column string) string { return keepingRows(table, deleteRows(table, column)) }
 
 // setNull returns a statement that sets a column to null in up to $2 rows that have $1 there.
 func setNull(table, column string) string {
@@ -135,6 +142,9 @@ type AccountDeletion struct {
 	User protocol.UserID
 	By   protocol.UserID // who deletes it: the same user, or an administrator
 	At   protocol.Instant
+
+	UsesTrash   bool // unless the trash's period is 0
+	ErasesLater bool // the messages are deleted when the account is purged from the trash
 }
 
 var (
@@ -159,11 +169,22 @@ func (db *DB) BeginAccountErasure(ctx context.Context, lease Lease, d AccountDel
 // It returns errOtherKind if the other kind of deletion has begun.
 func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion, markSQL string,
 	errOtherKind error) error {
-	return db.fencedTx(ctx, lease, "begin to delete account", func(tx pgx.Tx) error {
+	var ownerless []string
+	err := db.fencedTx(ctx, lease, "begin to delete account", func(tx pgx.Tx) (err error) {
 		if err := checkDeletable(ctx, tx, d); err != nil {
 			return err
 		}
-		if _, err := tx.Exec(ctx, recordOrphanedPosts, d.User); err != nil {
+		if ownerless, err = recordOwnerLoss(ctx, tx, d.User); err != nil {
+			return err
+		}
+		b := &pgx.Batch{}
+		b.Queue(recordOrphanedPosts, d.User)
+		if d.UsesTrash {
+			b.Queue(trashAccounts, d.User, d.At, d.By, d.ErasesLater)
+		} else {
+			b.Queue(decideToPurge, d.User, markSQL == markErasing) // the user's bots in the trash
+		}
+		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
 		if err := execExpectingChange(ctx, tx, errOtherKind, markSQL, d.User, d.At); err != nil {
@@ -185,6 +206,10 @@ func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion,
 		_, err = endSessionsExcept(ctx, tx, d.User, keepNone, d.At)
 		return err
 	})
+	if err == nil {
+		db.emailOwnerLoss(ctx, ownerless)
+	}
+	return err
 }
 
 // checkDeletable locks the account and all instance owners. It returns an error if the account cannot be deleted now.
@@ -195,6 +220,9 @@ func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 	}
 	// A merge moves the messages of a placeholder to an account. Neither of the two can be deleted during the merge.
 	if err := refuseIf(ctx, tx, errMerging, selectIsMerging, d.User); err != nil {
+		return err
+	}
+	if err := refuseIf(ctx, tx, errBeingRestored, selectIsRestoring, d.User); err != nil {
 		return err
 	}
 	if role == protocol.RoleOwner && d.User != d.By {
@@ -283,7 +311,8 @@ func (db *DB) DeleteUserRow(ctx context.Context, lease Lease, user protocol.User
 	at protocol.Instant) (FormerMemberships, error) {
 	var former FormerMemberships
 	err := db.fencedTx(ctx, lease, "delete user", func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, lockLeaving, user); err != nil {
+		var isTrashed bool
+		if err := replaceNoRows(tx.QueryRow(ctx, lockLeaving, user).Scan(&isTrashed), nil); err != nil {
 			return err
 		}
 		b := &pgx.Batch{}
@@ -291,6 +320,11 @@ func (db *DB) DeleteUserRow(ctx context.Context, lease Lease, user protocol.User
 		queueList(b, &former.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, user)
 		queueList(b, &former.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, user)
 		b.Queue(lockThreadsOfUser, user) // no foreign key handles those that DetachDeletedUser has skipped
+		if isTrashed {
+			for _, statement := range keepRemainingTraces {
+				b.Queue(statement, user)
+			}
+		}
 		b.Queue(removeThreadCreator, user, nil /* no limit */)
 		b.Queue(removeThreadNamer, user, nil)
 		b.Queue(markUserFilesDeleted, user, at)
@@ -312,8 +346,10 @@ func (db *DB) DeleteUserRow(ctx context.Context, lease Lease, user protocol.User
 const minErasureDuration = 10 * time.Second
 
 var (
+	// selectErasing waits until an account from the trash is the author of all its messages again.
 	selectErasing = query(`
-		SELECT id, erasing_at FROM app_user WHERE erasing_at IS NOT NULL ORDER BY erasing_at, id LIMIT 1 OFFSET $1`)
+		SELECT id, erasing_at FROM app_user u WHERE erasing_at IS NOT NULL AND NOT EXISTS (SELECT FROM trash_account WHERE id = u.id)
+		ORDER BY erasing_at, id LIMIT 1 OFFSET $1`)
 
 	// selectMessagesToErase leaves out messages whose rows PurgeDeleted deletes: those in a deleted channel or group,
 	// and the first messages of deleted threads (buried_thread).

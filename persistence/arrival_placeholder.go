@@ -52,7 +52,7 @@ func (db *DB) EraseDiscordUser(ctx context.Context, discordUser string, now prot
 		case err != nil:
 			return err
 		case h == nil:
-			return protocol.ErrDiscordErased
+			return execExpectingChange(ctx, tx, protocol.ErrDiscordErased, decideToPurge, placeholderOf(discordUser), true /* erase */)
 		case !h.IsPlaceholder:
 			return protocol.ErrDiscordClaimed
 		}

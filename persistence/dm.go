@@ -58,7 +58,8 @@ var (
 	markEmptyGroupsDeleted = query(`
 		UPDATE direct_message_group g SET deleted_at = $2, pair_low = NULL, pair_high = NULL
 		WHERE g.id = ANY ($1) AND g.deleted_at IS NULL
-			AND NOT EXISTS (SELECT FROM direct_message_group_member m WHERE m.group_id = g.id)`)
+			AND NOT EXISTS (SELECT FROM direct_message_group_member m WHERE m.group_id = g.id)
+			AND NOT EXISTS (SELECT FROM trash_account WHERE g.id = ANY (groups))`)
 )
 
 // groupsAsShown begins a query for groups g as clients see them: with the members as JSON, and with the newest message.

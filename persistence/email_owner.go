@@ -26,6 +26,9 @@ const EmailBackupAction EmailKind = "BACKUP_ACTION"
 // EmailCommunityDeleted tells owners that they can restore a community. Its detail is the name.
 const EmailCommunityDeleted EmailKind = "COMMUNITY_DELETED"
 
+// EmailOwnerLost asks the server's owners to choose an owner for communities. Its detail has their names.
+const EmailOwnerLost EmailKind = "OWNER_LOST"
+
 var selectOwnerIDs = query(`SELECT id FROM app_user WHERE role = 'OWNER' AND NOT banned`)
 
 // EmailOwners is QueueSecurityNotice for each owner of the server.

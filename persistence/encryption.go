@@ -62,7 +62,9 @@ func newCipher(key []byte, purpose string) (cipher.AEAD, error) {
 
 var selectEncryptedColumnChecks = query(`
 	SELECT format('SELECT FROM %I WHERE %I IS NOT NULL LIMIT 1', table_name, column_name) FROM information_schema.columns
-	WHERE table_schema = current_schema() AND starts_with(column_name, 'encrypted_')`)
+	WHERE table_schema = current_schema() AND starts_with(column_name, 'encrypted_')
+	UNION ALL SELECT $$SELECT FROM trash_row WHERE content ->> 'encrypted_secret' IS NOT NULL LIMIT 1$$
+	WHERE to_regclass('trash_row') IS NOT NULL`)
 
 func hasEncryptedSecrets(ctx context.Context, q querier) (bool, error) {
 	checks, err := Collect(ctx, q, pgx.RowTo[string], selectEncryptedColumnChecks)

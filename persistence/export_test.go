@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -67,3 +68,12 @@ func (db *DB) CheckReplicasNow(ctx context.Context) {
 
 // ReadPreferringReplica is readPreferringReplica.
 var ReadPreferringReplica = (*DB).readPreferringReplica
+
+// KeptReferences lists the references to a user that come back from the trash, as table.column.
+func KeptReferences() []string {
+	references := slices.Concat(accountRows, activityRows)
+	for _, l := range slices.Concat(ownerLinks, authorLinks, otherLinks) {
+		references = append(references, l.source)
+	}
+	return references
+}

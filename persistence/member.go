@@ -258,6 +258,7 @@ type MemberRows struct {
 	PrivateChannels []protocol.ChannelID // private channels that the member may enter
 	Overrides       []OverrideList       // only the entries for the member
 	IsInstanceOwner bool
+	IsOwner         bool             // of the community
 	Newcomer        *Newcomer        // nil: the member isn't new
 	TimedOutUntil   protocol.Instant // may be over
 }
@@ -274,6 +275,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	queueList(b, &r.Overrides, scanStruct[OverrideList], selectOverridesOfMember, community, user)
 	queueRowOrNil(b, &r.Newcomer, scanStruct[Newcomer], selectNewcomer, community, user)
 	queueRowOrZero(b, &r.TimedOutUntil, selectTimeoutEnd, community, user)
+	queueRowOrZero(b, &r.IsOwner, selectIsOwnerOf, community, user)
 	queueRowOrZero(b, &r.IsInstanceOwner, selectIsInstanceOwner, user)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return r, TranslateError(err, "read member "+user.String()+" of "+community.String())

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"github.com/jackc/pgx/v5"
+	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -70,12 +71,13 @@ func QueueMentions(b *pgx.Batch, rows []Row) {
 
 // removeUserMentions removes the ID and the name of a user from mentions. A trigger then has the search index rebuilt.
 var removeUserMentions = removeMentions("user_id", `spans = message_spans_without_user(m.spans, $1),
-	search_text = message_search_text(message_spans_without_user(m.spans, $1), m.search_text)`)
+	search_text = message_search_text(message_spans_without_user(m.spans, $1), m.search_text)`,
+	`, kept AS (`+keepMentions(`TABLE locked`)+`)`)
 
 // removeMentions returns a statement that removes the mentions of the user or alias group $1 from up to $2 messages, and
 // returns the IDs of these messages. It deletes the rows of message_mention that have $1 in column, and applies assignments
 // to their messages m. It skips messages that other transactions have locked, because waiting for them could cause a deadlock.
-func removeMentions(column, assignments string) string {
+func removeMentions(column, assignments string, moreCTEs ...string) string {
 	return query(`
 		WITH locked AS (
 			SELECT id FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM message_mention WHERE ` + column + ` = $1 LIMIT $2))
@@ -84,5 +86,6 @@ func removeMentions(column, assignments string) string {
 			UPDATE message m SET ` + assignments + ` FROM locked WHERE m.id = locked.id RETURNING m.id),
 		deleted AS (
 			DELETE FROM message_mention x USING cleared WHERE x.message_id = cleared.id AND x.` + column + ` = $1)
+		` + strings.Join(moreCTEs, "") + `
 		SELECT id FROM cleared`)
 }

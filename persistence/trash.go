@@ -53,6 +53,7 @@ func (db *DB) ExpireTrash(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(expireTrashedCommunities, now)
 	b.Queue(expireTrashedChannels, now)
+	b.Queue(expireTrashedAccounts, now)
 	b.Queue(expireTrashItems, now)
 	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "expire the trash")
 }

@@ -79,7 +79,7 @@ var (
 	EventUserDeleted = DefineEvent[UserDeleted]("userDeleted")
 )
 
-// UserDeleted is the payload of the event userDeleted.
+// UserDeleted is the payload of the events userDeleted and userRestored.
 type UserDeleted struct {
 	UserID UserID `json:"userId"`
 }

@@ -20,3 +20,9 @@ type AuthorDeleted struct {
 	// account takes over everything that User wrote.
 	MergedInto *UserID `json:"m,omitempty"`
 }
+
+// AccountRestored makes the actor of a user or conversation load its state again. It answers with *Done.
+type AccountRestored struct{}
+
+// NeededRevision implements RevisionDependent.
+func (*AccountRestored) NeededRevision() Revision { return TrashRevision }

@@ -180,3 +180,6 @@ type CommunityUpdated struct {
 type CommunityDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 }
+
+// AuditOwnerLost is the kind of the entry about an owner whose account was deleted or banned from the server.
+var AuditOwnerLost = DefineAuditKind("community.loseOwner")

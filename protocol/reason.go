@@ -292,6 +292,7 @@ var (
 	ReasonImportUploadIncomplete  = defineReason("IMPORT_UPLOAD_INCOMPLETE")
 	ReasonImportURLInvalid        = defineReason("IMPORT_URL_INVALID")
 	ReasonImportURLRequired       = defineReason("IMPORT_URL_REQUIRED")
+	ReasonAccountBeingRestored    = defineReason("ACCOUNT_BEING_RESTORED")
 	ReasonMergeRunning            = defineReason("MERGE_RUNNING")
 	ReasonNotPlaceholder          = defineReason("NOT_PLACEHOLDER")
 	ReasonTargetIsPlaceholder     = defineReason("TARGET_IS_PLACEHOLDER")

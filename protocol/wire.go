@@ -39,6 +39,7 @@ var wireTypes = typesOf(map[string]any{
 	"askUnstored":         AskUnstored{},
 	"askVoice":            AskVoice{},
 	"askVoiceNode":        AskVoiceNode{},
+	"accountRestored":     AccountRestored{},
 	"authorGone":          AuthorDeleted{},
 	"autoModTimeout":      AutoModTimeout{},
 	"beginReplay":         BeginReplay{},

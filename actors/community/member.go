@@ -175,6 +175,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	s.setInstanceOwner(user, rows.IsInstanceOwner)
 	s.recordPending(user, rows.Membership.Pending)
 	renamed := s.changeNickname(user, protocol.ValueOr(rows.Membership.Nickname, ""))
+	regained := s.regainOwnership(user, rows)
 	for _, members := range s.privateMembers {
 		delete(members, user)
 	}
@@ -199,7 +200,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 		change = protocol.MemberChangeJoined
 	}
 	out, err := s.publishMemberAs(t, user, change, nil /* reply */)
-	out.Events = append(out.Events, renamed...)
+	out.Events = slices.Concat(out.Events, renamed, regained)
 	if before.Joined && (len(renamed) > 0 || !slices.Equal(before.Roles, after.Roles)) {
 		out.Messages = append(out.Messages, s.outdateSender(user)...)
 	}

@@ -78,3 +78,12 @@ func (s *State) endLostOwnership(user protocol.UserID) []protocol.Event {
 	s.row.OwnerID = nil
 	return []protocol.Event{s.communityUpdatedEvent()}
 }
+
+// regainOwnership repeats in the state what restoring the owner's account has done.
+func (s *State) regainOwnership(user protocol.UserID, rows persistence.MemberRows) []protocol.Event {
+	if !rows.IsOwner || s.isOwner(user) {
+		return nil
+	}
+	s.row.OwnerID = &user
+	return []protocol.Event{s.communityUpdatedEvent()}
+}

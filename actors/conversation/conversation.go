@@ -97,6 +97,7 @@ func Register[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onMessage(k, stateOf, (*State).storeReads)
 	onMessage(k, stateOf, (*State).markNotificationsRead)
 	onMessage(k, stateOf, (*State).removeDeletedAlias)
+	onMessage(k, stateOf, (*State).reloadForRestoredAccount)
 	onMessage(k, stateOf, (*State).publishTyping)
 	onOperation(k, protocol.TypingShow, stateOf, (*State).showTyping)
 	onMessage(k, stateOf, (*State).replyWithMissedEvents)

@@ -100,3 +100,8 @@ func (s *State) removeDeletedAlias(_ turn.Turn, m *protocol.AliasDeleted) (turn.
 	s.storage.pageCache.Clear() // the cached pages may still show the group
 	return turn.Outcome{}, nil
 }
+
+// reloadForRestoredAccount stops the actor, because only Postgres knows which messages and reactions are the account's.
+func (s *State) reloadForRestoredAccount(turn.Turn, *protocol.AccountRestored) (turn.Outcome, error) {
+	return turn.Outcome{Stop: true}, nil
+}

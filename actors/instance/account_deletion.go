@@ -63,8 +63,13 @@ func (s *State) deleteOwnAccount(t turn.Turn, _ protocol.DeleteOwnAccount) (turn
 }
 
 func (s *State) deleteAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-	return s.closeAccount(t, user, s.db.BeginAccountDeletion, func(t turn.Turn, bots []protocol.UserID) (turn.Outcome, error) {
-		out := s.deleteClosedAccount(t, user, &protocol.Success{Success: true})
+	by := t.Caller.UserID
+	return s.beginDeletion(t, persistence.AccountDeletion{User: user, By: by, At: t.Now, UsesTrash: by != user && s.hasTrash()})
+}
+
+func (s *State) beginDeletion(t turn.Turn, d persistence.AccountDeletion) (turn.Outcome, error) {
+	return s.closeAccount(t, d, s.db.BeginAccountDeletion, func(t turn.Turn, bots []protocol.UserID) (turn.Outcome, error) {
+		out := s.deleteClosedAccount(t, d.User, &protocol.Success{Success: true})
 		for _, bot := range bots {
 			out.Timers = append(out.Timers, turn.Timer{Msg: &continueDeletion{bot}})
 			out.CloseSockets = append(out.CloseSockets, socketsOfDeleted(bot)...)
@@ -81,11 +86,11 @@ func socketsOfDeleted(user protocol.UserID) []protocol.CloseSockets {
 // closeAccount checks that the caller may delete the account, calls begin to end all its logins, and continues with
 // next. The account's bots are closed and deleted in the same way, so next gets those whose deletion is new.
 func (s *State) closeAccount(
-	t turn.Turn, user protocol.UserID,
+	t turn.Turn, deletion persistence.AccountDeletion,
 	begin func(context.Context, persistence.Lease, persistence.AccountDeletion) error,
 	next func(t turn.Turn, bots []protocol.UserID) (turn.Outcome, error),
 ) (turn.Outcome, error) {
-	deletion := persistence.AccountDeletion{User: user, By: t.Caller.UserID, At: t.Now}
+	user := deletion.User
 	return turn.AwaitResult(func(ctx context.Context) (ids []protocol.UserID, err error) {
 		if err := s.checkMayChangeAccount(ctx, t.Caller, user, errDeleteOwner); err != nil {
 			return nil, err
@@ -119,8 +124,17 @@ func (s *State) eraseUser(t turn.Turn, req protocol.EraseUser) (turn.Outcome, er
 		return turn.Outcome{}, protocol.Forbidden(protocol.ReasonOwnerRequired, "Only an instance owner can delete the messages of an account")
 	case req.ID == t.Caller.UserID:
 		return turn.Outcome{}, errDeleteSelf
+	case !s.hasTrash():
+		return s.eraseAccount(t, req.ID)
 	}
-	return s.eraseAccount(t, req.ID)
+	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
+		return s.db.MustDelayErasure(ctx, t.Caller, req.ID, t.Now)
+	}, func(_ turn.Turn, mustDelay bool) (turn.Outcome, error) {
+		if !mustDelay {
+			return s.eraseAccount(t, req.ID)
+		}
+		return s.beginDeletion(t, persistence.AccountDeletion{User: req.ID, By: t.Caller.UserID, At: t.Now, UsesTrash: true, ErasesLater: true})
+	})
 }
 
 // eraseOwnAccount deletes the caller's own account with its messages. Package service has checked the password.
@@ -131,7 +145,8 @@ func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseOwnAccount) (turn.O
 // eraseAccount closes an account and its sockets, and stores that a job must delete its messages. A timer closes the
 // sockets again (closeReconnectedLater), because a client can reconnect while an auth cache still has the account.
 func (s *State) eraseAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(_ turn.Turn, bots []protocol.UserID) (turn.Outcome, error) {
+	d := persistence.AccountDeletion{User: user, By: t.Caller.UserID, At: t.Now}
+	return s.closeAccount(t, d, s.db.BeginAccountErasure, func(_ turn.Turn, bots []protocol.UserID) (turn.Outcome, error) {
 		toUserActor, reply := &protocol.AccountDeleted{Reason: protocol.EndAccountDeleted}, &protocol.Success{Success: true}
 		return lockOut(user, bots, toUserActor, protocol.EndAccountDeleted, reply), nil
 	})
@@ -167,8 +182,15 @@ func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn
 	})
 }
 
-func (s *State) continueDeletion(t turn.Turn, m *continueDeletion) (turn.Outcome, error) {
-	return s.deleteClosedAccount(t, m.user, noReply), nil
+func (s *State) continueDeletion(_ turn.Turn, m *continueDeletion) (turn.Outcome, error) {
+	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
+		return s.db.IsOpenAccount(ctx, m.user)
+	}, func(t turn.Turn, isRestored bool) (turn.Outcome, error) {
+		if isRestored { // a second run of the deletion has finished it earlier
+			return turn.Outcome{}, nil
+		}
+		return s.deleteClosedAccount(t, m.user, noReply), nil
+	})
 }
 
 // notifyOfDeletion notifies the actors that may still have a deleted account in memory. The communities and groups in
@@ -228,6 +250,7 @@ func (s *State) findDeletions(_ turn.Turn, timer *findDeletions) (turn.Outcome, 
 		closed, _ := s.db.LeavingAccounts(ctx)              // closed but not yet deleted. Errors are ignored: the search repeats
 		deleted, _ := s.db.UnpublishedAccountDeletions(ctx) // accounts whose communities and groups were not all notified
 		merges, _ := s.db.UnfinishedMerges(ctx)
+		isUnsettled, _ := s.db.HasUnsettledAccounts(ctx)
 		return func(t turn.Turn) (turn.Outcome, error) {
 			timers := []turn.Timer{{After: deletionSearchInterval, Msg: timer}}
 			restartIfAbandoned := func(user protocol.UserID, msg any) {
@@ -243,6 +266,9 @@ func (s *State) findDeletions(_ turn.Turn, timer *findDeletions) (turn.Outcome, 
 			}
 			for _, m := range merges {
 				restartIfAbandoned(m.Placeholder, &continueMerge{m})
+			}
+			if isUnsettled {
+				timers = append(timers, turn.Timer{Msg: &continueTrash{s.trashSteps}})
 			}
 			return turn.Outcome{Timers: timers}, nil
 		}, nil

@@ -14,6 +14,7 @@ func New() *turn.Kind[State] {
 		s, err := load(ctx, env.DB, t)
 		if err == nil {
 			s.pushReport = env.PushReport
+			s.hasTrash = func() bool { return env.Node.View().LowestRevision() >= protocol.TrashRevision }
 		}
 		return s, err
 	}
@@ -47,6 +48,8 @@ func New() *turn.Kind[State] {
 
 	turn.On(k, protocol.UserBan, (*State).banUser, turn.Structural)
 	turn.On(k, protocol.UserDelete, (*State).deleteUser, turn.Structural)
+	turn.On(k, protocol.UserRestore, (*State).restoreUser, turn.Structural)
+	turn.On(k, protocol.UserPurge, (*State).purgeUser, turn.Structural)
 	turn.On(k, protocol.BotDelete, (*State).deleteBot, turn.Structural)
 	turn.On(k, protocol.UserRole, (*State).setUserRole, turn.Structural)
 	turn.On(k, protocol.AccountDelete, (*State).deleteOwnAccount, turn.Structural)
@@ -69,6 +72,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).notifyOfDeletionAgain)
 	turn.OnMessage(k, (*State).continueDeletion)
 	turn.OnMessage(k, (*State).continueMerge)
+	turn.OnMessage(k, (*State).continueTrash, turn.Structural)
 
 	turn.On(k, protocol.DebugEmit, (*State).emitEvent) // lets developers send an event to test their clients
 	turn.On(k, protocol.InstanceRoleCreate, (*State).createRole, turn.Structural)

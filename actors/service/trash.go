@@ -5,6 +5,7 @@ import "github.com/rookery-chat/rookery/protocol"
 func init() {
 	atEdge(protocol.TrashSettingsGet, (*Service).trashSettings)
 	atEdge(protocol.TrashSettingsSet, (*Service).setTrashSettings)
+	atEdge(protocol.TrashAccounts, (*Service).trashedAccounts)
 	atEdge(protocol.TrashCommunities, (*Service).trashedCommunities)
 	afterActor(protocol.TrashChannels, (*Service).trashedChannels)
 	afterActor(protocol.TrashList, (*Service).listTrash)
@@ -16,6 +17,10 @@ func (s *Service) trashSettings(c command[protocol.None]) (protocol.TrashSetting
 
 func (s *Service) setTrashSettings(c command[protocol.TrashSettings]) (protocol.TrashSettings, error) {
 	return c.Req, s.cfg.DB.SetTrashSettings(c, c.Req)
+}
+
+func (s *Service) trashedAccounts(c command[protocol.ListTrashedAccounts]) (protocol.TrashPage, error) {
+	return s.cfg.DB.TrashedAccounts(c, c.Req.ContinuationToken)
 }
 
 func (s *Service) trashedCommunities(c command[protocol.ListTrashedCommunities]) (protocol.TrashPage, error) {

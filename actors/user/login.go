@@ -66,6 +66,10 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 	return thenLeaveCalls(t, out, &protocol.LeaveCalls{}), err // leaves all calls
 }
 
+func (s *State) reloadRestoredAccount(turn.Turn, *protocol.AccountRestored) (turn.Outcome, error) {
+	return turn.Outcome{Stop: s.noAccount}, nil
+}
+
 // leaveCalls removes the user from all calls. With OnlyOfEndedLogins, the user leaves only the calls that were joined
 // with a login that has ended. The actors of the calls find out which calls these are, and the reply waits for them.
 func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, error) {

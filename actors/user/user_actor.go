@@ -49,6 +49,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.OnMessage(k, (*State).leaveCalls)
 	turn.OnMessage(k, (*State).endSessions)
 	turn.OnMessage(k, (*State).closeDeletedAccount)
+	turn.OnMessage(k, (*State).reloadRestoredAccount)
 	turn.On(k, protocol.AccountPassword, (*State).changePassword, turn.Structural)
 	turn.OnMessage(k, (*State).sweepSockets) // a timer
 	turn.OnMessage(k, (*State).settle)       // a timer

@@ -17,7 +17,8 @@ var remarks = map[string]string{
 	protocol.CommunityUpdate.Name: retentionRule + "To change a period, the caller also needs DELETE_COMMUNITY. ",
 	protocol.ChannelUpdate.Name:   retentionRule + "To change a period, the caller also needs DELETE_CHANNEL. ",
 	protocol.AccountErase.Name:    erasure,
-	protocol.UserErase.Name:       "Only for instance owners. " + erasure,
+	protocol.UserErase.Name: "Only for instance owners. Without a fresh login, the account goes to the trash, " +
+		"and its messages stay until it is purged. " + erasure,
 	protocol.UploadCreate.Name: "Begins a resumable upload under a UUID of your choice, and reserves its size in the quota. " +
 		"Repeat the request to learn where to continue. An upload expires 24 hours after its last part. ",
 	protocol.UploadAppend.Name: partRule,

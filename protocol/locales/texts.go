@@ -202,6 +202,18 @@ func (w Email) NoticeButton() string {
 	return w.l.text("email.notice.button")
 }
 
+func (w Email) OwnerLostBody(communities string, server string) string {
+	return w.l.text("email.ownerLost.body", "communities", communities, "server", server)
+}
+
+func (w Email) OwnerLostButton() string {
+	return w.l.text("email.ownerLost.button")
+}
+
+func (w Email) OwnerLostSubject() string {
+	return w.l.text("email.ownerLost.subject")
+}
+
 func (w Email) PasskeyAddedBody(name string, user string) string {
 	return w.l.text("email.passkeyAdded.body", "name", name, "user", user)
 }

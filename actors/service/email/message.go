@@ -50,6 +50,8 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/reset?token=" + token
 	case persistence.EmailSummary:
 		path = "/inbox"
+	case persistence.EmailOwnerLost:
+		path = "/instance/communities"
 	case persistence.EmailLowDisk:
 		path = "/instance/overview"
 	case persistence.EmailBackupProblem, persistence.EmailBackupAction:

@@ -29,6 +29,11 @@ func wordingOf(e *persistence.Email, language *locales.Language, server string) 
 			words.CommunityDeletedSubject(), words.CommunityDeletedBody(detail, server),
 			words.CommunityDeletedButton(), words.CommunityDeletedAdvice(user),
 		}
+	case persistence.EmailOwnerLost:
+		return &wording{
+			words.OwnerLostSubject(), words.OwnerLostBody(detail, server),
+			words.OwnerLostButton(), words.CommunityDeletedAdvice(user),
+		}
 	case persistence.EmailPasswordReset:
 		return &wording{
 			words.PasswordResetSubject(), words.PasswordResetBody(server, user),

@@ -192,7 +192,7 @@ func setBan(ctx context.Context, c *client, command *cli.Command, request protoc
 }
 
 func deleteUser(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	if err := refuseOwnerOrConfirm(command, &u, "Delete "+u.Username+" permanently?"); err != nil {
+	if err := refuseOwnerOrConfirm(command, &u, "Delete "+u.Username+"?"); err != nil {
 		return err
 	}
 	if _, err := call(ctx, c, protocol.UserDelete, protocol.DeleteUser{ID: u.ID}); err != nil {

@@ -93,6 +93,15 @@ func (s *scene) addCommunity() {
 	s.addBans()
 	s.addChannels()
 	s.addTrash()
+	s.addTrashedAccount()
+}
+
+func (s *scene) addTrashedAccount() {
+	now, later, name := time.Now(), time.Now().Add(24*time.Hour), "trashed-"+s.vars["communitySuffix"]
+	id := s.insertNew("trash_item", "act_id,kind,deleted_at,kept_until", newID(), "ACCOUNT", now, later.AddDate(100, 0, 0))
+	s.insert("trash_account", "id,name,deleter_id,deleted_at,kept_until,erases_messages", id, name, s.id("owner"), now, later, false)
+	s.insertNew("trash_row", "item_id,source,content", id, "app_user", `{"id":"`+id.String()+`","username":"`+name+`","password_hash":""}`)
+	s.setVar("trashedAccount", id)
 }
 
 // addTrash adds a deleted channel, an empty item, and a deleted community whose owner is the caller if that is an admin.

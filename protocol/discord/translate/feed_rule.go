@@ -86,6 +86,7 @@ var eventRules = map[string]eventRule{
 	protocol.EventUserUnbanned.Name:       becomes((*step).userUnbanned, discord.EventBanRemove),
 	protocol.EventUserProfileUpdated.Name: always(becomes((*step).profileUpdated, discord.EventMemberUpdate, discord.EventUserUpdate)),
 	protocol.EventUserDeleted.Name:        always(becomes((*step).userDeleted)),
+	protocol.EventUserRestored.Name:       always(becomes((*step).userDeleted)), // only drops the cached user
 	protocol.EventCommunityUpdated.Name:   becomes((*step).communityUpdated, discord.EventGuildUpdate),
 
 	protocol.EventMemberAddedToCommunity.Name: structureRule,

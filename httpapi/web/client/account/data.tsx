@@ -9,6 +9,8 @@ import { toastFailure } from "../parts/toast";
 import { downloadArchive } from "../settings/download";
 import { EraseMessages } from "../settings/erase";
 import { confirmed } from "../settings/reauthenticate";
+import { communities } from "../state/community";
+import { me } from "../state/me";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import type { Failure } from "../wire/failure";
@@ -40,6 +42,11 @@ function DeleteDialog({ hasPassword, onClose }: { hasPassword: boolean; onClose:
   return (
     <Dialog title={text.account.deleteTitle} onClose={onClose}>
       <p>{text.account.deleteWarning}</p>
+      {communities.value
+        ?.filter(({ ownerId }) => ownerId === me.value?.id)
+        .map(({ id, name }) => (
+          <p key={id}>{text.owner.leavingNote(name)}</p>
+        ))}
       <Form
         submit={({ password = "" }) => confirmed(() => deleteAccount(password, deletesMessages))}
         explainFields={explainDelete}

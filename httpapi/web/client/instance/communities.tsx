@@ -58,6 +58,7 @@ export function Communities() {
             <Tile community={{ ...community, avatar: null }} />
             <span class={css.name}>
               <b>{community.name}</b>
+              {!community.ownerId && <small>{text.owner.missing}</small>}
               {community.description && <small dir="auto">{community.description}</small>}
             </span>
             <span class={css.end}>{number(community.memberCount)}</span>

@@ -31,7 +31,7 @@ interface Props {
 }
 
 /** The dialog in which administrators manage an account. */
-export function UserDialog({ user, onChange, onClose }: Props) {
+export function UserDialog({ user, onChange, onRestore, onClose }: Props & { onRestore?: () => void }) {
   const [deleting, setDeleting] = useState(false);
   const [changingOwner, setChangingOwner] = useState(false);
   const { id, banned } = user;
@@ -40,7 +40,8 @@ export function UserDialog({ user, onChange, onClose }: Props) {
   const own = id === me.value?.id;
   const isOwner = isServerOwner(me.value);
   const setBan = (banned: boolean) => command("user.ban", { id, banned });
-  if (deleting) return <DeleteUser user={user} onDelete={onChange} onClose={() => setDeleting(false)} />;
+  if (deleting)
+    return <DeleteUser user={user} onDelete={onChange} onRestore={onRestore} onClose={() => setDeleting(false)} />;
   if (changingOwner) return <ConfirmOwner user={user} onChange={onChange} onClose={() => setChangingOwner(false)} />;
   return (
     <Dialog title={name} onClose={onClose}>

@@ -8,6 +8,7 @@ import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
+import { me } from "../state/me";
 import { isServerOwner } from "../state/permission";
 import { isOnline } from "../state/presence";
 import { nameOf } from "../state/user";
@@ -16,9 +17,10 @@ import { ago, bytes } from "../text/format";
 import { read } from "../wire/connection";
 import type { AdminUser, ListAccounts } from "../wire/types";
 import { InviteButton } from "./invite-button";
+import { TrashedUsers } from "./trashed-users";
 import { UserDialog } from "./user";
 
-const filters = { all: {}, owners: { role: "OWNER" }, banned: { banned: "true" } } satisfies Record<
+const filters = { all: {}, owners: { role: "OWNER" }, banned: { banned: "true" }, deleted: {} } satisfies Record<
   string,
   ListAccounts
 >;
@@ -41,7 +43,7 @@ export function Users() {
         <InviteButton />
       </PageHead>
       <div class={css.tools}>
-        <SearchBox label={text.instance.findUsers} value={typed} onInput={setTyped} />
+        {filter !== "deleted" && <SearchBox label={text.instance.findUsers} value={typed} onInput={setTyped} />}
         <Choice
           label={text.instance.show}
           value={filter}
@@ -49,28 +51,37 @@ export function Users() {
             { value: "all", name: text.instance.everybody },
             { value: "owners", name: text.instance.owners },
             { value: "banned", name: text.instance.banned },
+            ...(isServerOwner(me.value) ? [{ value: "deleted" as const, name: text.accountTrash.filter }] : []),
           ]}
           onChange={setFilter}
         />
       </div>
-      <Table
-        {...users}
-        none={text.instance.nobody}
-        head={
-          <div class={`${css.head} ${css.users}`} aria-hidden="true">
-            <span />
-            <span>{text.instance.name}</span>
-            <span>{text.instance.lastHere}</span>
-            <span>{text.instance.storage}</span>
-          </div>
-        }
-      >
-        {(user) => <UserRow key={user.id} user={user} onOpen={() => setOpenId(user.id)} />}
-      </Table>
+      {filter === "deleted" ? (
+        <TrashedUsers />
+      ) : (
+        <Table
+          {...users}
+          none={text.instance.nobody}
+          head={
+            <div class={`${css.head} ${css.users}`} aria-hidden="true">
+              <span />
+              <span>{text.instance.name}</span>
+              <span>{text.instance.lastHere}</span>
+              <span>{text.instance.storage}</span>
+            </div>
+          }
+        >
+          {(user) => <UserRow key={user.id} user={user} onOpen={() => setOpenId(user.id)} />}
+        </Table>
+      )}
       {chosen && (
         <UserDialog
           user={chosen}
           onChange={(next) => users.change((user) => (user.id === chosen.id ? next : user))}
+          onRestore={() => {
+            setOpenId(undefined);
+            users.source.invalidate();
+          }}
           onClose={() => setOpenId(undefined)}
         />
       )}

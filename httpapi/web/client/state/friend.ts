@@ -59,4 +59,5 @@ export async function unfriend(userId: string) {
 }
 
 on("friendshipUpdated", () => relations.invalidate());
+on("userRestored", () => relations.invalidate());
 on("userDeleted", ({ userId }) => relations.peek()?.has(userId) && relations.invalidate());

@@ -63,4 +63,8 @@ on("userProfileUpdated", ({ userId, ...change }) =>
 on("userDeleted", ({ userId }) => {
   deleted.value = new Set(deleted.peek()).add(userId);
 });
+on("userRestored", ({ userId }) => {
+  deleted.value = new Set([...deleted.peek()].filter((id) => id !== userId));
+  users.find(userId)?.invalidate();
+});
 onSender(({ user }) => user && offerUser(user));

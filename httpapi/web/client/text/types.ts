@@ -125,6 +125,17 @@ export type Texts = {
     "sticker": string;
     "namedSticker": (name: Value) => string;
   };
+  "accountTrash": {
+    "filter": string;
+    "none": string;
+    "deleteNote": string;
+    "undoNote": (duration: Value) => string;
+    "deleted": (name: Value) => string;
+    "erasesLater": string;
+    "restoreAll": (name: Value) => string;
+    "restoreAllNote": string;
+    "purgeNote": string;
+  };
   "arrival": {
     "moved": string;
     "lead": string;
@@ -355,6 +366,7 @@ export type Texts = {
         "purge": string;
         "delete": string;
         "remove": string;
+        "loseOwner": string;
       };
       "trash": {
         "configure": string;
@@ -372,6 +384,8 @@ export type Texts = {
         "approve": string;
         "delete": string;
         "erase": string;
+        "restore": string;
+        "purge": string;
       };
       "session": {
         "revokeAll": string;
@@ -529,6 +543,8 @@ export type Texts = {
       "pickOne": string;
       "slowModeInThreads": string;
       "trashDays": string;
+      "sameDeleter": string;
+      "eraseMessages": string;
       "restorable": string;
       "allowsPublishing": string;
       "publicContact": string;
@@ -2465,7 +2481,6 @@ export type Texts = {
     "delete": string;
     "deleteNote": string;
     "deleteUser": (name: Value) => string;
-    "deleteUserNote": string;
     "findCommunities": string;
     "noCommunities": string;
     "members": string;
@@ -3181,6 +3196,8 @@ export type Texts = {
     "newOwner": string;
     "makeOwner": (name: Value) => string;
     "transferNote": (name: Value) => string;
+    "missing": string;
+    "leavingNote": (community: Value) => string;
   };
   "people": {
     "nobodyElse": string;
@@ -3688,6 +3705,7 @@ export type Texts = {
     "IMPORT_UPLOAD_INCOMPLETE": string;
     "IMPORT_URL_INVALID": string;
     "IMPORT_URL_REQUIRED": string;
+    "ACCOUNT_BEING_RESTORED": string;
     "MERGE_RUNNING": string;
     "NOT_PLACEHOLDER": string;
     "TARGET_IS_PLACEHOLDER": string;

@@ -1,0 +1,39 @@
+package protocol
+
+// ListTrashedAccounts lists the accounts that staff have deleted. An item's name is the username.
+type ListTrashedAccounts ListTrashedCommunities
+
+// RestoreUser brings an account back, with the bots that were deleted with it. Large or many accounts finish after the reply.
+type RestoreUser struct {
+	ID UserID `path:"id" json:"id" rule:"pathUUID"`
+	// SameDeleter also restores all other accounts that the same admin has deleted.
+	SameDeleter *bool `json:"sameDeleter" rule:"optional,bool"`
+}
+
+// PurgeUser deletes an account in the trash permanently, with its bots.
+type PurgeUser struct {
+	ID UserID `path:"id" json:"id" rule:"pathUUID"`
+	// EraseMessages is implied if the account was deleted with EraseUser.
+	EraseMessages *bool `json:"eraseMessages" rule:"optional,bool"`
+}
+
+// EventUserRestored goes to the communities and groups of the account.
+var EventUserRestored = DefineEvent[UserDeleted]("userRestored")
+
+// Operations on deleted accounts.
+var (
+	TrashAccounts = Define[ListTrashedAccounts, TrashPage](Operation{
+		Name: "trash.accounts", Method: "GET", Path: "/api/trash/accounts",
+		Home: KindEdge, Permission: ActionDeleteUser, OwnersOnly: true,
+	})
+	UserRestore = Define[RestoreUser, Success](Operation{
+		Name: "user.restore", Method: "POST", Path: "/api/trash/accounts/{id}/restore", Status: 200,
+		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser, OwnersOnly: true, Revision: TrashRevision,
+		Audit: Logged("sameDeleter"),
+	})
+	UserPurge = Define[PurgeUser, Success](Operation{
+		Name: "user.purge", Method: "POST", Path: "/api/trash/accounts/{id}/purge", Status: 202,
+		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser, OwnersOnly: true, Reauth: true, Revision: TrashRevision,
+		Audit: Logged("eraseMessages"),
+	})
+)
