@@ -21,7 +21,8 @@ var (
 			AND NOT EXISTS (SELECT FROM gone_user WHERE user_id = c.id))
 		ORDER BY is_back, bot_owner_id IS NOT NULL, deleted_at DESC LIMIT 100`)
 
-	markAccountBack = query(`UPDATE trash_account c SET is_back = true WHERE id = $1 AND NOT is_back AND (decision = 'purge' OR ` + hasItsOwner + `)`)
+	markAccountBack = query(`
+		UPDATE trash_account c SET is_back = true WHERE id = $1 AND NOT is_back AND (decision = 'purge' OR ` + hasItsOwner + `)`)
 
 	// prepareRestoration runs before the rows come back.
 	prepareRestoration = []string{

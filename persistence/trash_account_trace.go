@@ -48,6 +48,7 @@ var authorLinks = []link{
 	threadLink("namer_id", "namedBy"),
 	threadLink("creator_id", "creatorId"),
 	plainLink("trash_message.user_id"),
+	plainLink("trash_item.user_id"),
 	plainLink("file.uploaded_by"),
 }
 
@@ -65,7 +66,7 @@ var otherLinks = []link{
 	plainLink("link_event.creator_id"), plainLink("member_join.inviter_id"), plainLink("member_note.author_id"),
 	plainLink("moderation_log.moderator_id"), plainLink("moderation_log.target_user_id"), plainLink("report.closed_by"),
 	plainLink("report.user_id"), plainLink("report_complaint.reporter_id"), plainLink("scheduled_event.creator_id"),
-	plainLink("sound.created_by"), plainLink("trash_item.user_id"), plainLink("webhook.created_by"),
+	plainLink("sound.created_by"), plainLink("webhook.created_by"),
 }
 
 const (

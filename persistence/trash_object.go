@@ -124,9 +124,10 @@ var (
 
 	selectTrashedRule = query(`SELECT id, settings FROM ` + trashed("automod_rule") + ` AS r`)
 
-	// deleteTrashedEvents is among the detachStatements, because the texts are the creator's.
+	// deleteTrashedEvents is among the detachStatements, because the texts are the creator's. It spares an account in the trash.
 	deleteTrashedEvents = query(`
-		DELETE FROM trash_item WHERE id = ANY (ARRAY (SELECT id FROM trash_item WHERE user_id = $1 AND kind = 'EVENT' LIMIT $2))`)
+		DELETE FROM trash_item WHERE id = ANY (ARRAY (SELECT id FROM trash_item WHERE user_id = $1 AND kind = 'EVENT' LIMIT $2))
+			AND ` + accountItem + ` IS NULL`)
 )
 
 // queueTrashObject moves the target of an item to the trash, with its file unless something else uses it.
