@@ -59,7 +59,26 @@ func (s *State) deleteUser(t turn.Turn, req protocol.DeleteUser) (turn.Outcome, 
 
 // deleteOwnAccount deletes the caller's own account. Package service has checked the password.
 func (s *State) deleteOwnAccount(t turn.Turn, _ protocol.DeleteOwnAccount) (turn.Outcome, error) {
-	return s.deleteAccount(t, t.Caller.UserID)
+	return s.closeOwnAccount(t, false /* keeps the messages */)
+}
+
+// closeOwnAccount is final, except on probation, when the caller may be a thief who has reset the password.
+func (s *State) closeOwnAccount(t turn.Turn, erases bool) (turn.Outcome, error) {
+	user := t.Caller.UserID
+	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
+		if isOnProbation, err := s.db.IsOnProbation(ctx, t.Caller); !isOnProbation {
+			return false, err
+		}
+		return s.db.MustDelayErasure(ctx, t.Caller, user, t.Now)
+	}, func(_ turn.Turn, mustDelay bool) (turn.Outcome, error) {
+		switch {
+		case mustDelay && s.hasTrash():
+			return s.beginDeletion(t, persistence.AccountDeletion{User: user, By: user, At: t.Now, UsesTrash: true, ErasesLater: erases})
+		case erases:
+			return s.eraseAccount(t, user)
+		}
+		return s.deleteAccount(t, user)
+	})
 }
 
 func (s *State) deleteAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
@@ -139,7 +158,7 @@ func (s *State) eraseUser(t turn.Turn, req protocol.EraseUser) (turn.Outcome, er
 
 // eraseOwnAccount deletes the caller's own account with its messages. Package service has checked the password.
 func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseOwnAccount) (turn.Outcome, error) {
-	return s.eraseAccount(t, t.Caller.UserID)
+	return s.closeOwnAccount(t, true /* erases the messages */)
 }
 
 // eraseAccount closes an account and its sockets, and stores that a job must delete its messages. A timer closes the

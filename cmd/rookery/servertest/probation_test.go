@@ -124,6 +124,24 @@ func TestProbationHoldsBackEverythingIrreversible(t *testing.T) {
 	appointed.expectProbation(false)
 }
 
+func TestOwnDeletionOnProbationIsRestorable(t *testing.T) {
+	t.Parallel()
+	for _, deletion := range []string{"account.delete", "account.erase"} {
+		u := sharedStage(t).newFactorUser(t, 'O')
+		u.stage.exec(t, ageLogins, u.id("me"))
+		u.does("account.setPassword", "id", u.vars["target"], "password", load.Password)
+		u.as("target").does(deletion, "currentPassword", load.Password)
+		u.does("user.restore", "id", u.vars["target"])
+		await(t, "the account is back", func() bool {
+			return u.try("session.login", "username", u.vars["target.name"], "password", load.Password).AccessToken != ""
+		})
+		u.as("target").expectProbation(true)
+
+		u.as("witness").does(deletion, "currentPassword", load.Password)
+		u.fails(protocol.ReasonNotInTrash, "user.restore", "id", u.vars["witness"])
+	}
+}
+
 // TestOwnerLockedOut has a thief who removes the only owner, and then waits.
 func TestOwnerLockedOut(t *testing.T) {
 	t.Parallel()
@@ -169,6 +187,7 @@ var noDetours = map[string]string{
 	"it goes to the trash":   "community.remove report.deleteMessage user.delete",
 
 	"it asks MayActIrreversibly":              "backup.start user.erase",
+	"the account gets only what it had":       "user.restore",
 	"a shorter retention period waits":        "instance.update",
 	"it deletes only the upload and its task": "import.delete",
 	"an import adds no server owner or admin": "import.create import.semaphore import.start import.discord",
