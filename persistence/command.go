@@ -40,7 +40,7 @@ var (
 
 	selectActsAsAdmin = query(`
 		SELECT NOT ` + lacksFactor("$1") + ` AND EXISTS (SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
-			WHERE a.user_id = $1 AND a.community_id = $2 AND r.kind = $3)`)
+			WHERE a.user_id = $1 AND a.community_id = $2 AND r.kind = $3) AND $2 NOT IN (` + suspendingCommunities("$1") + `)`)
 )
 
 func scanCommand(row pgx.CollectableRow) (c protocol.BotCommand, err error) {

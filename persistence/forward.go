@@ -8,7 +8,7 @@ import (
 
 // The table message_forward links each forward to its original. When that is deleted or removed, in whatever way, a
 // trigger marks the forward as orphaned. A job then has the forward's conversation clear it. The message with
-// the results of a poll counts as a forward of the poll.
+// the results of a poll counts as a forward of the poll. trash_forward.go has the way back.
 
 // ForwardRow stores that a new message is a forward.
 type ForwardRow struct {
@@ -47,16 +47,32 @@ type ClearedForwardRow struct {
 	At      protocol.Instant
 }
 
-// clearForwards keeps the files that other messages still show. They are deleted with the last of those.
+// clearForwards keeps the files that other messages still show. They are deleted with the last of those. If the original is
+// in the trash, the forward's content and files go there too.
 var clearForwards = newStatement(Statement{
 	Name: "clear forwards",
 	SQL: `
 	WITH cleared AS (
 		UPDATE message m SET spans = c.spans, search_text = c.search_text, extra = c.extra
 		FROM unnest($1::uuid[], $2::json[], $3::text[], $4::json[]) AS c (id, spans, search_text, extra) WHERE m.id = c.id
+	), trashed AS (
+		SELECT f.message_id, o.id AS original_id, ` + itemOfOriginal + ` AS item_id
+		FROM message_forward f JOIN message o ON o.id = f.original_id
+		WHERE f.message_id = ANY ($1::uuid[]) AND f.state <> 'cleared' AND ` + originalCanReturn + ` FOR KEY SHARE OF o
+	), copied AS (
+		INSERT INTO trash_forward (message_id, original_id, spans, extra, file_ids)
+		SELECT m.id, t.original_id, m.spans, m.extra, ARRAY (SELECT file_id FROM message_attachment WHERE message_id = m.id ORDER BY position)
+		FROM trashed t JOIN message m ON m.id = t.message_id WHERE m.extra IS NOT NULL AND NOT ` + isEmptied("m") + `
+		ON CONFLICT (message_id) DO NOTHING
+	), shared AS ( -- these files leave the trash with the original's content
+		UPDATE trash_message held SET file_ids = file_ids || ARRAY (
+			SELECT a.file_id FROM trashed t JOIN message_attachment a USING (message_id) WHERE t.original_id = held.message_id)
+		WHERE held.part = 'content' AND held.message_id = ANY (ARRAY (SELECT original_id FROM trashed))
 	), files AS (
-		UPDATE file SET deleted_at = coalesce(deleted_at, $5::timestamptz), message_id = NULL
+		UPDATE file SET deleted_at = coalesce(deleted_at, $5::timestamptz), message_id = NULL,
+			trash_id = (SELECT t.item_id FROM trashed t JOIN message_attachment a USING (message_id) WHERE a.file_id = file.id LIMIT 1)
 		WHERE resource_type <> 'REPLAY_CLIP' AND id = ANY (ARRAY (` + filesOf(`SELECT unnest($1::uuid[])`) + `))
+			AND (trash_id IN (SELECT item_id FROM trashed)) IS NOT TRUE
 	), attachments AS (
 		DELETE FROM message_attachment WHERE message_id = ANY ($1::uuid[])
 	), mentions AS (
@@ -96,4 +112,13 @@ func (db *DB) OrphanedForwards(ctx context.Context, deleted []protocol.MessageID
 		return listRows(ctx, db, doing, scanStruct[PlacedMessage], selectOrphanedForwards, limit)
 	}
 	return listRows(ctx, db, doing, scanStruct[PlacedMessage], selectOrphanedForwardsOf, limit, deleted)
+}
+
+var selectRemovedExtras = query(`
+	SELECT m.id, m.extra FROM message m WHERE m.id = ANY ($1) AND (m.deleted_at IS NOT NULL OR NOT ` + threadVisible + `)`)
+
+// RemovedExtras returns the extras of those messages that FindMessages leaves out because a moderator has removed them.
+func (db *DB) RemovedExtras(ctx context.Context, ids []protocol.MessageID) (map[protocol.MessageID]*protocol.MessageExtra, error) {
+	extras, err := CollectMap[protocol.MessageID, *protocol.MessageExtra](ctx, db.pool, selectRemovedExtras, ids)
+	return extras, TranslateError(err, "read removed messages")
 }

@@ -22,6 +22,15 @@ var moveRoles = query(`
 		AND EXISTS (SELECT FROM membership m WHERE m.user_id = $2 AND m.community_id = a.community_id)
 	ON CONFLICT DO NOTHING`)
 
+// moveOwnership gives the user $2 the communities of the placeholder $1. It must run after moveRoles.
+var moveOwnership = query(`UPDATE community c SET owner_id = $2 WHERE c.owner_id = $1 AND ` + IsAdminOf("$2", "c.id"))
+
+// IsAdminOf returns an SQL condition: a user has the role Community Admin in a community.
+func IsAdminOf(user, community string) string {
+	return `EXISTS (SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
+		WHERE a.user_id = ` + user + ` AND a.community_id = ` + community + ` AND ` + hasKind(protocol.RoleCommunityAdmin) + `)`
+}
+
 // RolesIn returns the roles of a community as a transaction sees them.
 func RolesIn(ctx context.Context, tx pgx.Tx, community protocol.CommunityID) ([]protocol.Role, error) {
 	return Collect(ctx, tx, scanStruct[protocol.Role], selectRoles, community)

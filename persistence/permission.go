@@ -20,6 +20,12 @@ func permittedCommunities(user string, permission protocol.Action) string {
 	return `SELECT community_id FROM community_permission(` + user + `, '` + permission.String() + `') WHERE granted`
 }
 
+// suspendingCommunities returns a query: the communities in which a timeout keeps a user from moderating and managing.
+func suspendingCommunities(user string) string {
+	return `SELECT timeout.community_id FROM community_timeout timeout WHERE timeout.user_id = ` + user + ` AND timeout.expires_at > now()
+		AND timeout.user_id IS DISTINCT FROM (SELECT owner_id FROM community WHERE id = timeout.community_id)`
+}
+
 // hasPrivilege returns an SQL condition: the user $1 can use a permission that needs a second factor, in the row's community_id.
 func hasPrivilege(permission protocol.Action) string {
 	return `(NOT ` + lacksFactor("$1") + ` AND (` + isInstanceOwner + ` OR community_id IN (

@@ -222,6 +222,7 @@ func (m *BegunMerge) store(ctx context.Context, tx pgx.Tx, b *pgx.Batch, now pro
 	}
 	b.Queue(moveMemberships, m.Placeholder, m.Into, now)
 	b.Queue(moveRoles, m.Placeholder, m.Into)
+	b.Queue(moveOwnership, m.Placeholder, m.Into)
 	b.Queue(moveChannelMemberships, m.Placeholder, m.Into, now)
 	b.Queue(moveAliasMemberships, m.Placeholder, m.Into)
 	b.Queue(moveGroupMemberships, m.Placeholder, m.Into, now)

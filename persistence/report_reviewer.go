@@ -17,12 +17,13 @@ func isOwner(user string) string {
 // seesInCommunity is the condition for a user who may open the queue of r's community.
 func seesInCommunity(user string) string {
 	return `(r.user_id IS DISTINCT FROM ` + user + `
+		AND (r.kind <> 'removals' OR NOT r.on_server AND ` + user + ` = (SELECT owner_id FROM community WHERE id = r.community_id))
 		AND (r.channel_id IS NULL OR ` + isOwner(user) + ` OR ` + readsChannel(user, "r.channel_id") + `))`
 }
 
 // seesOnServer is the condition for a user who may open the server's queue.
 func seesOnServer(user string) string {
-	return `(r.on_server AND r.user_id IS DISTINCT FROM ` + user + `)`
+	return `(r.on_server AND r.user_id IS DISTINCT FROM ` + user + ` AND (r.kind <> 'removals' OR ` + isOwner(user) + `))`
 }
 
 // reviewers returns a query: the people who are instance owners, or have a permission by a role of a community.
@@ -38,7 +39,8 @@ func reviewers(permission protocol.Action, isCommunity string) string {
 // reviewedCommunities returns a query: the communities whose queues a user may open as a member.
 func reviewedCommunities(user string) string {
 	return `SELECT joined.community_id FROM membership joined JOIN community co ON co.id = joined.community_id
-		WHERE joined.user_id = ` + user + ` AND co.deleted_at IS NULL AND (NOT joined.pending OR ` + isOwner(user) + `)
+		WHERE joined.user_id = ` + user + ` AND co.deleted_at IS NULL
+			AND (NOT joined.pending AND co.id NOT IN (` + suspendingCommunities(user) + `) OR ` + isOwner(user) + `)
 			AND joined.community_id IN (` + permittedCommunities(user, protocol.ActionReviewReports) + `)`
 }
 
@@ -50,13 +52,15 @@ var (
 	moderatorsOfReport = reviewers(protocol.ActionReviewReports, "= r.community_id") + `
 		AND r.community_id IN (` + reviewedCommunities("person.id") + `) AND ` + seesInCommunity("person.id")
 
-	// reachesNoModerator leaves out alerts, because no reader of the channel has chosen to show their text to others.
-	reachesNoModerator = `r.status = 'open' AND r.kind IN ('message', 'user') AND NOT r.on_server AND NOT EXISTS (` + moderatorsOfReport + `)`
+	// reachesNoModerator leaves out AutoMod's alerts, because no reader of the channel has chosen to show their text to others.
+	reachesNoModerator = `r.status = 'open' AND r.kind IN ('message', 'user', 'removals') AND NOT r.on_server
+		AND NOT EXISTS (` + moderatorsOfReport + `)`
 
 	escalateReports = query(`UPDATE report r SET on_server = true WHERE r.id = ANY ($1) AND ` + reachesNoModerator + ` RETURNING r.id`)
 
 	selectReportsInCommunities = query(`
-		SELECT id FROM report WHERE id > $1 AND status = 'open' AND kind IN ('message', 'user') AND NOT on_server ORDER BY id LIMIT $2`)
+		SELECT id FROM report WHERE id > $1 AND status = 'open' AND kind IN ('message', 'user', 'removals') AND NOT on_server
+		ORDER BY id LIMIT $2`)
 
 	selectReachesNoAdmin = query(`SELECT NOT EXISTS (` + adminsOfReport + `) FROM report r WHERE r.id = $1 AND r.on_server`)
 

@@ -55,6 +55,9 @@ var (
 type Readers struct {
 	NewMembers bool              `json:"newMembers"` // those who join the community can
 	Exceptions []protocol.UserID `json:"exceptions"` // the members for whom the opposite is true
+
+	DeniedRoles      []protocol.RoleID `json:"deniedRoles"`      // overrides hide the channel from them; nil: unknown
+	InHiddenCategory bool              `json:"inHiddenCategory"` // hidden from new members
 }
 
 // DeleteChannel moves a channel to the trash.
@@ -87,7 +90,9 @@ func (db *DB) TrashedChannel(ctx context.Context, community protocol.CommunityID
 }
 
 // RestoreChannel takes a channel out of the trash, with the name, place, privacy and members of c. moved make room for it.
-func (db *DB) RestoreChannel(ctx context.Context, lease Lease, c TrashedChannel, moved []protocol.Channel, now protocol.Instant) error {
+// It keeps its overrides if hiding is nil.
+func (db *DB) RestoreChannel(ctx context.Context, lease Lease, c TrashedChannel, hiding *OverrideChange, moved []protocol.Channel,
+	now protocol.Instant) error {
 	return db.fencedTx(ctx, lease, "restore channel", func(tx pgx.Tx) error {
 		err := execExpectingChange(ctx, tx, protocol.ErrNotInTrash, restoreChannel,
 			c.CommunityID, c.ID, c.Name, c.Position, c.PermissionsSynced, c.IsPrivate)
@@ -98,6 +103,9 @@ func (db *DB) RestoreChannel(ctx context.Context, lease Lease, c TrashedChannel,
 		if c.IsPrivate {
 			b.Queue(deleteOtherChannelMembers, c.ID, c.Members)
 			b.Queue(ensureChannelMemberships, now, c.Members, c.ID, nil /* added by nobody */)
+		}
+		if hiding != nil {
+			QueueOverrides(b, *hiding)
 		}
 		queueLayoutChange(b, LayoutChange{Moved: moved})
 		return tx.SendBatch(ctx, b).Close()

@@ -24,7 +24,8 @@ func releaseCommunities(condition string) string {
 var (
 	trashCommunity = query(`
 		UPDATE community SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, removed_by_server = $3, deleter_id = $4
-		WHERE id = $1 RETURNING name, (SELECT u.id FROM app_user u WHERE u.id = owner_id AND NOT u.banned AND NOT $3), kept_until IS NOT NULL`)
+		WHERE id = $1 RETURNING name, (SELECT u.id FROM app_user u WHERE u.id = owner_id AND NOT (u.banned OR u.placeholder OR $3)),
+			kept_until IS NOT NULL`)
 
 	trashChannelsOfCommunity = query(`
 		UPDATE channel SET deleted_at = $2, kept_until = 'infinity', ` + endPublication + ` WHERE community_id = $1 AND deleted_at IS NULL`)

@@ -5,3 +5,6 @@ package protocol
 type ClearForwards struct {
 	Messages []MessageID `json:"m"` // at most MaxErased
 }
+
+// RestoreForwards undoes ClearForwards, because the originals are back. It needs TrashRevision.
+type RestoreForwards ClearForwards

@@ -19,10 +19,11 @@ const (
 
 // Values of Report.Kind.
 const (
-	ReportOfMessage = "message"
-	ReportOfUser    = "user"
-	ReportOfAutoMod = "automod"
-	ReportOfRaid    = "raid"
+	ReportOfMessage  = "message"
+	ReportOfUser     = "user"
+	ReportOfAutoMod  = "automod"
+	ReportOfRaid     = "raid"
+	ReportOfRemovals = "removals" // only owners see it
 )
 
 // Values of Report.Status.
@@ -42,7 +43,7 @@ var (
 // Report is an entry of a queue: all complaints about one message or user, or an alert. The accused never gets it.
 type Report struct {
 	ID          AnyID         `json:"id"`
-	Kind        string        `json:"kind" enum:"message,user,automod,raid"`
+	Kind        string        `json:"kind" enum:"message,user,automod,raid,removals"`
 	Status      string        `json:"status" enum:"open,resolved,dismissed"`
 	CommunityID *CommunityID  `json:"communityId"`
 	ChannelID   *ChannelID    `json:"channelId"` // null in the server's queue
@@ -59,6 +60,8 @@ type Report struct {
 
 	// OfThreadName means that the entry is about the name of the thread below the message. MessageID is null once that name is gone.
 	OfThreadName bool `json:"ofThreadName,omitempty"`
+
+	Removals *RemovalAlert `json:"removals,omitempty"`
 }
 
 // Complaint is what one user says about a message or user.
@@ -92,6 +95,12 @@ type AutoModAlert struct {
 type RaidAlert struct {
 	RaidID   AnyID `json:"raidId"`
 	Accounts int   `json:"accounts"`
+}
+
+// RemovalAlert says that the accused has removed unusually much.
+type RemovalAlert struct {
+	Since  Instant        `json:"since"`  // the first removal
+	Counts map[string]int `json:"counts"` // of messages, members, roles, channels, expressions, accounts and communities
 }
 
 // ReportPage has entries of a queue, the newest first.
@@ -193,6 +202,6 @@ var EventReportsChanged = DefineEvent[ReportsChanged]("reportsChanged")
 
 // ReportsChanged is the payload of reportsChanged.
 type ReportsChanged struct {
-	CommunityID *CommunityID `json:"communityId"`                                       // null: the server's queue
-	Opened      string       `json:"opened,omitempty" enum:"message,user,automod,raid"` // the kind of a new or reopened entry
+	CommunityID *CommunityID `json:"communityId"`                                                // null: the server's queue
+	Opened      string       `json:"opened,omitempty" enum:"message,user,automod,raid,removals"` // the kind of a new or reopened entry
 }

@@ -50,6 +50,7 @@ var wireTypes = typesOf(map[string]any{
 	"checkClipTarget":     CheckClipTarget{},
 	"checkVoice":          CheckVoice{},
 	"clearForwards":       ClearForwards{},
+	"restoreForwards":     RestoreForwards{},
 	"clipPosted":          ClipPosted{},
 	"closeLogins":         CloseSockets{},
 	"closeRaidAlert":      CloseRaidAlert{},

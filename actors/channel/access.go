@@ -10,7 +10,7 @@ import (
 const (
 	maxCachedAccess     = 8192   // users
 	refusalExpiryMillis = 10_000 // how long the answer that a user has no permission stays in the cache
-	holdRecheckMillis   = 250    // the least time between two questions about a hold, in case the community's clock is slower
+	holdRecheckMillis   = 250    // the least time between two questions about a hold or timeout, in case the community's clock is slower
 )
 
 type cachedAccess struct {
@@ -32,10 +32,15 @@ func (c *accessCache) get(user protocol.UserID, now protocol.Instant) *cachedAcc
 	if a != nil && a.Actions.IsEmpty() && now-a.receivedAt >= refusalExpiryMillis { // a refusal is an answer without permissions
 		return nil
 	}
-	if a != nil && a.Hold.Until != 0 && now >= max(a.Hold.Until, a.receivedAt+holdRecheckMillis) {
+	if a != nil && (a.hasOutlasted(a.Hold.Until, now) || a.hasOutlasted(a.TimeoutUntil, now)) {
 		return nil
 	}
 	return a
+}
+
+// hasOutlasted reports whether a hold or timeout that has limited the answer is over. The community sends no message then.
+func (a *cachedAccess) hasOutlasted(end, now protocol.Instant) bool {
+	return end != 0 && now >= max(end, a.receivedAt+holdRecheckMillis)
 }
 
 // put caches an answer. It returns false for an answer that is out of date.

@@ -39,9 +39,8 @@ func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, 
 // access returns what the user m.User may do in the channel m.Channel, and the settings of that channel.
 func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Access {
 	access := protocol.Access{User: m.User, Version: s.accessVersion, Member: s.roster.has(m.User)}
-	if until := s.timeouts[m.User]; until > now {
-		access.TimeoutUntil = until
-	}
+	s.dropExpiredTimeout(m.User, now)
+	access.TimeoutUntil = s.timeouts[m.User]
 	c, ok := s.channelByID(m.Channel)
 	if !ok {
 		access.Settings = protocol.ChannelSettings{Community: s.id, NotFound: true}
@@ -51,7 +50,7 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 	access.Screened = s.autoMod.filter != nil
 	access.Mentionable = new(s.mentionableRoles())
 	// Never as an instance owner: the channel learns that from each request, and its cache would outlast a demotion.
-	// Nor as timed out: a timeout ends without a message to the channel.
+	// Nor as timed out: the channel refuses writing itself, with the remaining time.
 	member, channel := s.callerAsMember(protocol.Caller{UserID: m.User}), s.channelFor(c, m.User)
 	access.Hold, access.WatchedUntil = s.holdOf(member, now), watchedUntil(s.protection, s.newcomers[m.User], now)
 	member.Held = access.Hold.Until != 0

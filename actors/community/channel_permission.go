@@ -27,6 +27,7 @@ func (s *State) viewerOf(m rules.Member, now protocol.Instant) viewer {
 	if until := s.timeouts[m.User]; until > now && !m.InstanceOwner {
 		v.TimedOut, v.timedOutUntil = true, &until
 	}
+	v.Suspended = v.TimedOut && s.isSuspended(m.User)
 	if hold := s.holdOf(m, now); hold.Until != 0 {
 		v.Held, v.hold = true, &hold
 	}

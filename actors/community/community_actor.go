@@ -36,6 +36,8 @@ func New() *turn.Kind[State] {
 		AfterAudit:  (*State).afterAudit,
 		Readers:     func(s *State) []cluster.Key { return turn.CommunityReaders(s.id) },
 		IdleAfter:   10 * time.Minute, // an activation that is unused for this long stops
+
+		BeforeCommand: func(s *State, t turn.Turn) { s.dropExpiredTimeout(t.Caller.UserID, t.Now) },
 	}
 
 	turn.On(k, protocol.CommunityCreate, (*State).createCommunity, turn.Structural)

@@ -175,7 +175,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	s.setInstanceOwner(user, rows.IsInstanceOwner)
 	s.recordPending(user, rows.Membership.Pending)
 	renamed := s.changeNickname(user, protocol.ValueOr(rows.Membership.Nickname, ""))
-	regained := s.regainOwnership(user, rows)
+	ownership := slices.Concat(s.regainOwnership(user, rows), s.endLostOwnership(user))
 	for _, members := range s.privateMembers {
 		delete(members, user)
 	}
@@ -192,7 +192,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	mayHaveLost := overridesChanged || isNewlyTimedOut || !s.actionsAtStake(before, after).Without(gained).IsEmpty()
 	if before.Joined && mayHaveLost {
 		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */),
-			s.withMemberUpdate(t.Now, user, renamed...)...)
+			s.withMemberUpdate(t.Now, user, slices.Concat(renamed, ownership)...)...)
 		return s.publishSight(out, sightChange()), err
 	}
 	change := protocol.MemberChangeUpdated
@@ -200,7 +200,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 		change = protocol.MemberChangeJoined
 	}
 	out, err := s.publishMemberAs(t, user, change, nil /* reply */)
-	out.Events = slices.Concat(out.Events, renamed, regained)
+	out.Events = slices.Concat(out.Events, renamed, ownership)
 	if before.Joined && (len(renamed) > 0 || !slices.Equal(before.Roles, after.Roles)) {
 		out.Messages = append(out.Messages, s.outdateSender(user)...)
 	}

@@ -105,7 +105,7 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 	})
 }
 
-// timeoutMember prevents a member from writing for some time. The reply comes when all channels enforce it.
+// timeoutMember prevents a member from writing and moderating for some time. The reply comes when all channels enforce it.
 func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Outcome, error) {
 	if req.DurationSeconds < 60 && !t.Caller.Bot { // filters against spam use a few seconds
 		return turn.Outcome{}, errShortTimeout

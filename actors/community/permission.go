@@ -22,7 +22,20 @@ func (s *State) member(user protocol.UserID) rules.Member {
 func (s *State) callerAsMember(caller protocol.Caller) rules.Member {
 	m := s.member(caller.UserID)
 	m.Joined, m.InstanceOwner = m.Joined || caller.Owner, caller.Owner
+	m.Suspended = s.isSuspended(caller.UserID)
 	return m
+}
+
+// isSuspended reports whether a timeout keeps a user from moderating and managing. It needs no clock, because each command
+// begins with dropExpiredTimeout for its caller. Package persistence has the same rule for queries.
+func (s *State) isSuspended(user protocol.UserID) bool {
+	return s.timeouts[user] != 0 && !s.isOwner(user)
+}
+
+func (s *State) dropExpiredTimeout(user protocol.UserID, now protocol.Instant) {
+	if s.timeouts[user] <= now {
+		delete(s.timeouts, user)
+	}
 }
 
 func (s *State) channelFor(c protocol.Channel, user protocol.UserID) rules.Channel {

@@ -102,6 +102,9 @@ func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protoc
 	s.roster.put(user, roles)
 	events = append(events, s.endLostOwnership(user)...)
 	changed := s.actionsAtStake(before, s.member(user))
+	if s.timeouts[user] > t.Now { // a new owner is no longer suspended
+		changed = protocol.EveryAction()
+	}
 	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, s.withMemberUpdate(t.Now, user, events...)...)
 	if changed.IsEmpty() {
 		out.Messages = s.outdateSender(user)

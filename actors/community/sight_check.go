@@ -49,7 +49,7 @@ func (s *State) checkSight(caller protocol.Caller, before *State, change func(dr
 
 // decidesSight reports whether the caller may show and hide any channel. Someone must be able to undo every mistake.
 func (s *State) decidesSight(caller protocol.Caller) bool {
-	return caller.Owner || s.roster.order.IsTop(s.callerStanding(caller))
+	return caller.Owner || s.roster.order.IsTop(s.callerStanding(caller)) && !s.isSuspended(caller.UserID)
 }
 
 // exceeds reports whether a has anything that b lacks in the same channel.

@@ -1,7 +1,6 @@
 package community
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -10,9 +9,6 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// maxRestoredMembers is how many of its former readers enter a channel that a restore makes private. Higher ranks go first.
-const maxRestoredMembers = 1000
 
 func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Outcome, error) {
 	c, err := s.channelToChange(t.Caller, req.ID, protocol.ActionDeleteChannel)
@@ -39,21 +35,6 @@ func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, e
 	return out, err
 }
 
-func (s *State) readersOf(c protocol.Channel) persistence.Readers {
-	readers := persistence.Readers{NewMembers: s.newMembersRead(s.channelFor(c, protocol.UserID{}))}
-	for user := range s.roster.members {
-		if s.canRead(c, user) != readers.NewMembers {
-			readers.Exceptions = append(readers.Exceptions, user)
-		}
-	}
-	return readers
-}
-
-func (s *State) newMembersRead(c rules.Channel) bool {
-	role, _ := s.defaultRole(protocol.RoleMember)
-	return s.sightWithRoles(protocol.UserID{}, []protocol.RoleID{role.ID}, c)&reads != 0
-}
-
 // grantTrash is for those who decide who sees any channel, because the trash has hidden ones too.
 func (s *State) grantTrash(t turn.Turn, req protocol.ListTrashedChannels) (turn.Outcome, error) {
 	if !s.decidesSight(t.Caller) {
@@ -74,13 +55,15 @@ func (s *State) restoreChannel(t turn.Turn, req protocol.RestoreChannel) (turn.O
 	return turn.AwaitResult(func(ctx context.Context) (persistence.TrashedChannel, error) {
 		return s.db.TrashedChannel(ctx, s.id, req.ChannelID)
 	}, func(_ turn.Turn, c persistence.TrashedChannel) (turn.Outcome, error) {
-		overrides, wasPrivate := rules.NewOverrides(c.Overrides), c.IsPrivate
+		wasPrivate := c.IsPrivate
+		hiding := s.hideWithCategory(&c)
+		overrides := rules.NewOverrides(c.Overrides)
 		c.PermissionsSynced = c.PermissionsSynced && s.isLikeCategory(c.Channel, overrides)
 		s.limitToFormerReaders(&c, overrides)
 		numberIfTaken(&c.Channel, s.channels)
 		moved := s.placeRestored(&c.Channel)
 		return turn.Await(func(ctx context.Context) error {
-			return s.db.RestoreChannel(ctx, t.Lease, c, moved, t.Now)
+			return s.db.RestoreChannel(ctx, t.Lease, c, hiding, moved, t.Now)
 		}, func(t turn.Turn) (turn.Outcome, error) {
 			events, sightChange := s.channelsMoved(moved), s.watchSight(c.ID)
 			s.addRestored(c, overrides)
@@ -91,33 +74,6 @@ func (s *State) restoreChannel(t turn.Turn, req protocol.RestoreChannel) (turn.O
 			return out, err
 		})
 	})
-}
-
-// limitToFormerReaders makes a channel private if roles have changed so that it would have new readers. Those who have
-// joined since don't count as new if the channel was open to new members.
-func (s *State) limitToFormerReaders(c *persistence.TrashedChannel, overrides *rules.Overrides) {
-	former, isException, entered := c.FormerReaders, setOf(c.FormerReaders.Exceptions), setOf(c.Members)
-	facts := rules.Channel{Private: c.IsPrivate, Voice: c.Type == protocol.ChannelVoice, Overrides: overrides}
-	hasNewReaders := !former.NewMembers && s.newMembersRead(facts)
-	var remaining []protocol.UserID
-	for user := range s.roster.members {
-		facts.Entered = entered[user]
-		switch {
-		case sightOf(s.member(user), facts)&reads == 0:
-		case former.NewMembers != isException[user]:
-			remaining = append(remaining, user)
-		default:
-			hasNewReaders = true
-		}
-	}
-	if !hasNewReaders {
-		return
-	}
-	if !c.IsPrivate {
-		slices.SortFunc(remaining, func(a, b protocol.UserID) int { return cmp.Compare(s.roster.rank(b), s.roster.rank(a)) })
-		remaining = remaining[:min(len(remaining), maxRestoredMembers)]
-	}
-	c.IsPrivate, c.Members = true, remaining
 }
 
 func setOf(users []protocol.UserID) map[protocol.UserID]bool {

@@ -30,7 +30,11 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 		{"all but crew", "noor joins", "ada mia noor", false},
 		{"all but crew", "crew is deleted", "ada mia", true},
 		{"only crew", "noor joins", "ada kim", false},
-		{"only crew", "mia joins crew", "ada kim", true},
+		{"only crew", "mia joins crew", "ada kim mia", false},
+		{"all", "the category is hidden", "ada kim", false},
+		{"read-only", "the category is hidden", "ada kim", false},
+		{"all but crew", "the category is hidden", "ada", true},
+		{"open in a hidden category", "noor joins", "ada kim mia noor", false},
 		{"only crew", "crew is deleted", "ada", false},
 		{"only crew", "the category is opened", "ada kim", false},
 		{"only crew", "the category is deleted", "ada kim", false},
@@ -48,12 +52,18 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 				return w.run(w.s.setCategoryOverrides(w.turn(ada), req))
 			}
 			id := w.mustSucceed(w.createIn(ada, category, "deck", protocol.ChannelText, c.access == "private")).reply.(*protocol.Channel).ID
+			onlyCrew := []protocol.Override{denyView(w.roleNamed("Member").ID), allowView(crew), allowView(w.roleNamed("Community Admin").ID)}
+			readOnly := protocol.SetOverrides{ID: id, Preset: protocol.PresetReadOnly}
 			switch c.access {
+			case "read-only":
+				w.mustSucceed(w.run(w.s.setOverrides(w.turn(ada), readOnly)))
+			case "open in a hidden category":
+				w.mustSucceed(w.run(w.s.setOverrides(w.turn(ada), readOnly)))
+				w.mustSucceed(setCategory(onlyCrew...))
 			case "all but crew":
 				w.mustSucceed(setCategory(denyView(crew)))
 			case "only crew":
-				member, admin := w.roleNamed("Member").ID, w.roleNamed("Community Admin").ID
-				w.mustSucceed(setCategory(denyView(member), allowView(crew), allowView(admin)))
+				w.mustSucceed(setCategory(onlyCrew...))
 			case "private":
 				req := protocol.AddChannelMember{ChannelID: id, UserID: kim.UserID}
 				w.mustSucceed(w.run(w.s.addChannelMember(w.turn(ada), req)))
@@ -66,6 +76,8 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 				w.mustSucceed(w.assign(ada, mia, crew))
 			case "crew is deleted":
 				w.mustSucceed(w.run(w.s.forceDeleteRole(w.turn(ada), protocol.ForceDeleteRole{RoleID: crew})))
+			case "the category is hidden":
+				w.mustSucceed(setCategory(onlyCrew...))
 			case "the category is opened":
 				w.mustSucceed(setCategory())
 			case "the category is deleted":
@@ -85,7 +97,7 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 			if slices.Sort(readers); strings.Join(readers, " ") != c.readers || restored.MadePrivate != c.madePrivate {
 				t.Errorf("%v can read, made private: %t", readers, restored.MadePrivate)
 			}
-			if restored.Channel.PermissionsSynced && strings.HasPrefix(c.meanwhile, "the category") {
+			if restored.Channel.PermissionsSynced && c.access != "all" && strings.HasPrefix(c.meanwhile, "the category") {
 				t.Error("the category's next change would open the channel")
 			}
 		})

@@ -54,6 +54,7 @@ func Register[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.MessageSend, stateOf, (*State).sendMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageForward, stateOf, (*State).forwardMessage, turn.WritesRows)
 	onMessage(k, stateOf, (*State).clearForwards, turn.WritesRows)
+	onMessage(k, stateOf, (*State).restoreForwards, turn.WritesRows)
 	onOperation(k, protocol.MessageGet, stateOf, (*State).getMessage)
 	onOperation(k, protocol.MessageFind, stateOf, grantSeqs[protocol.FindMessages])
 	onOperation(k, protocol.MessageRange, stateOf, grantSeqs[protocol.ListMessageRange])

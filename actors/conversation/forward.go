@@ -43,24 +43,59 @@ func (s *State) clearForwards(_ turn.Turn, req *protocol.ClearForwards) (turn.Ou
 		return turn.Outcome{}, nil
 	}
 	var loaded storedMessages
+	var removed map[protocol.MessageID]*protocol.MessageExtra
 	return s.loadThenRun(loadJob{
 		reachesTrash: true,
 		queue:        queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
-			loaded, err = s.storage.messages(ctx, req.Messages)
+			if loaded, err = s.storage.messages(ctx, req.Messages); err == nil {
+				removed, err = s.storage.db.RemovedExtras(ctx, req.Messages)
+			}
 			return err
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) {
 			out := turn.Outcome{OnRefused: stopActivation}
 			for _, id := range req.Messages {
 				// A forward that a moderator has removed isn't loaded, but Postgres still has its text.
-				cleared := rules.ClearedForward(protocol.Message{ID: id})
+				cleared := rules.ClearedForward(protocol.Message{ID: id, Extra: removed[id]})
 				if e := s.findOrAdd(id, loaded[id]); e != nil {
 					cleared = rules.ClearedForward(*e.msg)
 					s.replaceMessage(e, &cleared, e.reactions)
 					out.Events = append(out.Events, s.updateEvents(t, e)...)
 				}
 				out.Rows = append(out.Rows, &persistence.ClearedForwardRow{Message: &cleared, At: t.Now})
+			}
+			return out, nil
+		},
+	}), nil
+}
+
+// restoreForwards gives forwards their content back for a background job. It notifies no one.
+func (s *State) restoreForwards(_ turn.Turn, req *protocol.RestoreForwards) (turn.Outcome, error) {
+	if len(req.Messages) == 0 {
+		return turn.Outcome{}, nil
+	}
+	var loaded storedMessages
+	var contents []persistence.TrashedForward
+	return s.loadThenRun(loadJob{
+		queue: queueKey{message: req.Messages[0]},
+		load: func(ctx context.Context) (err error) {
+			if loaded, err = s.storage.messages(ctx, req.Messages); err == nil {
+				contents, err = s.storage.db.TrashedForwards(ctx, req.Messages)
+			}
+			return err
+		},
+		run: func(t turn.Turn) (out turn.Outcome, _ error) {
+			for _, c := range contents {
+				e := s.findOrAdd(c.ID, loaded[c.ID])
+				if e == nil || e.msg.Thread() != nil && e.msg.Thread().Emptied {
+					continue
+				}
+				restored := rules.RestoredForward(*e.msg, c.Spans, c.Extra, c.Files)
+				s.replaceMessage(e, &restored, e.reactions)
+				out.Events = append(out.Events, s.updateEvents(t, e)...)
+				out.Rows = append(out.Rows, &persistence.RestoredForwardRow{Message: &restored})
+				out.OnRefused = stopActivation
 			}
 			return out, nil
 		},

@@ -78,3 +78,14 @@ func ClearedForward(forward protocol.Message) protocol.Message {
 	forward.SetExtra(extra)
 	return forward
 }
+
+// RestoredForward undoes ClearedForward, except for link previews, whose images are deleted. The thread stays as it is now.
+func RestoredForward(cleared protocol.Message, spans []protocol.Span, extra *protocol.MessageExtra,
+	files []protocol.Attachment) protocol.Message {
+	m := cleared
+	m.Spans, m.Extra, m.Attachments = spans, new(extra.WithoutPreviews()), files
+	m.Extra.RemovedPreviews = extra.RemovedPreviews
+	m = withThread(m, cleared.Thread())
+	m.SetExtra(m.Extra)
+	return m
+}

@@ -19,9 +19,10 @@ type Member struct {
 	FromDiscord   bool               // the community's roles come from there; see IsConfined and ReadingNeedsJoining
 
 	// These never take away reading.
-	Pending  bool // the member has not accepted the community's rules
-	TimedOut bool
-	Held     bool // see protocol.Hold
+	Pending   bool // the member has not accepted the community's rules
+	TimedOut  bool
+	Held      bool // see protocol.Hold
+	Suspended bool // a timeout also takes away moderating and managing
 }
 
 // Channel is what decides about a channel for one user. The zero value is any public channel without overrides.
@@ -58,12 +59,19 @@ var (
 		protocol.ActionUnpinMessage, protocol.ActionDeleteMessage, protocol.ActionDeleteAnyMessage, protocol.ActionDeleteReaction,
 		protocol.ActionManageThreads))
 	pendingMask = protocol.EveryAction().Without(reading).Without(protocol.NewActionSet(protocol.ActionJoinChannel))
+
+	suspensionMask = protocol.ActionsNeedingFactor.Union(protocol.NewActionSet(protocol.ActionPinMessage, protocol.ActionUnpinMessage,
+		protocol.ActionCreateInvite, protocol.ActionCreateEvents))
 )
 
 // CommunityActions returns what a member may do in the community itself. An instance owner needs no role.
 func CommunityActions(m Member) protocol.ActionSet {
-	if (m.Pending || m.Held) && !m.InstanceOwner {
+	switch {
+	case m.InstanceOwner:
+	case m.Pending || m.Held:
 		return m.granted().Without(pendingMask)
+	case m.Suspended:
+		return m.granted().Without(suspensionMask)
 	}
 	return m.granted()
 }
@@ -113,6 +121,7 @@ func (d *decision) decide(m Member, c Channel) {
 		isChatClosed := ReadingNeedsJoining(m.FromDiscord, c.Voice) && !d.actions.Has(protocol.ActionJoinChannel)
 		d.removeIf(isChatClosed, protocol.RuleImplied, chatMask)
 		d.removeIf(m.TimedOut, protocol.RuleTimeout, timeoutMask)
+		d.removeIf(m.Suspended, protocol.RuleTimeout, suspensionMask)
 		d.removeIf(m.Pending, protocol.RulePending, pendingMask)
 		d.removeIf(m.Held, protocol.RuleHold, pendingMask)
 	}

@@ -11,6 +11,8 @@ func init() {
 	afterActorUntyped(protocol.MessageDelete, (*Service).clearForwards)
 	afterActorUntyped(protocol.MessageDeleteByModerator, (*Service).clearForwards)
 	afterActorUntyped(protocol.MessageDeleteMany, (*Service).clearForwards)
+	afterActor(protocol.ChannelRestore, withForwards[protocol.RestoreChannel, protocol.RestoredChannel])
+	afterActor(protocol.CommunityRestore, withForwards[protocol.RestoreCommunity, protocol.Community])
 }
 
 // readOriginal adds the message that the caller wants to forward to the command. It fails unless the caller can read it.
@@ -35,4 +37,12 @@ func (s *Service) clearForwards(c anyCommand, reply any) (any, error) {
 		forwards.ClearOf(c, cmd.Req.MessageIDs...)
 	}
 	return reply, nil
+}
+
+// withForwards runs after a user has restored messages, so that their forwards need not wait for the job.
+func withForwards[Req, Rep any](s *Service, c command[Req], reply *Rep) (Rep, error) {
+	if s.dispatcher.HasRevision(protocol.TrashRevision) {
+		job.OrphanedForwards{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.RestoreSome(c)
+	}
+	return *reply, nil
 }

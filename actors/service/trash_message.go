@@ -11,5 +11,5 @@ func init() {
 
 func (s *Service) afterRestore(c command[protocol.RestoreTrashItem], reply *protocol.RestoredTrashItem) (protocol.RestoredTrashItem, error) {
 	messages := job.RestoredMessages{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}
-	return protocol.RestoredTrashItem{Restoring: reply.Restoring && !messages.Begin(c, c.Req.ItemID)}, nil
+	return withForwards(s, c, &protocol.RestoredTrashItem{Restoring: reply.Restoring && !messages.Begin(c, c.Req.ItemID)})
 }

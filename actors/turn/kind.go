@@ -54,6 +54,8 @@ type Kind[S any] struct {
 	// Sends the current state to everybody who must acknowledge changes. Runs again and again while a stored change is
 	// not acknowledged. nil for kinds without such changes.
 	Redeliver func(s *S, t Turn) (Outcome, error)
+	// Runs before each command of a client is authorized, also if it needs no permission. May be nil.
+	BeforeCommand func(s *S, t Turn)
 	// Decides whether the caller may use an operation. It is not called if the operation needs no permission, nor if
 	// the permission applies to the whole instance (protocol.ResourceInstance).
 	Authorize func(s *S, t Turn, op *protocol.Operation) Verdict

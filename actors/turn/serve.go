@@ -51,6 +51,9 @@ func (a *activation[S]) serve(r request) {
 	t := a.newTurn()
 	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // only commands of clients need a permission, messages of actors do not
 		t.Caller = cmd.By()
+		if a.kind.BeforeCommand != nil {
+			a.kind.BeforeCommand(a.state, t)
+		}
 		repliesOnlySuccess := h.successReply() != nil // the handler is structural, and its reply says only "success"
 		if h.has(RunsOnce) || repliesOnlySuccess {
 			// t.Lease identifies the writer to Postgres. The handler's transaction stores this id, so that repeats are detected.

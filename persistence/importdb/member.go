@@ -33,6 +33,12 @@ var (
 			SELECT FROM sso_identity i JOIN membership m USING (user_id) WHERE user_id = $2 AND m.community_id = $1 AND i.issuer = $3 AND i.subject = $4)
 		ON CONFLICT DO NOTHING`)
 
+	// handOverCommunity has the same arguments. It replaces no owner who has an account.
+	handOverCommunity = query(`
+		UPDATE community c SET owner_id = $2 WHERE c.id = $1 AND (c.owner_id IS NULL OR ` + isPlaceholder("c.owner_id") + `)
+			AND ` + persistence.IsAdminOf("$2", "$1") + `
+			AND (` + isPlaceholder("$2") + ` OR EXISTS (SELECT FROM sso_identity WHERE user_id = $2 AND issuer = $3 AND subject = $4))`)
+
 	// putBan keeps an active ban. Like putTimeout, it spares instance owners.
 	putBan = query(`
 		INSERT INTO community_ban AS b (id, community_id, user_id, reason)
@@ -88,6 +94,15 @@ type Owner struct {
 // Store gives them Community Admin, in place of any other placeholder.
 func (o Owner) Store(ctx context.Context, tx pgx.Tx) error {
 	_, err := tx.Exec(ctx, handOverAdmin, o.Community, o.User, o.Origin, o.Key)
+	return err
+}
+
+// Ownership is an Owner who gets the community itself. Store the Owner first.
+type Ownership Owner
+
+// Store makes them the community's owner.
+func (o Ownership) Store(ctx context.Context, tx pgx.Tx) error {
+	_, err := tx.Exec(ctx, handOverCommunity, o.Community, o.User, o.Origin, o.Key)
 	return err
 }
 

@@ -154,6 +154,18 @@ func (w Email) LowDiskSubject() string {
 	return w.l.text("email.lowDisk.subject")
 }
 
+func (w Email) ManyRemovalsBody(server string) string {
+	return w.l.text("email.manyRemovals.body", "server", server)
+}
+
+func (w Email) ManyRemovalsButton() string {
+	return w.l.text("email.manyRemovals.button")
+}
+
+func (w Email) ManyRemovalsSubject() string {
+	return w.l.text("email.manyRemovals.subject")
+}
+
 func (w Email) MissedChannel(channel string, community string) string {
 	return w.l.text("email.missed.channel", "channel", channel, "community", community)
 }
@@ -744,6 +756,10 @@ func (w Push) ReportMessage() string {
 
 func (w Push) ReportRaid() string {
 	return w.l.text("push.report.raid")
+}
+
+func (w Push) ReportRemovals() string {
+	return w.l.text("push.report.removals")
 }
 
 func (w Push) ReportServerTitle() string {

@@ -48,6 +48,8 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/confirm-email?token=" + token
 	case persistence.EmailPasswordReset:
 		path = "/reset?token=" + token
+	case persistence.EmailManyRemovals:
+		path = e.Detail
 	case persistence.EmailSummary:
 		path = "/inbox"
 	case persistence.EmailOwnerLost:

@@ -24,6 +24,10 @@ func wordingOf(e *persistence.Email, language *locales.Language, server string) 
 			words.ConfirmationSubject(), words.ConfirmationBody(server, user),
 			words.ConfirmationButton(), words.ConfirmationAdvice(),
 		}
+	case persistence.EmailManyRemovals:
+		return &wording{
+			words.ManyRemovalsSubject(), words.ManyRemovalsBody(server), words.ManyRemovalsButton(), words.CommunityDeletedAdvice(user),
+		}
 	case persistence.EmailCommunityDeleted:
 		return &wording{
 			words.CommunityDeletedSubject(), words.CommunityDeletedBody(detail, server),

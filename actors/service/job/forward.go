@@ -32,6 +32,9 @@ func (f OrphanedForwards) ClearOf(ctx context.Context, deleted ...protocol.Messa
 
 // Continue clears one batch of any forwards, such as those of expired and erased messages. Call it again while more is true.
 func (f OrphanedForwards) Continue(ctx context.Context, _ protocol.Instant) (more bool, err error) {
+	if err := f.DB.ReviveForwards(ctx); err != nil {
+		return false, err
+	}
 	return f.clearBatch(ctx, nil /* of any messages */)
 }
 
@@ -45,4 +48,33 @@ func (f OrphanedForwards) clearBatch(ctx context.Context, deleted []protocol.Mes
 		clearedAny = true
 	}
 	return clearedAny, err
+}
+
+// RestoreSome restores one batch of forwards after a user has restored something. All nodes need protocol.TrashRevision.
+func (f OrphanedForwards) RestoreSome(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), clearForwardsTimeout)
+	defer cancel()
+	if _, err := f.restoreBatch(ctx); err != nil {
+		f.Log.Warn("forwards may still lack a restored message; a background job will restore them", "error", err)
+	}
+}
+
+// restoreForwards deletes the content that can't come back anymore, and gives one batch of forwards theirs back.
+func (w *Worker) restoreForwards(ctx context.Context, _ protocol.Instant) (more bool, err error) {
+	if err := w.DB.PurgeTrashedForwards(ctx); err != nil || w.Node.View().LowestRevision() < protocol.TrashRevision {
+		return false, err
+	}
+	return OrphanedForwards{DB: w.DB, Cluster: w.Node, Log: w.Log}.restoreBatch(ctx)
+}
+
+func (f OrphanedForwards) restoreBatch(ctx context.Context) (more bool, err error) {
+	list, err := f.DB.RestorableForwards(ctx, protocol.MaxErased)
+	for place, messages := range groupByPlace(list) {
+		if _, err := dispatch.AskPlace(ctx, f.Cluster, place, &protocol.RestoreForwards{Messages: messages}); err != nil {
+			f.Log.Debug("forwards still lack a restored message; the next run will restore them", "in", place.String(), "error", err)
+			continue
+		}
+		more = len(list) == protocol.MaxErased
+	}
+	return more, err
 }

@@ -39,9 +39,11 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 		{Name: "event.expire", Schedule: everyHour, Do: jobs.UnlessPaused(w.DB, w.DB.ExpireEvents)},
 		{Name: "report.escalate", Schedule: "*/5 * * * *", Do: jobs.Walk(w.escalateReports)},
 		{Name: "message.restore", Schedule: everyMinute, Do: RestoredMessages{DB: w.DB, Cluster: w.Node, Log: w.Log}.Continue},
+		{Name: "report.removals", Schedule: everyMinute, Do: w.alertToRemovals},
 		{Name: "ban.cleanup", Schedule: everyMinute, Do: bans.Continue},
 		{Name: "reminder.fire", Schedule: everyMinute, Do: w.fireReminders},
 		{Name: "thread.clear", Schedule: everyMinute, Do: threads.Continue},
 		{Name: "forward.clear", Schedule: everyMinute, Do: forwards.Continue},
+		{Name: "forward.restore", Schedule: everyMinute, Do: w.restoreForwards},
 	}
 }

@@ -84,13 +84,14 @@ func reportPayload(words locales.Push, change protocol.ReportsChanged, community
 	bodyByKind := map[string]string{
 		protocol.ReportOfMessage: words.ReportMessage(), protocol.ReportOfUser: words.ReportUser(),
 		protocol.ReportOfAutoMod: words.ReportAutoMod(), protocol.ReportOfRaid: words.ReportRaid(),
+		protocol.ReportOfRemovals: words.ReportRemovals(),
 	}
 	p := payload{
 		Title: protocol.Shorten(cmp.Or(communityName, words.ReportServerTitle()), maxName), Body: bodyByKind[change.Opened],
 		// Browsers replace a notification that has the same tag without a sound.
 		Tag: reportTopic(change) + "-" + time.Now().Format("150405"), Data: data,
 	}
-	if change.Opened == protocol.ReportOfRaid {
+	if change.Opened == protocol.ReportOfRaid || change.Opened == protocol.ReportOfRemovals {
 		p.urgency = webpush.UrgencyHigh
 	}
 	return p

@@ -156,6 +156,30 @@ func TestArrival(t *testing.T) {
 	m.checkCards()
 }
 
+func TestOwnerArrives(t *testing.T) {
+	t.Parallel()
+	m := startMove(t)
+	expectOwner := func(want string) {
+		t.Helper()
+		var community struct{ OwnerID string }
+		if m.do(m.owner.Token, "GET", "/community/"+m.community, nil, &community); community.OwnerID != want {
+			t.Errorf("the owner is %q, want %s", community.OwnerID, want)
+		}
+		m.expectRow(want, `SELECT owner_id::text FROM community WHERE id = $1`, m.community)
+	}
+	expectOwner(persistence.ImportedID("discord", "app_user", fake.Olga.String()).String())
+	m.do(m.owner.Token, "PATCH", "/community/"+m.community, map[string]any{"description": "still manageable"}, nil)
+
+	olga, token := m.register("gardener")
+	m.confirmPassword(token)
+	m.do(token, "POST", "/account/sso/finish", m.authorize(fake.Olga, token), nil)
+	expectOwner(olga)
+
+	m.discord.Edit(func() { m.discord.Owner = fake.Mia })
+	m.importGuild()
+	expectOwner(olga)
+}
+
 func (m move) checkCards() {
 	var invite struct{ Code string }
 	m.do(m.owner.Token, "POST", "/invite", map[string]any{"communityIds": []string{m.community}}, &invite)

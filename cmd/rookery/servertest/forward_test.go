@@ -71,3 +71,72 @@ func TestForwards(t *testing.T) {
 		t.Errorf("the content outlives a purge: %s", page)
 	}
 }
+
+func TestForwardsComeBack(t *testing.T) {
+	t.Parallel()
+	stage := sharedStage(t)
+	const item = `{"communityId":"$community","itemId":"$item"}`
+	for name, c := range map[string]struct{ remove, removal, restore, restoral string }{
+		"channel":   {"channel.delete", `{"id":"$general"}`, "channel.restore", `{"communityId":"$community","channelId":"$general"}`},
+		"community": {"community.delete", `{"id":"$community"}`, "community.restore", `{"id":"$community"}`},
+		"message":   {"message.remove", `{"messageId":"$original"}`, "trash.restore", item},
+		"emptied":   {"message.remove", `{"messageId":"$original","keepReplies":true}`, "trash.restore", item},
+	} {
+		t.Run(name, func(t *testing.T) {
+			it, secret := newCallers(t, stage.newScene(t, personaOf('A'))), unique("walrus")
+			stage.exec(t, `UPDATE community SET owner_id = $2 WHERE id = $1`, it.id("community"), it.id("me"))
+			it.vars["original"] = it.sendInGeneral("witness", secret)
+			author := newSocketClient(t, "witness", it.vars["witness"], it.tokens["witness"], stage.nodes[0])
+			attachFile(t, stage.nodes[0], author, it.vars["original"])
+			it.must("target", "thread.reply", `{"parentMessageId":"$original","spans":[{"type":"PLAINTEXT","text":"reply"}]}`)
+			forward := it.must("me", "message.forward", `{"directMessageGroupId":"$dm","messageId":"$original"}`)
+			it.must("witness", "message.edit", `{"id":"$original","spans":[{"type":"PLAINTEXT","text":"narwhal"}]}`)
+			expectContent := func(want bool) {
+				t.Helper()
+				runJob(t, stage.db, "forward.restore")
+				runJob(t, stage.db, "forward.clear")
+				api, file := stage.nodes[0].url()+"/api/", forward.Get("attachments.0.id").Str
+				page := fetch(t, "GET", api+"messages/group/"+it.vars["dm"], it.token).body
+				downloads := fetch(t, "GET", api+"file/"+file, it.token).StatusCode == http.StatusOK
+				if strings.Contains(page, secret) != want || strings.Contains(page, file) != want || downloads != want {
+					t.Errorf("want content: %t, the file downloads: %t, the page is %s", want, downloads, page)
+				}
+			}
+
+			it.must("me", c.remove, c.removal)
+			expectContent(false)
+			if c.restoral == item {
+				it.vars["item"] = it.must("me", "trash.list", `{"communityId":"$community","targetId":"$original"}`).Get("items.0.id").Str
+			}
+			it.must("me", c.restore, c.restoral)
+			expectContent(true)
+
+			it.must("me", c.remove, c.removal)
+			expectContent(false)
+			it.must("witness", "account.erase", `{"currentPassword":"`+load.Password+`"}`)
+			runJob(t, stage.db, "account.erase")
+			expectContent(false)
+			if tables := stage.tablesWith(t, secret); slices.Contains(tables, "trash_forward") || slices.Contains(tables, "message") {
+				t.Errorf("%v keep the text of an erased account", tables)
+			}
+		})
+	}
+}
+
+func TestPollResultsComeBack(t *testing.T) {
+	t.Parallel()
+	stage := sharedStage(t)
+	it := newCallers(t, stage.newScene(t, personaOf('A')))
+	page := func() string {
+		return fetch(t, "GET", stage.nodes[0].url()+"/api/threads/"+it.vars["message"]+"/replies", it.token).body
+	}
+	it.must("me", "poll.end", `{"messageId":"$poll"}`)
+	it.must("me", "message.remove", `{"messageId":"$poll"}`)
+	removed := page()
+	it.vars["item"] = it.must("me", "trash.list", `{"communityId":"$community","targetId":"$poll"}`).Get("items.0.id").Str
+	it.must("me", "trash.restore", `{"communityId":"$community","itemId":"$item"}`)
+	runJob(t, stage.db, "forward.restore")
+	if restored := page(); strings.Contains(removed, "endedPoll") || !strings.Contains(restored, "endedPoll") {
+		t.Errorf("after the removal: %s\nafter the restore: %s", removed, restored)
+	}
+}

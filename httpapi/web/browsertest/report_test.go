@@ -60,3 +60,21 @@ func TestReport(t *testing.T) {
 	bea.Click("Resolve")
 	bea.See("No reports")
 }
+
+func TestAlertAboutRemovals(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	general := bea.PathOf("general")
+	server.Join(t, webtest.Desktop, "noor", bea.Invite())
+	server.ExecSQL(t, `UPDATE community SET owner_id = (SELECT id FROM app_user WHERE username = 'bea')`)
+	server.ExecSQL(t, `INSERT INTO report (id, kind, subject, community_id, user_id, removals, created_at, updated_at)
+		SELECT gen_random_uuid(), 'removals', '', c.id, u.id, '{"since":"2026-01-01T00:00:00.000Z","counts":{"messages":400,"roles":1}}',
+			now(), now() FROM community c, app_user u WHERE u.username = 'noor'`)
+	bea.Go(path.Dir(general) + "/settings/reports")
+	bea.See("400 messages · 1 role")
+	bea.Click("Review in audit log")
+	bea.SeeNot("400 messages")
+	bea.See("Undo their actions") // only with the filter
+}

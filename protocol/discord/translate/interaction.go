@@ -203,7 +203,7 @@ func (t *interactionTranslation) rolePermissions(member discord.Member) (p disco
 }
 
 func (t *interactionTranslation) usablePermissions(actions protocol.ActionSet, member discord.Member, lacksFactor bool) discord.Permissions {
-	if lacksFactor {
+	if isSuspended := member.TimedOutUntil != 0 && !actions.Has(protocol.ActionUpdateCommunity); lacksFactor || isSuspended {
 		return discord.PermissionsOf(actions)
 	}
 	return t.withAdministrator(discord.PermissionsOf(actions), member)

@@ -19,7 +19,7 @@ import { UndoActions } from "./undo-actions";
 /** The page with the audit log of a community, or without one, of the server. */
 export function AuditLog({ communityId }: { communityId?: string }) {
   const [kinds, setKinds] = useState("");
-  const [actorId, setActorId] = useState<string>();
+  const [actorId, setActorId] = useState(new URLSearchParams(location.search).get("actor") ?? undefined);
   const [userId, setUserId] = useState<string>();
   const options = kindOptions(labelsByKind(communityId ? text.audit.communityKinds : text.audit.serverKinds));
   return (

@@ -17,6 +17,7 @@ import { reportModerated } from "./moderated";
 import * as css from "./reports.module.css";
 import type { Sanction } from "./sanction";
 import { SanctionDialog } from "./sanction";
+import { UndoActions } from "./undo-actions";
 
 export interface EntryProps {
   report: Report;
@@ -45,6 +46,7 @@ export function ReportActions({ report, communityId }: EntryProps) {
   const close = (status: "resolved" | "dismissed") => closeReports(communityId, [report], status).catch(toastFailure);
   return (
     <div class={css.actions}>
+      <RemovalActions report={report} />
       {communityId ? <InCommunity report={report} communityId={communityId} /> : <OnServer report={report} />}
       {report.status === "open" && (
         <span class={css.closing}>
@@ -57,6 +59,23 @@ export function ReportActions({ report, communityId }: EntryProps) {
         </span>
       )}
     </div>
+  );
+}
+
+function RemovalActions({ report: { removals, userId, communityId } }: EntryProps) {
+  if (!removals || !userId) return null;
+  const log = communityId ? pathOf.manage(communityId, "log") : "/instance/log";
+  return (
+    <>
+      <Button size="small" onClick={() => go(`${log}?actor=${userId}`)}>
+        {text.report.reviewRemovals}
+      </Button>
+      {communityId && (
+        <Button size="small" onClick={() => openDialog(UndoActions, { communityId, userId, since: removals.since })}>
+          {text.undo.open}
+        </Button>
+      )}
+    </>
   );
 }
 

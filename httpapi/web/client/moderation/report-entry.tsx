@@ -1,4 +1,4 @@
-import { Bot, Flag, Siren, UserRound } from "lucide";
+import { Bot, Flag, Siren, Trash2, UserRound } from "lucide";
 import { Attachments } from "../attachment/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Icon } from "../parts/icon";
@@ -11,11 +11,11 @@ import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { ago, moment } from "../text/format";
 import { rich } from "../text/rich";
-import type { AutoModAlert, Evidence } from "../wire/types";
+import type { AutoModAlert, Evidence, RemovalAlert } from "../wire/types";
 import { type EntryProps, ReportActions } from "./report-actions";
 import * as css from "./reports.module.css";
 
-const icons = { message: Flag, user: UserRound, automod: Bot, raid: Siren };
+const icons = { message: Flag, user: UserRound, automod: Bot, raid: Siren, removals: Trash2 };
 
 /** A report or alert with its evidence, and what a moderator can do about it. */
 export function ReportEntry(props: EntryProps) {
@@ -43,6 +43,7 @@ export function ReportEntry(props: EntryProps) {
       {autoMod && <p>{describeHits(autoMod, report.count)}</p>}
       {autoMod && report.evidence.length === 0 && <small>{text.report.onlyCounted}</small>}
       {raid && <p>{text.report.raidAccounts(raid.accounts)}</p>}
+      {report.removals && <Removals {...report.removals} />}
       {report.complaints.length > 0 && <Complaints {...props} />}
       {report.status !== "open" && (
         <small>
@@ -76,6 +77,15 @@ const describeHits = ({ ruleName, matched, blocked, timeoutSeconds }: AutoModAle
   ]
     .filter(Boolean)
     .join(" · ");
+
+const Removals = ({ since, counts }: RemovalAlert) => (
+  <p>
+    {text.report.removedSince(moment(since))}{" "}
+    {Object.entries(text.report.removed)
+      .flatMap(([unit, describe]) => (counts[unit] ? describe(counts[unit]) : []))
+      .join(" · ")}
+  </p>
+);
 
 const Copy = ({ of: { at, name, text, spans, files } }: { of: Evidence }) => (
   <blockquote class={css.copy}>

@@ -17,8 +17,8 @@ const recountIfOwn = ({ userId }: { userId: string }) => userId === me.peek()?.i
 
 onInitialData(({ openReports }) => reportCounts.fill(openReports ?? []));
 on("reportsChanged", recountReports);
-on("roleAssigned", recountIfOwn);
-on("roleUnassigned", recountIfOwn);
+for (const event of ["roleAssigned", "roleUnassigned", "userTimedOut", "timeoutRemoved"] as const)
+  on(event, recountIfOwn);
 // These can take reports away. Every member gets them, so only those who have reports may ask the server.
 for (const event of ["roleUpdated", "channelDeleted", "communityDeleted", "userKicked", "userBanned"] as const)
   on(event, () => reportCounts.peek()?.length && recountReports());

@@ -2,6 +2,7 @@ import { connectedUserId, on, read } from "../wire/connection";
 import { reloadPermissions } from "./community-permission";
 import { fromScreen, loadWithScreen } from "./initial-data";
 import { resource } from "./loader";
+import { recountReports } from "./report";
 
 /** During a timeout the user may read, but not write. */
 export interface OwnTimeout {
@@ -40,6 +41,7 @@ function reloadAt(until: string, communityId: string) {
     setTimeout(() => {
       timeouts.at(communityId).invalidate();
       reloadPermissions(communityId);
+      recountReports();
     }, delay),
   );
 }

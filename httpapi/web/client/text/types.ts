@@ -3766,6 +3766,7 @@ export type Texts = {
       "user": string;
       "automod": string;
       "raid": string;
+      "removals": string;
     };
     "directMessage": string;
     "memberName": string;
@@ -3829,6 +3830,17 @@ export type Texts = {
     "addNote": string;
     "deleteMemberNote": string;
     "deleteMemberNoteTitle": string;
+    "removedSince": (time: Value) => string;
+    "reviewRemovals": string;
+    "removed": {
+      "messages": (count: number) => string;
+      "members": (count: number) => string;
+      "roles": (count: number) => string;
+      "channels": (count: number) => string;
+      "expressions": (count: number) => string;
+      "accounts": (count: number) => string;
+      "communities": (count: number) => string;
+    };
   };
   "retention": {
     "fields": {

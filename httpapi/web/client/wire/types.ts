@@ -4883,6 +4883,11 @@ export interface ReminderWasRead {
   isDismissed: boolean;
 }
 
+export interface RemovalAlert {
+  since: string;
+  counts: Record<string, number>;
+}
+
 export interface RemoveAliasMember {
   groupId: string;
   userId: string;
@@ -5045,7 +5050,7 @@ export interface ReplaySession {
 
 export interface Report {
   id: string;
-  kind: "message" | "user" | "automod" | "raid";
+  kind: "message" | "user" | "automod" | "raid" | "removals";
   status: "open" | "resolved" | "dismissed";
   communityId: string | null;
   channelId: string | null;
@@ -5060,6 +5065,7 @@ export interface Report {
   updatedAt: string;
   closedBy: string | null;
   ofThreadName?: boolean;
+  removals?: RemovalAlert;
 }
 
 export interface ReportCount {
@@ -5100,7 +5106,7 @@ export interface ReportUser {
 
 export interface ReportsChanged {
   communityId: string | null;
-  opened?: "message" | "user" | "automod" | "raid";
+  opened?: "message" | "user" | "automod" | "raid" | "removals";
 }
 
 export interface RequestFriend {

@@ -1,0 +1,56 @@
+package servertest
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// logRemovals stands for an act of the witness.
+func (s *reportScene) logRemovals(kind protocol.TrashKind, count int) {
+	s.stage.exec(s.t, `INSERT INTO trash_item (id, act_id, kind, community_id, count, deleter_id, deleted_at, kept_until)
+		VALUES ($1, $1, $2, $3, $4, $5, now(), now() + interval '1 day')`, newID(), kind, s.id("community"), count, s.witness.id)
+	runJob(s.t, s.stage.db, "report.removals")
+}
+
+func TestOwnerIsAlertedToRemovals(t *testing.T) {
+	t.Parallel()
+	s := newReportScene(t)
+	s.stage.exec(t, `UPDATE community SET owner_id = $2 WHERE id = $1`, s.id("community"), s.founder.id)
+	s.stage.exec(t, `INSERT INTO channel (id, name, community_id, deleted_at, kept_until, deleter_id, created_by_bot)
+		SELECT gen_random_uuid(), n, $1, now(), now() + interval '1 day', $2, $2 FROM generate_series(1, 9) AS n`,
+		s.id("community"), s.witness.id)
+	s.logRemovals(protocol.TrashedMessages, 200)
+	s.mustSee(s.founder, 0)
+
+	s.logRemovals(protocol.TrashedKick, 10)
+	s.founder.awaitEvent("reportsChanged", protocol.ReportOfRemovals)
+	s.logRemovals(protocol.TrashedMessages, 1)
+	alert := s.mustSee(s.founder, 1)[0]
+	if counts := alert.Removals.Counts; counts["messages"] != 201 || counts["members"] != 10 || alert.UserID.String() != s.witness.id {
+		t.Errorf("the alert about %v counts %v", alert.UserID, counts)
+	}
+	s.mustSee(s.moderator, 0)
+	if s.dismiss(s.moderator, alert) == nil || s.dismiss(s.founder, alert) != nil {
+		t.Error("only the owner can dismiss the alert")
+	}
+	s.logRemovals(protocol.TrashedMessages, 1)
+	s.mustSee(s.founder, 0)
+}
+
+func TestServerOwnersAreAlertedToRemovals(t *testing.T) {
+	t.Parallel()
+	s := newReportScene(t) // its community has no owner
+	s.stage.exec(t, `INSERT INTO audit_entry (id, kind, source, actor_id)
+		SELECT gen_random_uuid(), $1, 'USER', $2 FROM generate_series(1, 5)`, protocol.UserDelete.Name, s.witness.id)
+	s.logRemovals(protocol.TrashedBan, 20)
+	s.mustSee(s.founder, 0)
+	if alert := s.onServer(s.witness); alert != nil {
+		t.Errorf("an admin of the server sees %+v", alert)
+	}
+	var page protocol.ReportPage
+	owner := s.stage.nodes[0].api().WithToken(s.stage.newCommunity(t, personaOf('O')).token)
+	if err := owner.Call(within(t), "GET", "/api/reports/server?userId="+s.witness.id, nil, &page); err != nil || len(page.Reports) != 2 {
+		t.Errorf("an owner of the server sees %+v, %v", page, err)
+	}
+}
