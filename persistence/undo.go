@@ -44,6 +44,11 @@ var (
 			AND ($10::uuid IS NULL OR (e.created_at, e.id) < ($9::timestamptz, $10))
 		ORDER BY e.created_at DESC, e.id DESC LIMIT $11`)
 
+	cancelWaiting = query(`
+		DELETE FROM trash_row t USING trash_item i
+		WHERE i.id = t.item_id AND i.kind = 'WAITING' AND i.community_id = $1 AND t.user_id = ANY ($3::text[]::uuid[])
+			AND coalesce(t.content ->> 'role_id', t.content ->> 'channel_id') = ANY ($2)`)
+
 	selectRoleIDsOfCommunity = query(`SELECT id FROM role WHERE community_id = $1`)
 	markUndone               = query(`UPDATE audit_entry SET undone = true WHERE id = $1`)
 )
@@ -74,4 +79,9 @@ func (db *DB) PresentSubject(ctx context.Context, subject protocol.AuditSubject,
 // MarkUndone keeps an entry from being undone twice.
 func (db *DB) MarkUndone(ctx context.Context, entry protocol.AnyID) error {
 	return db.exec(ctx, "mark an action as undone", markUndone, entry)
+}
+
+// CancelWaiting keeps roles or private channels from returning to former members when they rejoin.
+func (db *DB) CancelWaiting(ctx context.Context, community protocol.CommunityID, ids, users []string) error {
+	return db.exec(ctx, "cancel waiting roles", cancelWaiting, community, ids, users)
 }

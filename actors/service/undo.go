@@ -167,6 +167,12 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 
 // undo returns UndoPossible if anything has come back. It ignores the grant, which earlier steps may have outdated.
 func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protocol.UndoState, error) {
+	// Otherwise, undoing the kick of an accomplice would return what they were given before it.
+	if ids, users := undo.Granted(a.Entry.AuditEntry); len(ids) > 0 && u.grant.Includes(protocol.TrashedHolders, protocol.ChannelID{}) {
+		if err := u.cfg.DB.CancelWaiting(ctx, u.query.Community, ids, users); err != nil {
+			return "", err
+		}
+	}
 	requests, err := u.requestsFor(ctx, a)
 	if err != nil {
 		return "", err

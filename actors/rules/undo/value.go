@@ -88,7 +88,7 @@ func oldRoles(changes []protocol.AuditChange, p Present) (requests []Request) {
 
 // unassignMany leaves the opposite case to the trash.
 func unassignMany(changes []protocol.AuditChange, _ Present) []Request {
-	if string(changeOf(changes, "assigned", protocol.AnyID{}).After) != "true" {
+	if !isBulkAssignment(changes) {
 		return nil
 	}
 	users := decodeList(changeOf(changes, "userIds", protocol.AnyID{}).After)
@@ -125,4 +125,20 @@ func oldOverrides(op *protocol.Operation) Inverse {
 // ReplacesPicture reports whether changes have deleted an icon or a banner, which the trash doesn't keep.
 func ReplacesPicture(changes []protocol.AuditChange) bool {
 	return changeOf(changes, "iconFile", protocol.AnyID{}).Before != nil || changeOf(changes, "bannerFile", protocol.AnyID{}).Before != nil
+}
+
+// Granted returns the roles or the private channel that an entry has given, and to whom.
+func Granted(e protocol.AuditEntry) (ids, users []string) {
+	users = decodeList(changeOf(e.Changes, "userIds", protocol.AnyID{}).After)
+	if e.UserID != nil {
+		users = append(users, e.UserID.String())
+	}
+	if e.Kind == protocol.ChannelMemberAdd.Name || isBulkAssignment(e.Changes) {
+		return []string{e.TargetID.String()}, users
+	}
+	return decodeList(changeOf(e.Changes, "roles", protocol.AnyID{}).After), users
+}
+
+func isBulkAssignment(changes []protocol.AuditChange) bool {
+	return string(changeOf(changes, "assigned", protocol.AnyID{}).After) == "true"
 }

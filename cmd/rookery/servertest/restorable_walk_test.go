@@ -16,7 +16,7 @@ import (
 
 // unrestored has the tables and columns that may differ after a restore, by the reason.
 var unrestored = map[string]string{
-	"records of what has happened": "audit_entry moderation_log member_join ended_name newcomer channel.private_periods",
+	"records of what has happened": "audit_entry moderation_log community_ban member_join ended_name newcomer channel.private_periods",
 	"bookkeeping": "actor_lease change_mark done_command untold_change search_changed search_segment search_shard snowflake " +
 		"notification_review notification_event",
 	"a restore notifies no one": "notification",
