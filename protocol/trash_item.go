@@ -1,10 +1,6 @@
 package protocol
 
-import (
-	"slices"
-
-	"github.com/google/uuid"
-)
+import "github.com/google/uuid"
 
 // TrashKind says what an item in the trash is.
 type TrashKind string
@@ -60,7 +56,7 @@ type CommunityTrashPage struct {
 // ListTrash lists the items of the kinds that the caller may restore, in the channels that they can read.
 type ListTrash struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	// TargetID selects the items of the caller's latest act on a message, role, user or the like: the first one in its request.
+	// TargetID selects the items of the caller's latest act on a message, role, user or the like: the first one it affected.
 	TargetID          *AnyID `query:"targetId" json:"targetId" rule:"queryUUID"`
 	Kind              string `query:"kind" json:"kind" rule:"optional,string"`
 	ContinuationToken string `query:"continuationToken" json:"continuationToken" rule:"optional,string"`
@@ -79,21 +75,6 @@ type RestoredTrashItem struct {
 
 // PurgeTrashItem deletes an item permanently. Only the community's owner and instance owners may do that.
 type PurgeTrashItem RestoreTrashItem
-
-// TrashGrant says which items the caller may see and restore.
-type TrashGrant struct {
-	Kinds      []TrashKind               `json:"k"` // outside of channels
-	InChannels map[TrashKind][]ChannelID `json:"c"`
-	Audit      *AuditGrant               `json:"a"`
-}
-
-// IsEmpty reports whether the caller may see no items.
-func (g *TrashGrant) IsEmpty() bool { return len(g.Kinds)+len(g.InChannels) == 0 }
-
-// Includes takes the zero channel for an item outside of channels.
-func (g *TrashGrant) Includes(kind TrashKind, channel ChannelID) bool {
-	return channel.IsZero() && slices.Contains(g.Kinds, kind) || slices.Contains(g.InChannels[kind], channel)
-}
 
 // Operations on the trash of a community. Each kind of item needs its own permission.
 var (

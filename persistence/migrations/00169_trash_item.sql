@@ -29,7 +29,7 @@ CREATE INDEX ON trash_item (deleted_at) WHERE restoring;
 CREATE TABLE trash_row (
     id         uuid PRIMARY KEY DEFAULT gen_random_uuid(),
     item_id    uuid NOT NULL REFERENCES trash_item ON DELETE CASCADE,
-    source     text NOT NULL,
+    source     text COLLATE "C" NOT NULL,
     user_id    uuid REFERENCES app_user ON DELETE CASCADE,
     message_id uuid REFERENCES message ON DELETE CASCADE,
     content    jsonb NOT NULL

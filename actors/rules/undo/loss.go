@@ -27,7 +27,7 @@ var declarations = []struct {
 		override.changeOfCategory override.set override.setOfCategory role.setOfMember role.unassign role.update sound.update`},
 
 	{Final, "that's its purpose, so it needs an owner's fresh login", `backup.deleteAll backup.replaceKeys channel.purge community.purge
-		trash.purge user.erase`},
+		trash.purge user.erase user.purge`},
 	{Final, "a new backup replaces the oldest", `backup.start`},
 	{Final, "a revoked credential must never work again", `account.removeFactors account.resetLink account.setPassword communityInvite.delete
 		communityInvite.revoke email.deleteSettings email.saveSettings invite.delete placeholder.link placeholder.memberLink session.revokeAll
@@ -65,8 +65,8 @@ var declarations = []struct {
 		instanceRole.assign instanceRole.create interaction.followUp invite.accept invite.create joining.accept member.add message.forward
 		message.pin message.send moderation.addNote onboarding.setup poll.create post.create reaction.add replay.capture report.message
 		report.user role.assign role.create scheduledEvent.create sound.create thread.addFollower thread.reply thread.subscribe upload.append
-		upload.create upload.finish user.register webhook.create`},
-	{Nothing, "it restores", `audit.undo channel.restore community.restore trash.restore`},
+		upload.create upload.finish user.approve user.register webhook.create`},
+	{Nothing, "it restores", `audit.undo channel.restore community.restore trash.restore user.restore`},
 	{Nothing, "it logs in", `account.beginPasskey arrival.startErasure email.forgotPassword session.authorizeDesktop session.login session.passkey
 		session.passkeyChallenge session.reauthChallenge session.reauthenticate session.redeemDesktopCode session.secondFactor sso.login
 		sso.start sso.startOwn`},

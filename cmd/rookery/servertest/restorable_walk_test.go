@@ -18,9 +18,10 @@ import (
 var unrestored = map[string]string{
 	"records of what has happened": "audit_entry moderation_log community_ban member_join ended_name newcomer channel.private_periods",
 	"bookkeeping": "actor_lease change_mark done_command untold_change search_changed search_segment search_shard snowflake " +
-		"notification_review notification_event",
-	"a restore notifies no one": "notification",
-	"given again":               "membership.id membership.joined_at role_assignment.id role_assignment.assigned_at permission_override.id",
+		"notification_review notification_event trash_item",
+	"derived, and incomplete in a scene": "app_user.name_parts app_user.folded_name message.search_text message.last_reply_at thread_listing",
+	"a restore notifies no one":          "notification",
+	"given again":                        "membership.id membership.joined_at role_assignment.id role_assignment.assigned_at permission_override.id",
 	"added again": "channel_membership.id channel_membership.joined_at channel_membership.added_by alias_group_member.id " +
 		"message.pinned_at message.pinned_by",
 }
@@ -101,8 +102,8 @@ func checkRestores(it *interactionTest, r row) {
 	case "community.delete", "community.remove":
 		it.must("owner", "community.restore", `{"id":"$community"}`)
 	case "report.deleteMessage": // is in the server's log
-		it.vars["item"] = it.must("founder", "trash.list", `{"communityId":"$community"}`).Get("items.0.id").Str
-		it.must("founder", "trash.restore", `{"communityId":"$community","itemId":"$item"}`)
+		it.vars["item"] = it.must("owner", "trash.list", `{"communityId":"$community"}`).Get("items.0.id").Str
+		it.must("owner", "trash.restore", `{"communityId":"$community","itemId":"$item"}`)
 	default:
 		it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.0.state", "POSSIBLE")
 		if undone, failed := it.undoAll("founder"); undone == 0 || failed != "" {

@@ -16,6 +16,7 @@ func (s *stage) expireTrash(t *testing.T) {
 	t.Helper()
 	s.exec(t, `UPDATE channel SET kept_until = kept_until - interval '14 days'`)
 	s.exec(t, `UPDATE community SET kept_until = kept_until - interval '14 days'`)
+	s.exec(t, `UPDATE trash_item SET kept_until = kept_until - interval '14 days'`)
 	runJob(t, s.db, "trash.expire")
 	s.purgeDeleted(t)
 }

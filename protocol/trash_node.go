@@ -1,0 +1,18 @@
+package protocol
+
+import "slices"
+
+// TrashGrant says which items the caller may see and restore.
+type TrashGrant struct {
+	Kinds      []TrashKind               `json:"k"` // outside of channels
+	InChannels map[TrashKind][]ChannelID `json:"c"`
+	Audit      *AuditGrant               `json:"a"`
+}
+
+// IsEmpty reports whether the caller may see no items.
+func (g *TrashGrant) IsEmpty() bool { return len(g.Kinds)+len(g.InChannels) == 0 }
+
+// Includes takes the zero channel for an item outside of channels.
+func (g *TrashGrant) Includes(kind TrashKind, channel ChannelID) bool {
+	return channel.IsZero() && slices.Contains(g.Kinds, kind) || slices.Contains(g.InChannels[kind], channel)
+}
