@@ -129,6 +129,9 @@ CREATE TRIGGER import_forget BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNC
 CREATE TRIGGER message_span_forget BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNCTION message_span_forget_user();
 CREATE TRIGGER notification_review AFTER UPDATE OF role ON app_user FOR EACH ROW WHEN (old.role = 'OWNER'::text AND new.role <> 'OWNER'::text) EXECUTE FUNCTION notification_review_owner();
 CREATE TRIGGER record_deleted_account AFTER DELETE ON app_user FOR EACH ROW WHEN (NOT old.placeholder) EXECUTE FUNCTION record_deleted_account();
+CREATE TRIGGER trash_forward_forget_user BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNCTION trash_forward_forget_user();
+CREATE TRIGGER trash_message_erase_user AFTER UPDATE OF erasing_at ON app_user FOR EACH ROW WHEN (old.erasing_at IS DISTINCT FROM new.erasing_at) EXECUTE FUNCTION trash_message_erase_user();
+CREATE TRIGGER trash_message_forget_user BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNCTION trash_message_forget_user();
 
 -- 00108_audit.sql
 CREATE TABLE audit_entry (
@@ -146,6 +149,7 @@ CREATE TABLE audit_entry (
     target_name text,
     reason text,
     changes jsonb NOT NULL DEFAULT '[]'::jsonb,
+    undone boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (actor_id) REFERENCES app_user(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -184,6 +188,7 @@ CREATE TABLE backup_run (
     files bigint NOT NULL,
     missing_files bigint NOT NULL,
     is_stored boolean NOT NULL DEFAULT false,
+    is_unconfirmed boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     CHECK (kind = ANY (ARRAY['SCHEDULED'::text, 'MANUAL'::text, 'COMMAND'::text, 'DOWNLOAD'::text]))
 );
@@ -401,6 +406,7 @@ CREATE TABLE cleared_thread (
     through_seq bigint NOT NULL,
     removed_by uuid,
     reason text,
+    act_id uuid,
     PRIMARY KEY (message_id),
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );
@@ -479,6 +485,7 @@ CREATE TABLE community_ban (
     expires_at timestamp(3) with time zone,
     active boolean NOT NULL DEFAULT true,
     delete_messages_since timestamp(3) with time zone,
+    cleanup_act_id uuid,
     PRIMARY KEY (id),
     UNIQUE (community_id, user_id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -765,6 +772,7 @@ CREATE TABLE file (
     memo jsonb,
     description text NOT NULL DEFAULT ''::text,
     may_have_metadata boolean NOT NULL DEFAULT false,
+    trash_id uuid,
     PRIMARY KEY (id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE,
@@ -791,6 +799,7 @@ CREATE INDEX file_user_id_idx ON file USING btree (user_id) WHERE user_id IS NOT
 CREATE TRIGGER file_added AFTER INSERT ON file REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION file_count();
 CREATE TRIGGER file_changed AFTER UPDATE ON file REFERENCING OLD TABLE AS gone NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION file_count();
 CREATE TRIGGER file_gone AFTER DELETE ON file REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION file_count();
+CREATE TRIGGER file_left_trash BEFORE UPDATE OF deleted_at ON file FOR EACH ROW WHEN (new.trash_id = old.trash_id) EXECUTE FUNCTION file_left_trash();
 
 -- 00001_user.sql
 CREATE TABLE friendship (
@@ -1260,6 +1269,7 @@ CREATE TABLE message_forward (
 CREATE INDEX message_forward_original_idx ON message_forward USING btree (original_id);
 CREATE INDEX message_forward_orphaned_idx ON message_forward USING btree (message_id) WHERE state = 'orphaned'::text;
 CREATE INDEX message_forward_thread_idx ON message_forward USING btree (thread_id) WHERE thread_id IS NOT NULL;
+CREATE TRIGGER trash_message_clear_forward AFTER UPDATE OF state ON message_forward FOR EACH ROW WHEN (new.state = 'cleared'::text) EXECUTE FUNCTION trash_message_clear_forward();
 
 -- 00008_message_span.sql
 CREATE TABLE message_mention (
@@ -1568,6 +1578,18 @@ CREATE INDEX private_answer_bot_id_idx ON private_answer USING btree (bot_id);
 CREATE INDEX private_answer_expires_at_idx ON private_answer USING btree (expires_at);
 CREATE INDEX private_answer_user_id_idx ON private_answer USING btree (user_id, place_id);
 
+-- 00173_probation.sql
+CREATE TABLE probation (
+    user_id uuid NOT NULL,
+    cause text COLLATE "C" NOT NULL,
+    caused_by uuid,
+    started_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    PRIMARY KEY (user_id, cause),
+    FOREIGN KEY (caused_by) REFERENCES app_user(id) ON DELETE SET NULL,
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+CREATE INDEX probation_caused_by ON probation USING btree (caused_by);
+
 -- 00001_user.sql
 CREATE TABLE push_subscription (
     id uuid NOT NULL,
@@ -1654,6 +1676,7 @@ CREATE TABLE refresh_token (
     device_id uuid,
     request_hash bytea,
     has_nonce boolean NOT NULL DEFAULT false,
+    is_from_login boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     UNIQUE (token_hash),
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,
@@ -1732,15 +1755,17 @@ CREATE TABLE report (
     created_at timestamp(3) with time zone NOT NULL,
     updated_at timestamp(3) with time zone NOT NULL,
     closed_by uuid,
+    removals json,
     PRIMARY KEY (id),
     FOREIGN KEY (closed_by) REFERENCES app_user(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE SET NULL,
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE SET NULL,
-    CHECK (kind = ANY (ARRAY['message'::text, 'user'::text, 'automod'::text, 'raid'::text])),
+    CHECK (kind = ANY (ARRAY['message'::text, 'user'::text, 'automod'::text, 'raid'::text, 'removals'::text])),
     CHECK (status = ANY (ARRAY['open'::text, 'resolved'::text, 'dismissed'::text]))
 );
 CREATE INDEX report_closed_by_idx ON report USING btree (closed_by) WHERE closed_by IS NOT NULL;
 CREATE INDEX report_community_idx ON report USING btree (community_id, status, id);
+CREATE INDEX report_removals_idx ON report USING btree (subject) WHERE kind = 'removals'::text;
 CREATE INDEX report_server_idx ON report USING btree (status, id) WHERE on_server;
 CREATE INDEX report_user_idx ON report USING btree (user_id);
 CREATE UNIQUE INDEX report_subject_idx ON report USING btree (subject) WHERE status = 'open'::text OR (kind = ANY (ARRAY['message'::text, 'raid'::text]));
@@ -2051,6 +2076,104 @@ CREATE TABLE thread_subscriber (
 );
 CREATE INDEX thread_subscriber_newest_idx ON thread_subscriber USING btree (user_id, subscribed_at);
 CREATE INDEX thread_subscriber_parent_message_id_idx ON thread_subscriber USING btree (parent_message_id);
+
+-- 00172_trash_account.sql
+CREATE TABLE trash_account (
+    id uuid NOT NULL,
+    name text NOT NULL,
+    bot_owner_id uuid,
+    deleter_id uuid NOT NULL,
+    deleted_at timestamp(3) with time zone NOT NULL,
+    kept_until timestamp(3) with time zone NOT NULL,
+    groups uuid[] NOT NULL DEFAULT '{}'::uuid[],
+    erases_messages boolean NOT NULL,
+    decision text,
+    is_back boolean NOT NULL DEFAULT false,
+    PRIMARY KEY (id),
+    FOREIGN KEY (id) REFERENCES trash_item(id),
+    CHECK (decision = ANY (ARRAY['restore'::text, 'purge'::text]))
+);
+CREATE INDEX trash_account_deleted_at_id_idx ON trash_account USING btree (deleted_at, id);
+
+-- 00174_removal_guard.sql
+CREATE TABLE trash_forward (
+    message_id uuid NOT NULL,
+    original_id uuid NOT NULL,
+    spans json NOT NULL,
+    extra json NOT NULL,
+    file_ids uuid[] NOT NULL,
+    PRIMARY KEY (message_id),
+    FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE,
+    FOREIGN KEY (original_id) REFERENCES message(id) ON DELETE CASCADE
+);
+CREATE INDEX trash_forward_original_id_idx ON trash_forward USING btree (original_id);
+
+-- 00169_trash_item.sql
+CREATE TABLE trash_item (
+    id uuid NOT NULL,
+    act_id uuid NOT NULL,
+    kind text NOT NULL,
+    community_id uuid,
+    channel_id uuid,
+    target_id uuid,
+    user_id uuid,
+    name text NOT NULL DEFAULT ''::text,
+    count integer NOT NULL DEFAULT 1,
+    deleter_id uuid,
+    deleted_at timestamp(3) with time zone NOT NULL,
+    kept_until timestamp(3) with time zone,
+    restoring boolean NOT NULL DEFAULT false,
+    by_server_staff boolean NOT NULL DEFAULT false,
+    PRIMARY KEY (id),
+    FOREIGN KEY (channel_id) REFERENCES channel(id) ON DELETE CASCADE,
+    FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE SET NULL
+);
+CREATE INDEX trash_item_act_id_idx ON trash_item USING btree (act_id);
+CREATE INDEX trash_item_channel_id_idx ON trash_item USING btree (channel_id) WHERE channel_id IS NOT NULL;
+CREATE INDEX trash_item_community_id_deleted_at_id_idx ON trash_item USING btree (community_id, deleted_at, id);
+CREATE INDEX trash_item_deleted_at_idx ON trash_item USING btree (deleted_at) WHERE restoring;
+CREATE INDEX trash_item_deleter_id_deleted_at_idx ON trash_item USING btree (deleter_id, deleted_at);
+CREATE INDEX trash_item_kept_until_idx ON trash_item USING btree (kept_until);
+CREATE INDEX trash_item_user_id_idx ON trash_item USING btree (user_id) WHERE user_id IS NOT NULL;
+
+-- 00170_trash_message.sql
+CREATE TABLE trash_message (
+    id uuid NOT NULL DEFAULT gen_random_uuid(),
+    item_id uuid NOT NULL,
+    message_id uuid NOT NULL,
+    part text COLLATE "C" NOT NULL,
+    user_id uuid,
+    saved json,
+    old_values jsonb,
+    file_ids uuid[],
+    PRIMARY KEY (id),
+    UNIQUE (item_id, message_id, part),
+    FOREIGN KEY (item_id) REFERENCES trash_item(id) ON DELETE CASCADE,
+    FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE,
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE SET NULL
+);
+CREATE INDEX trash_message_message_id_idx ON trash_message USING btree (message_id);
+CREATE INDEX trash_message_saved_idx ON trash_message USING btree (item_id) WHERE saved IS NOT NULL;
+CREATE INDEX trash_message_user_id_idx ON trash_message USING btree (user_id) WHERE user_id IS NOT NULL;
+CREATE TRIGGER trash_content_deleted AFTER DELETE ON trash_message FOR EACH ROW WHEN (old.part = 'content'::text) EXECUTE FUNCTION trash_content_deleted();
+
+-- 00169_trash_item.sql
+CREATE TABLE trash_row (
+    id uuid NOT NULL DEFAULT gen_random_uuid(),
+    item_id uuid NOT NULL,
+    source text COLLATE "C" NOT NULL,
+    user_id uuid,
+    message_id uuid,
+    content jsonb NOT NULL,
+    PRIMARY KEY (id),
+    FOREIGN KEY (item_id) REFERENCES trash_item(id) ON DELETE CASCADE,
+    FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE,
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+CREATE INDEX trash_row_item_id_source_idx ON trash_row USING btree (item_id, source);
+CREATE INDEX trash_row_message_id_idx ON trash_row USING btree (message_id) WHERE message_id IS NOT NULL;
+CREATE INDEX trash_row_user_id_idx ON trash_row USING btree (user_id) WHERE user_id IS NOT NULL;
 
 -- 00106_factor.sql
 CREATE TABLE two_factor (
@@ -2536,6 +2659,16 @@ BEGIN
 END
 $function$;
 
+-- 00169_trash_item.sql
+CREATE FUNCTION file_left_trash()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    NEW.trash_id := NULL;
+    RETURN NEW;
+END $function$;
+
 -- 00072_import_claimed_name.sql
 CREATE FUNCTION import_forget_user()
  RETURNS trigger
@@ -2937,6 +3070,58 @@ BEGIN
     INSERT INTO search_changed (context_id, seq) VALUES (coalesce(NEW.channel_id, NEW.direct_message_group_id), NEW.seq)
     ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at;
     RETURN NULL;
+END $function$;
+
+-- 00170_trash_message.sql
+CREATE FUNCTION trash_content_deleted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    UPDATE file SET trash_id = NULL WHERE id = ANY (OLD.file_ids) AND trash_id = OLD.item_id;
+    DELETE FROM trash_row WHERE message_id = OLD.message_id AND item_id = OLD.item_id;
+    RETURN NULL;
+END $function$;
+
+-- 00174_removal_guard.sql
+CREATE FUNCTION trash_forward_forget_user()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    UPDATE trash_forward SET spans = message_spans_without_user(spans, OLD.id) WHERE strpos(spans::text, OLD.id::text) > 0;
+    RETURN OLD;
+END $function$;
+
+-- 00170_trash_message.sql
+CREATE FUNCTION trash_message_clear_forward()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM trash_message WHERE message_id = OLD.message_id AND part = 'content';
+    RETURN NULL;
+END $function$;
+
+-- 00170_trash_message.sql
+CREATE FUNCTION trash_message_erase_user()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM trash_message WHERE user_id = OLD.id AND part IN ('content', 'name');
+    RETURN NULL;
+END $function$;
+
+-- 00170_trash_message.sql
+CREATE FUNCTION trash_message_forget_user()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    UPDATE trash_message SET saved = replace(message_spans_without_user(saved, OLD.id)::text, ':"' || OLD.id || '"', ':null')::json
+    WHERE saved IS NOT NULL AND strpos(saved::text, OLD.id::text) > 0;
+    RETURN OLD;
 END $function$;
 
 -- 00048_search_folding.sql
