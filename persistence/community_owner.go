@@ -55,7 +55,9 @@ func recordOwnerLoss(ctx context.Context, tx pgx.Tx, user protocol.UserID) ([]st
 	}
 	var records []*protocol.AuditRecord
 	for id := range names {
-		records = append(records, &protocol.AuditRecord{Kind: protocol.AuditOwnerLost, Source: protocol.AuditByServer, Community: id, User: user})
+		records = append(records, &protocol.AuditRecord{
+			Kind: protocol.AuditOwnerLost, Source: protocol.AuditByServer, Community: id, User: user,
+		})
 	}
 	return slices.Sorted(maps.Values(names)), storeAudit(ctx, tx, records...)
 }

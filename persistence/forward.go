@@ -61,7 +61,8 @@ var clearForwards = newStatement(Statement{
 		WHERE f.message_id = ANY ($1::uuid[]) AND f.state <> 'cleared' AND ` + originalCanReturn + ` FOR KEY SHARE OF o
 	), copied AS (
 		INSERT INTO trash_forward (message_id, original_id, spans, extra, file_ids)
-		SELECT m.id, t.original_id, m.spans, m.extra, ARRAY (SELECT file_id FROM message_attachment WHERE message_id = m.id ORDER BY position)
+		SELECT m.id, t.original_id, m.spans, m.extra,
+			ARRAY (SELECT file_id FROM message_attachment WHERE message_id = m.id ORDER BY position)
 		FROM trashed t JOIN message m ON m.id = t.message_id WHERE m.extra IS NOT NULL AND NOT ` + isEmptied("m") + `
 		ON CONFLICT (message_id) DO NOTHING
 	), shared AS ( -- these files leave the trash with the original's content

@@ -53,7 +53,8 @@ var (
 			SELECT id, (SELECT max(started_at) FROM probation) AS at FROM (` + selectOwnerIDs + `) AS owners
 			UNION ALL SELECT user_id, started_at FROM probation WHERE cause = '` + protocol.UserRole.Name + `'
 		) AS o JOIN confirmed_email address ON address.user_id = o.id
-		WHERE o.at IS NOT NULL AND NOT EXISTS (SELECT FROM outgoing_email e WHERE e.user_id = o.id AND e.kind = $1 AND e.created_at >= o.at)`)
+		WHERE o.at IS NOT NULL AND NOT EXISTS (SELECT FROM outgoing_email e WHERE e.user_id = o.id AND e.kind = $1
+			AND e.created_at >= o.at)`)
 )
 
 // IsOnProbation reports whether the caller's password proves nothing yet, because a thief may have chosen it.

@@ -29,7 +29,8 @@ var insertClearedThreads = newStatement(Statement{
 		DELETE FROM thread_subscriber WHERE parent_message_id = ANY ($1::uuid[])
 	)
 	INSERT INTO cleared_thread (message_id, through_seq, removed_by, reason, act_id)
-	SELECT n.* FROM unnest($1::uuid[], $2::bigint[], $3::uuid[], $4::text[], $5::uuid[]) AS n (id, seq, by, reason, act) JOIN cleared USING (id)
+	SELECT n.* FROM unnest($1::uuid[], $2::bigint[], $3::uuid[], $4::text[], $5::uuid[]) AS n (id, seq, by, reason, act)
+	JOIN cleared USING (id)
 	ON CONFLICT (message_id) DO UPDATE SET through_seq = excluded.through_seq, removed_by = excluded.removed_by,
 		reason = excluded.reason, act_id = excluded.act_id`,
 })

@@ -42,7 +42,8 @@ var (
 	selectTrashedAccounts = selectTrashPage("trash_account", `c.decision IS NULL AND `+hasItsOwner)
 
 	// lockTrashedAccount accepts an account that already has the decision $2, so that a request can be repeated.
-	lockTrashedAccount = query(`SELECT FROM trash_account c WHERE id = $1 AND coalesce(decision, $2) = $2 AND ` + hasItsOwner + ` FOR UPDATE`)
+	lockTrashedAccount = query(`
+		SELECT FROM trash_account c WHERE id = $1 AND coalesce(decision, $2) = $2 AND ` + hasItsOwner + ` FOR UPDATE`)
 
 	decideToRestore = query(`
 		WITH chosen AS (

@@ -18,8 +18,10 @@ func TestAccountTrashCoversForeignKeys(t *testing.T) {
 	t.Parallel()
 	reasons := map[string][]string{
 		"sessions and links stay ended": {
-			"refresh_token.user_id", "replaced_session.user_id", "reauthentication.user_id", "login_challenge.user_id", "desktop_code.user_id",
-			"push_subscription.user_id", "known_device.user_id", "login_place.user_id", "password_reset.user_id", "password_reset.created_by",
+			"refresh_token.user_id", "replaced_session.user_id", "reauthentication.user_id",
+			"login_challenge.user_id", "desktop_code.user_id",
+			"push_subscription.user_id", "known_device.user_id", "login_place.user_id",
+			"password_reset.user_id", "password_reset.created_by",
 			"placeholder_claim.user_id", "placeholder_claim.created_by",
 		},
 		"short-lived": {

@@ -90,12 +90,14 @@ func keepRows(table, condition string) string {
 
 // keepingRows makes a DELETE keep its rows.
 func keepingRows(table, deletion string) string {
-	return query(`WITH gone AS (` + deletion + ` RETURNING *), kept AS (` + keepTraces(table, rowContent, `TABLE gone`) + `) SELECT FROM gone`)
+	return query(`
+		WITH gone AS (` + deletion + ` RETURNING *), kept AS (` + keepTraces(table, rowContent, `TABLE gone`) + `) SELECT FROM gone`)
 }
 
 // keepingLinks makes an UPDATE keep the links that it removes.
 func keepingLinks(source, update string) string {
-	return query(`WITH cut AS (` + update + ` RETURNING id), kept AS (` + keepTraces(source, linkContent, `TABLE cut`) + `) SELECT FROM cut`)
+	return query(`
+		WITH cut AS (` + update + ` RETURNING id), kept AS (` + keepTraces(source, linkContent, `TABLE cut`) + `) SELECT FROM cut`)
 }
 
 // keepRemainingTraces runs right before the user's row is deleted.

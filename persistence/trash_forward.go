@@ -16,7 +16,8 @@ func isEmptied(message string) string {
 // isShown returns an SQL condition: the message with an ID has its content, and neither it, its thread nor its channel is deleted.
 func isShown(id, locking string) string {
 	return `EXISTS (SELECT FROM message s WHERE s.id = ` + id + ` AND s.deleted_at IS NULL AND NOT ` + isEmptied("s") + `
-		AND (s.parent_message_id IS NULL OR EXISTS (SELECT FROM message WHERE id = s.parent_message_id AND deleted_at IS NULL ` + locking + `))
+		AND (s.parent_message_id IS NULL
+			OR EXISTS (SELECT FROM message WHERE id = s.parent_message_id AND deleted_at IS NULL ` + locking + `))
 		AND (s.channel_id IS NULL OR EXISTS (SELECT FROM channel WHERE id = s.channel_id AND deleted_at IS NULL ` + locking + `))
 		` + locking + `)`
 }
@@ -95,7 +96,8 @@ var restoreForwards = newStatement(Statement{
 		UPDATE message m SET spans = c.spans, search_text = c.search_text, extra = c.extra
 		FROM unnest($1::uuid[], $2::json[], $3::text[], $4::json[]) AS c (id, spans, search_text, extra) WHERE m.id = c.id
 	), linked AS (
-		UPDATE message_forward f SET state = CASE WHEN ` + mayBeLive + ` THEN 'live' ELSE 'orphaned' END WHERE f.message_id = ANY ($1::uuid[])
+		UPDATE message_forward f SET state = CASE WHEN ` + mayBeLive + ` THEN 'live' ELSE 'orphaned' END
+		WHERE f.message_id = ANY ($1::uuid[])
 	), attached AS (
 		INSERT INTO message_attachment (id, message_id, file_id, position)
 		SELECT gen_random_uuid(), t.id, f.id, array_position(t.file_ids, f.id) - 1 FROM taken t JOIN file f ON f.id = ANY (t.file_ids)

@@ -30,7 +30,9 @@ func NewTrashItem(r *protocol.AuditRecord, kind protocol.TrashKind, community pr
 	if r == nil {
 		r = &protocol.AuditRecord{ID: protocol.NewID[protocol.AnyID]()}
 	}
-	return &TrashItemRow{ID: r.ID, Act: r.ID, Kind: kind, Community: community, Target: r.Target, User: r.User, Count: 1, By: r.Actor, At: at}
+	return &TrashItemRow{
+		ID: r.ID, Act: r.ID, Kind: kind, Community: community, Target: r.Target, User: r.User, Count: 1, By: r.Actor, At: at,
+	}
 }
 
 var insertTrashItems = newStatement(Statement{
@@ -77,7 +79,8 @@ var (
 
 // TrashItem reads an item, or returns protocol.ErrNotInTrash.
 func (db *DB) TrashItem(ctx context.Context, community protocol.CommunityID, id protocol.AnyID) (TrashItemRow, error) {
-	return readRowOrError(ctx, db, "read an item of the trash", protocol.ErrNotInTrash, scanStruct[TrashItemRow], selectTrashItem, community, id)
+	return readRowOrError(ctx, db, "read an item of the trash", protocol.ErrNotInTrash,
+		scanStruct[TrashItemRow], selectTrashItem, community, id)
 }
 
 // restoreTrashItem takes an item out of the trash in one transaction. It restores the files, and restore does the rest.

@@ -79,7 +79,8 @@ var insertTrashMessages = newStatement(Statement{
 		WHERE NOT ` + shownByOthers(`a.file_id`, `SELECT message_id FROM leaving`) + `
 	), files AS (
 		UPDATE file f SET deleted_at = o.at, trash_id = o.item_id FROM own_files o
-		WHERE f.id = o.id AND f.resource_type <> 'REPLAY_CLIP' AND (f.deleted_at IS NULL OR f.trash_id <> o.item_id AND ` + IsFileInTrash + `)
+		WHERE f.id = o.id AND f.resource_type <> 'REPLAY_CLIP'
+			AND (f.deleted_at IS NULL OR f.trash_id <> o.item_id AND ` + IsFileInTrash + `)
 	), added AS (
 		INSERT INTO trash_message (item_id, message_id, part, user_id, saved, old_values, file_ids)
 		SELECT item_id, message_id, part, (SELECT u.id FROM app_user u WHERE u.id = p.maker_id), saved, old_values,

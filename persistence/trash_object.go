@@ -115,7 +115,8 @@ var (
 	lockObjectUploader = query(`
 		SELECT FROM app_user WHERE id = (SELECT uploaded_by FROM file WHERE id = ` + fileOfObject + `) FOR NO KEY UPDATE`)
 	trashObjectFile = query(`
-		UPDATE file f SET deleted_at = $3, trash_id = $1 WHERE f.id = ` + fileOfObject + ` AND f.deleted_at IS NULL AND NOT ` + isSharedFile)
+		UPDATE file f SET deleted_at = $3, trash_id = $1 WHERE f.id = ` + fileOfObject + ` AND f.deleted_at IS NULL
+			AND NOT ` + isSharedFile)
 	// restoreSharedFile finds a file that went into the trash with another object.
 	restoreSharedFile = query(`UPDATE file SET deleted_at = NULL, untold_after = NULL WHERE id = ` + fileOfObject + ` AND ` + IsFileInTrash)
 	selectLacksFile   = query(`

@@ -31,7 +31,8 @@ var selectRestoredColumns = query(`
 	LEFT JOIN pg_attrdef d ON (d.adrelid, d.adnum) = (a.attrelid, a.attnum)
 	LEFT JOIN LATERAL (
 		SELECT k.confdeltype = 'n' AS sets_null,
-			format('(SELECT p.%1$I FROM %2$s p WHERE p.%1$I = r.%3$I FOR KEY SHARE)', f.attname, k.confrelid::regclass, a.attname) AS referenced
+			format('(SELECT p.%1$I FROM %2$s p WHERE p.%1$I = r.%3$I FOR KEY SHARE)',
+				f.attname, k.confrelid::regclass, a.attname) AS referenced
 		FROM pg_constraint k JOIN pg_attribute f ON (f.attrelid, f.attnum) = (k.confrelid, k.confkey[1])
 		WHERE k.conrelid = a.attrelid AND k.contype = 'f' AND k.conkey = ARRAY[a.attnum] LIMIT 1
 	) AS k ON true

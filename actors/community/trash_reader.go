@@ -19,7 +19,8 @@ var futureMember protocol.UserID
 
 func (s *State) readersOf(c protocol.Channel) persistence.Readers {
 	readers := persistence.Readers{
-		NewMembers: s.newMembersRead(s.channelFor(c, futureMember)), DeniedRoles: []protocol.RoleID{}, InHiddenCategory: s.isInHiddenCategory(c),
+		NewMembers: s.newMembersRead(s.channelFor(c, futureMember)), DeniedRoles: []protocol.RoleID{},
+		InHiddenCategory: s.isInHiddenCategory(c),
 	}
 	for user := range s.roster.members {
 		if s.canRead(c, user) != readers.NewMembers {

@@ -52,7 +52,9 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 				return w.run(w.s.setCategoryOverrides(w.turn(ada), req))
 			}
 			id := w.mustSucceed(w.createIn(ada, category, "deck", protocol.ChannelText, c.access == "private")).reply.(*protocol.Channel).ID
-			onlyCrew := []protocol.Override{denyView(w.roleNamed("Member").ID), allowView(crew), allowView(w.roleNamed("Community Admin").ID)}
+			onlyCrew := []protocol.Override{
+				denyView(w.roleNamed("Member").ID), allowView(crew), allowView(w.roleNamed("Community Admin").ID),
+			}
 			readOnly := protocol.SetOverrides{ID: id, Preset: protocol.PresetReadOnly}
 			switch c.access {
 			case "read-only":

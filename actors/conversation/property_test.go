@@ -96,7 +96,9 @@ func (rt *randomTest) actions() map[string]func(*rapid.T) {
 		"delete": func(*rapid.T) { rt.deleteAny() },
 		"remove as moderator": func(*rapid.T) {
 			if !rt.channel.IsZero() {
-				_, _ = do(rt.testConversation, (*State).deleteByModerator, by(rt.moderator), protocol.RemoveMessage{MessageID: rt.anyMessage()})
+				_, _ = do(rt.testConversation, (*State).deleteByModerator, by(rt.moderator), protocol.RemoveMessage{
+					MessageID: rt.anyMessage(),
+				})
 			}
 		},
 		"restore": func(*rapid.T) {

@@ -24,7 +24,9 @@ type removal struct {
 // newRemoval begins the removal that the caller has requested.
 func (s *State) newRemoval(t turn.Turn, kind protocol.TrashKind, target protocol.MessageID, reason *string) *removal {
 	act := protocol.ValueOr(t.Audit, protocol.AuditRecord{}).ID
-	return s.continueRemoval(t, kind, &protocol.Removal{By: t.Caller.UserID, Reason: rules.TruncateReason(reason), Act: act, Target: target})
+	return s.continueRemoval(t, kind, &protocol.Removal{
+		By: t.Caller.UserID, Reason: rules.TruncateReason(reason), Act: act, Target: target,
+	})
 }
 
 // continueRemoval adds to an act that has begun elsewhere. It returns nil without an act, and for groups, which have no trash.
@@ -135,7 +137,9 @@ func (r *removal) saveContent(m, emptied *protocol.Message) {
 
 func (r *removal) saveName(m *protocol.Message) {
 	if r != nil && threadName(m) != "" {
-		r.save(m, persistence.PartName, m.ThreadNamer().Ptr(), persistence.SavedPart{Thread: new(withName(protocol.NamedThread{}, m.Thread()))})
+		r.save(m, persistence.PartName, m.ThreadNamer().Ptr(), persistence.SavedPart{
+			Thread: new(withName(protocol.NamedThread{}, m.Thread())),
+		})
 	}
 }
 

@@ -98,7 +98,9 @@ func (s *trashScene) clearingBatches() (batches []*protocol.EraseMessages) {
 	threads, err := s.db.ClearedThreads(s.ctx, s.first, 1)
 	s.must(err)
 	for _, t := range threads {
-		batches = append(batches, &protocol.EraseMessages{Messages: t.Replies, Removal: &protocol.Removal{By: t.By, Act: t.Act, OfThread: true}})
+		batches = append(batches, &protocol.EraseMessages{
+			Messages: t.Replies, Removal: &protocol.Removal{By: t.By, Act: t.Act, OfThread: true},
+		})
 	}
 	return batches
 }

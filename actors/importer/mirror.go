@@ -82,7 +82,9 @@ func (w *recordWriter) addRemote(location string, r Record) error {
 		return w.addRoleList(r)
 	case Roster:
 		w.queueUpdate(importdb.Roster{Community: w.communityOf(r.Community), Members: w.usersOf(r.Members)})
-		owner := importdb.Owner{Community: w.communityOf(r.Community), User: w.userOf(r.Owner), Origin: w.source.Origin(), Key: string(r.Owner)}
+		owner := importdb.Owner{
+			Community: w.communityOf(r.Community), User: w.userOf(r.Owner), Origin: w.source.Origin(), Key: string(r.Owner),
+		}
 		w.mirror("owner", w.idOf("community", r.Community), uncounted, owner)
 		w.mirror("ownership", w.idOf("community", r.Community), uncounted, importdb.Ownership(owner))
 	case KnownChannels:

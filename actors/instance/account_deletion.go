@@ -152,7 +152,9 @@ func (s *State) eraseUser(t turn.Turn, req protocol.EraseUser) (turn.Outcome, er
 		if !mustDelay {
 			return s.eraseAccount(t, req.ID)
 		}
-		return s.beginDeletion(t, persistence.AccountDeletion{User: req.ID, By: t.Caller.UserID, At: t.Now, UsesTrash: true, ErasesLater: true})
+		return s.beginDeletion(t, persistence.AccountDeletion{
+			User: req.ID, By: t.Caller.UserID, At: t.Now, UsesTrash: true, ErasesLater: true,
+		})
 	})
 }
 

@@ -41,7 +41,8 @@ type undoing struct {
 	groups   []protocol.UndoGroup
 }
 
-func (s *Service) newUndoing(ctx context.Context, caller protocol.Caller, req protocol.UndoActions, g *protocol.TrashGrant) (*undoing, error) {
+func (s *Service) newUndoing(ctx context.Context, caller protocol.Caller,
+	req protocol.UndoActions, g *protocol.TrashGrant) (*undoing, error) {
 	since, err := time.Parse(time.RFC3339, req.Since)
 	if err != nil {
 		return nil, errUndoSince

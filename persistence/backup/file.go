@@ -35,7 +35,8 @@ const (
 // keptFiles returns the condition for the files whose bytes are kept. A database that is not upgraded yet lacks some tables.
 func (c *creator) keptFiles() string {
 	kept := `deleted_at IS NULL`
-	for table, keeps := range map[string]string{"report_file": `id IN (SELECT file_id FROM report_file)`, "trash_item": persistence.IsFileInTrash} {
+	keepers := map[string]string{"report_file": `id IN (SELECT file_id FROM report_file)`, "trash_item": persistence.IsFileInTrash}
+	for table, keeps := range keepers {
 		if slices.ContainsFunc(c.summary.Tables, func(t Table) bool { return t.Name == table }) {
 			kept += ` OR ` + keeps
 		}

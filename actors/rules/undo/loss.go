@@ -18,64 +18,70 @@ var declarations = []struct {
 	loss               Loss
 	reason, operations string
 }{
-	{Restorable, "from the trash", `alias.delete automod.delete category.delete channel.delete community.delete community.remove emoji.delete
-		member.remove message.delete message.remove message.removeMany moderation.ban moderation.deleteNote moderation.kick raid.ban raid.kick
-		reaction.clear report.deleteMessage role.assignMany role.delete role.forceDelete scheduledEvent.delete sound.delete thread.remove
-		thread.removeName user.delete`},
-	{Restorable, "from the audit log", `alias.removeMember alias.rename category.rename channel.update channelmember.remove community.update
-		emoji.rename joining.update message.unpin moderation.deafen moderation.mute moderation.timeout nickname.set override.change
-		override.changeOfCategory override.set override.setOfCategory role.setOfMember role.unassign role.update sound.update`},
+	{Restorable, "from the trash", `alias.delete automod.delete category.delete channel.delete community.delete community.remove
+		emoji.delete member.remove message.delete message.remove message.removeMany moderation.ban moderation.deleteNote moderation.kick
+		raid.ban raid.kick reaction.clear report.deleteMessage role.assignMany role.delete role.forceDelete scheduledEvent.delete
+		sound.delete thread.remove thread.removeName user.delete`},
+	{Restorable, "from the audit log", `alias.removeMember alias.rename category.rename channel.update channelmember.remove
+		community.update emoji.rename joining.update message.unpin moderation.deafen moderation.mute moderation.timeout nickname.set
+		override.change override.changeOfCategory override.set override.setOfCategory role.setOfMember role.unassign role.update
+		sound.update`},
 
-	{Final, "that's its purpose, so it needs an owner's fresh login", `backup.deleteAll backup.replaceKeys channel.purge community.purge
-		trash.purge user.erase user.purge`},
+	{Final, "that's its purpose, so it needs an owner's fresh login", `backup.deleteAll backup.replaceKeys channel.purge
+		community.purge trash.purge user.erase user.purge`},
 	{Final, "a new backup replaces the oldest", `backup.start`},
-	{Final, "a revoked credential must never work again", `account.removeFactors account.resetLink account.setPassword communityInvite.delete
-		communityInvite.revoke email.deleteSettings email.saveSettings invite.delete placeholder.link placeholder.memberLink session.revokeAll
-		sso.deleteProvider sso.saveProvider webhook.delete webhook.renew`},
+	{Final, "a revoked credential must never work again", `account.removeFactors account.resetLink account.setPassword
+		communityInvite.delete communityInvite.revoke email.deleteSettings email.saveSettings invite.delete placeholder.link
+		placeholder.memberLink session.revokeAll sso.deleteProvider sso.saveProvider webhook.delete webhook.renew`},
 	{Final, "the source still has the data", `import.delete import.start instance.setIcon preview.remove`},
 	{Final, "the result has been announced; votes and reports stay", `poll.end report.close report.closeOnServer`},
 
-	{Settable, "the audit log has the old values", `alias.setMembers automod.update bot.remove category.move channel.move channel.moveDown
-		channel.moveUp forum.update instance.update instanceRole.delete instanceRole.unassign instanceRole.update override.sync
-		publication.delete publication.set raid.setLockdown raid.updateSettings role.reorder role.reset scheduledEvent.setOccurrence
-		scheduledEvent.update storage.quota storage.settings thread.update trash.configure user.ban user.role webhook.update`},
-	{Settable, "it switches something", `backup.schedule community.setOwner instance.requireFactor sso.require thread.removeFollower voice.mute`},
+	{Settable, "the audit log has the old values", `alias.setMembers automod.update bot.remove category.move channel.move
+		channel.moveDown channel.moveUp forum.update instance.update instanceRole.delete instanceRole.unassign instanceRole.update
+		override.sync publication.delete publication.set raid.setLockdown raid.updateSettings role.reorder role.reset
+		scheduledEvent.setOccurrence scheduledEvent.update storage.quota storage.settings thread.update trash.configure user.ban
+		user.role webhook.update`},
+	{Settable, "it switches something", `backup.schedule community.setOwner instance.requireFactor sso.require thread.removeFollower
+		voice.mute`},
 	{Settable, "undoing never punishes anyone again", `joining.approve moderation.removeTimeout moderation.unban moderation.undeafen
 		moderation.unmute raid.release`},
 
 	{Own, "account and logins", `account.addAuthenticator account.beginAuthenticator account.delete account.erase account.password
 		account.removeAuthenticator account.removePasskey account.renamePasskey account.replaceBackupCodes account.reset arrival.erase
 		calendarFeed.create calendarFeed.revoke email.cancel email.confirm email.remove email.resetPassword email.set placeholder.claim
-		profile.update push.removeDevice push.subscribe push.unsubscribe session.logout session.refresh session.revoke session.revokeOthers
-		sso.finishOwn sso.unlink`},
-	{Own, "content and bots", `bot.delete bot.resetToken bot.update clip.delete clip.update command.delete command.save command.set dm.update
-		file.delete interaction.answer interaction.deleteAnswer interaction.editAnswer message.edit poll.vote reaction.remove replay.stop
-		upload.discard`},
+		profile.update push.removeDevice push.subscribe push.unsubscribe session.logout session.refresh session.revoke
+		session.revokeOthers sso.finishOwn sso.unlink`},
+	{Own, "content and bots", `bot.delete bot.resetToken bot.update clip.delete clip.update command.delete command.save command.set
+		dm.update file.delete interaction.answer interaction.deleteAnswer interaction.editAnswer message.edit poll.vote reaction.remove
+		replay.stop upload.discard`},
 	{Own, "relations", `block.add block.remove channelmember.leave dm.leave friend.cancel friend.decline friend.remove member.leave
 		nickname.setOwn role.drop role.take scheduledEvent.setInterest thread.unsubscribe`},
-	{Own, "settings and marks", `appearance.update community.mute community.unmute dm.close dm.mute dm.pin dm.reopen dm.unmute email.setLanguage
-		email.setSummary language.set notification.clear notification.delete notification.deleteOverride notification.dismiss notification.read
-		notification.readAll notification.readThread notification.setOverride notification.updateSettings post.markAllRead post.markRead
-		preference.arrange preference.mute preference.unmute preference.update presence.set privacy.set privateAnswer.dismiss push.markRead
-		receipt.mark receipt.markCommunity receipt.markUnread reminder.dismiss reminder.read reminder.readAll saved.remove saved.set`},
+	{Own, "settings and marks", `appearance.update community.mute community.unmute dm.close dm.mute dm.pin dm.reopen dm.unmute
+		email.setLanguage email.setSummary language.set notification.clear notification.delete notification.deleteOverride
+		notification.dismiss notification.read notification.readAll notification.readThread notification.setOverride
+		notification.updateSettings post.markAllRead post.markRead preference.arrange preference.mute preference.unmute
+		preference.update presence.set privacy.set privateAnswer.dismiss push.markRead receipt.mark receipt.markCommunity
+		receipt.markUnread reminder.dismiss reminder.read reminder.readAll saved.remove saved.set`},
 
-	{Nothing, "it adds", `account.addPasskey alias.addMember alias.create attachment.add automod.create bot.add bot.create category.create
-		channel.create channelmember.add clip.share community.create communityInvite.create dm.addMembers dm.create dm.send emoji.create
-		file.upload forum.create friend.accept friend.request import.append import.create import.discord import.part import.semaphore
-		instanceRole.assign instanceRole.create interaction.followUp invite.accept invite.create joining.accept member.add message.forward
-		message.pin message.send moderation.addNote onboarding.setup poll.create post.create reaction.add replay.capture report.message
-		report.user role.assign role.create scheduledEvent.create sound.create thread.addFollower thread.reply thread.subscribe upload.append
-		upload.create upload.finish user.approve user.register webhook.create`},
+	{Nothing, "it adds", `account.addPasskey alias.addMember alias.create attachment.add automod.create bot.add bot.create
+		category.create channel.create channelmember.add clip.share community.create communityInvite.create dm.addMembers dm.create
+		dm.send emoji.create file.upload forum.create friend.accept friend.request import.append import.create import.discord
+		import.part import.semaphore instanceRole.assign instanceRole.create interaction.followUp invite.accept invite.create
+		joining.accept member.add message.forward message.pin message.send moderation.addNote onboarding.setup poll.create post.create
+		reaction.add replay.capture report.message report.user role.assign role.create scheduledEvent.create sound.create
+		thread.addFollower thread.reply thread.subscribe upload.append upload.create upload.finish user.approve user.register
+		webhook.create`},
 	{Nothing, "it restores", `audit.undo channel.restore community.restore trash.restore user.restore`},
-	{Nothing, "it logs in", `account.beginPasskey arrival.startErasure email.forgotPassword session.authorizeDesktop session.login session.passkey
-		session.passkeyChallenge session.reauthChallenge session.reauthenticate session.redeemDesktopCode session.secondFactor sso.login
-		sso.start sso.startOwn`},
-	{Nothing, "it reads or tests", `automod.dryRun command.list debug.emit email.test import.discordBot member.describe message.find message.range
-		notification.test placeholder.get poll.list privateAnswer.list push.debug push.test role.ofMembers storage.recount thread.inCommunity
-		voice.test webhook.test`},
-	{Nothing, "its effect isn't stored", `command.complete command.use component.use modal.submit node.drain replay.start typing.show voice.deafen
-		voice.deafenGroup voice.declineGroup voice.disconnect voice.join voice.leave voice.leaveGroup voice.move voice.pulse voice.raiseHand
-		voice.refresh voice.refreshGroup voice.reportFailure voice.setSpeaker voice.token voice.tokenGroup`},
+	{Nothing, "it logs in", `account.beginPasskey arrival.startErasure email.forgotPassword session.authorizeDesktop session.login
+		session.passkey session.passkeyChallenge session.reauthChallenge session.reauthenticate session.redeemDesktopCode
+		session.secondFactor sso.login sso.start sso.startOwn`},
+	{Nothing, "it reads or tests", `automod.dryRun command.list debug.emit email.test import.discordBot member.describe message.find
+		message.range notification.test placeholder.get poll.list privateAnswer.list push.debug push.test role.ofMembers storage.recount
+		thread.inCommunity voice.test webhook.test`},
+	{Nothing, "its effect isn't stored", `command.complete command.use component.use modal.submit node.drain replay.start typing.show
+		voice.deafen voice.deafenGroup voice.declineGroup voice.disconnect voice.join voice.leave voice.leaveGroup voice.move
+		voice.pulse voice.raiseHand voice.refresh voice.refreshGroup voice.reportFailure voice.setSpeaker voice.token
+		voice.tokenGroup`},
 }
 
 // Losses has the declarations by the names of the operations.

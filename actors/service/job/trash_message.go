@@ -41,7 +41,8 @@ func (r RestoredMessages) Continue(ctx context.Context, _ protocol.Instant) (mor
 	items, err := r.DB.RestoringItems(ctx, protocol.AnyID{}, maxRestoringItems)
 	for _, item := range items {
 		if _, err := r.restoreBatch(ctx, item); err != nil {
-			r.Log.Debug("messages stay in the trash until the next run, because their channel did not answer", "in", item.Channel, "error", err)
+			r.Log.Debug("messages stay in the trash until the next run, because their channel did not answer",
+				"in", item.Channel, "error", err)
 			continue
 		}
 		more = true

@@ -256,7 +256,8 @@ func (s *stage) newDeletedScene(t *testing.T, rows []row) *scene {
 			ids = append(ids, id)
 		}
 	}
-	for _, table := range []string{"direct_message_group", "role", "app_user", "file", "report", "trash_account"} { // the server keeps some rows of these
+	// the server keeps some rows of these
+	for _, table := range []string{"direct_message_group", "role", "app_user", "file", "report", "trash_account"} {
 		if _, err := s.db.Exec(within(t), "DELETE FROM "+table+" WHERE id = ANY ($1)", ids); err != nil {
 			t.Fatal(err)
 		}

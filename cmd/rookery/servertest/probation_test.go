@@ -109,7 +109,8 @@ func TestProbationHoldsBackEverythingIrreversible(t *testing.T) {
 	for _, r := range readMatrix(t) {
 		if r.op.WaitsForProbation() && !isTested[r.op.Name] {
 			isTested[r.op.Name] = true
-			expectRefusedWith(t, r.name, protocol.ErrOnProbation, call{r.op, u.fill(t, r.request)}.send(t, u.stage.nodes[0], appointed.token))
+			expectRefusedWith(t, r.name, protocol.ErrOnProbation,
+				call{r.op, u.fill(t, r.request)}.send(t, u.stage.nodes[0], appointed.token))
 		}
 	}
 	appointed.does("account.beginAuthenticator")

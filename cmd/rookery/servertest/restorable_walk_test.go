@@ -2,7 +2,6 @@ package servertest
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -14,16 +13,22 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// unrestored has the tables and columns that may differ after a restore, by the reason.
-var unrestored = map[string]string{
-	"records of what has happened": "audit_entry moderation_log community_ban member_join ended_name newcomer channel.private_periods",
-	"bookkeeping": "actor_lease change_mark done_command untold_change search_changed search_segment search_shard snowflake " +
-		"notification_review notification_event trash_item",
-	"derived, and incomplete in a scene": "app_user.name_parts app_user.folded_name message.search_text message.last_reply_at thread_listing",
-	"a restore notifies no one":          "notification",
-	"given again":                        "membership.id membership.joined_at role_assignment.id role_assignment.assigned_at permission_override.id",
-	"added again": "channel_membership.id channel_membership.joined_at channel_membership.added_by alias_group_member.id " +
-		"message.pinned_at message.pinned_by",
+// unrestored has the tables and columns that may differ after a restore.
+var unrestored = []string{
+	// Records of what has happened
+	"audit_entry", "moderation_log", "member_join", "ended_name", "newcomer", "channel.private_periods",
+	// Bookkeeping
+	"actor_lease", "change_mark", "done_command", "untold_change", "search_changed", "search_segment", "search_shard", "snowflake",
+	// A restore notifies no one
+	"notification", "notification_review", "notification_event",
+	// Derived, and incomplete in a scene
+	"app_user.name_parts", "app_user.folded_name", "message.search_text", "message.last_reply_at", "thread_listing",
+	// Given or added again
+	"membership.id", "membership.joined_at", "role_assignment.id", "role_assignment.assigned_at", "permission_override.id",
+	"channel_membership.id", "channel_membership.joined_at", "channel_membership.added_by", "alias_group_member.id",
+	"message.pinned_at", "message.pinned_by",
+	// A lifted ban stays as an inactive row, and its roles wait in an item
+	"community_ban", "trash_item",
 }
 
 // destructiveRequests replace the lines of the matrix that destroy less than they can.
@@ -41,12 +46,12 @@ var destructiveRequests = map[string]string{
 // snapshot returns the rows of all tables that refer to anything in the scene.
 func (s *scene) snapshot(t *testing.T) []string {
 	t.Helper()
-	ignored := strings.Fields(strings.Join(slices.Collect(maps.Values(unrestored)), " "))
 	var sql string
 	err := s.stage.db.QueryRow(within(t), `
 		SELECT string_agg(format('SELECT %L || (to_jsonb(r) - %L::text[])::text FROM %I r', tablename,
-			ARRAY (SELECT split_part(c, '.', 2) FROM unnest($1::text[]) AS c WHERE split_part(c, '.', 1) = tablename), tablename), ' UNION ALL ')
-		FROM pg_tables WHERE schemaname = 'public' AND tablename <> ALL ($1::text[])`, ignored).Scan(&sql)
+			ARRAY (SELECT split_part(c, '.', 2) FROM unnest($1::text[]) AS c WHERE split_part(c, '.', 1) = tablename),
+			tablename), ' UNION ALL ')
+		FROM pg_tables WHERE schemaname = 'public' AND tablename <> ALL ($1::text[])`, unrestored).Scan(&sql)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +94,8 @@ func checkRestores(it *interactionTest, r row) {
 		actor = "owner"
 	}
 	it.vars["actor"] = it.vars[actor]
-	it.stage.exec(t, `UPDATE report SET message_id = $2, user_id = $3 WHERE id = $1`, it.id("serverReport"), it.id("reacted"), it.id("target"))
+	it.stage.exec(t, `UPDATE report SET message_id = $2, user_id = $3 WHERE id = $1`,
+		it.id("serverReport"), it.id("reacted"), it.id("target"))
 	before := it.snapshot(t)
 	it.must(actor, name, cmp.Or(destructiveRequests[name], r.request))
 	it.stage.purgeDeleted(t)

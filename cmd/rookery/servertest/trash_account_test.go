@@ -146,7 +146,8 @@ func checkAccountAfterChanges(it *interactionTest) {
 	it.must("owner", "user.ban", `{"id":"$me","banned":true}`)
 	it.expect(it.must("founder", "audit.list", `{"communityId":"$community"}`), "entries.0.kind", "community.loseOwner")
 	it.deleteAccounts("owner", "me")
-	it.stage.exec(it.t, `UPDATE app_user SET email = 'taken@example.com', username = $2 WHERE id = $1`, it.id("stranger"), it.vars["me.name"])
+	it.stage.exec(it.t, `UPDATE app_user SET email = 'taken@example.com', username = $2 WHERE id = $1`,
+		it.id("stranger"), it.vars["me.name"])
 	it.must("owner", "community.setOwner", `{"id":"$community","userId":"$founder"}`)
 	it.must("owner", "channel.delete", `{"id":"$general"}`)
 	it.stage.expireTrash(it.t)

@@ -90,7 +90,8 @@ func TestKilledWhileRestoringMessages(t *testing.T) {
 		WITH sent AS (
 			INSERT INTO message (id, channel_id, seq, author_id, search_text)
 			SELECT gen_random_uuid(), $1, 1000 + n, $2, 'many' FROM generate_series(1, $4::int) AS n RETURNING id)
-		INSERT INTO message_mention (message_id, user_id) SELECT id, $3 FROM sent`, it.id("general"), it.id("target"), it.id("witness"), total)
+		INSERT INTO message_mention (message_id, user_id) SELECT id, $3
+		FROM sent`, it.id("general"), it.id("target"), it.id("witness"), total)
 	it.must("me", "moderation.ban", `{"communityId":"$community","userId":"$target","deleteMessageSeconds":3600}`)
 	runJob(t, stage.db, "ban.cleanup")
 	await(t, "all messages are removed", func() bool { return count(hidden) == total })

@@ -50,7 +50,9 @@ func (it *interactionTest) expectUndone(caller string, want int64, wantFailed st
 
 func (it *interactionTest) awaitRestores() {
 	it.t.Helper()
-	await(it.t, "the end of all restores", func() bool { return it.stage.countRows(it.t, `SELECT count(*) FROM trash_item WHERE restoring`) == 0 })
+	await(it.t, "the end of all restores", func() bool {
+		return it.stage.countRows(it.t, `SELECT count(*) FROM trash_item WHERE restoring`) == 0
+	})
 }
 
 func TestUndo(t *testing.T) {
@@ -117,7 +119,8 @@ func checkUndoKeepsLaterChanges(it *interactionTest) {
 }
 
 func (it *interactionTest) holds(user, role string) bool {
-	return it.stage.countRows(it.t, `SELECT count(*) FROM role_assignment WHERE user_id = $1 AND role_id = $2`, it.id(user), it.id(role)) > 0
+	return it.stage.countRows(it.t, `SELECT count(*) FROM role_assignment WHERE user_id = $1 AND role_id = $2`,
+		it.id(user), it.id(role)) > 0
 }
 
 func checkUndoGrantsNothing(it *interactionTest) {
