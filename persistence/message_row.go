@@ -203,6 +203,9 @@ var deleteMessages = newStatement(Statement{
 	), files AS (
 		UPDATE file SET deleted_at = coalesce(deleted_at, $2::timestamptz), message_id = NULL
 		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT id FROM deleted`) + `)
+			AND (trash_id IS NULL OR message_id IS NOT NULL OR ( -- another message in the trash may share it
+				SELECT true FROM message_attachment a JOIN trash_message t ON t.message_id = a.message_id AND t.item_id = file.trash_id
+				WHERE a.file_id = file.id AND a.message_id NOT IN (SELECT id FROM deleted) LIMIT 1) IS NULL)
 	), parents AS (
 		UPDATE message p SET reply_count = greatest(p.reply_count - lost.replies, 0)
 		FROM (SELECT parent_message_id AS id, count(*)::int AS replies FROM message

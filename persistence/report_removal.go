@@ -33,7 +33,7 @@ const removals = `(
 ) AS removal (community_id, remover_id, at, unit, count)`
 
 var (
-	// selectRemovalBursts counts only what follows the last change of an earlier alert.
+	// selectRemovalBursts counts only what follows the last change of an earlier alert. One delayed erasure is unusual enough.
 	selectRemovalBursts = query(`
 		WITH counted AS (
 			SELECT community_id, remover_id, unit, sum(count) AS count, min(at) AS first, max(at) AS last FROM ` + removals + `
@@ -42,7 +42,8 @@ var (
 			GROUP BY 1, 2, 3
 		), burst AS (
 			SELECT community_id, remover_id, json_object_agg(unit, counted.count) AS counts, min(first) AS first, max(last) AS last,
-				sum(counted.count::numeric / threshold.count) >= 1 AS is_unusual
+				sum(counted.count::numeric / threshold.count) >= 1 OR community_id IS NULL AND EXISTS (
+					SELECT FROM trash_account a WHERE a.deleter_id = remover_id AND a.erases_messages AND a.decision IS NULL) AS is_unusual
 			FROM counted JOIN ` + removalThresholds + ` USING (unit) WHERE remover_id IS NOT NULL GROUP BY 1, 2
 		)
 		SELECT ` + removalSubject("b") + `, b.community_id, b.remover_id, b.counts, b.first, b.last, r.removals,

@@ -37,7 +37,9 @@ func tooOldBefore(days, column string) string {
 const isPostdated = `m.sent_at > now() + interval '1 minute'`
 
 // isKeptPin is an SQL condition on the message m. Pins of direct messages expire, because anyone could evade retention with them.
-const isKeptPin = `(m.pinned AND m.channel_id IS NOT NULL)`
+// A pin in the trash counts too, or removing an old pinned message would be final.
+const isKeptPin = `(m.channel_id IS NOT NULL AND (m.pinned OR m.deleted_at IS NOT NULL
+	AND (SELECT true FROM trash_message pin WHERE pin.message_id = m.id AND pin.part = 'pin' LIMIT 1) IS NOT NULL))`
 
 // outlivesRetention is an SQL condition: the message m is pinned or has replies. With a plain EXISTS in place of RowExists,
 // Postgres would read the replies of all conversations.

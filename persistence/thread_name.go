@@ -60,6 +60,8 @@ var deleteContent = `files AS (
 	), saved AS (
 		DELETE FROM trash_message WHERE message_id = ANY (ARRAY (SELECT id FROM emptied WHERE NOT in_trash))
 			AND (part IN ('content', 'reactions') OR saved -> 'thread' -> 'automatic' IS NOT NULL)
+	), forward_copies AS (
+		DELETE FROM trash_forward WHERE message_id = ANY (ARRAY (SELECT id FROM emptied WHERE NOT in_trash))
 	), attachments AS (
 		DELETE FROM message_attachment WHERE message_id = ANY (` + emptiedIDs + `)
 	), reactions AS (

@@ -22,8 +22,9 @@ const hasItsOwner = `(c.bot_owner_id IS NULL OR EXISTS (SELECT FROM app_user u W
 
 var (
 	selectIsOpenAccount = query(`SELECT EXISTS (SELECT FROM app_user u WHERE u.id = $1 AND ` + isOpenAccount + `)`)
-	selectFitsInTrash   = query(selectIsOpenAccount + ` AND ` + trashPeriod + ` IS NOT NULL`)
-	selectIsRestoring   = query(`SELECT EXISTS (SELECT FROM trash_account WHERE $1 IN (id, bot_owner_id) AND decision = 'restore')`)
+	selectFitsInTrash   = query(selectIsOpenAccount + ` AND ` + trashPeriod + ` IS NOT NULL
+		OR EXISTS (SELECT FROM trash_account WHERE id = $1 AND decision IS NULL)`)
+	selectIsRestoring = query(`SELECT EXISTS (SELECT FROM trash_account WHERE $1 IN (id, bot_owner_id) AND decision = 'restore')`)
 
 	// trashAccounts is about the user $1 and their bots. It copies the two rows that the deletion changes before it removes them.
 	trashAccounts = query(`

@@ -51,8 +51,8 @@ var (
 			DELETE FROM trash_message WHERE id = ANY (ARRAY (
 				SELECT id FROM trash_message WHERE item_id = $1 AND part = 'message' LIMIT least($2::int, 100))) RETURNING message_id
 		)
-		SELECT ARRAY (SELECT message_id FROM taken), i.channel_id, (SELECT coalesce(max(seq), 0) FROM message
-		WHERE channel_id = i.channel_id)
+		SELECT ARRAY (SELECT message_id FROM taken), i.channel_id,
+			(SELECT coalesce(max(seq), 0) FROM message WHERE channel_id = i.channel_id)
 		FROM trash_item i WHERE i.id = $1`)
 )
 

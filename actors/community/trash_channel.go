@@ -87,8 +87,10 @@ func setOf(users []protocol.UserID) map[protocol.UserID]bool {
 // placeRestored puts a channel as near to its former position as its category allows. moved are the channels that make room.
 func (s *State) placeRestored(c *protocol.Channel) (moved []protocol.Channel) {
 	channels := append([]protocol.Channel{*c}, s.channels...)
-	slices.SortFunc(channels, listOrder)
+	// It goes before a channel that has taken its position.
+	slices.SortStableFunc(channels, func(a, b protocol.Channel) int { return a.Position - b.Position })
 	numbered := numberChannels(s.categories, channels)
+	slices.SortFunc(channels, listOrder)
 	if slices.EqualFunc(channels, numbered, func(a, b protocol.Channel) bool { return a.ID == b.ID }) {
 		return nil // the gaps stay for other channels in the trash
 	}

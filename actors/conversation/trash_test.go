@@ -264,10 +264,10 @@ func TestOwnDeletionReachesTheTrash(t *testing.T) {
 
 func TestFileRetentionReachesTheTrash(t *testing.T) {
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
-		remove(s)
 		s.env.exec(t, `UPDATE message SET pinned = false WHERE channel_id = $1`, s.channel)
-		s.env.exec(t, `UPDATE channel SET file_retention_days = 1 WHERE id = $1 AND set_config('rookery.apply_retention', 'on', true) = 'on'`,
-			s.channel)
+		remove(s)
+		s.env.exec(t, `UPDATE channel SET file_retention_days = 1
+			WHERE id = $1 AND set_config('rookery.apply_retention', 'on', true) = 'on'`, s.channel)
 		for _, c := range []struct {
 			now  protocol.Instant
 			kept int

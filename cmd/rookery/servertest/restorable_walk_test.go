@@ -16,7 +16,7 @@ import (
 // unrestored has the tables and columns that may differ after a restore.
 var unrestored = []string{
 	// Records of what has happened
-	"audit_entry", "moderation_log", "member_join", "ended_name", "newcomer", "channel.private_periods",
+	"audit_entry", "moderation_log", "member_join", "ended_name", "newcomer", "channel.private_periods", "channel.opened_at",
 	// Bookkeeping
 	"actor_lease", "change_mark", "done_command", "untold_change", "search_changed", "search_segment", "search_shard", "snowflake",
 	// A restore notifies no one
@@ -26,7 +26,7 @@ var unrestored = []string{
 	// Given or added again
 	"membership.id", "membership.joined_at", "role_assignment.id", "role_assignment.assigned_at", "permission_override.id",
 	"channel_membership.id", "channel_membership.joined_at", "channel_membership.added_by", "alias_group_member.id",
-	"message.pinned_at", "message.pinned_by",
+	"message.pinned_at", "message.pinned_by", "membership.unasked", "instance_invite_default_community.id",
 	// A lifted ban stays as an inactive row, and its roles wait in an item
 	"community_ban", "trash_item",
 }
@@ -78,11 +78,9 @@ func TestRestorableOperationsRestore(t *testing.T) {
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
 	stage := newStage(t, database, nodes...)
-	walked := map[string]bool{}
 	for _, r := range readMatrix(t) {
-		if name := r.op.Name; undo.Losses[name] == undo.Restorable && !walked[name] {
-			walked[name] = true
-			t.Run(name, func(t *testing.T) { checkRestores(stage.newRogueAdmin(t), r) })
+		if undo.Losses[r.name] == undo.Restorable {
+			t.Run(r.name, func(t *testing.T) { checkRestores(stage.newRogueAdmin(t), r) })
 		}
 	}
 	expectCleanLogs(t, nodes...)
@@ -96,6 +94,18 @@ func checkRestores(it *interactionTest, r row) {
 	it.vars["actor"] = it.vars[actor]
 	it.stage.exec(t, `UPDATE report SET message_id = $2, user_id = $3 WHERE id = $1`,
 		it.id("serverReport"), it.id("reacted"), it.id("target"))
+	it.stage.exec(t, `UPDATE member_note SET author_id = $2 WHERE id = $1`, it.id("note"), it.id("witness"))
+	switch name {
+	case "member.remove", "moderation.kick", "moderation.ban", "raid.kick", "raid.ban": // mention groups don't wait for the return
+		it.must("founder", "alias.removeMember", `{"groupId":"$alias","userId":"$target"}`)
+	case "message.unpin": // bots get a notice of each pin
+		it.stage.exec(t, `DELETE FROM app_user WHERE bot AND id IN (SELECT user_id FROM membership WHERE community_id = $1)`,
+			it.id("community"))
+	case "role.update": // stores the position
+		it.must("founder", name, `{"communityId":"$community","roleId":"$given","name":"Crew"}`)
+	case "thread.removeName": // stores the text for clients without thread names
+		it.must("target", "thread.update", `{"parentMessageId":"$post","name":"Question"}`)
+	}
 	before := it.snapshot(t)
 	it.must(actor, name, cmp.Or(destructiveRequests[name], r.request))
 	it.stage.purgeDeleted(t)
@@ -116,7 +126,8 @@ func checkRestores(it *interactionTest, r row) {
 			t.Errorf("undone: %d, failed: %s", undone, failed)
 		}
 	}
-	it.try("founder", "member.add", `{"communityId":"$community","userId":"$target"}`) // after a kick or ban
+	it.try("founder", "member.add", `{"communityId":"$community","userId":"$target"}`)         // after a kick or ban
+	it.stage.exec(t, `DELETE FROM channel_membership WHERE channel_id = $1`, it.id("general")) // from joining, and without effect
 	it.awaitRestores()
 	after := it.snapshot(t)
 	if lost, added := rowsOnlyIn(before, after), rowsOnlyIn(after, before); lost+added != "" {

@@ -50,6 +50,7 @@ func TestTrash(t *testing.T) {
 		t.Run(c.kind+" gets erasure and retention", func(t *testing.T) { c.checkErasure(begin(t)) })
 	}
 	t.Run("settings outlast it", func(t *testing.T) { checkSettingsOutlastTrash(begin(t)) })
+	t.Run("a removed pin outlasts retention", func(t *testing.T) { checkRemovedPinIsKept(begin(t)) })
 	t.Run("who decides", func(t *testing.T) { checkTrashAuthority(begin(t)) })
 	expectCleanLogs(t, nodes...)
 }
@@ -204,4 +205,17 @@ func checkTrashAuthority(it *interactionTest) {
 	it.must("target", "community.restore", community)
 	it.must("me", "community.delete", community)
 	it.mustFail("target", "community.restore", community, protocol.ReasonNotInTrash)
+}
+
+func checkRemovedPinIsKept(it *interactionTest) {
+	it.must("me", "message.removeMany", `{"channelId":"$general","messageIds":["$pinned","$reacted"]}`)
+	it.stage.exec(it.t, `UPDATE message SET sent_at = sent_at - interval '31 days' WHERE channel_id = $1`, it.id("general"))
+	it.stage.exec(it.t, `UPDATE channel SET message_retention_days = 30
+		WHERE id = $1 AND set_config('rookery.apply_retention', 'on', true) = 'on'`, it.id("general"))
+	runJob(it.t, it.stage.db, "message.expire")
+	it.vars["item"] = it.must("me", "trash.list", `{"communityId":"$community","targetId":"$pinned"}`).Get("items.0.id").Str
+	it.must("me", "trash.restore", `{"communityId":"$community","itemId":"$item"}`)
+	it.awaitRestores()
+	it.expect(it.must("me", "message.list", `{"channelId":"$general"}`),
+		`messages.#(id=="$pinned").pinned`, "true", `messages.#(id=="$reacted")`, "")
 }
