@@ -27,7 +27,8 @@ var (
 		trashRows("role_assignment", `r.community_id = $2 AND r.user_id = ANY ($3)
 			AND NOT EXISTS (SELECT FROM role WHERE id = r.role_id AND kind = 'MEMBER')
 			AND NOT EXISTS (SELECT FROM sso_identity i WHERE i.user_id = r.user_id AND r.role_id = ANY (i.role_ids))`),
-		trashRows("channel_membership", `r.user_id = ANY ($3) AND (SELECT community_id FROM channel WHERE id = r.channel_id) = $2`),
+		trashRows("channel_membership", `r.user_id = ANY ($3)
+			AND (SELECT community_id FROM channel c WHERE id = r.channel_id AND `+isGated+`) = $2`),
 		query(`
 			INSERT INTO trash_row (item_id, source, user_id, content)
 			SELECT $1, 'community_ban', user_id, jsonb_build_object('user_id', user_id, 'moderator_id', moderator_id,

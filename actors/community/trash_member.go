@@ -39,7 +39,11 @@ func (s *State) checkHoldings(t turn.Turn, h persistence.Holdings) (err error) {
 		}
 	}
 	for _, id := range h.Channels {
-		if c, _ := s.channelByID(id); !c.IsPrivate || s.privateMembers[id][h.User] {
+		c, exists := s.channelByID(id)
+		if !exists && !s.decidesSight(t.Caller) { // it may return from the trash
+			return errHiddenFromEditor
+		}
+		if !c.IsPrivate || s.privateMembers[id][h.User] {
 			continue
 		}
 		if _, err := s.managedChannel(t.Caller, id); err != nil {
