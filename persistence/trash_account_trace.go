@@ -175,3 +175,13 @@ var restoreMentions = restoreLinks("mention", "message", `(spans, search_text) =
 		FROM `+spansWithMentions+`)`,
 	`(SELECT count(mention) FROM `+spansWithMentions+`) > 0`,
 	`, listed AS (INSERT INTO message_mention (message_id, user_id) SELECT id, $1 FROM changed ON CONFLICT DO NOTHING)`)
+
+// isTraceOfItem is an SQL condition: the account a took the row k from the item $1 when it went to the trash itself.
+const isTraceOfItem = `k.item_id = a.id AND k.source = 'trash_row' AND k.content ->> 'item_id' = $1::uuid::text`
+
+// passToTrashedAccounts returns a statement for the restored item $1: matching traces return to their own table instead of the item.
+func passToTrashedAccounts(condition string) string {
+	return query(`
+		UPDATE trash_row k SET source = k.content ->> 'source', content = k.content -> 'content'
+		FROM trash_account a WHERE ` + isTraceOfItem + ` AND ` + condition)
+}

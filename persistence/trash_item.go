@@ -73,6 +73,14 @@ var (
 	restoreTrashFiles = query(`UPDATE file SET deleted_at = NULL, untold_after = NULL WHERE deleted_at IS NOT NULL AND trash_id = $1`)
 	deleteTrashItem   = query(`DELETE FROM trash_item WHERE id = $1`)
 
+	passToTrashedMembers = passToTrashedAccounts(`k.content ->> 'source' IN ('role_assignment', 'alias_group_member', 'event_interest')
+		AND EXISTS (SELECT FROM trash_item i, trash_row m WHERE i.id = $1 AND i.kind NOT IN ('KICK', 'BAN')
+			AND m.item_id = a.id AND m.source = 'membership' AND m.content ->> 'community_id' = i.community_id::text)`)
+	deleteRowsOfItem = query(`DELETE FROM trash_row WHERE item_id = $1`)
+	// finishTrashItem keeps the kick or ban of an account in the trash, so that it can be undone when the account is back.
+	finishTrashItem = query(deleteTrashItem + `
+		AND NOT (kind IN ('KICK', 'BAN') AND EXISTS (SELECT FROM trash_account a, trash_row k WHERE ` + isTraceOfItem + `))`)
+
 	releaseTrashItem = query(`UPDATE trash_item SET kept_until = NULL WHERE id = $1 AND kept_until IS NOT NULL AND NOT restoring`)
 	expireTrashItems = query(`UPDATE trash_item SET kept_until = NULL WHERE kept_until <= $1 AND NOT restoring`)
 )
@@ -95,8 +103,11 @@ func (db *DB) restoreTrashItem(ctx context.Context, lease Lease, id protocol.Any
 		if err := restore(tx); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, deleteTrashItem, id)
-		return err
+		b := &pgx.Batch{}
+		b.Queue(passToTrashedMembers, id)
+		b.Queue(deleteRowsOfItem, id)
+		b.Queue(finishTrashItem, id)
+		return tx.SendBatch(ctx, b).Close()
 	})
 }
 

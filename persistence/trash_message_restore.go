@@ -62,6 +62,13 @@ var restoreStatements = []string{
 		reply_to_id = was.reply_to_id, reply_notifies = was.reply_notifies`, isEmptiedMessage),
 	restoreColumns(PartPin, `pinned = true, pinned_at = was.pinned_at, pinned_by = t.user_id`, `m.deleted_at IS NULL`),
 	restoreColumns(PartFollowers, `last_reply_at = greatest(m.last_reply_at, was.last_reply_at)`, `true`),
+	// Accounts in the trash get their part when they return.
+	query(`
+		UPDATE trash_row k SET source = 'message.author_id', content = jsonb_build_object('id', t.message_id)
+		FROM trash_account a, trash_message t WHERE ` + inBatch + ` AND t.part = 'content'
+			AND k.item_id = a.id AND k.source = 'trash_message.user_id' AND k.content ->> 'id' = t.id::text`),
+	passToTrashedAccounts(`(k.content ->> 'message_id')::uuid = ANY ($2::uuid[])
+		AND k.content ->> 'source' IN ('message_reaction', 'poll_vote', 'thread_subscriber')`),
 	// A poll that has run out in the meantime must not announce its results.
 	query(`
 		UPDATE trash_row t SET content = content || jsonb_build_object('ended_at', content -> 'ends_at')

@@ -62,7 +62,7 @@ func TestUndo(t *testing.T) {
 	stage := newStage(t, database, nodes...)
 	for name, check := range map[string]func(*interactionTest){
 		"a rampage": checkUndoesRampage, "later changes stay": checkUndoKeepsLaterChanges, "no escalation": checkUndoGrantsNothing,
-		"an accomplice": checkUndoDisarmsAccomplice,
+		"an accomplice": checkUndoDisarmsAccomplice, "accounts in the trash": checkUndoReachesTrashedAccounts,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
@@ -145,5 +145,26 @@ func checkUndoDisarmsAccomplice(it *interactionTest) {
 	}
 	if it.undoAll("founder"); !it.holds("target", "given") {
 		it.t.Error("the role that was taken before the kick is lost")
+	}
+}
+
+func checkUndoReachesTrashedAccounts(it *interactionTest) {
+	it.must("founder", "role.assign", `{"communityId":"$community","userId":"$witness","roleId":"$role"}`)
+	it.must("witness", "reaction.add", `{"messageId":"$message","emoji":"👍"}`)
+	it.must("me", "role.forceDelete", `{"communityId":"$community","roleId":"$role"}`)
+	it.must("me", "moderation.ban", `{"communityId":"$community","userId":"$target","deleteMessageSeconds":3600}`)
+	it.deleteAccounts("owner", "target", "witness")
+	it.undoAll("founder")
+	it.awaitRestores()
+	it.restoreAccount("target")
+	it.restoreAccount("witness")
+	it.expectUndone("founder", 1, "")
+	it.must("founder", "member.add", `{"communityId":"$community","userId":"$target"}`)
+	if !it.holds("target", "given") || !it.holds("witness", "role") {
+		it.t.Error("a role is lost")
+	}
+	if !it.isTrue(`count(*) = 1 FROM message m JOIN message_reaction r ON r.message_id = m.id WHERE m.id = $1 AND m.author_id = $2`,
+		it.id("message"), it.id("target")) {
+		it.t.Error("the first message of a thread has lost its author or its reaction")
 	}
 }

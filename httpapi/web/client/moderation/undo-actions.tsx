@@ -123,8 +123,11 @@ function usePreview(communityId: string, actorId: string, chosenTime: string) {
 const states: UndoGroup["state"][] = ["POSSIBLE", "FINAL", "REFUSED", "MANUAL", "GONE"];
 const maxNames = 5;
 
+const deletesCreation = ({ kind, state }: UndoGroup) => state === "POSSIBLE" && kind.endsWith(".create");
+
 const Groups = ({ groups }: { groups: UndoGroup[] }) => (
   <>
+    {groups.some(deletesCreation) && <p>{text.undo.createdNote}</p>}
     {states.map((state) => (
       <Section key={state} title={text.undo.states[state]} groups={groups.filter((group) => group.state === state)} />
     ))}
