@@ -161,7 +161,7 @@ var exportTrashedMessages = query(withReadable + `
 		UNION ALL SELECT m.id, 'message', ` + trashedText + ` FROM trash_message t JOIN message m ON m.parent_message_id = t.message_id
 		WHERE t.item_id = i.id AND t.part = 'message' AND m.author_id = $1 AND m.deleted_at IS NULL
 		UNION ALL SELECT m.id, 'threadName', m.extra -> 'thread' ->> 'name' FROM trash_message t JOIN message m ON m.id = t.message_id
-		WHERE t.item_id = i.id AND t.part = 'message' AND ` + isNamedBy("$1") + `
+		WHERE t.item_id = i.id AND t.part = 'message' AND ` + hasThreadName + ` AND ` + threadNamer + ` = $1
 		UNION ALL SELECT message_id, 'reaction', content ->> 'emoji' FROM trash_row
 		WHERE item_id = i.id AND source = 'message_reaction' AND user_id = $1
 	) AS own (id, kind, text) ORDER BY i.deleted_at, own.id, own.kind`)

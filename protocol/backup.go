@@ -35,7 +35,7 @@ type Backup struct {
 	MissingFiles int64      `json:"missingFiles"` // those of the files that the storage didn't have
 	IsStored     bool       `json:"isStored"`     // it was in the destination during the last backup
 
-	IsUnconfirmed bool `json:"-"` // started without a fresh login, so it replaces only others like it
+	IsUnconfirmed bool `json:"-" cbor:"unconfirmed"` // started without a fresh login, so it replaces only others like it
 }
 
 // HasSucceeded reports whether the backup has ended without an error.
