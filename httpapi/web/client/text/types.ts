@@ -4463,6 +4463,7 @@ export type Texts = {
     "nothing": string;
     "possible": (count: number) => string;
     "messages": (count: number) => string;
+    "createdNote": string;
     "states": {
       "POSSIBLE": string;
       "FINAL": string;
