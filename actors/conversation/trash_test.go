@@ -284,8 +284,10 @@ func TestExpiredItemsLeaveNothingHidden(t *testing.T) {
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		remove(s)
 		s.must(s.db.ExpireTrash(s.ctx, 2*s.now))
-		for more, err := true, error(nil); more; s.must(err) {
+		for more := true; more; {
+			var err error
 			more, err = s.db.PurgeDeleted(s.ctx, 2)
+			s.must(err)
 		}
 		visible, err := s.db.FindMessages(s.ctx, []protocol.MessageID{s.first, s.answer, s.poll})
 		s.must(err)

@@ -106,7 +106,7 @@ func (s *State) finishTrashStep(continuesAtOnce bool, complete []protocol.UserID
 	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 		errForget := s.db.ForgetTrashedAccounts(ctx, complete)
 		isUnsettled, err := s.db.HasUnsettledAccounts(ctx)
-		return isUnsettled || errForget != nil || err != nil, nil
+		return isUnsettled || errForget != nil || err != nil, nil //nolint:nilerr // the next step tries again
 	}, func(_ turn.Turn, needsStep bool) (turn.Outcome, error) {
 		s.trashSteps++
 		next := turn.Timer{After: trashRetryDelay, Msg: &continueTrash{s.trashSteps}}
