@@ -112,7 +112,7 @@ func (w *workload) expectNewOperations(t *testing.T, n *node, wantAvailable bool
 			continue
 		}
 		r.request = variable.ReplaceAllStringFunc(r.request, func(name string) string { return cmp.Or(known[name], newID().String()) })
-		got := r.perform(t, n, &scene{token: w.owner.Token})
+		got := r.perform(t, n, &scene{stage: &stage{}, token: w.owner.Token})
 		if isRefused := strings.Contains(got.body, protocol.ErrUpgrading.Message); isRefused == wantAvailable {
 			t.Errorf("%s: %s, want available: %t", r.name, got, wantAvailable)
 		}
