@@ -271,6 +271,11 @@ func TestRemoveDeleted(t *testing.T) {
 	if r := m.run(rereading); r.Removable != 9 || r.Removed != 0 {
 		t.Errorf("a reread: %d removable, %d removed", r.Removable, r.Removed)
 	}
+	m.options.KeepsMessages = true
+	if r := m.run(removing); r.Removable != 9 || r.Removed != 0 {
+		t.Errorf("without a fresh login: %d removable, %d removed", r.Removable, r.Removed)
+	}
+	m.options.KeepsMessages = false
 	m.want(`SELECT (count(*) - 1)::text FROM message WHERE deleted_at IS NULL`, sampleMessages)
 	m.stopAt(fake.IDAt(2030).String()+"/messages", removing)
 	if first, second := m.run(removing).Removed, m.run(removing).Removed; first != 9 || second != 0 {

@@ -21,7 +21,7 @@ type RereadChannel struct {
 
 // findDeleted counts the messages that were deleted at the origin since their import, or removes them if the options say so.
 func (w *recordWriter) findDeleted() error {
-	removes := w.remote.HistoryOptions().RemoveDeleted
+	removes := w.remote.HistoryOptions().RemoveDeleted && !w.Import.KeepsMessages
 	for _, c := range w.remote.RereadChannels() {
 		if !c.IsComplete {
 			if removes {

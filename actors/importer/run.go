@@ -93,6 +93,8 @@ type Options struct {
 	// OpenChannels is for NewJob, too. It makes the public channels of the export public here, even if an earlier
 	// import has made them private.
 	OpenChannels bool
+	// KeepsMessages is for Copy: see importdb.Import.
+	KeepsMessages bool
 
 	Details io.Writer // gets a line for each record that was repaired or left out; nil: none
 	// OnProgress is called several times a second, unless it is nil. It must not block.
@@ -116,6 +118,7 @@ func Copy(ctx context.Context, target Target, job Job, options Options) (protoco
 		return protocol.ImportResult{}, err
 	}
 	defer run.Close()
+	run.KeepsMessages = options.KeepsMessages
 	if err := job.renewPurged(ctx, target.DB, run); err != nil {
 		return protocol.ImportResult{}, err
 	}

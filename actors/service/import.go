@@ -37,7 +37,11 @@ func (s *Service) startImport(c command[protocol.StartImport]) (protocol.Import,
 			return protocol.Import{}, err
 		}
 	}
-	return importdb.StartTask(c, s.cfg.DB, c.Req)
+	hasFreshLogin, err := s.cfg.DB.MayActIrreversibly(c, c.Caller, now())
+	if err != nil {
+		return protocol.Import{}, err
+	}
+	return importdb.StartTask(c, s.cfg.DB, c.Req, !hasFreshLogin /* keeps messages */)
 }
 
 func (s *Service) deleteImport(c command[protocol.DeleteImport]) (protocol.Success, error) {

@@ -21,7 +21,7 @@ var (
 			SELECT id FROM import_task WHERE state IN ('CHECKING', 'IMPORTING') AND (claimed_until IS NULL OR claimed_until <= now())
 			ORDER BY changed_at, id LIMIT 1 FOR UPDATE SKIP LOCKED
 		) RETURNING id, source, name, is_public, file_name, file_size, stored_parts, state, attempts, coalesce(database_url, '') AS database_url,
-			coalesce(refresh_secret, '') AS refresh_secret, discord, encrypted_token`)
+			coalesce(refresh_secret, '') AS refresh_secret, discord, encrypted_token, keeps_messages`)
 
 	extendImportClaim = query(`
 		UPDATE import_task SET progress = $3, claimed_until = now() + $4::interval
@@ -55,6 +55,8 @@ type ClaimedTask struct {
 
 	Discord        *protocol.DiscordSource
 	EncryptedToken []byte
+
+	KeepsMessages bool // see Import
 }
 
 // Token returns the token of a Discord bot, or "".

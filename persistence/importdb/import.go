@@ -54,6 +54,9 @@ type Import struct {
 
 	Started   protocol.Instant // when the run began, maybe before an interruption
 	Continued bool             // an earlier call of Start has begun this run
+
+	// KeepsMessages forbids changing or removing the messages of earlier imports, because the export may be forged.
+	KeepsMessages bool
 }
 
 // Start begins or continues an import from the server origin. It returns ErrRunning if another one is running.

@@ -92,8 +92,10 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Mess
 	if err := i.updateStored(ctx, tx, stored, merge, leases); err != nil {
 		return err
 	}
-	if err := restoreOriginalTimes(ctx, tx, stored); err != nil {
-		return err
+	if !i.KeepsMessages { // retention deletes a message whose time is early enough
+		if err := restoreOriginalTimes(ctx, tx, stored); err != nil {
+			return err
+		}
 	}
 	references, err := readReferences(ctx, tx, fresh)
 	if err != nil {

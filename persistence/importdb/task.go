@@ -68,7 +68,7 @@ var (
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
 			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret),
 			discord = CASE WHEN $5::jsonb = '{}' THEN discord ELSE (discord::jsonb || jsonb_build_object('consent', $5::jsonb))::json END,
-			encrypted_token = CASE WHEN discord ->> 'guildId' IS NOT NULL THEN coalesce($4, encrypted_token) END
+			encrypted_token = CASE WHEN discord ->> 'guildId' IS NOT NULL THEN coalesce($4, encrypted_token) END, keeps_messages = $6
 		WHERE id = $1 AND state IN ('READY', 'FAILED') AND (source <> 'semaphore' OR coalesce(nullif($2, ''), database_url) IS NOT NULL)
 			AND (discord ->> 'guildId' IS NULL OR coalesce($4, encrypted_token) IS NOT NULL)
 			AND NOT EXISTS (SELECT FROM import_task WHERE state = 'IMPORTING')`)
@@ -193,12 +193,12 @@ func CountPart(ctx context.Context, db *persistence.DB, id protocol.AnyID, numbe
 }
 
 // StartTask hands a READY or FAILED import to the workers. It changes nothing if the import was started already.
-func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport) (protocol.Import, error) {
+func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport, keepsMessages bool) (protocol.Import, error) {
 	token, err := encryptToken(db, c.ID, c.Token)
 	if err != nil {
 		return protocol.Import{}, err
 	}
-	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret, token, c.Consent())
+	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret, token, c.Consent(), keepsMessages)
 	if err != nil {
 		return protocol.Import{}, err
 	}

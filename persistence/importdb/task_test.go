@@ -70,7 +70,7 @@ func TestImportTask(t *testing.T) {
 	x := &importTest{t, pgtest.New(t), protocol.NewID[protocol.AnyID]()}
 	ctx, none := t.Context(), protocol.AnyID{}
 	i := x.create()
-	if _, err := importdb.StartTask(ctx, x.db, protocol.StartImport{ID: i.ID}); err == nil {
+	if _, err := importdb.StartTask(ctx, x.db, protocol.StartImport{ID: i.ID}, false); err == nil {
 		t.Error("an import was started without its export")
 	}
 	x.expectClaim(none, "", 0)
@@ -85,7 +85,7 @@ func TestImportTask(t *testing.T) {
 		t.Errorf("the import has found %+v", got.Found)
 	}
 	for range 2 { // a repeated request changes nothing
-		if _, err := importdb.StartTask(ctx, x.db, protocol.StartImport{ID: i.ID}); err != nil {
+		if _, err := importdb.StartTask(ctx, x.db, protocol.StartImport{ID: i.ID}, false); err != nil {
 			t.Fatal(err)
 		}
 	}

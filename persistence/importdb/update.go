@@ -53,6 +53,12 @@ func (i *Import) updateStored(ctx context.Context, tx pgx.Tx, stored []*Message,
 	if err != nil || len(updates) == 0 {
 		return err
 	}
+	if i.KeepsMessages {
+		for _, u := range updates {
+			u.message.refuse("it differs from an earlier import's version: to replace that, log in again and repeat the import")
+		}
+		return nil
+	}
 	changed := make([]*Message, len(updates))
 	for n, u := range updates {
 		changed[n] = u.message

@@ -1,4 +1,4 @@
--- What a session does without a fresh login: the accounts that it gives access to, and the backups that it starts.
+-- What a session does without a fresh login: the accounts that it gives access to, and the backups and imports that it starts.
 
 -- +goose Up
 SET LOCAL lock_timeout = '500ms';
@@ -16,3 +16,4 @@ CREATE INDEX probation_caused_by ON probation (caused_by);
 ALTER TABLE refresh_token ADD COLUMN is_from_login boolean NOT NULL DEFAULT false;
 
 ALTER TABLE backup_run ADD COLUMN is_unconfirmed boolean NOT NULL DEFAULT false;
+ALTER TABLE import_task ADD COLUMN keeps_messages boolean NOT NULL DEFAULT false;

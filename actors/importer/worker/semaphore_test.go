@@ -112,7 +112,7 @@ func (m *move) stop(w *Worker) {
 }
 
 func (m *move) start(url string) error {
-	_, err := importdb.StartTask(m.Context(), m.db, protocol.StartImport{ID: m.id, DatabaseURL: url})
+	_, err := importdb.StartTask(m.Context(), m.db, protocol.StartImport{ID: m.id, DatabaseURL: url}, false)
 	return err
 }
 

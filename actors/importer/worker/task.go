@@ -130,7 +130,7 @@ func (t *task) importRecords(ctx context.Context, job importer.Job) (result prot
 	onProgress := t.showPhase(phaseImporting)
 	for {
 		err = disk.Watch(ctx, t.DatabaseDir, func(ctx context.Context) (err error) {
-			result, err = importer.Copy(ctx, t.Target, job, importer.Options{OnProgress: onProgress})
+			result, err = importer.Copy(ctx, t.Target, job, importer.Options{OnProgress: onProgress, KeepsMessages: t.KeepsMessages})
 			return err
 		})
 		if !errors.Is(err, importdb.ErrRunning) { // Copy has waited for a few seconds, so the loop needs no pause

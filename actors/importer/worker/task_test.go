@@ -112,7 +112,7 @@ func TestStopAfterImport(t *testing.T) {
 	if i.Preview == nil || len(i.Preview.Reasons) != 1 || i.Preview.Reasons[0].Text != "it is damaged" {
 		t.Errorf("the check predicts %+v, want the damaged user", i.Preview)
 	}
-	if _, err := importdb.StartTask(ctx, db, protocol.StartImport{ID: i.ID}); err != nil {
+	if _, err := importdb.StartTask(ctx, db, protocol.StartImport{ID: i.ID}, false); err != nil {
 		t.Fatal(err)
 	}
 	<-reloading

@@ -33,7 +33,8 @@ var declarations = []struct {
 	{Final, "a revoked credential must never work again", `account.removeFactors account.resetLink account.setPassword
 		communityInvite.delete communityInvite.revoke email.deleteSettings email.saveSettings invite.delete placeholder.link
 		placeholder.memberLink session.revokeAll sso.deleteProvider sso.saveProvider webhook.delete webhook.renew`},
-	{Final, "the source still has the data", `import.delete import.start instance.setIcon preview.remove`},
+	{Final, "the source still has the data", `import.delete instance.setIcon preview.remove`},
+	{Final, "it replaces or removes imported messages only after a fresh login", `import.start`},
 	{Final, "the result has been announced; votes and reports stay", `poll.end report.close report.closeOnServer`},
 
 	{Settable, "the audit log has the old values", `alias.setMembers automod.update bot.remove category.move channel.move
