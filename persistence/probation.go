@@ -33,6 +33,12 @@ var (
 		WHERE u.id IN (SELECT $1::uuid UNION SELECT user_id FROM role_assignment WHERE role_id = $4 AND $1 IS NULL)
 			AND u.role <> 'OWNER' AND NOT u.banned AND ` + instanceActions("u.id") + ` && $5::text[]` + restartProbation)
 
+	// insertRestoredProbation is like it for the restored account $1, whose roles may have gained the actions $2 meanwhile.
+	insertRestoredProbation = query(`
+		INSERT INTO probation (user_id, cause, caused_by)
+		SELECT c.id, '` + protocol.UserRestore.Name + `', (SELECT id FROM app_user WHERE id = c.restorer_id) FROM trash_account c
+		WHERE c.id = $1 AND c.restorer_id IS NOT NULL AND ` + instanceActions("c.id") + ` && $2::text[]` + restartProbation)
+
 	moveProbations = query(`
 		WITH moved AS (DELETE FROM probation WHERE user_id = $1 RETURNING cause, caused_by)
 		INSERT INTO probation (user_id, cause, caused_by) SELECT $2, cause, caused_by FROM moved` + restartProbation)

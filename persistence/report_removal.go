@@ -30,10 +30,12 @@ const removals = `(
 	UNION ALL SELECT NULL, deleter_id, deleted_at, 'communities', 1 FROM community WHERE deleter_id IS DISTINCT FROM owner_id
 	UNION ALL SELECT NULL, actor_id, date_trunc('milliseconds', created_at), 'accounts', 1 FROM audit_entry
 		WHERE community_id IS NULL AND kind IN ('user.delete', 'user.erase') AND created_at > ` + removalWindow + `
+	UNION ALL SELECT NULL, id, deleted_at, 'accounts', 1 FROM trash_account WHERE id = deleter_id
 ) AS removal (community_id, remover_id, at, unit, count)`
 
 var (
-	// selectRemovalBursts counts only what follows the last change of an earlier alert. One delayed erasure is unusual enough.
+	// selectRemovalBursts counts only what follows the last change of an earlier alert. One delayed erasure is unusual enough,
+	// and so is an account that deletes itself on probation, which takes it off the owners' list.
 	selectRemovalBursts = query(`
 		WITH counted AS (
 			SELECT community_id, remover_id, unit, sum(count) AS count, min(at) AS first, max(at) AS last FROM ` + removals + `
@@ -43,7 +45,8 @@ var (
 		), burst AS (
 			SELECT community_id, remover_id, json_object_agg(unit, counted.count) AS counts, min(first) AS first, max(last) AS last,
 				sum(counted.count::numeric / threshold.count) >= 1 OR community_id IS NULL AND EXISTS (
-					SELECT FROM trash_account a WHERE a.deleter_id = remover_id AND a.erases_messages AND a.decision IS NULL) AS is_unusual
+					SELECT FROM trash_account a WHERE a.deleter_id = remover_id AND (a.erases_messages OR a.id = remover_id)
+						AND a.decision IS NULL) AS is_unusual
 			FROM counted JOIN ` + removalThresholds + ` USING (unit) WHERE remover_id IS NOT NULL GROUP BY 1, 2
 		)
 		SELECT ` + removalSubject("b") + `, b.community_id, b.remover_id, b.counts, b.first, b.last, r.removals,

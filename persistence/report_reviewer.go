@@ -21,9 +21,11 @@ func seesInCommunity(user string) string {
 		AND (r.channel_id IS NULL OR ` + isOwner(user) + ` OR ` + readsChannel(user, "r.channel_id") + `))`
 }
 
-// seesOnServer is the condition for a user who may open the server's queue.
+// seesOnServer is the condition for a user who may open the server's queue. The only owner is alerted to their own deletions of
+// accounts and communities, because the session may be stolen.
 func seesOnServer(user string) string {
-	return `(r.on_server AND r.user_id IS DISTINCT FROM ` + user + ` AND (r.kind <> 'removals' OR ` + isOwner(user) + `))`
+	return `(r.on_server AND (r.kind <> 'removals' OR ` + isOwner(user) + `) AND (r.user_id IS DISTINCT FROM ` + user + `
+		OR r.kind = 'removals' AND r.community_id IS NULL AND (SELECT count(*) = 1 FROM app_user WHERE role = 'OWNER' AND NOT banned)))`
 }
 
 // reviewers returns a query: the people who are instance owners, or have a permission by a role of a community.

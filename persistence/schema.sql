@@ -920,6 +920,7 @@ CREATE TABLE import_task (
     discord json,
     encrypted_token bytea,
     received_bytes bigint NOT NULL DEFAULT 0,
+    keeps_messages boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id)
 );
 
@@ -2088,6 +2089,7 @@ CREATE TABLE trash_account (
     groups uuid[] NOT NULL DEFAULT '{}'::uuid[],
     erases_messages boolean NOT NULL,
     decision text,
+    restorer_id uuid,
     is_back boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (id) REFERENCES trash_item(id),

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 
@@ -51,7 +52,7 @@ var (
 			SELECT c.id, c.bot_owner_id FROM trash_account c JOIN trash_account named ON named.id = $1
 			WHERE c.decision IS NULL AND (c.id = $1 OR c.bot_owner_id = $1 AND c.deleted_at = named.deleted_at
 				OR $2 AND c.deleter_id = named.deleter_id))
-		UPDATE trash_account SET decision = 'restore' WHERE decision IS NULL
+		UPDATE trash_account SET decision = 'restore', restorer_id = $3 WHERE decision IS NULL
 			AND id IN (SELECT id FROM chosen c WHERE ` + hasItsOwner + ` OR c.bot_owner_id IN (SELECT id FROM chosen))`)
 
 	// keepAuditLink lets the entry $2 name the account once it is back.
@@ -90,10 +91,16 @@ func (db *DB) RestoreAccount(ctx context.Context, lease Lease, req protocol.Rest
 			return err
 		}
 		b := &pgx.Batch{}
-		b.Queue(decideToRestore, req.ID, protocol.ValueOr(req.SameDeleter, false))
+		var restorer protocol.UserID
 		if record := AuditOf(ctx); record != nil {
 			b.Queue(keepAuditLink, req.ID, record.ID)
+			if isTrusted, err := mayActIrreversibly(ctx, tx, record.Caller, protocol.InstantOf(time.Now())); err != nil {
+				return err
+			} else if !isTrusted {
+				restorer = record.Actor
+			}
 		}
+		b.Queue(decideToRestore, req.ID, protocol.ValueOr(req.SameDeleter, false), restorer)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

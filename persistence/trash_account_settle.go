@@ -43,6 +43,8 @@ var (
 		query(`
 			UPDATE import_row i SET foreign_id = t.content ->> 'foreign_id' FROM trash_row t
 			WHERE t.item_id = $1 AND t.source = 'import_row' AND i.kind = 'app_user' AND i.id = (t.content ->> 'id')::uuid`),
+		// A probation starts over, because no owner could see it meanwhile.
+		query(`UPDATE trash_row SET content = content - 'started_at' WHERE item_id = $1 AND source = 'probation'`),
 		query(`DELETE FROM deleted_account WHERE id = $1`),
 		restoreTrashFiles,
 	}
@@ -151,6 +153,9 @@ func (a unsettledAccount) bringBack(ctx context.Context, tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, l.restore, a.User, nil /* no limit */); err != nil {
 			return err
 		}
+	}
+	if _, err := tx.Exec(ctx, insertRestoredProbation, a.User, protocol.ProbationActions().Names()); err != nil {
+		return err
 	}
 	return execExpectingChange(ctx, tx, errNoUser, lockAccount, a.User) // someone may just have taken the name
 }

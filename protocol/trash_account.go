@@ -29,7 +29,7 @@ var (
 	UserRestore = Define[RestoreUser, Success](Operation{
 		Name: "user.restore", Method: "POST", Path: "/api/trash/accounts/{id}/restore", Status: 200,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser, OwnersOnly: true, Revision: TrashRevision,
-		Audit: Logged("sameDeleter"),
+		Audit: Logged("sameDeleter"), HandsOver: HandsOverPermissions,
 	})
 	UserPurge = Define[PurgeUser, Success](Operation{
 		Name: "user.purge", Method: "POST", Path: "/api/trash/accounts/{id}/purge", Status: 202,

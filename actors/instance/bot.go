@@ -15,6 +15,11 @@ func (s *State) deleteBot(t turn.Turn, req protocol.DeleteBot) (turn.Outcome, er
 		if _, err := s.db.OwnBot(ctx, req.BotID, t.Caller.UserID); err != nil {
 			return err
 		}
+		isOnProbation, err := s.db.IsOnProbation(ctx, t.Caller) // see closeOwnAccount
+		if err != nil {
+			return err
+		}
+		deletion.UsesTrash = isOnProbation && s.hasTrash()
 		return s.db.BeginAccountDeletion(ctx, t.Lease, deletion)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		return s.deleteClosedAccount(t, req.BotID, &protocol.Success{Success: true}), nil

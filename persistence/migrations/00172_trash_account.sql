@@ -13,6 +13,7 @@ CREATE TABLE trash_account (
     groups          uuid[] NOT NULL DEFAULT '{}', -- they stay even if they have no members
     erases_messages boolean NOT NULL, -- when it is purged
     decision        text CHECK (decision IN ('restore', 'purge')),
+    restorer_id     uuid, -- only if they had no fresh login
     is_back         boolean NOT NULL DEFAULT false -- in app_user, so that its messages can be restored or erased
 );
 CREATE INDEX ON trash_account (deleted_at, id);

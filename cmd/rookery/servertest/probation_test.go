@@ -1,11 +1,15 @@
 package servertest
 
 import (
+	"bytes"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -25,6 +29,14 @@ func (u *factorUser) appoint(name string) *factorUser {
 	u.t.Helper()
 	u.does("user.role", "id", u.vars[name], "role", protocol.RoleOwner)
 	return u.as(name)
+}
+
+func (u *factorUser) restore(name string) {
+	u.t.Helper()
+	u.does("user.restore", "id", u.vars[name])
+	await(u.t, "the account is back", func() bool {
+		return u.try("session.login", "username", u.vars[name+".name"], "password", load.Password).AccessToken != ""
+	})
 }
 
 // detours lead from an owner's session to a fresh login in another account. Their names begin with the operation.
@@ -58,6 +70,12 @@ var detours = map[string]func(*factorUser) *factorUser{
 		u.does("instanceRole.assign", "roleId", u.vars["instanceAdminRole"], "userId", u.vars["stranger"])
 		u.does("user.ban", "id", u.vars["stranger"], "banned", false)
 		return u.as("stranger")
+	},
+	"user.restore": func(u *factorUser) *factorUser {
+		u.does("user.delete", "id", u.vars["target"])
+		u.does("instanceRole.update", "roleId", u.vars["givenInstanceRole"], "actions", []string{"UPDATE_USER"})
+		u.restore("target")
+		return u.as("target")
 	},
 	"placeholder.link": func(u *factorUser) *factorUser {
 		link := u.does("placeholder.link", "id", u.vars["placeholder"])
@@ -131,16 +149,73 @@ func TestOwnDeletionOnProbationIsRestorable(t *testing.T) {
 		u := sharedStage(t).newFactorUser(t, 'O')
 		u.stage.exec(t, ageLogins, u.id("me"))
 		u.does("account.setPassword", "id", u.vars["target"], "password", load.Password)
+		u.stage.exec(t, `UPDATE probation SET started_at = now() - interval '6 days' WHERE user_id = $1`, u.id("target"))
 		u.as("target").does(deletion, "currentPassword", load.Password)
-		u.does("user.restore", "id", u.vars["target"])
-		await(t, "the account is back", func() bool {
-			return u.try("session.login", "username", u.vars["target.name"], "password", load.Password).AccessToken != ""
-		})
+		runJob(t, u.stage.db, "report.removals")
+		it := &interactionTest{scene: u.scene, t: t}
+		if !it.isTrue(`count(*) = 1 FROM report WHERE subject = 'removals ' || $1 AND on_server`, u.vars["target"]) {
+			t.Error("the owners aren't alerted")
+		}
+		u.restore("target")
 		u.as("target").expectProbation(true)
+		if it.isTrue(`bool_and(started_at < now() - interval '1 day') FROM probation WHERE user_id = $1`, u.id("target")) {
+			t.Error("the probation went on while no owner could see it")
+		}
 
 		u.as("witness").does(deletion, "currentPassword", load.Password)
 		u.fails(protocol.ReasonNotInTrash, "user.restore", "id", u.vars["witness"])
 	}
+}
+
+func TestBotDeletedOnProbationIsRestorable(t *testing.T) {
+	t.Parallel()
+	u := sharedStage(t).newFactorUser(t, 'O')
+	u.stage.exec(t, `INSERT INTO probation (user_id, cause) VALUES ($1, $2)`, u.id("me"), protocol.UserRole.Name)
+	u.does("bot.delete", "botId", u.vars["ownBot"])
+	u.does("user.restore", "id", u.vars["ownBot"])
+}
+
+func TestImportWithoutFreshLoginKeepsMessages(t *testing.T) {
+	t.Parallel()
+	url := pgtest.URL(t)
+	n := startNode(t, "--database-url", url)
+	owner, err := n.api().Setup(within(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	u, api := &importUploader{n: n, token: owner.Token}, n.api().WithToken(owner.Token)
+	expectAfterImport := func(want, fields string) {
+		t.Helper()
+		export := readFile(t, archivetest.Files{
+			"users.json":             `[{"id":"U1","team_id":"T1","name":"ann"}]`,
+			"channels.json":          `[{"id":"C1","name":"plants","created":1700000000,"members":["U1"]}]`,
+			"plants/2023-11-14.json": `[{"user":"U1","ts":"1700000001.000100",` + fields + `}]`,
+		}.Zip(t, "export.zip"))
+		id := u.create(t, "slack", "Garden Club Slack export.zip", len(export)).ID
+		if _, _, err := u.send(t, id, 0, bytes.NewReader(export), len(export)); err != nil {
+			t.Fatal(err)
+		}
+		i := u.awaitState(t, id, protocol.ImportReady)
+		u.call(t, "POST", "/"+id.String()+"/start", nil, &i)
+		i = u.awaitState(t, id, protocol.ImportDone)
+		history, err := api.History(within(t), findChannel(t, api, "Garden Club", "plants"))
+		if err != nil || len(history) != 1 || history[0].Text() != want {
+			t.Fatalf("got %+v, %v, want %q", history, err, want)
+		}
+		if isReported := strings.Contains(fmt.Sprint(i.Result), "log in again"); isReported == strings.Contains(fields, want) {
+			t.Errorf("the result is %+v", i.Result)
+		}
+	}
+	if _, err := connectDatabase(t, url).Exec(within(t), `UPDATE refresh_token SET is_from_login = false`); err != nil {
+		t.Fatal(err)
+	}
+	const edited = `"text":"second","edited":{"user":"U1","ts":"1700000009.000000"}`
+	expectAfterImport("first", `"text":"first"`)
+	expectAfterImport("first", edited)
+	if err := api.Call(within(t), "POST", "/api/auth/reauthenticate", map[string]string{"password": load.Password}, nil); err != nil {
+		t.Fatal(err)
+	}
+	expectAfterImport("second", edited)
 }
 
 // TestOwnerLockedOut has a thief who removes the only owner, and then waits.
@@ -187,11 +262,10 @@ var noDetours = map[string]string{
 	"it gives no privilege":  "community.create instanceRole.create invite.create email.test",
 	"it goes to the trash":   "community.remove report.deleteMessage user.delete",
 
-	"it asks MayActIrreversibly":              "backup.start user.erase",
-	"the account gets only what it had":       "user.restore",
+	"it asks MayActIrreversibly":              "backup.start import.start user.erase",
 	"a shorter retention period waits":        "instance.update",
 	"it deletes only the upload and its task": "import.delete",
-	"an import adds no server owner or admin": "import.create import.semaphore import.start import.discord",
+	"an import adds no server owner or admin": "import.create import.semaphore import.discord",
 }
 
 func TestNoUnknownDetour(t *testing.T) {

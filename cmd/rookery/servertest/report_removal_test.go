@@ -3,6 +3,8 @@ package servertest
 import (
 	"testing"
 
+	"github.com/jackc/pgx/v5/pgxpool"
+
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -52,5 +54,24 @@ func TestServerOwnersAreAlertedToRemovals(t *testing.T) {
 	owner := s.stage.nodes[0].api().WithToken(s.stage.newCommunity(t, personaOf('O')).token)
 	if err := owner.Call(within(t), "GET", "/api/reports/server?userId="+s.witness.id, nil, &page); err != nil || len(page.Reports) != 2 {
 		t.Errorf("an owner of the server sees %+v, %v", page, err)
+	}
+}
+
+func TestOnlyOwnerIsAlertedToOwnSession(t *testing.T) {
+	t.Parallel()
+	s := newEmailStage(t)
+	owner, member := s.ownerWithAddress(t), s.newUser(t, "member")
+	db, err := pgxpool.New(within(t), s.database)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	if _, err := db.Exec(within(t), ageLogins, owner.id); err != nil {
+		t.Fatal(err)
+	}
+	owner.expect("", "POST /api/users/admin/"+member.id+"/erase")
+	runJob(t, db, "report.removals")
+	if reports, _ := owner.expect("", "GET /api/reports/server")["reports"].([]any); len(reports) != 1 {
+		t.Errorf("the owner sees %v", reports)
 	}
 }
