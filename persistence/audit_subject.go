@@ -82,9 +82,12 @@ var (
 		LEFT JOIN community_voice_mute v ON v.user_id = u.id AND v.community_id = target.community_id
 		WHERE u.id = target.user_id`)
 
+	// The server's roles have no trash, so only the log says who had a deleted one.
 	_ = auditSubject(protocol.AuditRole, `
 		SELECT r.name, `+sortedArray(roleActions)+` AS permissions, s.position, s.color, s.hoist, s.mentionable, s."selfAssignable",
-			nullif(r.group_name, '') AS "roleGroup", nullif(r.pick_one, false) AS "pickOne"
+			nullif(r.group_name, '') AS "roleGroup", nullif(r.pick_one, false) AS "pickOne",
+			nullif(ARRAY (SELECT a.user_id FROM role_assignment a WHERE a.role_id = r.id AND r.community_id IS NULL
+				ORDER BY 1 LIMIT 1000), '{}') AS members
 		FROM role r CROSS JOIN LATERAL (SELECT `+roleSettings+`) AS s (position, color, hoist, mentionable, "selfAssignable")
 		WHERE r.id = target.id`)
 

@@ -78,9 +78,15 @@ func TestRestorableOperationsRestore(t *testing.T) {
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
 	stage := newStage(t, database, nodes...)
-	for _, r := range readMatrix(t) {
-		if undo.Losses[r.name] == undo.Restorable {
-			t.Run(r.name, func(t *testing.T) { checkRestores(stage.newRogueAdmin(t), r) })
+	matrix := readMatrix(t)
+	for name, loss := range undo.Losses {
+		if loss != undo.Restorable {
+			continue
+		}
+		if i := slices.IndexFunc(matrix, func(r row) bool { return r.name == name }); i < 0 {
+			t.Errorf("the matrix has no line with the plain name %s", name)
+		} else {
+			t.Run(name, func(t *testing.T) { checkRestores(stage.newRogueAdmin(t), matrix[i]) })
 		}
 	}
 	expectCleanLogs(t, nodes...)
@@ -132,5 +138,15 @@ func checkRestores(it *interactionTest, r row) {
 	after := it.snapshot(t)
 	if lost, added := rowsOnlyIn(before, after), rowsOnlyIn(after, before); lost+added != "" {
 		t.Errorf("before:\n%s\nafter:\n%s", lost, added)
+	}
+}
+
+func TestAuditLogKeepsHoldersOfServerRole(t *testing.T) {
+	t.Parallel()
+	it := newAccountTrashTest(t, sharedStage(t))
+	it.must("owner", "instanceRole.delete", `{"roleId":"$givenInstanceRole","force":"true"}`)
+	if !it.isTrue(`bool_or(strpos(changes::text, $2) > 0) FROM audit_entry WHERE target_id = $1`,
+		it.id("givenInstanceRole"), it.vars["target"]) {
+		t.Error("no one can tell who had the role")
 	}
 }
