@@ -198,7 +198,8 @@ func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport, 
 	if err != nil {
 		return protocol.Import{}, err
 	}
-	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret, token, c.Consent(), keepsMessages)
+	isStarted, err := changeTask(ctx, db, "start import", startImport,
+		c.ID, c.DatabaseURL, c.RefreshSecret, token, c.Consent(), keepsMessages)
 	if err != nil {
 		return protocol.Import{}, err
 	}
