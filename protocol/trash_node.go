@@ -7,6 +7,7 @@ type TrashGrant struct {
 	Kinds      []TrashKind               `json:"k"` // outside of channels
 	InChannels map[TrashKind][]ChannelID `json:"c"`
 	Audit      *AuditGrant               `json:"a"`
+	Protected  []string                  `json:"p"` // for undoing: the roles and channels that the caller can't take from anyone
 }
 
 // IsEmpty reports whether the caller may see no items.

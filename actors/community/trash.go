@@ -68,6 +68,17 @@ func (s *State) grantTrashItems(t turn.Turn, _ protocol.ListTrash) (turn.Outcome
 func grantUndo[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	grant := s.trashGrant(t)
 	grant.Audit = s.auditGrant(t)
+	actions := s.callerActions(t.Caller)
+	for _, role := range s.roles {
+		if !actions.Has(protocol.RoleUnassign.Permission) || s.checkAssignment(t, role, t.Caller.UserID) != nil {
+			grant.Protected = append(grant.Protected, role.ID.String())
+		}
+	}
+	for _, c := range s.channels {
+		if _, err := s.managedChannel(t.Caller, c.ID); err != nil || !actions.Has(protocol.ChannelMemberRemove.Permission) {
+			grant.Protected = append(grant.Protected, c.ID.String())
+		}
+	}
 	return turn.Outcome{Reply: grant}, nil
 }
 

@@ -67,7 +67,7 @@ func (u *undoing) count(a *persistence.LoggedAction, state protocol.UndoState) {
 
 // inverseOf returns nil if the action has none, or only for fields that it didn't change.
 func (u *undoing) inverseOf(a *persistence.LoggedAction) *undo.Inverse {
-	inverse, exists := undo.Inverses[a.Entry.Kind]
+	inverse, exists := undo.InverseOf(a.Entry.AuditEntry)
 	if !exists || inverse.NeedsTrash && !u.hasTrash || inverse.Fields != nil && !slices.ContainsFunc(a.Entry.Changes, inverse.Covers) {
 		return nil
 	}
@@ -96,15 +96,18 @@ func (s *Service) previewUndo(c command[protocol.PreviewUndo], g *protocol.Trash
 	return preview, nil
 }
 
-// preview counts an action twice if only some of its fields can be changed back.
+// preview counts an action twice if only a part of it can be undone.
 func (u *undoing) preview(a *persistence.LoggedAction) (messages int) {
 	items := u.restorableItems(a)
-	inverse, hasInverse := undo.Inverses[a.Entry.Kind]
+	inverse, hasInverse := undo.InverseOf(a.Entry.AuditEntry)
 	switch loss := undo.Losses[a.Entry.Kind]; {
 	case a.IsUndone:
 		u.count(a, protocol.UndoGone)
 	case len(items) > 0:
 		u.count(a, protocol.UndoPossible)
+		if items[0].ID != a.Items[0].ID {
+			u.count(a, protocol.UndoRefused)
+		}
 	case a.Entry.Hidden || len(a.Items) > 0:
 		u.count(a, protocol.UndoRefused)
 	case loss == undo.Restorable && !hasInverse:
@@ -169,7 +172,9 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 // undo returns UndoPossible if anything has come back. It ignores the grant, which earlier steps may have outdated.
 func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protocol.UndoState, error) {
 	// Otherwise, undoing the kick of an accomplice would return what they were given before it.
-	if ids, users := undo.Granted(a.Entry.AuditEntry); len(ids) > 0 && u.grant.Includes(protocol.TrashedHolders, protocol.ChannelID{}) {
+	ids, users := undo.Granted(a.Entry.AuditEntry)
+	ids = slices.DeleteFunc(ids, func(id string) bool { return slices.Contains(u.grant.Protected, id) })
+	if len(ids) > 0 && u.grant.Includes(protocol.TrashedHolders, protocol.ChannelID{}) {
 		if err := u.cfg.DB.CancelWaiting(ctx, u.query.Community, ids, users); err != nil {
 			return "", err
 		}
@@ -179,7 +184,7 @@ func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protoc
 		return "", err
 	}
 	state, succeeded := protocol.UndoGone, 0
-	for _, r := range requests {
+	for i, r := range requests {
 		in, err := r.Input(u.query.Community, a.Entry.AuditEntry)
 		if err == nil {
 			_, err = u.dispatcher.Do(ctx, r.Op, u.query.Reader, in)
@@ -190,6 +195,8 @@ func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protoc
 		case !isRefusal || refusal.Status() >= http.StatusTooManyRequests:
 			return "", err
 		case refusal.Code != protocol.CodeNotFound || a.Entry.Hidden:
+			state = protocol.UndoRefused
+		case i == 0 && len(a.Items) > 0: // such as the ban itself; further items would reveal messages in hidden channels
 			state = protocol.UndoRefused
 		}
 	}

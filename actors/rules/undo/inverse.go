@@ -99,6 +99,7 @@ var Inverses = map[string]Inverse{
 	"community.update": oldValues(&protocol.CommunityUpdate.Operation, "name", "description", "language",
 		"messageRetentionDays", "fileRetentionDays", "logRetentionDays"),
 	"emoji.rename":   oldValues(&protocol.EmojiRename.Operation, "name"),
+	"forum.update":   oldForum(),
 	"joining.update": oldValues(&protocol.JoiningUpdate.Operation, "rules", "joinChannel"),
 	"nickname.set":   oldValues(&protocol.NicknameSet.Operation, "nickname"),
 	"role.update": oldValues(&protocol.RoleUpdate.Operation, "name", "permissions", "color", "hoist", "mentionable", "selfAssignable",
@@ -110,11 +111,18 @@ var Inverses = map[string]Inverse{
 	"role.unassign":    {Requests: oldRoles},
 	"role.assignMany":  {Requests: unassignMany},
 
+	"channel.move":              oldOverrides(&protocol.OverrideChange.Operation), // it can sync the channel
 	"override.change":           oldOverrides(&protocol.OverrideChange.Operation),
 	"override.set":              oldOverrides(&protocol.OverrideChange.Operation),
 	"override.sync":             oldOverrides(&protocol.OverrideChange.Operation),
 	"override.changeOfCategory": oldOverrides(&protocol.OverrideChangeOfCategory.Operation),
 	"override.setOfCategory":    oldOverrides(&protocol.OverrideChangeOfCategory.Operation),
+}
+
+// InverseOf leaves it to the trash to return a role that was taken from many members.
+func InverseOf(e protocol.AuditEntry) (inverse Inverse, exists bool) {
+	inverse, exists = Inverses[e.Kind]
+	return inverse, exists && (e.Kind != protocol.RoleAssignMany.Name || isBulkAssignment(e.Changes))
 }
 
 func opposite(op *protocol.Operation) Inverse {

@@ -32,6 +32,8 @@ func oldValues(op *protocol.Operation, fields ...string) Inverse {
 				actions := oldList(p.Subject.Get(c.Field), c)
 				old["actions"], old["exactActions"] = actions, true
 				old["replyInThreads"] = slices.Contains(actions, protocol.ActionReplyInThreads.String())
+			case c.Field == "tags":
+				old[name] = oldTags(p.Subject.Get(c.Field), c)
 			case !slices.Contains(fields, c.Field) || !p.stillHas(c):
 			case c.Before == nil:
 				old[name] = emptyValues[c.Field]
@@ -44,6 +46,27 @@ func oldValues(op *protocol.Operation, fields ...string) Inverse {
 		}
 		return []Request{{op, old}}
 	}}
+}
+
+func oldForum() Inverse {
+	flat := oldValues(&protocol.ForumUpdate.Operation, "guidelines", "tags", "tagRequired", "defaultSort")
+	return Inverse{Fields: flat.Fields, Requests: func(changes []protocol.AuditChange, p Present) []Request {
+		return flat.Requests(changes, Present{Subject: p.Subject.Get("forum")})
+	}}
+}
+
+// oldTags is oldList for the tags of a forum. Posts get their tags back, because they keep the IDs of deleted ones.
+func oldTags(present gjson.Result, c protocol.AuditChange) []any {
+	before := gjson.ParseBytes(c.Before).Array()
+	changed := slices.Concat(before, gjson.ParseBytes(c.After).Array())
+	kept := slices.DeleteFunc(present.Array(), func(tag gjson.Result) bool {
+		return slices.ContainsFunc(changed, func(o gjson.Result) bool { return o.Get("id").Str == tag.Get("id").Str })
+	})
+	tags := []any{}
+	for _, tag := range slices.Concat(kept, before) {
+		tags = append(tags, tag.Value())
+	}
+	return tags
 }
 
 func decodeList(list json.RawMessage) []string {
@@ -86,21 +109,19 @@ func oldRoles(changes []protocol.AuditChange, p Present) (requests []Request) {
 	return requests
 }
 
-// unassignMany leaves the opposite case to the trash.
 func unassignMany(changes []protocol.AuditChange, _ Present) []Request {
-	if !isBulkAssignment(changes) {
-		return nil
-	}
 	users := decodeList(changeOf(changes, "userIds", protocol.AnyID{}).After)
 	return []Request{{&protocol.RoleAssignMany.Operation, map[string]any{"userIds": users, "assigned": false}}}
 }
 
+// oldOverrides returns each member's override separately. That of a former member or deleted role is refused, which must not
+// keep the channel open.
 func oldOverrides(op *protocol.Operation) Inverse {
 	return Inverse{Fields: []string{"allowed", "denied"}, Requests: func(changes []protocol.AuditChange, p Present) (requests []Request) {
 		var overrides []protocol.Override
 		present := p.Subject.Get("overrides").Map()
-		for _, c := range changes {
-			if c.Of == nil {
+		for i, c := range changes {
+			if c.Of == nil || i > 0 && changes[i-1].Of != nil && *changes[i-1].Of == *c.Of { // allowed, then denied
 				continue
 			}
 			o := protocol.Override{Deny: oldList(present[c.Of.String()].Get("denied"), changeOf(changes, "denied", *c.Of))}
@@ -113,9 +134,13 @@ func oldOverrides(op *protocol.Operation) Inverse {
 			default:
 				o.TargetType, o.UserID = protocol.TargetMember, new(protocol.UserID(*c.Of))
 			}
-			overrides = append(overrides, o)
+			if o.UserID != nil && len(o.Allow)+len(o.Deny) > 0 {
+				requests = append(requests, Request{op, map[string]any{"overwrites": []protocol.Override{o}}})
+			} else {
+				overrides = append(overrides, o)
+			}
 		}
-		for part := range slices.Chunk(slices.CompactFunc(overrides, protocol.Override.HasTargetOf), maxChangedOverrides) {
+		for part := range slices.Chunk(overrides, maxChangedOverrides) {
 			requests = append(requests, Request{op, map[string]any{"overwrites": part}})
 		}
 		return requests

@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -63,6 +64,8 @@ func TestUndo(t *testing.T) {
 	for name, check := range map[string]func(*interactionTest){
 		"a rampage": checkUndoesRampage, "later changes stay": checkUndoKeepsLaterChanges, "no escalation": checkUndoGrantsNothing,
 		"an accomplice": checkUndoDisarmsAccomplice, "accounts in the trash": checkUndoReachesTrashedAccounts,
+		"waiting roles": checkUndoSparesHigherWaitingRoles, "a part of a ban": checkUndoReportsRemainingBan,
+		"opened channels": checkUndoHidesOpenedChannels, "forum tags": checkUndoReturnsTags, "holders": checkUndoneHoldersAreGone,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
@@ -146,6 +149,68 @@ func checkUndoDisarmsAccomplice(it *interactionTest) {
 	if it.undoAll("founder"); !it.holds("target", "given") {
 		it.t.Error("the role that was taken before the kick is lost")
 	}
+}
+
+// letWitnessUndo makes the witness a moderator who can read the audit log.
+func (it *interactionTest) letWitnessUndo() {
+	it.must("owner", "role.update", `{"communityId":"$community","roleId":"$role","actions":["VIEW_MODERATION_LOGS"]}`)
+	it.must("owner", "role.setOfMember", `{"communityId":"$community","userId":"$witness","roleIds":["$role","$moderatorRole"]}`)
+}
+
+func checkUndoSparesHigherWaitingRoles(it *interactionTest) {
+	const target = `{"communityId":"$community","userId":"$target"`
+	it.letWitnessUndo()
+	it.must("founder", "role.assign", target+`,"roleId":"$adminRole"}`)
+	it.must("owner", "moderation.kick", target+"}")
+	it.vars["item"] = it.must("owner", "trash.list", `{"communityId":"$community","targetId":"$target"}`).Get("items.0.id").Str
+	it.must("owner", "trash.restore", restoreItem)
+	it.vars["actor"] = it.vars["founder"]
+	it.undoAll("witness")
+	if it.must("founder", "member.add", target+"}"); !it.holds("target", "adminRole") {
+		it.t.Error("a moderator has taken an admin's role")
+	}
+}
+
+func checkUndoReportsRemainingBan(it *interactionTest) {
+	it.letWitnessUndo()
+	it.must("me", "moderation.ban", `{"communityId":"$community","userId":"$target","deleteMessageSeconds":3600}`)
+	it.expect(it.must("witness", "audit.previewUndo", undoRequest+"}"), "groups.#.state", `["POSSIBLE","REFUSED"]`)
+	it.expectUndone("witness", 0, "moderation.ban=REFUSED")
+	it.must("witness", "message.get", `{"id":"$message"}`)
+}
+
+func checkUndoHidesOpenedChannels(it *interactionTest) {
+	const overrides = `,"overwrites":[{"targetType":"EVERYONE","allow":[],"deny":["READ_CHANNEL"]},
+		{"targetType":"ROLE","roleId":"$adminRole","allow":["READ_CHANNEL"],"deny":[]},
+		{"targetType":"MEMBER","userId":"$target","allow":["READ_CHANNEL"],"deny":["CREATE_REACTION"]}]}`
+	it.must("founder", "override.change", `{"id":"$general"`+overrides)
+	it.must("founder", "override.change", `{"id":"$second"`+overrides)
+	it.must("me", "override.set", `{"id":"$general","preset":"NORMAL"}`)
+	it.must("me", "channel.move", `{"id":"$second","categoryId":"$category","syncPermissions":true}`)
+	it.must("witness", "message.list", `{"channelId":"$general"}`)
+	it.must("me", "moderation.kick", `{"communityId":"$community","userId":"$target"}`)
+	it.undoAll("founder")
+	for _, channel := range []string{"$general", "$second"} {
+		if got := it.try("witness", "message.list", `{"channelId":"`+channel+`"}`); got.status != http.StatusForbidden {
+			it.t.Errorf("%s stays open: %.100s", channel, got)
+		}
+	}
+}
+
+func checkUndoReturnsTags(it *interactionTest) {
+	const tagged = `{"id":"$forum","guidelines":"Search first","tagRequired":true,"tags":[{"name":"Hull"},{"name":"Mast"}]}`
+	before := it.must("founder", "forum.update", tagged).Get("forum").Raw
+	it.must("me", "forum.update", `{"id":"$forum","guidelines":"","tagRequired":false,"tags":[]}`)
+	it.must("me", "forum.update", `{"id":"$forum","defaultSort":"CREATION","tags":[{"name":"Spam"}]}`)
+	it.expectUndone("founder", 2, "")
+	it.expect(it.must("founder", "channel.get", `{"id":"$forum"}`), "forum", before)
+}
+
+func checkUndoneHoldersAreGone(it *interactionTest) {
+	it.must("me", "role.assignMany", `{"communityId":"$community","userIds":["$target"],"roleId":"$given","assigned":false}`)
+	it.expectUndone("founder", 1, "")
+	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.#.state", `["GONE"]`)
+	it.expectUndone("founder", 0, "")
 }
 
 func checkUndoReachesTrashedAccounts(it *interactionTest) {
