@@ -1,8 +1,9 @@
 package persistence
 
 import (
-	"github.com/jackc/pgx/v5"
 	"strings"
+
+	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
 )

@@ -200,12 +200,7 @@ var deleteMessages = newStatement(Statement{
 	), deleted AS (
 		SELECT id FROM decided WHERE NOT only_mark
 		UNION SELECT id FROM message WHERE parent_message_id = ANY (ARRAY (SELECT id FROM decided WHERE NOT only_mark))
-	), files AS (
-		UPDATE file SET deleted_at = coalesce(deleted_at, $2::timestamptz), message_id = NULL
-		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT id FROM deleted`) + `)
-			AND (trash_id IS NULL OR message_id IS NOT NULL OR ( -- another message in the trash may share it
-				SELECT true FROM message_attachment a JOIN trash_message t ON t.message_id = a.message_id AND t.item_id = file.trash_id
-				WHERE a.file_id = file.id AND a.message_id NOT IN (SELECT id FROM deleted) LIMIT 1) IS NULL)
+	), files AS (` + deleteFilesOf(`SELECT id FROM deleted`, `$2::timestamptz`) + `
 	), parents AS (
 		UPDATE message p SET reply_count = greatest(p.reply_count - lost.replies, 0)
 		FROM (SELECT parent_message_id AS id, count(*)::int AS replies FROM message
@@ -229,6 +224,19 @@ var deleteMessages = newStatement(Statement{
 
 // Statement implements Row.
 func (*DeleteMessageRow) Statement() *Statement { return deleteMessages }
+
+// deleteFilesOf returns a statement that marks the files of messages as deleted at a time, and detaches them. Clips stay.
+func deleteFilesOf(messageIDs, at string) string {
+	return deleteFiles(`id IN (`+filesOf(messageIDs)+`)`, messageIDs, at)
+}
+
+// deleteFiles is deleteFilesOf for the files f that meet a condition. A file that a removed message also shows goes to its item.
+// One that is there already is skipped, or the trigger file_left_trash would take it out.
+func deleteFiles(condition, messageIDs, at string) string {
+	keeper := `CASE WHEN f.deleted_at IS NULL OR ` + IsFileInTrash + ` THEN item_keeping_file(f.id, ARRAY (` + messageIDs + `)) END`
+	return `UPDATE file f SET deleted_at = coalesce(f.deleted_at, ` + at + `), message_id = NULL, trash_id = ` + keeper + `
+		WHERE f.resource_type <> 'REPLAY_CLIP' AND ` + condition + ` AND (f.trash_id IS NULL OR f.trash_id IS DISTINCT FROM ` + keeper + `)`
+}
 
 // filesOf returns a query for the files to delete together with the messages that the query messageIDs selects: files whose
 // message_id is one of these messages, and attachments of these messages that no other message shows.
@@ -284,15 +292,15 @@ type DetachedRow struct {
 	At      protocol.Instant
 }
 
+const detachedFrom = `SELECT o.message_id FROM detached o WHERE o.file_id = f.id`
+
 var deleteAttachments = newStatement(Statement{
 	Name: "delete attachments",
 	SQL: `
 	WITH detached AS (
 		SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::timestamptz[]) AS g (message_id, file_id, at)
-	), files AS (
-		UPDATE file f SET deleted_at = coalesce(f.deleted_at, g.at), message_id = NULL FROM detached g
-		WHERE f.id = g.file_id AND f.resource_type <> 'REPLAY_CLIP'
-			AND NOT ` + shownByOthers(`f.id`, `SELECT o.message_id FROM detached o WHERE o.file_id = f.id`) + `
+	), files AS (` + deleteFiles(`f.id IN (SELECT file_id FROM detached) AND NOT `+shownByOthers(`f.id`, detachedFrom), detachedFrom,
+		`(SELECT max(at) FROM detached)`) + `
 	)
 	DELETE FROM message_attachment a USING detached g WHERE a.message_id = g.message_id AND a.file_id = g.file_id`,
 })

@@ -116,9 +116,7 @@ var (
 
 	// purgeMessageFiles marks the files of messages as deleted, except clips, and detaches them. The foreign key
 	// would delete the rows of attached files with their messages, and blob.Sweeper would not know which bytes to delete.
-	purgeMessageFiles = query(`
-		UPDATE file SET deleted_at = coalesce(deleted_at, now()), message_id = NULL
-		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT unnest($1::uuid[])`) + `)`)
+	purgeMessageFiles = query(deleteFilesOf(`SELECT unnest($1::uuid[])`, `now()`))
 
 	purgeMessages = query(`DELETE FROM message WHERE id = ANY ($1)`)
 )

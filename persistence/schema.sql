@@ -2155,6 +2155,7 @@ CREATE TABLE trash_message (
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE,
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE SET NULL
 );
+CREATE INDEX trash_message_file_ids_idx ON trash_message USING gin (file_ids) WHERE file_ids IS NOT NULL;
 CREATE INDEX trash_message_message_id_idx ON trash_message USING btree (message_id);
 CREATE INDEX trash_message_saved_idx ON trash_message USING btree (item_id) WHERE saved IS NOT NULL;
 CREATE INDEX trash_message_user_id_idx ON trash_message USING btree (user_id) WHERE user_id IS NOT NULL;
@@ -2687,6 +2688,22 @@ BEGIN
     RETURN OLD;
 END $function$;
 
+-- 00170_trash_message.sql
+CREATE FUNCTION item_keeping_file(wanted uuid, deleted_messages uuid[])
+ RETURNS uuid
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+    RETURN (
+        SELECT item_id FROM (
+            SELECT t.item_id, t.message_id FROM message_attachment a JOIN trash_message t USING (message_id)
+            WHERE a.file_id = wanted AND t.part = 'message'
+            UNION ALL SELECT item_id, message_id FROM trash_message WHERE file_ids @> ARRAY[wanted]
+        ) AS k WHERE message_id <> ALL (deleted_messages) AND NOT EXISTS (SELECT FROM message_forward f WHERE f.message_id = k.message_id)
+        ORDER BY item_id LIMIT 1);
+END $function$;
+
 -- 00120_thread.sql
 CREATE FUNCTION list_thread()
  RETURNS trigger
@@ -3080,7 +3097,7 @@ CREATE FUNCTION trash_content_deleted()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-    UPDATE file SET trash_id = NULL WHERE id = ANY (OLD.file_ids) AND trash_id = OLD.item_id;
+    UPDATE file SET trash_id = item_keeping_file(id, '{}') WHERE id = ANY (OLD.file_ids) AND trash_id = OLD.item_id;
     DELETE FROM trash_row WHERE message_id = OLD.message_id AND item_id = OLD.item_id;
     RETURN NULL;
 END $function$;

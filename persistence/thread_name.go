@@ -54,9 +54,7 @@ const (
 )
 
 // deleteContent continues a WITH query that has defined "emptied". A permanent deletion also reaches what is in the trash.
-var deleteContent = `files AS (
-		UPDATE file SET deleted_at = coalesce(deleted_at, (SELECT max(at) FROM emptied)), message_id = NULL
-		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT id FROM emptied WHERE NOT in_trash`) + `)
+var deleteContent = `files AS (` + deleteFilesOf(`SELECT id FROM emptied WHERE NOT in_trash`, `(SELECT max(at) FROM emptied)`) + `
 	), saved AS (
 		DELETE FROM trash_message WHERE message_id = ANY (ARRAY (SELECT id FROM emptied WHERE NOT in_trash))
 			AND (part IN ('content', 'reactions') OR saved -> 'thread' -> 'automatic' IS NOT NULL)

@@ -84,7 +84,8 @@ var insertTrashMessages = newStatement(Statement{
 	), added AS (
 		INSERT INTO trash_message (item_id, message_id, part, user_id, saved, old_values, file_ids)
 		SELECT item_id, message_id, part, (SELECT u.id FROM app_user u WHERE u.id = p.maker_id), saved, old_values,
-			CASE WHEN part = 'content' THEN ARRAY (SELECT o.id FROM own_files o WHERE o.message_id = p.message_id) END
+			CASE WHEN part = 'content' THEN ARRAY (SELECT o.id FROM own_files o WHERE o.message_id = p.message_id
+				UNION SELECT a.file_id FROM message_attachment a WHERE a.message_id = p.message_id) END
 		FROM parts p ON CONFLICT (item_id, message_id, part) DO NOTHING
 		RETURNING item_id, message_id, part
 	), copied AS (

@@ -262,6 +262,71 @@ func TestOwnDeletionReachesTheTrash(t *testing.T) {
 	})
 }
 
+func TestRemovedMessageKeepsSharedFile(t *testing.T) {
+	t.Parallel()
+	purge := func(s *trashScene, items ...protocol.AnyID) {
+		for _, item := range items {
+			s.must(s.db.PurgeTrashItem(s.ctx, s.lease, item))
+		}
+		s.purgeDeleted()
+	}
+	for name, loseCopy := range map[string]func(*trashScene, protocol.MessageID){
+		"deleted": func(s *trashScene, id protocol.MessageID) { s.mustDelete(by(s.ada), id) },
+		"edited": func(s *trashScene, id protocol.MessageID) {
+			edit := protocol.EditMessage{ID: id, Attachments: &[]protocol.FileID{}}
+			s.mustPerform(s.state.editMessage(s.turn(by(s.ada)), edit))
+		},
+		"emptied": func(s *trashScene, id protocol.MessageID) {
+			s.reply(s.bob, id, "bob stays")
+			s.mustDelete(by(s.ada), id)
+		},
+		"removed and deleted": func(s *trashScene, id protocol.MessageID) {
+			moderate(s, (*State).deleteByModerator, protocol.RemoveMessage{MessageID: id})
+			s.mustDelete(by(s.ada), id)
+		},
+		"removed and purged": func(s *trashScene, id protocol.MessageID) {
+			moderate(s, (*State).deleteByModerator, protocol.RemoveMessage{MessageID: id})
+			purge(s, s.items()[len(s.items())-1])
+		},
+		"emptied by staff and purged": func(s *trashScene, id protocol.MessageID) {
+			s.reply(s.bob, id, "bob stays")
+			moderate(s, (*State).deleteMessage, protocol.DeleteMessage{ID: id, KeepReplies: true})
+			purge(s, s.items()[len(s.items())-1])
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			env := newEnvironment(t)
+			for _, removal := range []string{"message", "content"} {
+				s := newTrashScene(t, env, false)
+				send := s.sendRequest("ada repeats")
+				send.Attachments = []protocol.FileID{s.storedMessage(s.first).Attachments[0].ID}
+				s.mustPerform(s.state.sendMessage(s.turn(by(s.ada)), send))
+				removals[removal](s)
+				loseCopy(s, send.ID)
+				if s.flush(); s.keptFiles(s.ada) != 1 {
+					t.Fatalf("the file of the removed %s is lost", removal)
+				}
+				if s.restore(s.items()...); len(s.storedMessage(s.first).Attachments) != 1 {
+					t.Errorf("the %s returns without its file", removal)
+				}
+				removals[removal](s)
+				if purge(s, s.items()...); s.keptFiles(s.ada) != 0 {
+					t.Errorf("the file outlasts the %s", removal)
+				}
+			}
+		})
+	}
+}
+
+func (s *trashScene) purgeDeleted() {
+	for more := true; more; {
+		var err error
+		more, err = s.db.PurgeDeleted(s.ctx, 2)
+		s.must(err)
+	}
+}
+
 func TestFileRetentionReachesTheTrash(t *testing.T) {
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		s.env.exec(t, `UPDATE message SET pinned = false WHERE channel_id = $1`, s.channel)
@@ -284,11 +349,7 @@ func TestExpiredItemsLeaveNothingHidden(t *testing.T) {
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		remove(s)
 		s.must(s.db.ExpireTrash(s.ctx, 2*s.now))
-		for more := true; more; {
-			var err error
-			more, err = s.db.PurgeDeleted(s.ctx, 2)
-			s.must(err)
-		}
+		s.purgeDeleted()
 		visible, err := s.db.FindMessages(s.ctx, []protocol.MessageID{s.first, s.answer, s.poll})
 		s.must(err)
 		shown := string(encode(visible))

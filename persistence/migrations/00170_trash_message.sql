@@ -17,15 +17,28 @@ CREATE TABLE trash_message (
 CREATE INDEX ON trash_message (message_id);
 CREATE INDEX ON trash_message (user_id) WHERE user_id IS NOT NULL;
 CREATE INDEX trash_message_saved_idx ON trash_message (item_id) WHERE saved IS NOT NULL;
+CREATE INDEX ON trash_message USING gin (file_ids) WHERE file_ids IS NOT NULL;
 
 ALTER TABLE trash_item ADD COLUMN by_server_staff boolean NOT NULL DEFAULT false;
 ALTER TABLE community_ban ADD COLUMN cleanup_act_id uuid;
 ALTER TABLE cleared_thread ADD COLUMN act_id uuid;
 
 -- +goose StatementBegin
+-- A forward keeps no file, because it loses its content with the original.
+CREATE FUNCTION item_keeping_file(wanted uuid, deleted_messages uuid[]) RETURNS uuid LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN (
+        SELECT item_id FROM (
+            SELECT t.item_id, t.message_id FROM message_attachment a JOIN trash_message t USING (message_id)
+            WHERE a.file_id = wanted AND t.part = 'message'
+            UNION ALL SELECT item_id, message_id FROM trash_message WHERE file_ids @> ARRAY[wanted]
+        ) AS k WHERE message_id <> ALL (deleted_messages) AND NOT EXISTS (SELECT FROM message_forward f WHERE f.message_id = k.message_id)
+        ORDER BY item_id LIMIT 1);
+END $$;
+
 CREATE FUNCTION trash_content_deleted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-    UPDATE file SET trash_id = NULL WHERE id = ANY (OLD.file_ids) AND trash_id = OLD.item_id;
+    UPDATE file SET trash_id = item_keeping_file(id, '{}') WHERE id = ANY (OLD.file_ids) AND trash_id = OLD.item_id;
     DELETE FROM trash_row WHERE message_id = OLD.message_id AND item_id = OLD.item_id;
     RETURN NULL;
 END $$;
