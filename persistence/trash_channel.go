@@ -36,7 +36,12 @@ var (
 
 	selectTrashedChannel = query(`
 		SELECT ` + channelColumns + `, c.former_readers, ARRAY (SELECT user_id FROM channel_membership WHERE channel_id = c.id),
-			(SELECT jsonb_agg(` + overrideJSON + ` ORDER BY o.target_id) FROM permission_override o WHERE o.channel_id = c.id)
+			(SELECT jsonb_agg(` + overrideJSON + ` ORDER BY o.target_id) FROM permission_override o WHERE o.channel_id = c.id),
+			(SELECT jsonb_agg(` + overrideJSON + `) FROM trash_item i
+				JOIN trash_row place ON place.item_id = i.id AND place.source = 'channel' AND place.content ->> 'id' = c.id::text
+				JOIN trash_row t ON t.item_id = i.id AND t.source = 'permission_override',
+				jsonb_populate_record(NULL::permission_override, t.content) AS o
+				WHERE i.community_id = $1 AND i.kind = 'CATEGORY' AND i.deleted_at >= c.deleted_at)
 		FROM channel c WHERE ` + isTrashedChannel)
 
 	restoreChannel = query(`
@@ -81,6 +86,8 @@ type TrashedChannel struct {
 	FormerReaders *Readers
 	Members       []protocol.UserID // have no effect unless it is private
 	Overrides     []protocol.Override
+
+	OfDeletedCategory []protocol.Override // if its category has followed it into the trash
 }
 
 // TrashedChannel reads a channel, or returns protocol.ErrNotInTrash.

@@ -65,17 +65,20 @@ func (s *State) readersUnder(c *persistence.TrashedChannel, overrides *rules.Ove
 // this. If the category's overrides would also add readers, or conflict with the channel's own, the channel becomes private instead.
 func (s *State) hideWithCategory(c *persistence.TrashedChannel) *persistence.OverrideChange {
 	category, exists := s.categoryByID(categoryOf(c.Channel))
-	isNewlyHidden := !c.FormerReaders.InHiddenCategory && s.isInHiddenCategory(c.Channel)
-	if !exists || !c.PermissionsSynced && !isNewlyHidden {
+	own, ofCategory := rules.NewOverrides(c.Overrides), s.overridesOfCategory(category.ID)
+	if !exists {
+		ofCategory = rules.NewOverrides(c.OfDeletedCategory)
+	}
+	isNewlyHidden := !c.FormerReaders.InHiddenCategory && !s.newMembersRead(rules.Channel{Overrides: ofCategory})
+	if !exists && c.OfDeletedCategory == nil || !c.PermissionsSynced && !isNewlyHidden {
 		return nil
 	}
-	own, ofCategory := rules.NewOverrides(c.Overrides), s.overridesOfCategory(category.ID)
 	readers, readsCategory := s.readersUnder(c, own), setOf(s.readersUnder(c, ofCategory))
 	remaining := slices.DeleteFunc(slices.Clone(readers), func(user protocol.UserID) bool { return !readsCategory[user] })
 	switch {
 	case len(remaining) == len(readers):
 		return nil
-	case len(remaining) < len(readsCategory), !c.PermissionsSynced && own.NameView():
+	case !exists, len(remaining) < len(readsCategory), !c.PermissionsSynced && own.NameView():
 		s.makePrivateFor(c, remaining)
 		return nil
 	case c.PermissionsSynced:

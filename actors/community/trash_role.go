@@ -36,6 +36,7 @@ func (s *State) restoreRole(t turn.Turn, item persistence.TrashItemRow) (turn.Ou
 }
 
 // placeRestoredRole keeps a role between the top role and Member, although the roles may have been renumbered.
+// It goes above a role that has taken its position, because neither of two equal roles outranks the other.
 func (s *State) placeRestoredRole(t turn.Turn, role protocol.Role) (placed protocol.Role, moved []protocol.Role) {
 	if s.decidesSight(t.Caller) && s.checkAboveRole(t, role) != nil {
 		top, _ := find(s.roles, func(r protocol.Role) bool { return s.roster.order.Rank(r) == s.roster.rank(t.Caller.UserID) })
@@ -43,6 +44,8 @@ func (s *State) placeRestoredRole(t turn.Turn, role protocol.Role) (placed proto
 	}
 	if member, _ := s.defaultRole(protocol.RoleMember); role.Position > member.Position {
 		moved = rules.MakeRoomFor(s.roles, role)
+	} else if role.Position < member.Position {
+		moved = rules.Displace(s.roles, role.Position)
 	}
 	return s.inGroup(role, nil, nil), moved
 }

@@ -91,6 +91,38 @@ func TestRestoredRoleMeetsLaterChanges(t *testing.T) {
 	}
 }
 
+func TestRestoredRoleSharesNoPosition(t *testing.T) {
+	t.Parallel()
+	w := newCrewWorld(t)
+	w.play("role")
+	w.createCustomRole("Cooks")
+	w.createCustomRole("Guests")
+	w.mustSucceed(w.restore(w.ada, w.newestItem()))
+	w.reload()
+	crew, cooks, guests := w.roleNamed("Crew").Position, w.roleNamed("Cooks").Position, w.roleNamed("Guests").Position
+	if crew >= cooks || cooks >= guests {
+		t.Errorf("the positions are %d, %d and %d", crew, cooks, guests)
+	}
+}
+
+func TestChannelOfDeletedHiddenCategoryStaysHidden(t *testing.T) {
+	t.Parallel()
+	w := newCrewWorld(t)
+	set := func(list ...protocol.Override) {
+		req := protocol.SetCategoryOverrides{ID: w.category, Preset: protocol.PresetCustom, Overrides: &list}
+		w.mustSucceed(w.run(w.s.setCategoryOverrides(w.turn(w.ada), req)))
+	}
+	set(allowView(w.crew))
+	outsider := w.newMember(w.ada, "lee")
+	w.connect(outsider)
+	w.play("delete deck")
+	set(denyView(w.roleNamed("Member").ID), allowView(w.crew))
+	w.play("category, restore deck, undo category")
+	if w.isInTopic(outsider, w.deck) || !w.isInTopic(w.kim, w.deck) {
+		t.Errorf("state: %v", w.s.snapshot())
+	}
+}
+
 func TestRestoreRoleOfThousands(t *testing.T) {
 	t.Parallel()
 	const holders = 10_000

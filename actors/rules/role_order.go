@@ -47,6 +47,20 @@ func MakeRoomFor(roles []protocol.Role, placed protocol.Role) (moved []protocol.
 	return moved
 }
 
+// Displace returns the roles that must move down by one, with their new positions, to free a position and keep their order.
+func Displace(roles []protocol.Role, position int) (moved []protocol.Role) {
+	for isTaken := true; isTaken; position++ {
+		isTaken = false
+		for _, r := range roles {
+			if r.Position == position {
+				r.Position++
+				moved, isTaken = append(moved, r), true
+			}
+		}
+	}
+	return moved
+}
+
 // Reorder returns the roles whose positions change, with the new ones, if an actor puts the roles in the order of ids.
 // The positions are 10, 20, 30 and so on, or closer if they would not stay below that of Member.
 func Reorder(roles []protocol.Role, ids []protocol.RoleID, actor Standing) (moved []protocol.Role, err error) {
