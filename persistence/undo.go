@@ -16,6 +16,8 @@ type LoggedAction struct {
 	IsUndone bool
 	Username string // of the affected user
 	Items    []ActionItem
+
+	IsUsedSince bool // its channel, or a channel of its category, has a later message or is newer
 }
 
 // ActionItem is an item in the trash, or a deleted channel.
@@ -38,9 +40,13 @@ var (
 				FROM trash_item i LEFT JOIN channel c ON c.id = i.channel_id
 				WHERE i.act_id = e.id AND i.kept_until IS NOT NULL AND NOT i.restoring
 				UNION ALL SELECT c.id, 'CHANNEL', NULL, 1, false FROM channel c
-				WHERE e.kind = 'channel.delete' AND c.id = e.target_id AND c.deleter_id = e.actor_id AND isfinite(c.kept_until)) AS item)
+				WHERE e.kind = 'channel.delete' AND c.id = e.target_id AND isfinite(c.kept_until)
+					AND (SELECT id FROM app_user WHERE id = c.deleter_id) IS NOT DISTINCT FROM e.actor_id) AS item),
+			split_part(e.kind, '.', 1) IN ('channel', 'override') AND ` + RowExists(`FROM channel c
+				WHERE c.community_id = $6 AND e.target_id IN (c.id, c.category_id) AND date_trunc('milliseconds', e.created_at) <
+					greatest(c.created_at, (SELECT sent_at FROM message WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1))`) + `
 		FROM audit_entry e
-		WHERE e.community_id = $6 AND e.actor_id = $7 AND e.created_at >= $8
+		WHERE e.community_id = $6 AND (e.actor_id = $7 OR $7 IS NULL AND e.actor_id IS NULL AND e.source = 'USER') AND e.created_at >= $8
 			AND ($10::uuid IS NULL OR (e.created_at, e.id) < ($9::timestamptz, $10))
 		ORDER BY e.created_at DESC, e.id DESC LIMIT $11`)
 
@@ -53,7 +59,7 @@ var (
 	markUndone               = query(`UPDATE audit_entry SET undone = true WHERE id = $1`)
 )
 
-// LoggedActions lists what q.Actor has done since a time, the newest first.
+// LoggedActions lists what q.Actor has done since a time, the newest first. The zero ID stands for all deleted accounts.
 func (db *DB) LoggedActions(ctx context.Context, q AuditQuery, since time.Time) (actions []LoggedAction, err error) {
 	at, id, ok := parseAuditToken(q.Token)
 	if !ok {

@@ -8,7 +8,8 @@ type PreviewUndo struct {
 }
 
 // UndoActions undoes what a person or bot has done in a community since a time, the newest action first, with the caller's
-// permissions. Each request does a part: repeat it while the reply has a token.
+// permissions. Each request does a part: repeat it while the reply has a token. The nil UUID as the actor stands for all
+// deleted accounts, which the audit log doesn't tell apart.
 type UndoActions struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ActorID           UserID      `path:"actorId" json:"actorId" rule:"pathUUID"`
@@ -39,7 +40,7 @@ type UndoGroup struct {
 // UndoPreview is the reply to PreviewUndo.
 type UndoPreview struct {
 	Groups   []UndoGroup `json:"groups"`
-	Messages int         `json:"messages"` // that would come back, besides those of deleted channels
+	Messages int         `json:"messages"` // removed ones that would come back; the rest of a deleted channel doesn't count
 }
 
 // UndoProgress is the reply to UndoActions.

@@ -67,6 +67,9 @@ func (u *undoing) count(a *persistence.LoggedAction, state protocol.UndoState) {
 
 // inverseOf returns nil if the action has none, or only for fields that it didn't change.
 func (u *undoing) inverseOf(a *persistence.LoggedAction) *undo.Inverse {
+	if a.IsUsedSince && undo.HidesChannel(a.Entry.Changes) { // what was written in private stays private
+		return nil
+	}
 	inverse, exists := undo.InverseOf(a.Entry.AuditEntry)
 	if !exists || inverse.NeedsTrash && !u.hasTrash || inverse.Fields != nil && !slices.ContainsFunc(a.Entry.Changes, inverse.Covers) {
 		return nil
@@ -124,7 +127,7 @@ func (u *undoing) preview(a *persistence.LoggedAction) (messages int) {
 		}
 	}
 	for _, item := range items {
-		if !item.InDeletedChannel && (item.Kind == protocol.TrashedMessages || item.Kind == protocol.TrashedThread) {
+		if item.Kind == protocol.TrashedMessages || item.Kind == protocol.TrashedThread {
 			messages += item.Count
 		}
 	}

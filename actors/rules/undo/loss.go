@@ -23,9 +23,9 @@ var declarations = []struct {
 		raid.ban raid.kick reaction.clear report.deleteMessage role.assignMany role.delete role.forceDelete scheduledEvent.delete
 		sound.delete thread.remove thread.removeName user.delete`},
 	{Restorable, "from the audit log", `alias.removeMember alias.rename category.rename channel.update channelmember.remove
-		community.update emoji.rename joining.update message.unpin moderation.deafen moderation.mute moderation.timeout nickname.set
-		override.change override.changeOfCategory override.set override.setOfCategory role.setOfMember role.unassign role.update
-		sound.update`},
+		community.update emoji.rename forum.update joining.update message.unpin moderation.deafen moderation.mute moderation.timeout
+		nickname.set override.change override.changeOfCategory override.set override.setOfCategory role.setOfMember role.unassign
+		role.update sound.update`},
 
 	{Final, "that's its purpose, so it needs an owner's fresh login", `backup.deleteAll backup.replaceKeys channel.purge
 		community.purge trash.purge user.erase user.purge`},
@@ -38,7 +38,7 @@ var declarations = []struct {
 	{Final, "the result has been announced; votes and reports stay", `poll.end report.close report.closeOnServer`},
 
 	{Settable, "the audit log has the old values", `alias.setMembers automod.update bot.remove category.move channel.move
-		channel.moveDown channel.moveUp forum.update instance.update instanceRole.delete instanceRole.unassign instanceRole.update
+		channel.moveDown channel.moveUp instance.update instanceRole.delete instanceRole.unassign instanceRole.update
 		override.sync publication.delete publication.set raid.setLockdown raid.updateSettings role.reorder role.reset
 		scheduledEvent.setOccurrence scheduledEvent.update storage.quota storage.settings thread.update trash.configure user.ban
 		user.role webhook.update`},

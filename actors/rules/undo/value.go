@@ -147,6 +147,13 @@ func oldOverrides(op *protocol.Operation) Inverse {
 	}}
 }
 
+// HidesChannel reports whether changes have made a channel or category private, or denied everyone to read it.
+func HidesChannel(changes []protocol.AuditChange) bool {
+	denied := decodeList(changeOf(changes, "denied", protocol.AnyID{}).After)
+	return string(changeOf(changes, "private", protocol.AnyID{}).After) == "true" ||
+		slices.Contains(denied, protocol.ActionReadChannel.String()) || slices.Contains(denied, protocol.ActionReadMessage.String())
+}
+
 // ReplacesPicture reports whether changes have deleted an icon or a banner, which the trash doesn't keep.
 func ReplacesPicture(changes []protocol.AuditChange) bool {
 	return changeOf(changes, "iconFile", protocol.AnyID{}).Before != nil || changeOf(changes, "bannerFile", protocol.AnyID{}).Before != nil

@@ -66,6 +66,7 @@ func TestUndo(t *testing.T) {
 		"an accomplice": checkUndoDisarmsAccomplice, "accounts in the trash": checkUndoReachesTrashedAccounts,
 		"waiting roles": checkUndoSparesHigherWaitingRoles, "a part of a ban": checkUndoReportsRemainingBan,
 		"opened channels": checkUndoHidesOpenedChannels, "forum tags": checkUndoReturnsTags, "holders": checkUndoneHoldersAreGone,
+		"hidden channels": checkUndoKeepsUsedChannelsHidden, "a deleted rogue": checkUndoesDeletedRogue,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
@@ -96,7 +97,7 @@ func checkUndoesRampage(it *interactionTest) {
 	it.must("me", "channel.create", `{"communityId":"$community","name":"general","type":"TEXT","isPrivate":false}`)
 	it.must("me", "moderation.unban", `{"communityId":"$community","userId":"$banned"}`)
 	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.#.count", "[1,1,1,2,1,1]", "groups.4.names", `["webhook"]`,
-		"groups.#.state", `["MANUAL","POSSIBLE","POSSIBLE","POSSIBLE","FINAL","POSSIBLE"]`)
+		"groups.#.state", `["MANUAL","POSSIBLE","POSSIBLE","POSSIBLE","FINAL","POSSIBLE"]`, "messages", "2")
 	it.expectUndone("founder", 5, "")
 	it.awaitRestores()
 	if after := view(); after != before {
@@ -195,6 +196,34 @@ func checkUndoHidesOpenedChannels(it *interactionTest) {
 			it.t.Errorf("%s stays open: %.100s", channel, got)
 		}
 	}
+}
+
+func checkUndoKeepsUsedChannelsHidden(it *interactionTest) {
+	const hidden = `,"preset":"MODS_ONLY"}`
+	it.must("me", "override.set", `{"id":"$second"`+hidden)
+	it.must("me", "override.set", `{"id":"$general"`+hidden)
+	it.must("me", "override.setOfCategory", `{"communityId":"$community","id":"$category"`+hidden)
+	const channel = `{"communityId":"$community","categoryId":"$category","name":"plans","type":"TEXT","isPrivate":false}`
+	it.vars["plans"] = it.must("founder", "channel.create", channel).Get("id").Str
+	it.sendInGeneral("founder", "confidential")
+	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.#.state", `["MANUAL","MANUAL","POSSIBLE"]`)
+	it.expectUndone("founder", 1, "")
+	for channel, want := range map[string]int{"$second": http.StatusOK, "$general": http.StatusForbidden, "$plans": http.StatusForbidden} {
+		if got := it.try("witness", "message.list", `{"channelId":"`+channel+`"}`); got.status != want {
+			it.t.Errorf("%s: got %.100s, want %d", channel, got, want)
+		}
+	}
+}
+
+func checkUndoesDeletedRogue(it *interactionTest) {
+	it.must("me", "message.remove", `{"messageId":"$message"}`)
+	it.must("me", "channel.delete", `{"id":"$general"}`)
+	it.must("founder", "channel.delete", `{"id":"$second"}`)
+	it.deleteAccounts("owner", "me")
+	it.vars["actor"] = protocol.UserID{}.String()
+	it.expectUndone("founder", 2, "")
+	it.awaitRestores()
+	it.must("witness", "message.get", `{"id":"$message"}`)
 }
 
 func checkUndoReturnsTags(it *interactionTest) {
