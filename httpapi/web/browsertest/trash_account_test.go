@@ -12,7 +12,7 @@ func TestUndoAccountDeletion(t *testing.T) {
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 	server.Join(t, webtest.Phone, "oskar", bea.Invite()).Say("Is the kettle on?")
-	general := bea.PathOf("general")
+	mia := server.Join(t, webtest.Phone, "mia", bea.Invite())
 	deleteOskar := func() {
 		bea.Click("oskar")
 		bea.Click("Delete")
@@ -29,9 +29,10 @@ func TestUndoAccountDeletion(t *testing.T) {
 	bea.Click("Deleted")
 	bea.See("Kept until")
 	bea.Screenshot("trash-accounts")
+	mia.Open(mia.PathOf("general"))
+	mia.See("Deleted user")
 	bea.Click("Restore oskar")
 	bea.See("No recently deleted accounts.")
-	bea.Go(general)
-	bea.See("Is the kettle on?")
-	bea.SeeNot("Deleted user")
+	mia.SeeNot("Deleted user")
+	mia.See("Is the kettle on?")
 }

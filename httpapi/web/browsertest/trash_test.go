@@ -71,11 +71,20 @@ func TestUndoToast(t *testing.T) {
 	oskar.Post(general, question)
 	const submit = `document.querySelector("dialog[open] [type=submit]")`
 
+	bea.Fill("Message", "")
+	menu(bea, question)
+	bea.Click("Delete as moderator")
+	bea.Click("Cancel")
+	bea.Type("Yes")
+	bea.Until(`document.activeElement.value === "Yes"`)
+
+	webtest.Eval[any](bea, `[...document.querySelectorAll("[data-message]")].at(-1).focus() ?? true`)
 	menu(bea, question)
 	bea.Click("Delete as moderator")
 	bea.See("For 14 days, this can be undone")
 	bea.ClickOn(submit)
 	oskar.SeeNot(question)
+	bea.Until(`document.activeElement.matches("[data-message], textarea")`)
 	bea.See("1 message deleted")
 	bea.Press("Ctrl+Z")
 	oskar.See(question)
@@ -115,6 +124,11 @@ func TestUndoToast(t *testing.T) {
 	bea.Click("Undo")
 	oskar.See("👎")
 
+	reply := map[string]any{"spans": []map[string]string{{"type": "PLAINTEXT", "text": "It is"}}}
+	webtest.Ask[any](bea, "POST", "/api/threads/"+messageID+"/replies", reply)
+	bea.Open(general)
+	const isInSidebar = `document.querySelector("[data-channel] a[title*=kettle]")`
+	bea.Until(isInSidebar)
 	bea.RightClick("oskar")
 	bea.Click("Ban")
 	bea.Click("1 hour")
@@ -122,7 +136,8 @@ func TestUndoToast(t *testing.T) {
 	bea.SeeNot(question)
 	bea.Click("Undo")
 	bea.See("They'll get their roles back")
-	bea.See(question)
+	bea.Until(`[...document.querySelectorAll("[data-message]")].some((row) => row.innerText.includes("kettle"))`)
+	bea.Until(isInSidebar)
 }
 
 func latestMessageID(p *webtest.Person, channelPath string) string {

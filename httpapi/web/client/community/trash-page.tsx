@@ -39,6 +39,11 @@ export function CommunityTrash({ communityId }: { communityId: string }) {
     else if (restoring) toastUntilSeen(text.trash.restoringInBackground);
     else toastUntilSeen(isSanction(item) ? text.trash.sanctionUndone : text.trash.undone);
   };
+  // Another moderator may have restored or purged the item.
+  const reloadAfter = (failure: unknown) => {
+    toastFailure(failure);
+    list.source.invalidate();
+  };
   const kinds = Object.entries(text.trash.kinds).map(([value, name]) => ({ value, name }));
   return (
     <div class={`${page.form} ${css.page}`}>
@@ -65,7 +70,7 @@ export function CommunityTrash({ communityId }: { communityId: string }) {
           <ItemRow
             key={item.id}
             item={item}
-            restore={() => restore(item).catch(toastFailure)}
+            restore={() => restore(item).catch(reloadAfter)}
             onPurge={actsAsOwner(communityId) ? () => setPurging(item) : undefined}
           />
         ))}
@@ -94,9 +99,13 @@ function useItems(communityId: string, kind: string) {
   });
   useReloadWith(channelsIn(communityId).value?.length, list);
   useReloadWhenModerated(communityId, list.source);
-  // No event reports the last batch.
-  const isRestoring = list.rows?.some((item) => item.restoring);
-  useEffect(() => (isRestoring ? periodically(() => list.source.reload(), 2000).stop : undefined), [isRestoring]);
+  // No event reports the last batch, or what other moderators remove and restore.
+  const pause = list.rows?.some((item) => item.restoring) ? 2000 : 15_000;
+  const isLoaded = !!list.rows;
+  useEffect(
+    () => (isLoaded ? periodically(() => list.source.reload(), pause).stop : undefined),
+    [isLoaded, pause, list.source],
+  );
   return list;
 }
 

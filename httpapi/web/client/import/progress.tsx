@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
+import { withFreshLogin } from "../settings/reauthenticate";
 import { imports, isRunning, startImport } from "../state/import";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -99,7 +100,7 @@ function Start({ id, request, note, children }: StartProps) {
   const start = () => {
     setIsBusy(true);
     setFailure(undefined);
-    startImport(id, request)
+    withFreshLogin(() => startImport(id, request))
       .catch(setFailure)
       .finally(() => setIsBusy(false));
   };

@@ -10,13 +10,13 @@ import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
 import { EraseMessages } from "../settings/erase";
-import { confirmed } from "../settings/reauthenticate";
+import { confirmed, withFreshLogin } from "../settings/reauthenticate";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
 import type { TrashItem } from "../wire/types";
 
 export async function restoreUser(id: string, name: string) {
-  await command("user.restore", { id });
+  await withFreshLogin(() => command("user.restore", { id }));
   toast(text.trash.restored(name));
 }
 
@@ -71,10 +71,12 @@ interface DialogProps {
   onClose: () => void;
 }
 
+const restoreAll = (id: string) => withFreshLogin(() => command("user.restore", { id, sameDeleter: true }));
+
 const RestoreAll = ({ item, onDone, onClose }: DialogProps) => (
   <Dialog title={restoreAllLabel(item)} onClose={onClose}>
     <p>{text.accountTrash.restoreAllNote}</p>
-    <Form submit={() => command("user.restore", { id: item.id, sameDeleter: true }).then(onDone).then(onClose)}>
+    <Form submit={() => restoreAll(item.id).then(onDone).then(onClose)}>
       {({ busy }) => <SubmitActions label={text.trash.restore} disabled={busy} onCancel={onClose} />}
     </Form>
   </Dialog>

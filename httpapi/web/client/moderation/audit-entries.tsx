@@ -105,11 +105,11 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
         {entry.reason && <q dir="auto">{entry.reason}</q>}
         <Changes entry={entry} nameOf={nameOf} />
       </div>
-      {communityId && actor && source === "USER" && (
+      {communityId && (actor || !entry.actorId) && source === "USER" && (
         <IconButton
           icon={Undo2}
-          label={text.undo.sinceEntry(nameHere(actor))}
-          onClick={() => openDialog(UndoActions, { communityId, userId: actor.id, since: entry.createdAt })}
+          label={actor ? text.undo.sinceEntry(nameHere(actor)) : text.undo.sinceEntryOfDeleted}
+          onClick={() => openDialog(UndoActions, { communityId, userId: actor?.id, since: entry.createdAt })}
         />
       )}
     </li>

@@ -19,7 +19,9 @@ import { UndoActions } from "./undo-actions";
 /** The page with the audit log of a community, or without one, of the server. */
 export function AuditLog({ communityId }: { communityId?: string }) {
   const [kinds, setKinds] = useState("");
-  const [actorId, setActorId] = useState(new URLSearchParams(location.search).get("actor") ?? undefined);
+  const alert = new URLSearchParams(location.search);
+  const [actorId, setActorId] = useState(alert.get("actor") ?? undefined);
+  const since = (actorId === alert.get("actor") && new Date(alert.get("since") ?? "").toJSON()) || undefined;
   const [userId, setUserId] = useState<string>();
   const options = kindOptions(labelsByKind(communityId ? text.audit.communityKinds : text.audit.serverKinds));
   return (
@@ -31,7 +33,7 @@ export function AuditLog({ communityId }: { communityId?: string }) {
       </div>
       {communityId && actorId && (
         <p class={css.undo}>
-          <Button icon={Undo2} onClick={() => openDialog(UndoActions, { communityId, userId: actorId })}>
+          <Button icon={Undo2} onClick={() => openDialog(UndoActions, { communityId, userId: actorId, since })}>
             {text.undo.open}
           </Button>
         </p>

@@ -22,16 +22,20 @@ import { reportModerated } from "./moderated";
 
 interface Props {
   communityId: string;
-  userId: string;
+  /** Without it, the actions of all deleted accounts are undone: the log doesn't tell them apart. */
+  userId?: string;
   /** The default is a day ago. */
   since?: string;
   onClose: () => void;
 }
 
+const deletedActors = "00000000-0000-0000-0000-000000000000";
+
 const countOf = (groups: UndoGroup[]) => groups.reduce((sum, { count }) => sum + count, 0);
 
 /** The dialog that undoes what a user or bot has done since a time. Closing it stops the work. */
-export function UndoActions({ communityId, userId: actorId, since: givenTime, onClose }: Props) {
+export function UndoActions({ communityId, userId, since: givenTime, onClose }: Props) {
+  const actorId = userId ?? deletedActors;
   // The field shows only minutes, but a given time stays exact until the user changes it.
   const [initialTime] = useState(givenTime ?? new Date(Date.now() - 86_400_000).toISOString());
   const [typed, setTyped] = useState<string>();
@@ -64,12 +68,13 @@ export function UndoActions({ communityId, userId: actorId, since: givenTime, on
     if (total === 0) return text.undo.nothing;
     return `${text.undo.possible(total)} ${preview.messages > 0 ? text.undo.messages(preview.messages) : ""}`;
   };
+  const title = userId ? text.undo.title(nameHere(userOf(userId)) || text.chat.deletedUser) : text.undo.titleOfDeleted;
   return (
-    <Dialog title={text.undo.title(nameHere(userOf(actorId)) || text.chat.deletedUser)} wide sticky onClose={onClose}>
+    <Dialog title={title} wide sticky onClose={onClose}>
       <Form submit={() => undo().finally(() => reportModerated({ communityId }))}>
         {({ busy }) => (
           <>
-            {!progress && actorId !== me.value?.id && (
+            {!progress && userId && userId !== me.value?.id && (
               <p class={page.lead}>
                 {text.undo.stopFirst}{" "}
                 <a class={page.help} href={pathOf.member(communityId, actorId)} onClick={onClose}>

@@ -1,5 +1,6 @@
 import { effect, untracked } from "@preact/signals";
 import { excerpt } from "../markdown/excerpt";
+import { channelOf } from "../state/channel";
 import { crowdDelay } from "../state/community-permission";
 import { hasInitialData, onInitialData } from "../state/initial-data";
 import { loadable } from "../state/loader";
@@ -66,4 +67,16 @@ on("newNotification", ({ type, communityId, channelId, parentMessageId: id, thre
   else reload();
 });
 on("updateMessage", ({ message }) => isListed(message.id) && put(message));
-on("deleteMessage", ({ messageId }) => isListed(messageId) && remove(messageId));
+
+/** The channels in which a listed thread was deleted. A moderator may restore it. */
+const channelsWithDeleted = new Set<string | null>();
+on("deleteMessage", ({ messageId, channelId }) => {
+  if (!isListed(messageId)) return;
+  channelsWithDeleted.add(channelId);
+  remove(messageId);
+});
+on("gap", ({ changes }) => {
+  for (const channel of changes.map((stream) => channelOf(stream.split(":")[1] ?? "")))
+    if (channel && (followedIn(channel.id).length > 0 || channelsWithDeleted.has(channel.id)))
+      reloadLater(channel.communityId);
+});

@@ -31,7 +31,14 @@ export function Dialog({ title, onClose, children, wide, sticky }: Props) {
   // The browser returns the focus only if the dialog closes while it's in the page. The cleanup of useEffect runs too late.
   useLayoutEffect(() => {
     const element = dialog.current;
-    return () => element?.close();
+    return () => {
+      element?.close();
+      // Chromium returns the focus to a text box without its caret, and then ignores typing.
+      const focused = document.activeElement;
+      if (!(focused instanceof HTMLTextAreaElement || focused instanceof HTMLInputElement)) return;
+      focused.blur();
+      focused.focus({ preventScroll: true });
+    };
   }, []);
   // The event also follows the removal of this component, which may only have made room for another dialog.
   const handleClose = () => dialog.current && onClose();

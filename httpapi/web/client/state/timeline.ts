@@ -3,6 +3,7 @@ import { focus, on, onResync, read, reportGap } from "../wire/connection";
 import { maxUnreadInPage } from "../wire/limits";
 import type { Message } from "../wire/types";
 import { blocked } from "./block";
+import { crowdDelay } from "./community-permission";
 import { type Conversation, conversationOf } from "./conversation";
 import { historyOf, openingPageOf } from "./history";
 import { untilInSync } from "./initial-data";
@@ -249,6 +250,11 @@ on("channelCreated", ({ channel }) => {
 on("channelUpdated", retryRefused);
 on("roleUpdated", retryRefused);
 on("roleAssigned", ({ userId }) => userId === me.peek()?.id && retryRefused());
+
+// Only the server knows which messages and reactions were the account's.
+on("userRestored", () => {
+  for (const id of timelines.keys()) setTimeout(reportGap, crowdDelay(community ?? ""), id);
+});
 
 onResync(() => {
   gaps++;

@@ -4456,6 +4456,8 @@ export type Texts = {
     "open": string;
     "sinceEntry": (name: Value) => string;
     "title": (name: Value) => string;
+    "sinceEntryOfDeleted": string;
+    "titleOfDeleted": string;
     "stopFirst": string;
     "since": string;
     "chooseTime": string;
