@@ -330,6 +330,9 @@ func (a *accessTest) tableContents(t *testing.T) map[string]string {
 		batch.Queue(`SELECT ` + rowText(table) + ` FROM ` + pgx.Identifier{table}.Sanitize() + ` x ORDER BY 1`).Query(func(rows pgx.Rows) error {
 			contents, err := pgx.CollectRows(rows, pgx.RowTo[string])
 			contents = slices.DeleteFunc(contents, a.isLeftover)
+			if table == "report" { // a job alerts the owners to the deletions that have made the deleted scene
+				contents = slices.DeleteFunc(contents, isRemovalAlert)
+			}
 			a.contents[table] = strings.Join(contents, "\n")
 			return err
 		})
@@ -351,6 +354,8 @@ func (a *accessTest) isLeftover(row string) bool {
 	}
 	return leftover
 }
+
+func isRemovalAlert(row string) bool { return strings.Contains(row, ",removals,") }
 
 // diffRows returns the rows that only one of two table contents has.
 func diffRows(before, after string) string {
