@@ -58,6 +58,10 @@ func TestCallModeration(t *testing.T) {
 	oskar.Click("Raise hand")
 	bea.See("Raised hands")
 	oskar.See("Your hand is raised")
+	setLimit := func(users int) {
+		webtest.Ask[any](bea, "PATCH", "/api/channels/"+path.Base(bea.PathOf("town-hall")), map[string]int{"userLimit": users})
+	}
+	setLimit(2)   // his seat is held for only 15 seconds
 	oskar.Leave() // a slow reload
 	bea.SeeNot("Raised hands")
 	oskar.RunOnLoad(leftJustNow + alertProbes + recordPlayback + ";" + fakeMicrophone)
@@ -95,6 +99,7 @@ func TestCallModeration(t *testing.T) {
 	oskar.Until(`hasPlayed("moved")`)
 	bea.See("No one else is here yet")
 	oskar.Until(`document.querySelector("[aria-label='In voice-chat']")`)
+	setLimit(1)
 	oskar.Click("town-hall")
 	oskar.See("This voice channel is full") // and he stays in his call
 	webtest.Eval[bool](bea, recordPlayback)
