@@ -55,6 +55,9 @@ func (s *Server) clearCookies(h http.Header, plain string) {
 // first. It might be the newer one, because other programs set only that name. But it might also come
 // from another instance on the same host name, in which case its token is not valid here.
 func (s *Server) cookieValues(r *http.Request, plain string) []string {
+	if isFromApp(r) {
+		return nil
+	}
 	var values []string
 	for _, name := range s.cookieNames(plain) {
 		if cookie, err := r.Cookie(name); err == nil && cookie.Value != "" && !slices.Contains(values, cookie.Value) {

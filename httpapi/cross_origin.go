@@ -24,7 +24,7 @@ func (s *Server) trustsOrigin(r *http.Request) bool {
 // ones (cross-site request forgery). SameSite is not enough: it lets other ports and subdomains send cookies, and lets
 // any site log the browser in.
 func (s *Server) checkCrossOrigin(r *http.Request) error {
-	if s.crossOrigin.Check(r) == nil || bearerToken(r) != "" { // browsers add that header to no request by themselves
+	if s.crossOrigin.Check(r) == nil || bearerToken(r) != "" || isFromApp(r) { // browsers add these headers to no request by themselves
 		return nil
 	}
 	route, _ := s.router.find(r.Method, r.URL.EscapedPath())

@@ -157,6 +157,7 @@ type client struct {
 	agent   string
 	cookies map[string]string
 	bearer  string
+	header  map[string]string
 }
 
 func (server *testServer) client(agent string) *client {
@@ -203,6 +204,9 @@ func (c *client) send(method, path, body string) (reply, error) {
 		return reply{}, err
 	}
 	req.Header.Set("User-Agent", c.agent)
+	for name, value := range c.header {
+		req.Header.Set(name, value)
+	}
 	if body != "" {
 		req.Header.Set("Content-Type", "application/json")
 	}

@@ -78,7 +78,10 @@ var (
 	insertRefreshToken = query(`
 		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at,
 			device_name, user_agent, ip_address, device_id, request_hash, has_nonce, is_from_login)
-		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10, $11, true, $12)`)
+		VALUES ($1, $2, $3, $4, $5, $5, $6,
+			coalesce(nullif($7, ''), (
+				SELECT device_name FROM refresh_token WHERE user_id = $2 AND family_id = $3 ORDER BY last_used_at DESC LIMIT 1)),
+			$8, $9, $10, $11, true, $12)`)
 
 	deleteRefreshTokens = query(`DELETE FROM refresh_token WHERE user_id = $1 AND family_id = ANY ($2::uuid[])`)
 
@@ -135,7 +138,7 @@ type RefreshToken struct {
 	At         protocol.Instant
 	Expires    protocol.Instant
 	DeviceID   protocol.AnyID // zero: the client sends none
-	DeviceName string         // name of the session in the list that the user sees
+	DeviceName string         // name of the session in the list that the user sees; empty: the session keeps its name
 	UserAgent  string         // the header User-Agent
 	IPAddress  string         // empty: unknown
 

@@ -29,7 +29,7 @@ var (
 		used AS (
 			UPDATE refresh_token t SET consumed_at = $4, replaced_by = $5 FROM account
 			WHERE t.id = $1 AND t.user_id = account.id AND t.token_hash = ANY ($3::bytea[]) AND t.consumed_at IS NULL AND t.expires_at > $4
-			RETURNING t.user_id, t.family_id),
+			RETURNING t.user_id, t.family_id, t.device_name),
 		place AS (
 			INSERT INTO login_place (user_id, network, used_at) SELECT user_id, $13, $4 FROM used ` + touchNetwork + `),
 		trimmed AS (
@@ -37,7 +37,7 @@ var (
 				SELECT network FROM login_place WHERE user_id = $2 AND network <> $13 ORDER BY used_at DESC, network OFFSET $14))
 		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at,
 			device_name, user_agent, ip_address, device_id, request_hash, has_nonce)
-		SELECT $5, user_id, family_id, $6, $4, $4, $7, $8, $9, $10, $11, $12, true FROM used
+		SELECT $5, user_id, family_id, $6, $4, $4, $7, coalesce(nullif($8, ''), device_name), $9, $10, $11, $12, true FROM used
 		RETURNING family_id`)
 
 	// lockUsedRefreshToken locks a consumed token, so that only one of several requests reports it as stolen.

@@ -1,6 +1,19 @@
 package login
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/rookery-chat/rookery/protocol/names"
+)
+
+const maxDeviceName = 64 // characters
+
+// CleanDeviceName returns a name that a client has chosen as one short line of visible text.
+func CleanDeviceName(name string) string {
+	name = strings.ToValidUTF8(name[:min(len(name), maxAgent)], "")
+	characters := []rune(names.Clean(name))
+	return strings.TrimSpace(string(characters[:min(len(characters), maxDeviceName)]))
+}
 
 // agentName gives the name of a browser or operating system, and the substring of a lower-case User-Agent that
 // identifies it.

@@ -42,6 +42,9 @@ func (s *Service) exchangeRefreshToken(ctx context.Context, r *Request, token st
 	if err != nil {
 		return nil, err
 	}
+	if r.TokensInBody && r.Device.Name == "" {
+		newRow.DeviceName = "" // keeps the name that an app has chosen at its login
+	}
 	if newRow.RequestHash, err = r.retryHash(token); err != nil {
 		return nil, err
 	}

@@ -114,9 +114,9 @@ type Request struct {
 	Device       Device
 }
 
-// Device is what current clients of Semaphore Chat say about themselves in the headers of login operations.
+// Device is what apps and current clients of Semaphore Chat say about themselves in the headers of login operations.
 type Device struct {
-	ID           protocol.AnyID // of the installation; zero for all other clients
+	ID           protocol.AnyID // of an installation of Semaphore Chat; zero for all other clients
 	Name         string         // for the list of sessions; empty: the name follows from the User-Agent
 	HasNoCookies bool
 }
