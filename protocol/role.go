@@ -8,11 +8,14 @@ type Role struct {
 	CreatedAt Instant  `json:"createdAt"`
 	IsDefault bool     `json:"isDefault"` // the server has created the role, and it cannot be deleted
 
-	// Kind is absent for custom roles, and in the replies of nodes that don't know kinds yet.
+	// Kind identifies a default role, whatever its name. It is absent for custom roles.
+	//
+	// It is also absent in the replies of nodes that don't know kinds yet.
 	Kind RoleKind `json:"kind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER,INSTANCE_ADMIN,COMMUNITY_CREATOR,USER_MANAGER,INVITE_MANAGER"`
 
-	// Position orders the roles: lower is higher, roles may share a position, and Member is last. It is 0 in the replies
-	// of nodes that don't know positions yet.
+	// Position orders the roles: lower is higher, roles may share a position, and Member is last.
+	//
+	// It is 0 in the replies of nodes that don't know positions yet.
 	Position       int     `json:"position"`
 	Color          *string `json:"color"`          // #rrggbb; a member's name has the color of their highest role that has one
 	Hoist          bool    `json:"hoist"`          // the member list shows its online members separately
@@ -111,17 +114,18 @@ type (
 	ListRoles struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
-	// ListRoleUsers returns the members who have a role.
+	// ListRoleUsers returns a page of the members who have a role, ordered by their IDs.
 	ListRoleUsers struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		RoleID            RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
-		ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // id of the last user seen
+		ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // the last userId of the previous page
 		Limit             int         `query:"limit" json:"limit" rule:"queryWindow=1000"`
 	}
-	// ListInstanceRoleUsers returns the users who have a role of the instance.
+	// ListInstanceRoleUsers returns a page of the users who have an instance role. A page has up to MaxRoleUsers users, ordered by
+	// their IDs.
 	ListInstanceRoleUsers struct {
 		RoleID            RoleID `path:"roleId" json:"roleId" rule:"pathUUID"`
-		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // id of the last user seen
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // the last userId of the previous page
 	}
 )
 
@@ -130,7 +134,7 @@ type (
 //   - "eachAction" accepts only known actions.
 //   - "string" and "array" check the JSON type.
 type (
-	// CreateRole creates a role.
+	// CreateRole creates a role in a community.
 	CreateRole struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Name        string      `json:"name" rule:"name,max=50|Role name must not exceed 50 characters,string,nonempty"`
@@ -175,13 +179,12 @@ type (
 		Group   *string `json:"group,omitempty" rule:"optional,name,max=50,string"` // empty: none
 		PickOne *bool   `json:"pickOne,omitempty" rule:"optional,bool"`             // applies to the whole group
 	}
-	// DeleteRole deletes a role that is not a default role.
+	// DeleteRole deletes a role that no member has. Default roles cannot be deleted.
 	DeleteRole struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		RoleID      RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
 	}
-	// ResetRoles gives the default roles their original actions, and creates those that are missing. It has the same
-	// fields as ListRoles.
+	// ResetRoles gives a community's default roles their original actions. It also creates those that are missing.
 	ResetRoles ListRoles
 	// AssignRole gives a role to a member.
 	AssignRole struct {
@@ -238,6 +241,7 @@ var (
 	RoleMineInChannel = Define[MyChannelRoles, UserRoles](Operation{
 		Name: "role.mineInChannel", Method: "GET", Path: "/api/roles/my/channel/{channelId}", Rate: RateBurst, Home: KindEdge,
 	})
+	// RoleMineOfInstance returns the caller's instance roles, which apply to the whole server.
 	RoleMineOfInstance = Define[None, UserRoles](Operation{
 		Name: "role.mineOfInstance", Method: "GET", Path: "/api/roles/my/instance", Home: KindEdge,
 	})
@@ -261,6 +265,7 @@ var (
 		Name: "role.users", Method: "GET", Path: "/api/roles/community/{communityId}/{roleId}/users",
 		Home: KindCommunity, Key: "communityId", Permission: ActionReadRole,
 	})
+	// InstanceRoleList returns all instance roles, the oldest first.
 	InstanceRoleList = Define[None, []Role](Operation{
 		Name: "instanceRole.list", Method: "GET", Path: "/api/roles/instance/all",
 		Home: KindEdge, Permission: ActionReadInstanceSettings,
@@ -336,26 +341,29 @@ var (
 
 // Events.
 var (
-	EventRoleCreated    = DefineEvent[RoleChanged]("roleCreated")
+	// EventRoleCreated reports that a role was created or restored. All members of the community get it.
+	EventRoleCreated = DefineEvent[RoleChanged]("roleCreated")
+	// EventRoleUpdated reports that a role or its position has changed. All members of the community get it.
 	EventRoleUpdated    = DefineEvent[RoleChanged]("roleUpdated")
 	EventRoleDeleted    = DefineEvent[RoleDeleted]("roleDeleted")
 	EventRoleUnassigned = DefineEvent[RoleUnassigned]("roleUnassigned")
 )
 
-// RoleChanged is the payload of the events roleCreated and roleUpdated.
+// RoleChanged names the role that an event is about.
 type RoleChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	RoleID      RoleID      `json:"roleId"`
 	RoleName    string      `json:"roleName"`
 }
 
-// RoleDeleted is the payload of the event roleDeleted.
+// RoleDeleted reports that a role was deleted. All members of the community get it.
 type RoleDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 	RoleID      RoleID      `json:"roleId"`
 }
 
-// RoleUnassigned is the payload of the event roleUnassigned.
+// RoleUnassigned reports that a member has lost a role. All members of the community get it, but after RoleAssignMany only that
+// member does.
 type RoleUnassigned struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`

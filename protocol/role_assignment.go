@@ -2,14 +2,14 @@ package protocol
 
 // Requests that change several assignments of roles in one step.
 type (
-	// SetMemberRoles replaces the roles of a member, except Member, which it neither gives nor takes. It changes nothing
-	// unless the caller could make each change with AssignRole or UnassignRole.
+	// SetMemberRoles replaces the roles of a member. It neither gives nor takes the role Member. It changes nothing unless the
+	// caller could make each change with AssignRole or UnassignRole.
 	SetMemberRoles struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 		RoleIDs     []RoleID    `json:"roleIds" rule:"arrayMax=250,eachUUID,array"`
 	}
-	// ForceDeleteRole is DeleteRole for a role that members may still have. The only event is roleDeleted.
+	// ForceDeleteRole deletes a role even if members still have it. It causes roleDeleted, but no roleUnassigned.
 	ForceDeleteRole DeleteRole
 )
 

@@ -1,7 +1,6 @@
 package protocol
 
-// AssignMany gives a role to several members, or takes it from them. It skips users who need no change, and those for
-// whom a single change would be refused. It doesn't take Community Admin.
+// AssignMany is the request of RoleAssignMany.
 type AssignMany struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RoleID      RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
@@ -17,11 +16,16 @@ type RoleMembersChanged struct {
 	Assigned    bool        `json:"assigned"`
 }
 
-// RoleAssignMany sends roleAssigned or roleUnassigned only to the member that it is about.
+// RoleAssignMany gives a role to several members, or takes it from them. It skips users who need no change, and those for whom a
+// single change would be refused. It doesn't take Community Admin. All members get roleMembersChanged, while roleAssigned and
+// roleUnassigned go only to the member that they name.
 var RoleAssignMany = Define[AssignMany, RoleMembersChanged](Operation{
 	Name: "role.assignMany", Method: "PATCH", Path: "/api/roles/community/{communityId}/{roleId}/users",
 	Home: KindCommunity, Key: "communityId", Permission: ActionUpdateMember, Audit: Logged("assigned"),
 })
 
-// EventRoleMembersChanged tells all members of an AssignMany. It names no users, so that its size doesn't multiply.
+// EventRoleMembersChanged reports that many members may have gained or lost a role at once. All members of the community get it,
+// after RoleAssignMany or a restore from the trash.
+//
+// It names no users, so that its size doesn't multiply.
 var EventRoleMembersChanged = DefineEvent[RoleChanged]("roleMembersChanged")

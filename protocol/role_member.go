@@ -4,21 +4,23 @@ package protocol
 
 // RoleSummary is a Role without its permissions. Clients need it to show names in color, to complete mentions, and to
 // offer moderation only where the order of roles allows it.
+//
+// Staff is set for a role with one of StaffActions.
 type RoleSummary struct {
 	ID             RoleID   `json:"id"`
 	Name           string   `json:"name"`
 	Kind           RoleKind `json:"kind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER"`
-	Position       int      `json:"position"`
-	Color          *string  `json:"color"`
+	Position       int      `json:"position"` // lower is higher
+	Color          *string  `json:"color"`    // #rrggbb
 	Mentionable    bool     `json:"mentionable"`
 	SelfAssignable bool     `json:"selfAssignable"`
 	Group          string   `json:"group,omitempty"`
 	PickOne        bool     `json:"pickOne,omitempty"`
-	Rank           int      `json:"rank"` // that the role gives; see MemberRoleIDs
+	Rank           int      `json:"rank"` // a member has the highest rank of their roles
 
-	BotID       *UserID `json:"botId,omitempty"`       // as in Role
-	MemberCount *int    `json:"memberCount,omitempty"` // see ListRoleSummaries
-	Staff       bool    `json:"staff,omitempty"`       // the role has one of StaffActions
+	BotID       *UserID `json:"botId,omitempty"`       // the bot that got the role when it was added
+	MemberCount *int    `json:"memberCount,omitempty"` // only if the request has memberCounts
+	Staff       bool    `json:"staff,omitempty"`       // the role may time out, kick or ban members, or delete any message
 }
 
 // MemberRoleIDs has the roles of a member. The member's rank is the highest among these roles, or 0 without one. Members

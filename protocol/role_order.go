@@ -9,14 +9,15 @@ const (
 	MaxPosition          = 100_000
 )
 
-// ReorderRoles changes the order of a community's roles. RoleIDs lists every role once, the highest first. Member may
-// be missing, and stays last. Roles that are not below the caller's highest one must keep their places.
+// ReorderRoles is the request of RoleReorder.
 type ReorderRoles struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RoleIDs     []RoleID    `json:"roleIds" rule:"arrayMax=1000,eachUUID,array"`
 }
 
-// RoleReorder replies with all roles, the highest first. Each role whose position changes causes the event roleUpdated.
+// RoleReorder changes the order of a community's roles, and returns them, the highest first. RoleIDs lists every role once, the
+// highest first. Member may be missing, and stays last. Roles that are not below the caller's highest one must keep their places.
+// Each role whose position changes causes the event roleUpdated.
 var RoleReorder = Define[ReorderRoles, []Role](Operation{
 	Name: "role.reorder", Method: "PATCH", Path: "/api/roles/community/{communityId}/reorder",
 	Home: KindCommunity, Key: "communityId", Permission: ActionUpdateRole,

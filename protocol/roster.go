@@ -1,10 +1,6 @@
 package protocol
 
-// GetRoster returns a part of a community's member list in the order in which clients show it:
-// first the members who are online, grouped by their highest role that has Hoist, then all others in one group.
-// Within a group, members are sorted by the name that clients show: the nickname, the display name or the username.
-//
-// The part begins at row Offset, counted from 0, and has up to Limit rows. The default and maximum of Limit is 100.
+// GetRoster is the request of MemberRoster.
 type GetRoster struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Offset      int         `query:"offset" json:"offset" rule:"queryOffset=0"`
@@ -21,12 +17,12 @@ type Roster struct {
 
 // RosterGroup is a heading in the list with the number of members below it.
 type RosterGroup struct {
-	RoleID *RoleID `json:"roleId"` // null for offline members and for those without a role that has Hoist
+	RoleID *RoleID `json:"roleId"` // null for offline members and for those without a role that has `hoist`
 	Name   *string `json:"name"`   // of the role
 	Online bool    `json:"online"`
 	Count  int     `json:"count"`
 
-	RoleKind RoleKind `json:"roleKind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER"` // as in Role
+	RoleKind RoleKind `json:"roleKind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER"` // only for a default role
 }
 
 // RosterRow is a member in the list.
@@ -40,7 +36,12 @@ type RosterRow struct {
 	Nickname     string       `json:"nickname,omitempty"`
 }
 
-// MemberRoster returns a part of the member list. The edge makes the Roster from the RosterGrant of the community.
+// MemberRoster returns a part of a community's member list in the order in which clients show it. First come the members who are
+// online, grouped by their highest role with `hoist`, then all others in one group. Within a group, members are sorted by the name
+// that clients show: the nickname, the display name or the username. The part begins at row Offset, counted from 0, and has up to
+// Limit rows, at most 100.
+//
+// The edge makes the Roster from the RosterGrant of the community.
 var MemberRoster = DefineGranted[GetRoster, RosterGrant, Roster](Operation{
 	Name: "member.roster", Method: "GET", Path: "/api/membership/community/{communityId}/roster",
 	Home: KindCommunity, Key: "communityId", Permission: ActionReadMember,

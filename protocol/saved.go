@@ -31,16 +31,17 @@ type SavedContent struct {
 
 // Requests about the caller's saved messages. Saving and removing also dismiss the message's reminder from the inbox.
 type (
-	// ListSaved returns SavedPageSize messages, the last saved first.
+	// ListSaved returns the caller's saved messages, SavedPageSize at a time, the last saved first.
 	ListSaved struct {
 		Offset int `query:"offset" json:"offset" rule:"queryOffset=0"`
 	}
-	// SaveMessage saves a message that the caller can read, and sets, replaces or cancels its reminder.
+	// SaveMessage saves a message for the caller, and sets, replaces or cancels its reminder. The caller must be able to read the
+	// message. A user can save up to MaxSavedMessages messages.
 	SaveMessage struct {
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
-		RemindAt  *Instant  `json:"remindAt" rule:"optional,isoDate"` // absent: no reminder
+		RemindAt  *Instant  `json:"remindAt" rule:"optional,isoDate"` // at most MaxReminderDays days ahead; absent: no reminder
 	}
-	// RemoveSaved removes a message from the list, if it's there.
+	// RemoveSaved removes a message from the caller's saved messages, if it's there.
 	RemoveSaved struct {
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 	}
@@ -61,13 +62,16 @@ var (
 	})
 )
 
-// SavedMessageRemoved is the payload of savedMessageRemoved.
+// SavedMessageRemoved reports that the user has removed a saved message. The user's own devices get it. It also dismisses the
+// message's reminder from the inbox.
 type SavedMessageRemoved struct {
 	MessageID MessageID `json:"messageId"`
 }
 
-// Events for the user's own devices. Both imply that the inbox has no reminder of the message.
+// Events.
 var (
+	// EventMessageSaved reports that the user has saved a message or changed its reminder. The user's own devices get it. It also
+	// dismisses the message's reminder from the inbox.
 	EventMessageSaved        = DefineEvent[SavedMessage]("messageSaved")
 	EventSavedMessageRemoved = DefineEvent[SavedMessageRemoved]("savedMessageRemoved")
 )

@@ -22,9 +22,9 @@ type LocalTime = string
 
 // Schedule says when an event takes place. It has local times, so that repeats keep theirs across daylight saving changes.
 type Schedule struct {
-	TimeZone string    `json:"timeZone"` // such as Europe/Paris
-	Start    LocalTime `json:"start"`    // of the first occurrence
-	End      LocalTime `json:"end,omitempty"`
+	TimeZone string    `json:"timeZone"`      // such as Europe/Paris
+	Start    LocalTime `json:"start"`         // of the first occurrence, such as 2027-03-28T20:00
+	End      LocalTime `json:"end,omitempty"` // of the first occurrence; an event at a location needs it
 	Repeat   *Repeat   `json:"repeat,omitempty"`
 }
 
@@ -48,18 +48,18 @@ type Occurrence struct {
 type ScheduledEvent struct {
 	ID          AnyID        `json:"id"`
 	CommunityID CommunityID  `json:"communityId"`
-	ChannelID   *ChannelID   `json:"channelId"`
+	ChannelID   *ChannelID   `json:"channelId"` // null: it takes place at Location
 	Location    string       `json:"location,omitempty"`
 	CreatorID   *UserID      `json:"creatorId"` // null: the account was deleted
 	Name        string       `json:"name"`
 	Description string       `json:"description"`
-	CoverID     *FileID      `json:"coverId"`
+	CoverID     *FileID      `json:"coverId"` // the file of the cover picture
 	Schedule    Schedule     `json:"schedule"`
 	Status      string       `json:"status" enum:"scheduled,active,completed,canceled"`
 	Current     Occurrence   `json:"current"`              // the running or next occurrence, or else the last
 	Exceptions  []Occurrence `json:"exceptions,omitempty"` // upcoming occurrences that were moved or canceled
-	Interested  int          `json:"interested"`
-	Sequence    int          `json:"sequence"` // rises with each edit
+	Interested  int          `json:"interested"`           // number of interested members
+	Sequence    int          `json:"sequence"`             // rises with each edit
 	UpdatedAt   Instant      `json:"updatedAt"`
 }
 

@@ -8,13 +8,13 @@ type (
 	ListEvents struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
-	// GetEvent returns an event, also one that has ended.
+	// GetEvent returns a scheduled event, also one that has ended.
 	GetEvent struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		EventID     AnyID       `path:"eventId" json:"eventId" rule:"pathUUID"`
 	}
-	// CreateEvent needs either a voice channel, or a location and an end. Upload a cover first, with the resource type
-	// EVENT_COVER and the community's id.
+	// CreateEvent creates a scheduled event. It needs either a voice channel, or a location and an end. Upload a cover first, with
+	// the resource type EVENT_COVER and the community's ID. The caller needs CREATE_EVENTS or MANAGE_EVENTS.
 	CreateEvent struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Name        string      `json:"name" rule:"name,max=100,nonempty,string"`
@@ -27,8 +27,9 @@ type (
 
 		ID AnyID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 	}
-	// UpdateEvent changes an event that hasn't ended. A channel replaces the location, and a location the channel. The
-	// status goes from scheduled to active or canceled, and from active to completed. Canceling ends all repeats.
+	// UpdateEvent changes a scheduled event that hasn't ended. A channel replaces the location, and a location the channel. The
+	// status goes from scheduled to active or canceled, and from active to completed. Canceling ends all repeats. The caller needs
+	// MANAGE_EVENTS, or CREATE_EVENTS for their own events.
 	UpdateEvent struct {
 		CommunityID CommunityID   `path:"communityId" json:"communityId" rule:"pathUUID"`
 		EventID     AnyID         `path:"eventId" json:"eventId" rule:"pathUUID"`
@@ -40,9 +41,11 @@ type (
 		Schedule    *Schedule     `json:"schedule" rule:"optional,object"`
 		Status      *string       `json:"status" rule:"optional,enum=scheduled;active;completed;canceled"`
 	}
-	// DeleteEvent deletes an event. Unlike canceling, it notifies no one.
+	// DeleteEvent deletes a scheduled event. Unlike canceling, it notifies no one. The caller needs MANAGE_EVENTS, or CREATE_EVENTS
+	// for their own events.
 	DeleteEvent GetEvent
-	// SetOccurrence moves or cancels one date of a repeating event. Without Start and IsCanceled, it restores the date.
+	// SetOccurrence moves or cancels one date of a repeating event. Without Start and IsCanceled, it restores the date. The caller
+	// needs MANAGE_EVENTS, or CREATE_EVENTS for their own events.
 	SetOccurrence struct {
 		CommunityID   CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		EventID       AnyID       `path:"eventId" json:"eventId" rule:"pathUUID"`
@@ -57,12 +60,12 @@ type (
 		EventID      AnyID       `path:"eventId" json:"eventId" rule:"pathUUID"`
 		IsInterested bool        `json:"isInterested" rule:"bool"`
 	}
-	// ListInterested returns a page of the interested members, ordered by their ids.
+	// ListInterested returns a page of the members who are interested in an event, ordered by their IDs.
 	ListInterested struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		EventID           AnyID       `path:"eventId" json:"eventId" rule:"pathUUID"`
 		Limit             int         `query:"limit" json:"limit" rule:"queryInt=50"`      // at most 100
-		ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // from the previous page, or a user id
+		ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // from the previous page, or a user ID
 	}
 	// UploadForEvent asks whether the caller may upload the cover of an event.
 	UploadForEvent UploadForCommunity
@@ -74,13 +77,13 @@ type InterestedPage struct {
 	ContinuationToken string   `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
-// Interest is the answer to SetInterest, and the payload of scheduledEventInterest.
+// Interest says whether a member is interested in a scheduled event.
 type Interest struct {
 	CommunityID  CommunityID `json:"communityId"`
 	EventID      AnyID       `json:"eventId"`
 	UserID       UserID      `json:"userId"`
 	IsInterested bool        `json:"isInterested"`
-	Interested   int         `json:"interested"` // of all members
+	Interested   int         `json:"interested"` // number of interested members
 }
 
 // AuditScheduledEvent is the subject of changes to an event.
@@ -126,13 +129,18 @@ var (
 	})
 )
 
-// Events for those who see a scheduled event. When it moves to another place, it is created for those who gain it, and
-// deleted for those who lose it.
+// Events.
 var (
+	// EventScheduledEventCreated reports a new scheduled event to the members who see it. When an event moves to another place,
+	// those who gain it get this too.
 	EventScheduledEventCreated = DefineEvent[ScheduledEvent]("scheduledEventCreated")
+	// EventScheduledEventUpdated reports that a scheduled event has changed. The members who see it get it.
 	EventScheduledEventUpdated = DefineEvent[ScheduledEvent]("scheduledEventUpdated")
+	// EventScheduledEventDeleted reports that a scheduled event was deleted, to the members who saw it. When an event moves to
+	// another place, those who lose it get this too.
 	EventScheduledEventDeleted = DefineEvent[ScheduledEvent]("scheduledEventDeleted")
-	// EventScheduledEventInterest goes only to the member's own devices and to bots.
+	// EventScheduledEventInterest reports that a member's interest in a scheduled event has changed. Only the member's own devices
+	// and the bots that see the event get it.
 	EventScheduledEventInterest = DefineEvent[Interest]("scheduledEventInterest")
 )
 

@@ -6,15 +6,14 @@ const MaxSearchOffset = 1000
 // MaxSearchIDs is the number of IDs that fit into the AuthorIDs or the ChannelIDs of SearchMessages.
 const MaxSearchIDs = 10
 
-// Searches for text in messages and in the names of their files. A blank Query finds nothing.
-//
-// The matches are ranked, best first. Offset (0 by default) skips that many of them, and the next Limit matches form the
-// page. The reply lists that page by time, newest first.
+// Searches for text in messages.
 //
 // The fields after Offset are filters. After and Before are exclusive bounds for the time when a message was sent.
 // The rule optionalBlank skips the checks of a filter that is missing, null or empty.
 type (
-	// SearchChannel searches the messages of a channel.
+	// SearchChannel searches the messages of a channel. It also finds the names of their files. Offset (at most MaxSearchOffset) and
+	// Limit (at most MaxPage) select a page of the best matches, and the reply lists that page newest first. A blank Query finds
+	// nothing.
 	SearchChannel struct {
 		ChannelID     ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 		Query         string    `query:"q" json:"q" rule:"optional,max=512,string"`
@@ -23,10 +22,11 @@ type (
 		AuthorID      *UserID   `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
 		HasAttachment string    `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
 		FileType      string    `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER"`
-		After         Instant   `query:"after" json:"after" rule:"optionalBlank,isoDate"`
-		Before        Instant   `query:"before" json:"before" rule:"optionalBlank,isoDate"`
+		After         Instant   `query:"after" json:"after" rule:"optionalBlank,isoDate"`   // exclusive
+		Before        Instant   `query:"before" json:"before" rule:"optionalBlank,isoDate"` // exclusive
 	}
-	// SearchGroup searches the messages of a direct message group.
+	// SearchGroup searches the messages of a DM. It also finds the names of their files. Offset (at most MaxSearchOffset) and Limit
+	// (at most MaxPage) select a page of the best matches, and the reply lists that page newest first. A blank Query finds nothing.
 	SearchGroup struct {
 		GroupID       GroupID `path:"groupId" json:"groupId" rule:"pathUUID"`
 		Query         string  `query:"q" json:"q" rule:"optional,max=512,string"`
@@ -35,10 +35,12 @@ type (
 		AuthorID      *UserID `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
 		HasAttachment string  `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
 		FileType      string  `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER"`
-		After         Instant `query:"after" json:"after" rule:"optionalBlank,isoDate"`
-		Before        Instant `query:"before" json:"before" rule:"optionalBlank,isoDate"`
+		After         Instant `query:"after" json:"after" rule:"optionalBlank,isoDate"`   // exclusive
+		Before        Instant `query:"before" json:"before" rule:"optionalBlank,isoDate"` // exclusive
 	}
-	// SearchCommunity searches all channels of a community that the caller may read.
+	// SearchCommunity searches the messages in all channels of a community that the caller may read. It also finds the names of
+	// their files. Offset (at most MaxSearchOffset) and Limit (at most MaxPage) select a page of the best matches, and the reply
+	// lists that page newest first. A blank Query finds nothing.
 	SearchCommunity struct {
 		CommunityID   CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Query         string      `query:"q" json:"q" rule:"optional,max=512,string"`
@@ -48,14 +50,15 @@ type (
 		AuthorID      *UserID     `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
 		HasAttachment string      `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
 		FileType      string      `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER"`
-		After         Instant     `query:"after" json:"after" rule:"optionalBlank,isoDate"`
-		Before        Instant     `query:"before" json:"before" rule:"optionalBlank,isoDate"`
+		After         Instant     `query:"after" json:"after" rule:"optionalBlank,isoDate"`   // exclusive
+		Before        Instant     `query:"before" json:"before" rule:"optionalBlank,isoDate"` // exclusive
 	}
 )
 
-// SearchMessages searches either a community, as SearchCommunity does, or a direct message group. Unlike the other
-// searches, it reports when it stops at its limit of time or rows, and can continue from there. With a blank Query it
-// finds the newest messages that pass the filters.
+// SearchMessages searches the messages of a community or a DM, with more filters than the other searches. It takes either
+// CommunityID or GroupID, needs READ_MESSAGE there, and pages as SearchCommunity does. Unlike the other searches, it reports when it
+// stops at its limit of time or rows, and can continue from there. With a blank Query it finds the newest messages that pass the
+// filters.
 type SearchMessages struct {
 	CommunityID       *CommunityID `query:"communityId" json:"communityId" rule:"optionalBlank,uuid"`
 	ChannelID         *ChannelID   `query:"channelId" json:"channelId" rule:"optionalBlank,uuid"` // only with CommunityID
@@ -66,8 +69,8 @@ type SearchMessages struct {
 	AuthorID          *UserID      `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
 	HasAttachment     string       `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
 	FileType          string       `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER"`
-	After             Instant      `query:"after" json:"after" rule:"optionalBlank,isoDate"`
-	Before            Instant      `query:"before" json:"before" rule:"optionalBlank,isoDate"`
+	After             Instant      `query:"after" json:"after" rule:"optionalBlank,isoDate"`   // exclusive
+	Before            Instant      `query:"before" json:"before" rule:"optionalBlank,isoDate"` // exclusive
 	ContinuationToken string       `query:"continuationToken" json:"continuationToken" rule:"optional,max=100,string"`
 
 	AuthorIDs string  `query:"authorIds" json:"authorIds" rule:"optional,max=369,string"` // up to 10 more authors, separated by commas
@@ -109,7 +112,7 @@ var (
 		Name: "search.community", Method: "GET", Path: "/api/messages/search/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionReadMessage,
 	})
-	// Search needs the grant of SearchInCommunity or SearchInGroup.
+	// The edge asks for the grant of SearchInCommunity or SearchInGroup.
 	Search = Define[SearchMessages, SearchPage](Operation{
 		Name: "search.messages", Method: "GET", Path: "/api/search/messages", Home: KindEdge,
 	})

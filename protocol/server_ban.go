@@ -3,16 +3,16 @@ package protocol
 // MaxBannedAtOnce is the largest number of users in BanUsers.
 const MaxBannedAtOnce = 100
 
-// SetUserBan bans an account from the instance, or ends the ban.
+// SetUserBan bans an account from the server, or ends the ban.
 type SetUserBan struct {
 	ID     UserID `path:"id" json:"id" rule:"pathUUID"`
 	Banned bool   `json:"banned" rule:"bool"`
-	// Of a ban. The user can see it.
+	// Reason explains a ban. The user can see it.
 	Reason *string `json:"reason,omitempty" rule:"optional,string"`
-	// Makes a ban move to the trash the user's profile and sent friend requests, and from this time before the ban, at most
-	// 7 days, their messages in all communities and their unanswered direct messages.
+	// DeleteMessageSeconds makes a ban move the user's profile and sent friend requests to the trash. The same goes for their
+	// messages in all communities and their unanswered direct messages from this many seconds before the ban, at most 7 days.
 	DeleteMessageSeconds *int `json:"deleteMessageSeconds,omitempty" rule:"optional,max=604800,min=0,int"`
-	// Makes the end of a ban restore all that.
+	// Restore makes the end of a ban restore what DeleteMessageSeconds has removed.
 	Restore *bool `json:"restore,omitempty" rule:"optional,bool"`
 }
 
@@ -24,7 +24,8 @@ func (b *SetUserBan) NeededRevision() Revision {
 	return revisionOfCleanup(b.DeleteMessageSeconds)
 }
 
-// BanUsers bans accounts like SetUserBan, and closes the open reports and alerts about them in the server's queue.
+// BanUsers bans up to MaxBannedAtOnce accounts from the server, like SetUserBan. It also closes the open reports and alerts about
+// them in the server's queue.
 type BanUsers struct {
 	UserIDs              []UserID `json:"userIds" rule:"arrayMax=100,eachUUID,array"`
 	Reason               *string  `json:"reason" rule:"optional,string"`

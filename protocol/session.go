@@ -19,9 +19,9 @@ type Login struct {
 	RefreshToken string `json:"refreshToken,omitempty"`
 }
 
-// Tokens is the answer to Login, Refresh and ChangePassword.
+// Tokens has the tokens of a login.
 type Tokens struct {
-	AccessToken  string `json:"accessToken"`
+	AccessToken  string `json:"accessToken"`            // valid for an hour
 	RefreshToken string `json:"refreshToken,omitempty"` // absent for browsers, which get it as a cookie
 	IsNewAccount bool   `json:"isNewAccount,omitempty"` // single sign-on has just created the account
 }
@@ -41,7 +41,7 @@ type Text struct {
 
 // Session is one login of a user, on one device.
 type Session struct {
-	ID         AnyID   `json:"id"` // the id of the login's refresh token; it changes when the tokens are renewed
+	ID         AnyID   `json:"id"` // changes when the login's tokens are renewed
 	DeviceName string  `json:"deviceName"`
 	IPAddress  *string `json:"ipAddress"`
 	CreatedAt  Instant `json:"createdAt"`
@@ -52,7 +52,7 @@ type Session struct {
 
 // RevokeSession ends one login of the caller.
 type RevokeSession struct {
-	SessionID AnyID `path:"sessionId" json:"sessionId" rule:"pathUUID"` // a Session.ID
+	SessionID AnyID `path:"sessionId" json:"sessionId" rule:"pathUUID"` // from SessionList
 }
 
 // ListUserSessions returns the logins of any user.
@@ -76,19 +76,24 @@ var (
 		Name: "session.login", Method: "POST", Path: "/api/auth/login", Status: 200, Public: true, Rate: RateLogin,
 		Home: KindEdge,
 	})
+	// SessionRefresh exchanges a refresh token for new tokens. Each refresh token works once: reusing it can end the login. Browsers
+	// send the token as a cookie.
 	SessionRefresh = Define[Refresh, Tokens](Operation{
 		Name: "session.refresh", Method: "POST", Path: "/api/auth/refresh", Status: 200, Public: true, Rate: RateLogin,
 		Home: KindEdge,
 	})
+	// SessionLogout ends the caller's login. Over HTTP, it also works with an expired access token.
 	SessionLogout = Define[Refresh, Text](Operation{
 		Name: "session.logout", Method: "POST", Path: "/api/auth/logout", Rate: RateLogout, Home: KindEdge,
 	})
+	// SessionList returns the caller's logins, the most recently used first.
 	SessionList = Define[None, []Session](Operation{
 		Name: "session.list", Method: "GET", Path: "/api/auth/sessions", Home: KindEdge,
 	})
 	SessionRevoke = Define[RevokeSession, Text](Operation{
 		Name: "session.revoke", Method: "DELETE", Path: "/api/auth/sessions/{sessionId}", Home: KindEdge,
 	})
+	// SessionRevokeOthers ends all logins of the caller except the current one.
 	SessionRevokeOthers = Define[None, RevokedSessions](Operation{
 		Name: "session.revokeOthers", Method: "DELETE", Path: "/api/auth/sessions", Home: KindEdge,
 	})

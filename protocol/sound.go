@@ -23,12 +23,14 @@ type Sound struct {
 	CreatedAt   Instant     `json:"createdAt"`
 }
 
-// ListSounds returns the sounds of a community by name, to members who may add or delete sounds, or play them in any channel.
+// ListSounds returns the sounds of a community, ordered by name. It is for members who may add or delete sounds, or play them in any
+// channel.
 type ListSounds struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// CreateSound adds a sound. Upload its file first, with the resource type SOUNDBOARD_SOUND and the community's id.
+// CreateSound adds a sound to a community's soundboard. Upload its file first, with the resource type SOUNDBOARD_SOUND and the
+// community's ID.
 type CreateSound struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Name        string      `json:"name" rule:"name,max=50,nonempty,string"`
@@ -84,12 +86,15 @@ var (
 
 // Events. All members get them, so they contain only ids.
 var (
+	// EventSoundCreated reports that a sound was added or restored. All members of the community get it.
 	EventSoundCreated = DefineEvent[SoundChanged]("soundboardSoundCreated")
+	// EventSoundUpdated reports that the name or the emoji of a sound has changed. All members of the community get it.
 	EventSoundUpdated = DefineEvent[SoundChanged]("soundboardSoundUpdated")
+	// EventSoundDeleted reports that a sound was deleted. All members of the community get it.
 	EventSoundDeleted = DefineEvent[SoundChanged]("soundboardSoundDeleted")
 )
 
-// SoundChanged is the payload of the events about sounds.
+// SoundChanged names the sound that an event is about.
 type SoundChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	SoundID     SoundID     `json:"soundId"`

@@ -20,19 +20,19 @@ var SpanTypes = []string{SpanPlaintext, SpanUser, SpanSpecial, SpanCommunity, Sp
 type SpanInput struct {
 	Type        string  `json:"type" enum:"PLAINTEXT,USER_MENTION,SPECIAL_MENTION,COMMUNITY_MENTION,ALIAS_MENTION,ROLE_MENTION,CHANNEL_MENTION,CODE_BLOCK,EMOJI"`
 	Text        *string `json:"text"`
-	UserID      *string `json:"userId"`
-	SpecialKind *string `json:"specialKind"`
-	CommunityID *string `json:"communityId"`
-	AliasID     *string `json:"aliasId"`
-	RoleID      *string `json:"roleId,omitempty"`
-	ChannelID   *string `json:"channelId,omitempty"`
-	EmojiID     *string `json:"emojiId,omitempty"`
+	UserID      *string `json:"userId"`              // for USER_MENTION
+	SpecialKind *string `json:"specialKind"`         // for SPECIAL_MENTION: "here" or "channel"
+	CommunityID *string `json:"communityId"`         // for COMMUNITY_MENTION
+	AliasID     *string `json:"aliasId"`             // for ALIAS_MENTION: the ID of an alias group
+	RoleID      *string `json:"roleId,omitempty"`    // for ROLE_MENTION
+	ChannelID   *string `json:"channelId,omitempty"` // for CHANNEL_MENTION
+	EmojiID     *string `json:"emojiId,omitempty"`   // for EMOJI: the ID of a custom emoji
 
 	Bold          bool `json:"bold,omitempty"`
 	Italic        bool `json:"italic,omitempty"`
 	Strikethrough bool `json:"strikethrough,omitempty"`
 	Code          bool `json:"code,omitempty"`
-	Literal       bool `json:"literal,omitempty"`
+	Literal       bool `json:"literal,omitempty"` // the text has no format, although it may look like Markdown
 }
 
 // Span is a part of a message. Type says which of the other fields are set.
@@ -41,16 +41,16 @@ type Span struct {
 	MessageID   MessageID  `json:"messageId"`
 	Position    int        `json:"position"` // index in the message
 	Type        string     `json:"type" enum:"PLAINTEXT,USER_MENTION,SPECIAL_MENTION,COMMUNITY_MENTION,ALIAS_MENTION,ROLE_MENTION,CHANNEL_MENTION,CODE_BLOCK,EMOJI"`
-	Text        *string    `json:"text"`
+	Text        *string    `json:"text"` // CODE_BLOCK: without fences; EMOJI: :name:
 	UserID      *UserID    `json:"userId"`
 	SpecialKind *string    `json:"specialKind"` // "here" or "channel"
-	CommunityID *AnyID     `json:"communityId"` // id of a community, or of a channel when the text is a #channel
-	AliasID     *AnyID     `json:"aliasId"`     // id of an alias group
+	CommunityID *AnyID     `json:"communityId"` // the ID of a community, or of a channel when the text is a #channel
+	AliasID     *AnyID     `json:"aliasId"`     // the ID of an alias group
 	RoleID      *RoleID    `json:"roleId,omitempty"`
 	ChannelID   *ChannelID `json:"channelId,omitempty"`
-	EmojiID     *AnyID     `json:"emojiId,omitempty"`
+	EmojiID     *AnyID     `json:"emojiId,omitempty"` // the ID of a custom emoji
 
-	// The flags. A message with a flag or a CODE_BLOCK span contains no Markdown.
+	// Bold is a flag, like Italic, Strikethrough, Code and Literal. A message with a flag or a CODE_BLOCK span contains no Markdown.
 	Bold          bool `json:"bold,omitempty"`
 	Italic        bool `json:"italic,omitempty"`
 	Strikethrough bool `json:"strikethrough,omitempty"`

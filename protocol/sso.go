@@ -23,13 +23,15 @@ const (
 // ErrSSORequired refuses other ways to log in or register on a server that requires single sign-on.
 var ErrSSORequired = Forbidden(ReasonSSORequired, "This server requires single sign-on. Log in through its website")
 
-// StartSSO starts a login with an identity provider.
+// StartSSO starts a login with an identity provider. Keep the reply's ticket and open its URL. When the provider sends the browser
+// back, finish with `sso.login`.
 type StartSSO struct {
 	ProviderID AnyID  `json:"providerId" rule:"uuid"`
-	InviteCode string `json:"inviteCode" rule:"trim,optional,max=128,string"` // as RegisterUser.Code, if the login creates an account
+	InviteCode string `json:"inviteCode" rule:"trim,optional,max=128,string"` // used if the login creates an account
 }
 
-// StartOwnSSO starts an attempt that only the caller's session can finish. Linking needs reauthentication.
+// StartOwnSSO starts linking an identity provider to the caller's account, or reauthenticating with it. Only the same login can
+// finish the attempt, with `sso.finishOwn`. Linking needs reauthentication.
 type StartOwnSSO struct {
 	ProviderID AnyID  `json:"providerId" rule:"uuid"`
 	Purpose    string `json:"purpose" rule:"enum=LINK;REAUTHENTICATE"`
@@ -37,9 +39,9 @@ type StartOwnSSO struct {
 
 // SSOAttempt is a started attempt. It expires after 15 minutes.
 type SSOAttempt struct {
-	URL    string `json:"url"`   // of the provider's login page
-	State  string `json:"state"` // the provider returns it in the query parameter of this name
-	Ticket string `json:"ticket"`
+	URL    string `json:"url"`    // of the provider's login page
+	State  string `json:"state"`  // the provider returns it in the query parameter of this name
+	Ticket string `json:"ticket"` // needed to finish the attempt; never put it into a URL
 }
 
 // FinishSSO finishes an attempt.
@@ -57,7 +59,8 @@ type SSOIdentity struct {
 	CreatedAt    Instant `json:"createdAt"`
 }
 
-// UnlinkSSO removes an SSOIdentity, and the roles that it has given. It fails for the caller's last way to log in.
+// UnlinkSSO unlinks an identity provider's account, and removes the roles that it has given. It fails for the caller's last way to
+// log in.
 type UnlinkSSO struct {
 	ID AnyID `path:"id" json:"id" rule:"pathUUID"`
 }
@@ -67,15 +70,18 @@ var (
 	SSOStart = Define[StartSSO, SSOAttempt](Operation{
 		Name: "sso.start", Method: "POST", Path: "/api/auth/sso/start", Status: 200, Public: true, Rate: RateSSO, Home: KindEdge,
 	})
+	// SSOLogin finishes an attempt from `sso.start`, and logs the user in. A first login can create an account.
 	SSOLogin = Define[FinishSSO, Tokens](Operation{
 		Name: "sso.login", Method: "POST", Path: "/api/auth/sso/login", Status: 200, Public: true, Rate: RateSSO, Home: KindEdge,
 	})
 	SSOStartOwn = Define[StartOwnSSO, SSOAttempt](Operation{
 		Name: "sso.startOwn", Method: "POST", Path: "/api/account/sso/start", Status: 200, Rate: RateSSO, Home: KindEdge,
 	})
+	// SSOFinishOwn finishes an attempt from `sso.startOwn`, which links the provider or reauthenticates.
 	SSOFinishOwn = Define[FinishSSO, Success](Operation{
 		Name: "sso.finishOwn", Method: "POST", Path: "/api/account/sso/finish", Status: 200, Rate: RateSSO, Home: KindEdge,
 	})
+	// SSOIdentities returns the accounts at identity providers that are linked to the caller's account.
 	SSOIdentities = Define[None, []SSOIdentity](Operation{
 		Name: "sso.identities", Method: "GET", Path: "/api/account/sso/identities", Home: KindEdge,
 	})

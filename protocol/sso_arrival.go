@@ -11,7 +11,7 @@ type MovedCommunity struct {
 	Waiting int         `json:"waiting"` // members who are placeholders
 }
 
-// GetArrivalInvite describes a MovedCommunity to anyone, while Discord is an enabled provider.
+// GetArrivalInvite describes a community that was imported from Discord. Anyone can call it while Discord is an enabled provider.
 type GetArrivalInvite struct {
 	ID CommunityID `path:"id" json:"id" rule:"pathUUID"`
 }
@@ -22,14 +22,15 @@ type ArrivalInvite struct {
 	Community  InvitedTo `json:"community"`
 }
 
-// StartImportErasure starts an attempt after which the server erases the placeholder of a Discord account, with its
-// messages. Later imports leave the person out.
+// StartImportErasure starts a login with Discord that erases what was imported about the person. After ArrivalErase, the server
+// erases the placeholder of the Discord account, with its messages. Later imports leave the person out.
 type StartImportErasure struct {
 	ProviderID AnyID `json:"providerId" rule:"uuid"`
 }
 
 // Operations on arrivals.
 var (
+	// ArrivalList returns the communities imported from Discord, and how many members have arrived.
 	ArrivalList = Define[None, []MovedCommunity](Operation{
 		Name: "arrival.list", Method: "GET", Path: "/api/instance/arrivals",
 		Home: KindEdge, Permission: ActionReadInstanceSettings, OwnersOnly: true,
@@ -40,6 +41,7 @@ var (
 	ArrivalStartErasure = Define[StartImportErasure, SSOAttempt](Operation{
 		Name: "arrival.startErasure", Method: "POST", Path: "/api/auth/sso/start-erasure", Status: 200, Public: true, Rate: RateSSO, Home: KindEdge,
 	})
+	// ArrivalErase finishes an attempt from ArrivalStartErasure, and begins the erasure.
 	ArrivalErase = Define[FinishSSO, Success](Operation{
 		Name: "arrival.erase", Method: "POST", Path: "/api/auth/sso/erase", Status: 202, Public: true, Rate: RateSSO, Home: KindEdge,
 	})

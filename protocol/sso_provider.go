@@ -51,7 +51,7 @@ type SSOSettings struct {
 	RedirectPrefix string        `json:"redirectPrefix"` // a provider's redirect URI without the slug
 }
 
-// SaveSSOProvider creates the provider with this slug, or replaces its settings.
+// SaveSSOProvider creates the identity provider with this slug, or replaces its settings.
 type SaveSSOProvider struct {
 	Slug     string `path:"slug" json:"slug" rule:"pattern=^[a-z0-9-]+$|slug can only contain lowercase letters\\, numbers and hyphens,max=50,string"`
 	Name     string `json:"name" rule:"name,max=50,string,nonempty"`
@@ -74,12 +74,12 @@ type SaveSSOProvider struct {
 	EncryptedSecret []byte `json:"-" cbor:"secret"`
 }
 
-// DeleteSSOProvider deletes a provider. The links of accounts stay, and work again with a new provider of the same issuer.
+// DeleteSSOProvider deletes an identity provider. The links of accounts stay, and work again with a new provider of the same issuer.
 type DeleteSSOProvider struct {
 	Slug string `path:"slug" json:"slug" rule:"max=50,string,nonempty"`
 }
 
-// CheckSSOProvider contacts a provider to test its settings.
+// CheckSSOProvider contacts an identity provider to test its settings.
 type CheckSSOProvider DeleteSSOProvider
 
 // Values of SSOCheck.Result.
@@ -96,7 +96,7 @@ type SSOCheck struct {
 	Detail string `json:"detail"` // ISSUER_MISMATCH: the issuer that the provider reports; UNREACHABLE: the error
 }
 
-// RequireSSO makes single sign-on the only way to register and to log in, except for instance owners, or ends that.
+// RequireSSO makes single sign-on the only way to register and to log in, or ends that. Instance owners are exempt.
 type RequireSSO struct {
 	Required bool `json:"required" rule:"bool"`
 }
@@ -104,6 +104,7 @@ type RequireSSO struct {
 // Operations on identity providers. They are for instance owners only, because whoever controls a provider can log in to
 // all accounts that are linked to it.
 var (
+	// SSOSettingsGet returns the identity providers and the other settings of single sign-on.
 	SSOSettingsGet = Define[None, SSOSettings](Operation{
 		Name: "sso.settings", Method: "GET", Path: "/api/instance/sso",
 		Home: KindEdge, Permission: ActionReadInstanceSettings, OwnersOnly: true,

@@ -8,8 +8,7 @@ var StaffActions = []Action{ActionTimeoutUser, ActionKickUser, ActionBanUser, Ac
 // MakesStaff reports whether the set has any of StaffActions.
 func (s ActionSet) MakesStaff() bool { return slices.ContainsFunc(StaffActions, s.Has) }
 
-// ListStaff says which of up to 100 users are staff for the caller. It is for places outside a community, such as DMs.
-// Inside one, clients use RoleSummary.Staff and the community's owner. Bots and banned accounts are never listed.
+// ListStaff is the request of UserStaff.
 type ListStaff struct {
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=100,eachUUID,array"`
 }
@@ -22,7 +21,9 @@ type StaffUser struct {
 	CommunityIDs []CommunityID `json:"communityIds"`
 }
 
-// UserStaff lists the staff among some users.
+// UserStaff returns which of up to 100 users are staff of the server or of the caller's communities. It is for places outside a
+// community, such as DMs. Inside one, clients use RoleSummary.Staff and the community's owner. Bots and banned accounts are never
+// listed.
 var UserStaff = Define[ListStaff, []StaffUser](Operation{
 	Name: "user.staff", Method: "POST", Path: "/api/staff", Status: 200, Rate: RateBurst, Home: KindEdge, PeopleOnly: true,
 })

@@ -21,8 +21,9 @@ const (
 	StaffDataLoss = "dataLoss" // to the server's owners: the database has lost the changes from CreatedAt to EndsAt
 )
 
-// StaffMessage is an entry of a user's inbox from a community's moderators or the server's admins. It never says who has
-// acted. It isn't a Notification, because existing clients fail on unknown types of those.
+// StaffMessage is an entry of a user's inbox from a community's moderators or the server's admins. It never says who has acted.
+//
+// It isn't a Notification, because existing clients fail on unknown types of those.
 type StaffMessage struct {
 	ID AnyID `json:"id"`
 
@@ -51,7 +52,7 @@ type (
 	ReadStaffMessage struct {
 		ID AnyID `path:"id" json:"id" rule:"pathUUID"`
 	}
-	// WarnMember sends a member a staff message, and restricts nothing.
+	// WarnMember warns a member with a staff message. It restricts nothing.
 	WarnMember struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -59,14 +60,17 @@ type (
 	}
 )
 
-// Operations on staff messages. The list has the newest first. Beyond its limit, it prefers unread ones and current bans.
+// Operations on staff messages.
 var (
+	// StaffMessageList returns the caller's messages from moderators and admins, the newest first. It returns at most
+	// MaxListedStaffMessages, and beyond that prefers unread ones and current bans.
 	StaffMessageList = Define[None, []StaffMessage](Operation{
 		Name: "staffMessage.list", Method: "GET", Path: "/api/staff-messages", Home: KindEdge, PeopleOnly: true,
 	})
 	StaffMessageRead = Define[ReadStaffMessage, None](Operation{
 		Name: "staffMessage.read", Method: "POST", Path: "/api/staff-messages/{id}/read", Status: 204, Home: KindEdge, PeopleOnly: true,
 	})
+	// StaffMessageReadAll marks all of the caller's staff messages as read.
 	StaffMessageReadAll = Define[None, None](Operation{
 		Name: "staffMessage.readAll", Method: "POST", Path: "/api/staff-messages/read-all", Status: 204, Home: KindEdge, PeopleOnly: true,
 	})
@@ -76,5 +80,5 @@ var (
 	})
 )
 
-// EventStaffMessageUpdated brings a new or changed staff message to its user's devices.
+// EventStaffMessageUpdated reports a new or changed entry of StaffMessageList. The user's own devices get it.
 var EventStaffMessageUpdated = DefineEvent[StaffMessage]("staffMessageUpdated")

@@ -13,17 +13,18 @@ const (
 	MaxStartEvents = 500
 )
 
-// GetStart returns everything that a client needs for its first screen.
+// GetStart is the request of StartGet.
 type GetStart struct {
-	// CommunityID is the community that the client shows. Start never omits the channels of this community.
+	// CommunityID is the community that the client shows. The reply never omits the channels of this community.
 	CommunityID string `query:"communityId" json:"communityId"`
 	// With "any", a channel's unread count is 0 or 1, which is much faster, and its last read message may be a deleted one.
 	Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"`
 	// With "true", the reply has Screen, and its channels have no last read message. Older servers ignore it.
 	Screen string `query:"screen" json:"screen,omitempty" rule:"optionalBlank,enum=true;false"`
 
-	// With Screen, these name the lists that the client has stored. See StartDigests.
-	KnownChannels    string `query:"knownChannels" json:"knownChannels,omitempty" cbor:"-"`
+	// KnownChannels is StartDigests.Channels from an earlier reply whose lists the client has stored. It needs Screen.
+	KnownChannels string `query:"knownChannels" json:"knownChannels,omitempty" cbor:"-"`
+	// KnownPermissions is StartDigests.Permissions from an earlier reply whose list the client has stored. It needs Screen.
 	KnownPermissions string `query:"knownPermissions" json:"knownPermissions,omitempty" cbor:"-"`
 }
 
@@ -31,22 +32,22 @@ type GetStart struct {
 type Start struct {
 	User           PublicUser         `json:"user"`
 	Communities    []StartCommunity   `json:"communities"`    // in the order in which the user joined them
-	DirectMessages []StartGroup       `json:"directMessages"` // the one with the newest message comes first
+	DirectMessages []StartGroup       `json:"directMessages"` // at most MaxStartGroups, the one with the newest message first
 	Notifications  StartNotifications `json:"notifications"`
-	Calls          []StartCall        `json:"calls"` // running calls that the user can join
+	Calls          []StartCall        `json:"calls"` // running calls that the user can join, at most MaxStartCalls
 	ServerTime     Instant            `json:"serverTime"`
 	Version        string             `json:"version"` // of the server
 
 	LastLinkEventAt *Instant `json:"lastLinkEventAt"`       // of the newest entry of account.linkEvents; null: there is none
-	NeedsFactor     bool     `json:"needsFactor,omitempty"` // the user has privileges that FactorPolicy suspends
+	NeedsFactor     bool     `json:"needsFactor,omitempty"` // the user has privileges that are suspended until they add a second factor
 	IsApplicant     bool     `json:"isApplicant,omitempty"` // the user can do little else than apply: see ListOwnApplications
 
 	Language string `json:"language,omitempty"` // see SetLanguage; absent: the account has none yet
 
 	Availability         Availability `json:"availability" enum:"online,idle,dnd,invisible"` // that the user has chosen
-	FriendRequests       int          `json:"friendRequests"`                                // that wait for the user's answer, at most MaxFriends
+	FriendRequests       int          `json:"friendRequests"`                                // how many the user has yet to answer
 	Mutes                []Mute       `json:"mutes"`                                         // that are in effect
-	ClosedDirectMessages []GroupID    `json:"closedDirectMessages"`                          // see CloseDirect
+	ClosedDirectMessages []GroupID    `json:"closedDirectMessages"`                          // closed with CloseDirect
 
 	PendingCommunities []CommunityID `json:"pendingCommunities,omitempty"` // whose rules the user has yet to accept
 	OpenReports        []ReportCount `json:"openReports,omitempty"`        // as in report.counts
@@ -54,14 +55,14 @@ type Start struct {
 	Preferences     []CommunityPreferences `json:"preferences,omitempty"`
 	FollowedThreads []FollowedThread       `json:"followedThreads,omitempty"` // as in thread.followed
 
-	SavedMessages   []MessageID `json:"savedMessages,omitempty"`   // all of them
-	UnreadReminders []AnyID     `json:"unreadReminders,omitempty"` // as in reminder.list
+	SavedMessages   []MessageID `json:"savedMessages,omitempty"`   // the IDs of all saved messages
+	UnreadReminders []AnyID     `json:"unreadReminders,omitempty"` // IDs from reminder.list
 
-	UnreadStaffMessages []AnyID `json:"unreadStaffMessages,omitempty"` // as in staffMessage.list
+	UnreadStaffMessages []AnyID `json:"unreadStaffMessages,omitempty"` // IDs from staffMessage.list
 
 	Digests *StartDigests `json:"digests,omitempty" cbor:"-"` // only with Screen, and many channels
 
-	Screen *Screen `json:"screen,omitempty"` // only on request
+	Screen *Screen `json:"screen,omitempty"` // only if the request asks for it
 }
 
 // Screen has the replies of the other operations that a first screen needs. A reply is absent if its operation has failed.
@@ -71,7 +72,7 @@ type Screen struct {
 	Appearance    Appearance      `json:"appearance"`         // appearance.get
 	InstanceRoles UserRoles       `json:"instanceRoles"`      // role.mineOfInstance
 
-	// These are about the community that the request names.
+	// CommunityID is the community that the request names. Roles, Nicknames, Permissions and Timeout are about it.
 	CommunityID *CommunityID          `json:"communityId,omitempty"`
 	Roles       *[]RoleSummary        `json:"roles,omitempty"`       // role.summaries
 	Nicknames   *Nicknames            `json:"nicknames,omitempty"`   // nickname.list
@@ -84,7 +85,7 @@ type StartCommunity struct {
 	Community
 	Unread   int            `json:"unread"`
 	Mentions int            `json:"mentions"`
-	Channels []StartChannel `json:"channels"` // null: omitted, see MaxStartChannels
+	Channels []StartChannel `json:"channels"` // null: omitted, because the user has over MaxStartChannels channels in total
 
 	Categories []Category `json:"categories"` // as in category.list; null: omitted with the channels
 
@@ -94,7 +95,7 @@ type StartCommunity struct {
 // StartChannel is a channel that the user may read.
 type StartChannel struct {
 	Channel
-	Unread            int        `json:"unread"` // unread messages; counting stops at 100 (MaxOverviewUnread)
+	Unread            int        `json:"unread"` // unread messages; counting stops at MaxOverviewUnread
 	Mentions          int        `json:"mentions"`
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
 	Level             *string    `json:"level" enum:"all,mentions,none"` // for notifications; null: that of the community
@@ -103,7 +104,7 @@ type StartChannel struct {
 // StartGroup is a direct message group of the user.
 type StartGroup struct {
 	DirectGroup
-	Unread            int        `json:"unread"` // unread messages; counting stops at 100 (MaxOverviewUnread)
+	Unread            int        `json:"unread"` // unread messages; counting stops at MaxOverviewUnread
 	Mentions          int        `json:"mentions"`
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
 }
@@ -112,8 +113,8 @@ type StartGroup struct {
 type StartNotifications struct {
 	Unread   int                  `json:"unread"`
 	Settings NotificationSettings `json:"settings"`
-	// UnreadItems are the unread notifications that MaxNotifications keeps, the newest first. With newNotification and
-	// notificationRead, a client can keep all counts of mentions up to date without further requests.
+	// UnreadItems are the unread ones among the user's up to MaxNotifications notifications, the newest first. With newNotification
+	// and notificationRead, a client can keep all counts of mentions up to date without further requests.
 	UnreadItems []UnreadNotification `json:"unreadItems"`
 }
 
@@ -135,7 +136,7 @@ type StartCall struct {
 	RingingSince *Instant `json:"ringingSince,omitempty"`
 }
 
-// StartGet returns everything that a client would otherwise request one by one when it starts.
+// StartGet returns everything that a client needs for its first screen.
 var StartGet = Define[GetStart, Start](Operation{
 	Name: "start.get", Method: "GET", Path: "/api/start", Home: KindUser, Key: KeyCaller,
 })

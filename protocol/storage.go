@@ -68,8 +68,10 @@ type Machine struct {
 
 // Requests about storage.
 type (
-	// ListStorage returns the users who use at least MinPercentUsed of their quota, those with the highest percentage first.
-	// It leaves out the first Skip users, and returns at most Take. The rule queryOffset accepts any integer from 0 up.
+	// ListStorage returns how much users store, those with the highest share of their quota first. It lists the users who use at
+	// least MinPercentUsed of their quota, leaves out the first Skip, and returns at most Take.
+	//
+	// The rule queryOffset accepts any integer from 0 up.
 	ListStorage struct {
 		Skip           int `query:"skip" json:"skip" rule:"queryOffset=0"`
 		Take           int `query:"take" json:"take" rule:"queryInt=20"`
@@ -82,7 +84,7 @@ type (
 	// SetUserQuota sets how much a user may store.
 	SetUserQuota struct {
 		UserID     UserID `path:"userId" json:"userId" rule:"pathUUID"`
-		QuotaBytes int64  `json:"quotaBytes" rule:"min=0,number,whole"` // "number,whole": the JSON value must be an integer
+		QuotaBytes int64  `json:"quotaBytes" rule:"min=0,number,whole"`
 	}
 	// RecountUserStorage replaces the stored total of a user by the sum of the user's files.
 	RecountUserStorage GetUserStorage
@@ -95,9 +97,11 @@ type (
 
 // Operations on storage.
 var (
+	// StorageMine returns how much the caller stores, and their quota.
 	StorageMine = Define[None, UserStorage](Operation{
 		Name: "storage.mine", Method: "GET", Path: "/api/storage/my-usage", Home: KindEdge,
 	})
+	// StorageInstance returns how much all users store, and the load of the server's machine.
 	StorageInstance = Define[None, InstanceStorage](Operation{
 		Name: "storage.instance", Method: "GET", Path: "/api/storage/instance",
 		Home: KindEdge, Permission: ActionReadInstanceStats,

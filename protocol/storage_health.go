@@ -32,7 +32,7 @@ type LowDisk struct {
 	ReserveBytes uint64 `json:"reserveBytes"` // the server refuses files that would leave less
 }
 
-// StorageCheck returns the current StorageHealth.
+// StorageCheck returns the health of the server's disks, file storage and backups.
 var StorageCheck = Define[None, StorageHealth](Operation{
 	Name: "storage.health", Method: "GET", Path: "/api/storage/health",
 	Home: KindEdge, Permission: ActionReadInstanceStats, OwnersOnly: true,

@@ -10,9 +10,11 @@ type Terms struct {
 
 // Operations on the terms.
 var (
+	// InstanceTerms returns the text of the server's terms page.
 	InstanceTerms = Define[None, Terms](Operation{
 		Name: "instance.terms", Method: "GET", Path: "/api/instance/terms", Home: KindEdge, Permission: ActionReadInstanceSettings,
 	})
+	// InstanceSetTerms replaces the text of the server's terms page. An empty text removes the page.
 	InstanceSetTerms = Define[Terms, Terms](Operation{
 		Name: "instance.setTerms", Method: "PUT", Path: "/api/instance/terms", Revision: OpenCommunityRevision,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings, Audit: LoggedChange(AuditTerms),

@@ -2,19 +2,22 @@ package protocol
 
 import "encoding/json"
 
-// SendThreadReply sends a message to the thread below another message. PendingAttachments is the number of files that
-// the client will attach later, with AddAttachment.
+// SendThreadReply sends a message to the thread below another message. It subscribes the caller to the thread.
 type SendThreadReply struct {
-	ParentMessageID    MessageID   `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
-	Spans              []SpanInput `json:"spans" rule:"array,spans"`
-	Attachments        []FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
-	PendingAttachments *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
-	Nonce              string      `json:"nonce" rule:"optional,atMost=64,string"` // chosen by the client, so that a repeated request sends no second reply
-	Delayed            bool        `json:"delayed,omitempty" rule:"optional,bool"` // see SendMessage
+	ParentMessageID MessageID   `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
+	Spans           []SpanInput `json:"spans" rule:"array,spans"`
+	Attachments     []FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
+	// PendingAttachments is the number of files that the client will attach later, with AddAttachment.
+	PendingAttachments *int `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
+	// Nonce is chosen by the client, so that a repeated request sends no second reply.
+	Nonce string `json:"nonce" rule:"optional,atMost=64,string"`
+	// Delayed marks a retry, or a reply that has waited in the client. Its nonce is recognized at any age.
+	Delayed bool `json:"delayed,omitempty" rule:"optional,bool"`
 
-	ReplyToID   *MessageID `json:"replyToId" rule:"optional,uuid"` // see SendMessage
-	SilentReply bool       `json:"silentReply" rule:"optional,bool"`
-	ClientNonce string     `json:"clientNonce,omitempty" rule:"optional,uuid"` // as in SendMessage
+	ReplyToID   *MessageID `json:"replyToId" rule:"optional,uuid"`   // makes it an inline reply to this message
+	SilentReply bool       `json:"silentReply" rule:"optional,bool"` // the inline reply does not notify the original's author
+	// ClientNonce works like Nonce, and the message repeats it, so that the client recognizes its message in an event.
+	ClientNonce string `json:"clientNonce,omitempty" rule:"optional,uuid"`
 
 	Silent bool         `json:"silent,omitempty" rule:"optional,bool"` // the message notifies no one
 	Rich   *RichContent `json:"rich,omitempty" rule:"optional"`        // only for bots and webhooks
@@ -22,26 +25,26 @@ type SendThreadReply struct {
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// ListReplies returns a page of a thread. In the direction "older" it returns the replies before the continuation
-// token, or the newest replies if there is no token. Otherwise it returns the replies after the token, or the oldest
-// replies.
+// ListReplies returns a page of the replies in a thread. In the direction "older" it returns the replies before the continuation
+// token, or the newest replies if there is no token. Otherwise it returns the replies after the token, or the oldest replies.
 type ListReplies struct {
 	ParentMessageID   MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 	Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`
-	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
-	Direction         string    `query:"direction" json:"direction"` // "older"; any other value means newer
+	ContinuationToken string    `query:"continuationToken" json:"continuationToken"` // from the previous page
+	Direction         string    `query:"direction" json:"direction"`                 // "older"; any other value means newer
 }
 
 // ThreadsPerPage is the largest number of threads in a ChannelThreads.
 const ThreadsPerPage = 25
 
-// ListThreads returns a page of the messages of a channel that have replies, the one with the latest reply first.
+// ListThreads returns a page of a channel's threads, the one with the latest reply first. A page has up to ThreadsPerPage messages
+// that have replies.
 type ListThreads struct {
 	ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
-	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
+	ContinuationToken string    `query:"continuationToken" json:"continuationToken"` // from the previous page
 }
 
-// GetThread returns information about a thread.
+// GetThread returns a thread's number of replies, and whether the caller is subscribed.
 type GetThread struct {
 	ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 }
@@ -104,7 +107,10 @@ var (
 
 // Events.
 var (
-	EventNewThreadReply          = DefineEvent[ThreadReplied]("newThreadReply")
+	// EventNewThreadReply reports a new reply in a thread. The readers of the channel or DM get it.
+	EventNewThreadReply = DefineEvent[ThreadReplied]("newThreadReply")
+	// EventUpdateThreadReply reports that a reply in a thread was changed, pinned or unpinned. The readers of the channel or DM get
+	// it.
 	EventUpdateThreadReply       = DefineEvent[ThreadReplied]("updateThreadReply")
 	EventDeleteThreadReply       = DefineEvent[ThreadReplyDeleted]("deleteThreadReply")
 	EventThreadReplyCountUpdated = DefineEvent[ThreadReplyCount]("threadReplyCountUpdated")
@@ -112,12 +118,12 @@ var (
 
 // Payloads of events about threads.
 type (
-	// ThreadReplyDeleted is the payload of deleteThreadReply.
+	// ThreadReplyDeleted reports that a reply in a thread was deleted. The readers of the channel or DM get it, after deleteMessage.
 	ThreadReplyDeleted struct {
 		ReplyID         MessageID `json:"replyId"`
 		ParentMessageID MessageID `json:"parentMessageId"`
 	}
-	// ThreadReplyCount is the payload of threadReplyCountUpdated.
+	// ThreadReplyCount reports that the number of replies in a thread has changed. The readers of the channel or DM get it.
 	ThreadReplyCount struct {
 		ParentMessageID      MessageID  `json:"parentMessageId"`
 		ReplyCount           int        `json:"replyCount"`
@@ -127,7 +133,7 @@ type (
 	}
 )
 
-// ThreadReplied is the payload of newThreadReply and updateThreadReply.
+// ThreadReplied has a new or changed reply in a thread.
 type ThreadReplied struct {
 	Reply           json.RawMessage `json:"reply"` // a Message
 	ParentMessageID MessageID       `json:"parentMessageId"`

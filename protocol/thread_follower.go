@@ -9,17 +9,19 @@ type Follower struct {
 	Since  Instant `json:"since"`
 }
 
-// Requests about the followers of a thread in a channel. They are for the author of its first message, the member who
-// named it, and members with MANAGE_THREADS. Bots may also list the followers of other threads.
+// Requests about the followers of a thread in a channel.
 type (
-	// ListFollowers returns the followers who can read the thread, the earliest first.
+	// ListFollowers returns up to MaxListedFollowers followers who can read a thread, the earliest first. It is for bots, the author
+	// of the thread's first message, the member who named it, and members with MANAGE_THREADS.
 	ListFollowers GetThread
-	// AddFollower subscribes a member who can read the thread. It succeeds if the member is subscribed already.
+	// AddFollower subscribes a member to a thread that they can read. It succeeds if the member is subscribed already. It is for the
+	// author of the thread's first message, the member who named it, and members with MANAGE_THREADS.
 	AddFollower struct {
 		ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 		UserID          UserID    `path:"userId" json:"userId" rule:"pathUUID"`
 	}
-	// RemoveFollower ends a user's subscription. It succeeds if there is none.
+	// RemoveFollower ends a user's subscription to a thread. It succeeds if there is none. It is for the author of the thread's
+	// first message, the member who named it, and members with MANAGE_THREADS.
 	RemoveFollower AddFollower
 )
 

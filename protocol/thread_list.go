@@ -3,8 +3,7 @@ package protocol
 // MaxListedThreads is the largest number of threads in the answer to ListCommunityThreads.
 const MaxListedThreads = 200
 
-// ListCommunityThreads returns the first messages of the threads and posts in the channels that the caller can read,
-// the one with the latest activity first. Threads without a name count as not solved.
+// ListCommunityThreads is the request of ThreadsInCommunity.
 type ListCommunityThreads struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ChannelID   *ChannelID  `json:"channelId" rule:"optional,uuid"` // only this channel
@@ -13,7 +12,8 @@ type ListCommunityThreads struct {
 	Limit       *int        `json:"limit" rule:"optional,min=1,max=200,int"`
 }
 
-// ThreadsInCommunity lists threads across channels.
+// ThreadsInCommunity returns the threads and posts of a community, the most recently active first. It returns their first messages,
+// at most MaxListedThreads, from the channels that the caller can read. Threads without a name count as not solved.
 var ThreadsInCommunity = DefineGranted[ListCommunityThreads, SearchGrant, []Message](Operation{
 	Name: "thread.inCommunity", Method: "POST", Path: "/api/community/{communityId}/threads/list", Status: 200,
 	Home: KindCommunity, Key: "communityId", Permission: ActionReadMessage,

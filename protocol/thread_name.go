@@ -23,7 +23,7 @@ type NamedThread struct {
 
 	UntilReply bool `json:"untilReply,omitempty"` // the next reply ends Solved, as it reopens an archived thread on Discord
 
-	// Who wrote the current name, and when. Without NamedAt it was the creator, or else the message's author.
+	// NamedBy is who wrote the current name, at NamedAt. Without NamedAt it was the creator, or else the message's author.
 	NamedBy *UserID  `json:"namedBy,omitempty"`
 	NamedAt *Instant `json:"namedAt,omitempty"`
 }
@@ -50,16 +50,16 @@ func (m *Message) HasForeignThreadName() bool {
 	return m.Thread() != nil && m.ThreadNamer() != ValueOr(m.AuthorID, UserID{})
 }
 
-// UpdateThread names the thread below a message in a channel, or changes a named thread. Absent fields keep their value.
-// Any member who can reply can give a thread its first name. After that, only that member, the message's author and
-// members with MANAGE_THREADS can change it. Only the last can lock it.
+// UpdateThread names the thread below a message in a channel, or changes a named thread. Absent fields keep their value. Any member
+// who can reply can give a thread its first name. After that, only that member, the message's author and members with MANAGE_THREADS
+// can change it. Only the last can lock it. Clients learn of the change from updateMessage.
 type UpdateThread struct {
 	ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 	Name            *string   `json:"name" rule:"optional,name,max=100,string,nonempty"`
 	TagIDs          *[]AnyID  `json:"tagIds" rule:"optional,arrayMax=5,array,eachUUID"`
 	Locked          *bool     `json:"locked" rule:"optional,bool"`
 	Solved          *bool     `json:"solved" rule:"optional,bool"`     // false also withdraws the accepted answer
-	UntilReply      bool      `json:"untilReply" rule:"optional,bool"` // with Solved
+	UntilReply      bool      `json:"untilReply" rule:"optional,bool"` // with Solved: the next reply reopens the thread
 
 	AnswerID *MessageID `json:"answerId,omitempty" rule:"optional,uuid"` // accepts a reply to a post, which makes the post solved
 }

@@ -8,7 +8,7 @@ const TrashPageSize = 50
 // ErrNotInTrash is the answer about something that can't be restored anymore, or never was deleted.
 var ErrNotInTrash = NotFound(ReasonNotInTrash, "This has already been restored or permanently deleted")
 
-// TrashSettings apply to later deletions.
+// TrashSettings says how long the trash keeps what is deleted. A change applies to later deletions.
 type TrashSettings struct {
 	Days int `json:"days" rule:"max=365,min=0,int"` // 0: deletions are permanent at once
 }
@@ -28,13 +28,14 @@ type TrashPage struct {
 	ContinuationToken *string     `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
-// ListTrashedChannels is for members who may delete channels and have the top role.
+// ListTrashedChannels returns a page of a community's deleted channels, the most recently deleted first. It is for members who may
+// delete channels and have the top role.
 type ListTrashedChannels struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ContinuationToken string      `query:"continuationToken" json:"continuationToken" rule:"optional,string"`
 }
 
-// RestoreChannel brings a channel back, unpublished. If its name is taken, it gets a number.
+// RestoreChannel restores a deleted channel, unpublished. If its name is taken, it gets a number.
 type RestoreChannel struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ChannelID   ChannelID   `path:"channelId" json:"channelId" rule:"pathUUID"`
@@ -50,13 +51,13 @@ type RestoredChannel struct {
 // PurgeChannel deletes a channel in the trash permanently. Only the community's owner and instance owners may do that.
 type PurgeChannel RestoreChannel
 
-// ListTrashedCommunities lists what the caller may restore: their own communities, or all for an instance owner. Owners
-// of a community can't undo what the server's staff have deleted.
+// ListTrashedCommunities returns a page of the deleted communities that the caller may restore. These are their own, or all for an
+// instance owner. Owners of a community can't undo what the server's staff have deleted.
 type ListTrashedCommunities struct {
 	ContinuationToken string `query:"continuationToken" json:"continuationToken" rule:"optional,string"`
 }
 
-// RestoreCommunity brings a community back with its channels unpublished. If its name is taken, it gets a number.
+// RestoreCommunity restores a deleted community, with its channels unpublished. If its name is taken, it gets a number.
 type RestoreCommunity GetCommunity
 
 // PurgeCommunity deletes a community in the trash permanently.
@@ -64,9 +65,11 @@ type PurgeCommunity GetCommunity
 
 // Operations on the trash.
 var (
+	// TrashSettingsGet returns for how many days the trash keeps what is deleted.
 	TrashSettingsGet = Define[None, TrashSettings](Operation{
 		Name: "trash.settings", Method: "GET", Path: "/api/trash/settings", Home: KindEdge, PeopleOnly: true,
 	})
+	// TrashSettingsSet sets for how many days the trash keeps what is deleted from now on.
 	TrashSettingsSet = Define[TrashSettings, TrashSettings](Operation{
 		Name: "trash.configure", Method: "PUT", Path: "/api/trash/settings",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: LoggedChange(AuditServer),

@@ -3,7 +3,7 @@ package protocol
 // ListTrashedAccounts lists the accounts that staff have deleted. An item's name is the username.
 type ListTrashedAccounts ListTrashedCommunities
 
-// RestoreUser brings an account back, with the bots that were deleted with it. Large or many accounts finish after the reply.
+// RestoreUser restores a deleted account, with the bots that were deleted with it. Large or many accounts finish after the reply.
 type RestoreUser struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 	// SameDeleter also restores all other accounts that the same admin has deleted.
@@ -17,7 +17,7 @@ type PurgeUser struct {
 	EraseMessages *bool `json:"eraseMessages" rule:"optional,bool"`
 }
 
-// EventUserRestored goes to the communities and groups of the account.
+// EventUserRestored reports that a deleted account is back. The members of its communities and DMs get it.
 var EventUserRestored = DefineEvent[UserDeleted]("userRestored")
 
 // Operations on deleted accounts.

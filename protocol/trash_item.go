@@ -55,7 +55,8 @@ type CommunityTrashPage struct {
 	ContinuationToken *string              `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
-// ListTrash lists the items of the kinds that the caller may restore, in the channels that they can read.
+// ListTrash returns a page of a community's trash, the most recently deleted first. It has the items of the kinds that the caller
+// may restore, in the channels that they can read.
 type ListTrash struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	// TargetID selects the items of the caller's latest act on a message, role, user or the like: the first one it affected.
@@ -64,7 +65,8 @@ type ListTrash struct {
 	ContinuationToken string `query:"continuationToken" json:"continuationToken" rule:"optional,string"`
 }
 
-// RestoreTrashItem brings an item back. It grants nothing that the caller couldn't grant.
+// RestoreTrashItem restores an item from a community's trash. Each kind of item needs its own permission. It gives no permission
+// that the caller couldn't give.
 type RestoreTrashItem struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ItemID      AnyID       `path:"itemId" json:"itemId" rule:"pathUUID"`
@@ -75,7 +77,7 @@ type RestoredTrashItem struct {
 	Restoring bool `json:"restoring"` // the rest follows in the background
 }
 
-// PurgeTrashItem deletes an item permanently. Only the community's owner and instance owners may do that.
+// PurgeTrashItem deletes an item in a community's trash permanently. Only the community's owner and instance owners may do that.
 type PurgeTrashItem RestoreTrashItem
 
 // Operations on the trash of a community. Each kind of item needs its own permission.

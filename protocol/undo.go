@@ -1,15 +1,15 @@
 package protocol
 
-// PreviewUndo says what UndoActions would do.
+// PreviewUndo returns what UndoActions would undo, without changing anything.
 type PreviewUndo struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ActorID     UserID      `path:"actorId" json:"actorId" rule:"pathUUID"`
 	Since       string      `query:"since" json:"since" rule:"string"` // a time in RFC 3339 format
 }
 
-// UndoActions undoes what a person or bot has done in a community since a time, the newest action first, with the caller's
-// permissions. Each request does a part: repeat it while the reply has a token. The nil UUID as the actor stands for all
-// deleted accounts, which the audit log doesn't tell apart.
+// UndoActions undoes what a person or bot has done in a community since a time. It begins with the newest action, and uses the
+// caller's permissions. Each request does a part: repeat it while the reply has a token. A UUID of all zeros as ActorID stands for
+// all deleted accounts, which the audit log doesn't tell apart.
 type UndoActions struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ActorID           UserID      `path:"actorId" json:"actorId" rule:"pathUUID"`

@@ -28,21 +28,23 @@ type Upload struct {
 
 // Requests about uploads. The client chooses the Key, which has a meaning only for its user.
 type (
-	// CreateUpload announces a file. Repeating it returns the state of the upload; other values begin a new one.
+	// CreateUpload begins a resumable upload under a UUID of the caller's choice. It reserves the file's size in the quota. Repeat
+	// the request to learn where to continue; with other values it begins a new upload. An upload expires 24 hours after its last
+	// part.
 	CreateUpload struct {
 		Key      AnyID  `path:"key" json:"key" rule:"pathUUID"`
 		Filename string `json:"filename" rule:"max=1000,string,nonempty"`
 		MimeType string `json:"mimeType" rule:"optional,max=255,string"`
 		Size     int64  `json:"size" rule:"min=0,number,whole"` // bytes
 
-		// These are the fields of UploadFile.
-		ResourceType string `json:"resourceType" rule:"max=32,string,nonempty"`
-		ResourceID   string `json:"resourceId" rule:"optional,string"`
-		Description  string `json:"description" rule:"optional,string"`
-		DurationMs   string `json:"durationMs" rule:"optional,max=32,string"`
-		Waveform     string `json:"waveform" rule:"optional,max=4096,string"`
+		ResourceType string `json:"resourceType" rule:"max=32,string,nonempty"` // as in UploadFile
+		ResourceID   string `json:"resourceId" rule:"optional,string"`          // as in UploadFile
+		Description  string `json:"description" rule:"optional,string"`         // alt text
+		DurationMs   string `json:"durationMs" rule:"optional,max=32,string"`   // of a voice message
+		Waveform     string `json:"waveform" rule:"optional,max=4096,string"`   // of a voice message
 	}
-	// AppendToUpload sends a part as the request body. The server ignores it unless Offset is Upload.ReceivedBytes.
+	// AppendToUpload sends the next part of an upload as the request body. A part has 32 KiB to 4 MiB, or less at the end. The
+	// server ignores it unless Offset equals `receivedBytes`, so continue at `receivedBytes` of the reply.
 	AppendToUpload struct {
 		Key    AnyID `path:"key" json:"key" rule:"pathUUID"`
 		Offset int64 `query:"offset" json:"offset" rule:"numeric,min=0,number,whole"`
@@ -62,10 +64,13 @@ var (
 		Name: "upload.append", Method: "PUT", Path: "/api/uploads/{key}/content", RESTOnly: true, Rate: RateBurst,
 		Home: KindEdge, Receives: "application/octet-stream",
 	})
+	// UploadFinish checks and stores the file of an upload whose parts have all arrived. While `file` is null in the reply, repeat
+	// the request every second.
 	UploadFinish = DefineGranted[UploadKey, UploadKey, Upload](Operation{
 		Name: "upload.finish", Method: "POST", Path: "/api/uploads/{key}/finish", Status: 200, RESTOnly: true,
 		Home: KindEdge,
 	})
+	// UploadDiscard cancels an unfinished upload.
 	UploadDiscard = Define[UploadKey, None](Operation{
 		Name: "upload.discard", Method: "DELETE", Path: "/api/uploads/{key}", Status: 204, Home: KindEdge,
 	})

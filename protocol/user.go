@@ -11,13 +11,13 @@ const (
 type PublicUser struct {
 	ID          UserID   `json:"id"`
 	Username    string   `json:"username"`
-	Role        string   `json:"role" enum:"OWNER,USER"`
-	AvatarID    *FileID  `json:"avatarUrl"`
-	BannerID    *FileID  `json:"bannerUrl"`
-	LastSeen    *Instant `json:"lastSeen"` // null: the user has never connected
+	Role        string   `json:"role" enum:"OWNER,USER"` // OWNER: an instance owner
+	AvatarID    *FileID  `json:"avatarUrl"`              // a file ID
+	BannerID    *FileID  `json:"bannerUrl"`              // a file ID
+	LastSeen    *Instant `json:"lastSeen"`               // null: the user has never connected
 	DisplayName *string  `json:"displayName"`
 	Bio         *string  `json:"bio"`
-	Status      *string  `json:"status"`
+	Status      *string  `json:"status"`                // a text that the user has set
 	Placeholder bool     `json:"placeholder,omitempty"` // the author of imported messages, who has no account yet
 	Bot         bool     `json:"bot,omitempty"`
 }
@@ -41,8 +41,8 @@ type AdminUser struct {
 
 // RegisterUser creates an account.
 type RegisterUser struct {
-	// Code is the code of an invite, and is optional while registration is open. It can also be the token of a ClaimLink:
-	// then the person takes over a placeholder.
+	// Code is the code of an invite. It is optional while registration is open. It can also be the token of a ClaimLink: then the
+	// person takes over a placeholder.
 	Code     string  `json:"code" rule:"trim,optional,string"`
 	Username string  `json:"username" rule:"trim,pattern=^[a-zA-Z0-9_-]+$|Username can only contain letters\\, numbers\\, underscores\\, and hyphens,max=32|Username must be at most 32 characters,min=2|Username must be at least 2 characters,string"`
 	Password string  `json:"password" rule:"nfc,max=128|Password must be at most 128 characters,min=8|Password must be at least 8 characters,string"`
@@ -83,7 +83,10 @@ type SetUserRole struct {
 // DeleteUser deletes the account of another user.
 type DeleteUser GetAccount
 
-// EraseUser deletes the account of another user together with its messages. Only instance owners can do this.
+// EraseUser deletes another user's account with all its messages, their files and the replies to them. Only instance owners can do
+// this. Without a fresh login, the account goes to the trash, and its messages stay until it is purged. The account's logins end at
+// once. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then administrators see
+// `deletingSince`.
 type EraseUser GetAccount
 
 // SetPassword sets the password of another account and ends its logins. It creates and uses a reset link, so the rules of
@@ -134,16 +137,20 @@ var (
 
 // Events.
 var (
-	EventUserOnline  = DefineEvent[UserPresence]("userOnline")
+	// EventUserOnline reports that a user has come online, or that their availability has changed. Friends and the members of the
+	// user's DMs and communities get it, except in very large communities.
+	EventUserOnline = DefineEvent[UserPresence]("userOnline")
+	// EventUserOffline reports that a user has gone offline or become invisible. Friends and the members of the user's DMs and
+	// communities get it, except in very large communities.
 	EventUserOffline = DefineEvent[UserPresence]("userOffline")
 )
 
-// UserPresence is the payload of userOnline and userOffline.
+// UserPresence names the user who has come online or gone offline.
 type UserPresence struct {
 	UserID      UserID  `json:"userId"`
 	Username    string  `json:"username"`
 	DisplayName *string `json:"displayName"`
-	AvatarID    *FileID `json:"avatarUrl"`
+	AvatarID    *FileID `json:"avatarUrl"` // a file ID
 
 	Availability Availability `json:"availability,omitempty" enum:"idle,dnd"` // userOnline is repeated when it changes
 }

@@ -18,53 +18,57 @@ const (
 // Requests about calls. "Voice" stands for a call, which can also have video. A line such as "JoinVoice ListVoice"
 // declares a request with the same fields as ListVoice.
 type (
-	// GetVoiceToken returns a token for joining the call of a channel. The token always has the caller's own id and name.
+	// GetVoiceToken returns a token for joining the call of a channel. It has the caller's own ID and name.
 	GetVoiceToken struct {
 		Identity string    `json:"identity" rule:"nonempty,string"` // not used, but clients must send it
-		RoomID   ChannelID `json:"roomId" rule:"nonempty,string"`
-		Name     *string   `json:"name" rule:"optional,string"`      // not used
-		TTL      *float64  `json:"ttl" rule:"optional,min=1,number"` // lifetime of the token in seconds; nil: DefaultVoiceTTL
+		RoomID   ChannelID `json:"roomId" rule:"nonempty,string"`   // the channel's ID
+		Name     *string   `json:"name" rule:"optional,string"`     // not used
+		// TTL is the lifetime of the token in seconds: DefaultVoiceTTL by default, and at most MaxVoiceTTL.
+		TTL *float64 `json:"ttl" rule:"optional,min=1,number"`
 	}
-	// GetGroupVoiceToken is GetVoiceToken for a direct message group.
+	// GetGroupVoiceToken returns a token for joining the call of a DM.
 	GetGroupVoiceToken struct {
-		Identity string   `json:"identity" rule:"nonempty,string"` // not used, but clients must send it
-		RoomID   GroupID  `json:"roomId" rule:"nonempty,string"`
-		Name     *string  `json:"name" rule:"optional,string"`      // not used
-		TTL      *float64 `json:"ttl" rule:"optional,min=1,number"` // seconds
+		Identity string  `json:"identity" rule:"nonempty,string"` // not used, but clients must send it
+		RoomID   GroupID `json:"roomId" rule:"nonempty,string"`   // the DM's ID
+		Name     *string `json:"name" rule:"optional,string"`     // not used
+		// TTL is the lifetime of the token in seconds: DefaultVoiceTTL by default, and at most MaxVoiceTTL.
+		TTL *float64 `json:"ttl" rule:"optional,min=1,number"`
 	}
 	// ListVoice returns who is in the call of a channel.
 	ListVoice struct {
 		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	}
-	// JoinVoice says that the caller has joined the call. It is only a fallback: normally the server learns from the
+	// JoinVoice reports that the caller has joined the call of a channel. It is only a fallback: normally the server learns from the
 	// media server who has joined.
 	JoinVoice ListVoice
-	// LeaveVoice says that the caller leaves the call.
+	// LeaveVoice reports that the caller leaves the call of a channel.
 	LeaveVoice ListVoice
-	// RefreshVoice says that the caller is still in the call. Send it also after muting or unmuting a track.
+	// RefreshVoice reports that the caller is still in the call of a channel. Send it also after muting or unmuting a track.
 	RefreshVoice ListVoice
-	// PulseVoice is RefreshVoice for sockets. It is a separate operation, because its validation and its reply differ.
+	// PulseVoice reports over a socket that the caller is still in the call of a channel. It has the same effect as RefreshVoice.
+	//
+	// It is a separate operation, because its validation and its reply differ.
 	PulseVoice struct {
 		ChannelID ChannelID `json:"channelId" rule:"nonempty,string"`
 	}
-	// DeafenVoice says that the caller has turned off the sound of all others, or has turned it on again.
+	// DeafenVoice reports that the caller has turned the sound of a channel's call off, or on again.
 	DeafenVoice struct {
 		ChannelID  ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 		IsDeafened bool      `json:"isDeafened" rule:"bool"`
 	}
-	// MuteVoice is for moderators. It forbids a user in the call to use the microphone, or allows it again.
+	// MuteVoice forbids a user in the call of a channel to use the microphone, or allows it again.
 	MuteVoice struct {
 		ChannelID   ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
-		Participant string    `json:"participantIdentity" rule:"nonempty,string"` // user id
+		Participant string    `json:"participantIdentity" rule:"nonempty,string"` // a user ID
 		Mute        bool      `json:"mute" rule:"bool"`
 	}
 	// ListGroupVoice returns who is in the call of a direct message group.
 	ListGroupVoice struct {
 		GroupID GroupID `path:"dmGroupId" json:"dmGroupId" rule:"pathUUID"`
 	}
-	// DeclineGroupCall says that the caller does not answer the call of a direct message group.
+	// DeclineGroupCall declines the call of a DM. It causes the event dmVoiceCallDeclined.
 	DeclineGroupCall ListGroupVoice
-	// RefreshGroupVoice says that the caller is in the call of a direct message group.
+	// RefreshGroupVoice reports that the caller is in the call of a DM.
 	RefreshGroupVoice ListGroupVoice
 	// ListMyVoice returns the channels in which the caller is in a call.
 	ListMyVoice struct{}
@@ -75,9 +79,9 @@ type VoiceUser struct {
 	ID            UserID  `json:"id"`
 	Username      string  `json:"username"`
 	DisplayName   *string `json:"displayName,omitempty"`
-	AvatarID      *FileID `json:"avatarUrl,omitempty"`
+	AvatarID      *FileID `json:"avatarUrl,omitempty"` // a file ID
 	JoinedAt      Instant `json:"joinedAt"`
-	IsDeafened    bool    `json:"isDeafened"`
+	IsDeafened    bool    `json:"isDeafened"`    // the user has turned off the sound of the call
 	IsServerMuted bool    `json:"isServerMuted"` // a moderator has forbidden the microphone
 	VoiceStanding
 
@@ -90,7 +94,7 @@ type (
 	VoiceToken struct {
 		Token     string  `json:"token"`
 		Identity  UserID  `json:"identity"`
-		RoomID    AnyID   `json:"roomId"`        // id of the channel or group
+		RoomID    AnyID   `json:"roomId"`        // the ID of the channel or DM
 		URL       string  `json:"url,omitempty"` // of the media server; absent: see VoiceInfo
 		ExpiresAt Instant `json:"expiresAt"`
 		// MaxVideoBitrate is what the client should send at most for a camera or a screen, in bit/s; absent: no limit.
@@ -147,18 +151,19 @@ type (
 
 // Payloads of events about calls.
 type (
-	// VoiceJoined is the payload of voiceChannelUserJoined.
+	// VoiceJoined reports that a user has joined the call of a channel. The channel's readers and the users in the call get it.
 	VoiceJoined struct {
 		ChannelID ChannelID `json:"channelId"`
 		User      VoiceUser `json:"user"`
 	}
-	// VoiceChanged is the payload of voiceChannelUserLeft and voiceChannelUserUpdated.
+	// VoiceChanged names a user who has left the call of a channel, or whose state in it has changed.
 	VoiceChanged struct {
 		ChannelID ChannelID `json:"channelId"`
 		UserID    UserID    `json:"userId"`
 		User      VoiceUser `json:"user"`
 	}
-	// CallStarted is the payload of dmVoiceCallStarted, which makes clients ring.
+	// CallStarted reports that a user has started a call in a DM. The DM's members get it, and their clients ring for up to 30
+	// seconds. No dmVoiceUserJoined follows for that user.
 	CallStarted struct {
 		GroupID   GroupID `json:"dmGroupId"`
 		StartedBy UserID  `json:"startedBy"`
@@ -169,19 +174,20 @@ type (
 		ID          UserID  `json:"id"`
 		Username    string  `json:"username"`
 		DisplayName *string `json:"displayName"`
-		AvatarID    *FileID `json:"avatarUrl"`
+		AvatarID    *FileID `json:"avatarUrl"` // a file ID
 	}
-	// CallDeclined is the payload of dmVoiceCallDeclined. The other devices of this user stop ringing.
+	// CallDeclined reports that a user has declined the call of a DM. The DM's members get it, and that user's other devices stop
+	// ringing.
 	CallDeclined struct {
 		GroupID GroupID `json:"dmGroupId"`
 		UserID  UserID  `json:"userId"`
 	}
-	// CallJoined is the payload of dmVoiceUserJoined.
+	// CallJoined reports that a user has joined the call of a DM. The DM's members get it.
 	CallJoined struct {
 		GroupID GroupID   `json:"dmGroupId"`
 		User    VoiceUser `json:"user"`
 	}
-	// CallLeft is the payload of dmVoiceUserLeft.
+	// CallLeft reports that a user has left the call of a DM. The DM's members get it.
 	CallLeft struct {
 		GroupID GroupID   `json:"dmGroupId"`
 		UserID  UserID    `json:"userId"`
@@ -199,9 +205,11 @@ var (
 		Name: "voice.tokenGroup", Method: "POST", Path: "/api/livekit/dm-token",
 		Home: KindDM, Key: "roomId", Permission: ActionReadMessage, PeopleOnly: true,
 	})
+	// VoiceInfoGet returns the address of the media server.
 	VoiceInfoGet = Define[None, VoiceInfo](Operation{
 		Name: "voice.info", Method: "GET", Path: "/api/livekit/connection-info", Home: KindEdge,
 	})
+	// VoiceHealthGet returns whether calls work on this server.
 	VoiceHealthGet = Define[None, VoiceHealth](Operation{
 		Name: "voice.health", Method: "GET", Path: "/api/livekit/health", Home: KindEdge,
 	})
@@ -253,8 +261,12 @@ var (
 
 // Events.
 var (
-	EventVoiceChannelUserJoined  = DefineEvent[VoiceJoined]("voiceChannelUserJoined")
-	EventVoiceChannelUserLeft    = DefineEvent[VoiceChanged]("voiceChannelUserLeft")
+	EventVoiceChannelUserJoined = DefineEvent[VoiceJoined]("voiceChannelUserJoined")
+	// EventVoiceChannelUserLeft reports that a user has left the call of a channel. The channel's readers, the users in the call and
+	// that user get it.
+	EventVoiceChannelUserLeft = DefineEvent[VoiceChanged]("voiceChannelUserLeft")
+	// EventVoiceChannelUserUpdated reports that a user's state in the call of a channel has changed, as by a mute. The channel's
+	// readers and the users in the call get it.
 	EventVoiceChannelUserUpdated = DefineEvent[VoiceChanged]("voiceChannelUserUpdated")
 	EventDMVoiceCallStarted      = DefineEvent[CallStarted]("dmVoiceCallStarted")
 	EventDMVoiceCallDeclined     = DefineEvent[CallDeclined]("dmVoiceCallDeclined")

@@ -1,8 +1,8 @@
 package protocol
 
-// StartConnectionTest returns what a browser needs to try each network path to a media server.
+// StartConnectionTest is the request of VoiceTest.
 type StartConnectionTest struct {
-	// Node is a number from 1 to ConnectionTest.NodeCount; nil: the first node.
+	// Node is a number from 1 to ConnectionTest.NodeCount. The default is the first node.
 	Node *int `json:"node" rule:"optional,max=10000,min=1,int"`
 }
 
@@ -19,7 +19,7 @@ type ConnectionTest struct {
 	NodeID      string   `json:"nodeId"` // see ConsoleNode, which has the name for those who may know it
 }
 
-// VoiceTest starts a connection test.
+// VoiceTest returns what a browser needs to try each network path to a media server.
 var VoiceTest = Define[StartConnectionTest, ConnectionTest](Operation{
 	Name: "voice.test", Method: "POST", Path: "/api/voice/diagnostics/connection-test",
 	Home: KindEdge, Rate: RateConnectionTest, PeopleOnly: true,
@@ -41,7 +41,8 @@ type MediaAddressCheck struct {
 	URLAddress string `json:"urlAddress"` // a public IP address of the public URL; may be empty
 }
 
-// VoiceCheckAddress lets a client tell a wrong media address from a firewall. Only over HTTP does it recognize a CDN.
+// VoiceCheckAddress compares the media server's address with the server's public URL. With it, a client can tell a wrong media
+// address from a firewall. Only over HTTP does it recognize a CDN.
 var VoiceCheckAddress = Define[None, MediaAddressCheck](Operation{
 	Name: "voice.checkAddress", Method: "GET", Path: "/api/voice/diagnostics/media-address", Home: KindEdge, PeopleOnly: true,
 })

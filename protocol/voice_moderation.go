@@ -32,8 +32,7 @@ type (
 	}
 )
 
-// VoiceMoved is the payload of voiceMoved, which only the moved user receives. The client that is in the call joins the
-// other one. The media server may disconnect it before or after this event.
+// VoiceMoved says from which call a user was moved, and to which.
 type VoiceMoved struct {
 	CommunityID CommunityID `json:"communityId"`
 	ChannelID   ChannelID   `json:"channelId"`
@@ -66,7 +65,8 @@ var (
 // AuditSpeaker is a user's raised hand or invitation to speak.
 const AuditSpeaker AuditSubject = "speaker"
 
-// EventVoiceMoved says that a moderator has moved or disconnected the user.
+// EventVoiceMoved reports that a moderator has moved the user to another call, or disconnected them. Only that user gets it. The
+// client that is in the call joins the other one. The media server may disconnect it before or after this event.
 var EventVoiceMoved = DefineEvent[VoiceMoved]("voiceMoved")
 
 // Errors about calls that several actors return.

@@ -1,12 +1,12 @@
 package protocol
 
-// DeafenGroupVoice is DeafenVoice for a direct message group.
+// DeafenGroupVoice reports that the caller has turned the sound of a DM's call off, or on again.
 type DeafenGroupVoice struct {
 	GroupID    GroupID `path:"dmGroupId" json:"dmGroupId" rule:"pathUUID"`
 	IsDeafened bool    `json:"isDeafened" rule:"bool"`
 }
 
-// ReportJoinFailure tells the operator, in the server's log, why a client could not join a call.
+// ReportJoinFailure writes to the server's log why a client could not join a call.
 type ReportJoinFailure struct {
 	ErrorClass     string    `json:"errorClass" rule:"max=100,string"`
 	Message        string    `json:"message" rule:"max=500,string"`

@@ -7,11 +7,12 @@ type VoiceTracks struct {
 	IsStreaming bool `json:"isStreaming,omitempty"` // shares a screen
 }
 
-// VoiceTracksChanged is the payload of voiceTracksChanged. A channel sends at most one per second.
+// VoiceTracksChanged lists users of a call with their current tracks.
 type VoiceTracksChanged struct {
 	ChannelID ChannelID   `json:"channelId"`
 	Users     []VoiceUser `json:"users"` // only those whose tracks have changed
 }
 
-// EventVoiceTracksChanged tells the readers of a voice channel who is muted, on camera or streaming.
+// EventVoiceTracksChanged reports who in the call of a channel is now muted, on camera or streaming. The channel's readers and the
+// users in the call get it, at most once a second. Send VoiceRefresh after you mute a track.
 var EventVoiceTracksChanged = DefineEvent[VoiceTracksChanged]("voiceTracksChanged")

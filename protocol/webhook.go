@@ -33,7 +33,7 @@ type Webhook struct {
 	MentionsEveryone bool `json:"mentionsEveryone"` // its messages may notify @everyone, @here and all roles
 	HasSecret        bool `json:"hasSecret"`        // it accepts only GitHub's events, signed with its secret
 
-	// These are set only in the replies that create a URL, and for a bot in the webhooks whose URL it has created.
+	// Token is set, like the URL, only in the replies that create a URL, and for a bot in the webhooks whose URL it has created.
 	Token string `json:"token,omitempty"`
 	URL   string `json:"url,omitempty"` // only a path if the server doesn't know its address
 }
@@ -79,7 +79,7 @@ type GetWebhook struct {
 }
 
 // CreateWebhook adds a webhook to a text channel or forum. Upload its avatar first, with the resource type MESSAGE_AVATAR and
-// the channel's id.
+// the channel's ID.
 type CreateWebhook struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	Name      string    `json:"name" rule:"name,max=80,nonempty,string"`
@@ -171,14 +171,18 @@ var (
 	})
 )
 
-// Events. All readers of the channel get them.
+// Events.
 var (
+	// EventWebhookCreated reports that a webhook was created. The channel's readers get it.
 	EventWebhookCreated = DefineEvent[WebhookChanged]("webhookCreated")
+	// EventWebhookUpdated reports that a webhook was changed or has a new URL. The channel's readers get it; after a move, those of
+	// both channels.
 	EventWebhookUpdated = DefineEvent[WebhookChanged]("webhookUpdated")
+	// EventWebhookDeleted reports that a webhook was deleted. The channel's readers get it.
 	EventWebhookDeleted = DefineEvent[WebhookChanged]("webhookDeleted")
 )
 
-// WebhookChanged is the payload of the events webhookCreated, webhookUpdated and webhookDeleted.
+// WebhookChanged names the webhook that an event is about.
 type WebhookChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	ChannelID   ChannelID   `json:"channelId"`
