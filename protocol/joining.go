@@ -1,6 +1,6 @@
 package protocol
 
-// JoiningSettings say what happens when a user joins a community.
+// JoiningSettings are the settings for what happens when a user joins a community.
 type JoiningSettings struct {
 	// Rules are Markdown. A user who joins while there are rules is pending: the member can read, but can do nothing else
 	// before accepting them. Null: no rules.
@@ -20,18 +20,18 @@ type GetJoining struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// UpdateJoining changes the JoiningSettings. New or changed rules don't make a member pending. Null or an empty text removes
-// the rules, and then nobody is pending.
+// UpdateJoining changes a community's rules and the channel that announces new members. New or changed rules don't make a member
+// pending. Null or an empty text removes the rules, and then nobody is pending.
 type UpdateJoining struct {
 	CommunityID   CommunityID      `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Rules         Patch[string]    `json:"rules" rule:"optional,trim,max=4000,string"`
 	JoinChannelID Patch[ChannelID] `json:"joinChannelId" rule:"optional,uuid"` // the caller must be able to write there
 }
 
-// AcceptRules ends the caller's time as a pending member. For other members it changes nothing.
+// AcceptRules accepts a community's rules, so that the caller is no longer pending. For other members it changes nothing.
 type AcceptRules GetJoining
 
-// ApproveMember does the same as AcceptRules for another member, such as one whose client can't show the rules.
+// ApproveMember lets a pending member take part without accepting the rules. Use it for a member whose client can't show them.
 type ApproveMember GetMember
 
 // Operations on joining.
@@ -56,7 +56,8 @@ var (
 	})
 )
 
-// EventMemberApproved goes to a member who is no longer pending. It goes to all members when the rules are removed.
+// EventMemberApproved reports that a member is no longer pending. Only that member gets it. When the rules are removed, all members
+// get it, with UserID null.
 var EventMemberApproved = DefineEvent[MemberApproved]("memberApproved")
 
 // MemberApproved is the payload of the event memberApproved.

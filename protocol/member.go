@@ -7,14 +7,14 @@ import (
 
 // Membership is a user's membership of a community.
 type Membership struct {
-	ID          AnyID       `json:"id"`
+	ID          AnyID       `json:"id"` // of the membership, not of the user
 	UserID      UserID      `json:"userId"`
 	CommunityID CommunityID `json:"communityId"`
 	JoinedAt    Instant     `json:"joinedAt"`
-	Nickname    *string     `json:"nickname,omitempty"`
-	Pending     bool        `json:"pending,omitempty"` // the member has yet to accept the rules; see JoiningSettings
-	User        *PublicUser `json:"user,omitempty"`    // only in lists of members
-	Roles       []Role      `json:"roles,omitempty"`   // only in a MemberPage
+	Nickname    *string     `json:"nickname,omitempty"` // absent: none
+	Pending     bool        `json:"pending,omitempty"`  // the member has yet to accept the rules; see JoiningSettings
+	User        *PublicUser `json:"user,omitempty"`     // only in lists of members
+	Roles       []Role      `json:"roles,omitempty"`    // only in member.list with a continuationToken
 
 	Community *MemberCommunity `json:"community,omitempty"` // only in lists of the caller's memberships
 }
@@ -35,15 +35,17 @@ type AddMember struct {
 	CommunityID CommunityID `json:"communityId" rule:"uuid,string,nonempty"`
 }
 
-// ListMembers returns at most MaxMembers members of a community. They are in the order in which they joined.
+// ListMembers returns up to MaxMembers members of a community, in the order in which they joined.
 type ListMembers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	// After is the joinedAt and the id of the last membership on the previous page, such as
-	// "2025-03-01T12:00:00.000Z,<uuid>". It is empty for the first page. Backslashes escape the commas in the rule.
+	// After is the joinedAt and the ID of the last membership on the previous page, such as "2025-03-01T12:00:00.000Z,<uuid>". It
+	// is empty for the first page.
+	//
+	// Backslashes escape the commas in the rule.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
 	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"` // 1000 is both the default and the maximum
-	// ContinuationToken works like After, and is empty for the first page. If it is present, the reply is a MemberPage with
-	// at most MaxMemberPage members.
+	// ContinuationToken works like After, and is empty for the first page. If it is present, the reply is an object instead of a
+	// list: "members" has at most MaxMemberPage members with their roles, and a full page has the next "continuationToken".
 	ContinuationToken *string `query:"continuationToken" json:"continuationToken,omitempty" rule:"optional,max=100,string"`
 }
 
@@ -82,33 +84,33 @@ func ParseMemberCursor(text string) MemberCursor {
 	return MemberCursor{JoinedAt: InstantOf(at), ID: membership}
 }
 
-// SearchMembers returns members whose username, display name or nickname contains a text, or all members for an empty text.
+// SearchMembers searches a community's members by username, display name or nickname. It finds any part of a name, and all members
+// for an empty text.
 type SearchMembers struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Query             string      `query:"query" json:"query" rule:"optional,string"`
 	Limit             int         `query:"limit" json:"limit" rule:"queryInt=10"`
-	ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // last user id of the previous page
+	ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // last user ID of the previous page
 
 	// With "relevance", names that begin with Query come first, and there is only one page. The default is "username".
 	Order string `query:"order" json:"order,omitempty" rule:"optionalBlank,enum=username;relevance"`
 }
 
-// ListMemberships returns the memberships of a user. UserID must be the caller's own id, so the operation MemberOf
-// returns the same as MemberMine.
+// ListMemberships returns the memberships of a user, who must be the caller. The reply is the same as that of MemberMine.
 type ListMemberships struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 }
 
-// GetMember returns one membership.
+// GetMember returns a user's membership of a community.
 type GetMember struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 }
 
-// RemoveMember removes a member from a community.
+// RemoveMember removes a member of a lower rank from a community. It causes userKicked. Callers may also remove themselves.
 type RemoveMember GetMember
 
-// LeaveCommunity removes the caller from a community.
+// LeaveCommunity removes the caller from a community. Its owner and its last admin can't leave.
 type LeaveCommunity struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
@@ -128,6 +130,7 @@ var (
 		Name: "member.search", Method: "GET", Path: "/api/membership/community/{communityId}/search",
 		Home: KindCommunity, Key: "communityId", Permission: ActionReadMember,
 	})
+	// MemberMine returns the caller's memberships, each with its community.
 	MemberMine = Define[None, []Membership](Operation{
 		Name: "member.mine", Method: "GET", Path: "/api/membership/my", Home: KindEdge,
 	})
@@ -156,15 +159,17 @@ var (
 	EventRoleAssigned           = DefineEvent[RoleAssigned]("roleAssigned")
 )
 
-// MemberAdded is the payload of the event memberAddedToCommunity.
+// MemberAdded reports that the user has become a member of a community. Only the new member gets it; the others get roleAssigned.
+// With Restored, each member gets it, because the community is back.
 type MemberAdded struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
-	Pending     bool        `json:"pending,omitempty"`  // as in Membership
+	Pending     bool        `json:"pending,omitempty"`  // the member has yet to accept the rules
 	Restored    bool        `json:"restored,omitempty"` // the community is back from the trash, with the membership as it was
 }
 
-// RoleAssigned is the payload of the event roleAssigned.
+// RoleAssigned reports that a member has received a role, or has joined the community. All members get it. After role.assignMany,
+// only the member that it names does, and the others get roleMembersChanged.
 type RoleAssigned struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
@@ -172,10 +177,12 @@ type RoleAssigned struct {
 	RoleName    string      `json:"roleName"`
 }
 
-// UserKicked is the payload of the event userKicked.
+// UserKicked reports that a member was removed from a community, or has left it. The removed user and all members get it, but a
+// voluntary departure is reported only to the user who left. Of the users in one raid.kick, other members hear only about the
+// first, while bots hear about all.
 type UserKicked struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
-	ModeratorID UserID      `json:"moderatorId"`
+	ModeratorID UserID      `json:"moderatorId"` // equals UserID if the member left, or the account was deleted
 	Reason      *string     `json:"reason,omitempty"`
 }

@@ -18,7 +18,8 @@ type FoundMembers struct {
 	Total   int          `json:"total"` // on all pages; counted only for the first
 }
 
-// MemberBrowse lists members for those who also have a permission to manage or sanction them.
+// MemberBrowse returns a filtered and sorted page of a community's members, for moderators. The caller also needs one of
+// CREATE_MEMBER, UPDATE_MEMBER, MANAGE_NICKNAMES, KICK_USER, BAN_USER and TIMEOUT_USER. The default and maximum of Limit is 250.
 var MemberBrowse = DefineGranted[BrowseMembers, MembersGrant, FoundMembers](Operation{
 	Name: "member.browse", Method: "GET", Path: "/api/membership/community/{communityId}/browse",
 	Home: KindCommunity, Key: "communityId", Permission: ActionReadMember,

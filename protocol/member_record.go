@@ -20,9 +20,9 @@ type MemberRecord struct {
 	UserID       UserID   `json:"userId"`
 	RegisteredAt *Instant `json:"registeredAt"` // null: the user is not known to have been a member
 	IsMember     bool     `json:"isMember"`
-	JoinedAt     *Instant `json:"joinedAt"` // the last time
+	JoinedAt     *Instant `json:"joinedAt"` // when the user last joined
 	LeftAt       *Instant `json:"leftAt"`
-	InviteCode   *string  `json:"inviteCode"` // see ShownInviteCode; a shortened code ends with "…"
+	InviteCode   *string  `json:"inviteCode"` // others than its creator see ShownInviteCode characters and "…"
 	InviterID    *UserID  `json:"inviterId"`  // who created the invite, or added the member without one
 	RoleIDs      []RoleID `json:"roleIds"`
 	TimeoutUntil *Instant `json:"timeoutUntil"`
@@ -55,9 +55,9 @@ type MemberNote struct {
 
 // Requests about a user's record.
 type (
-	// GetMemberRecord returns a MemberRecord.
+	// GetMemberRecord returns a user's history in a community: joining, sanctions, warnings and notes.
 	GetMemberRecord GetTimeout
-	// CreateMemberNote adds a note about someone else.
+	// CreateMemberNote adds a moderator's note about another user, for the community's moderators.
 	CreateMemberNote struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`

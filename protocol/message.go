@@ -20,9 +20,9 @@ type Reaction struct {
 	Emoji   string   `json:"emoji"`
 	UserIDs []UserID `json:"userIds"` // in the order in which the users reacted
 
-	// A native client can ask for counts instead of complete lists of users. Only then are these two fields set.
-	Count int  `json:"count,omitempty"` // number of users who reacted; UserIDs then lists only the first few
-	Me    bool `json:"me,omitempty"`    // the user who receives this JSON has reacted
+	// Count is the number of users who reacted. The native WebSocket sends it, and UserIDs then lists only the first few.
+	Count int  `json:"count,omitempty"`
+	Me    bool `json:"me,omitempty"` // the user who receives this JSON has reacted
 }
 
 // Attachment is a file of a message.
@@ -31,10 +31,10 @@ type Attachment struct {
 	Filename     string `json:"filename"`
 	MimeType     string `json:"mimeType"`
 	FileType     string `json:"fileType" enum:"IMAGE,VIDEO,AUDIO,DOCUMENT,OTHER"`
-	Size         int64  `json:"size"`
+	Size         int64  `json:"size"` // bytes
 	HasThumbnail bool   `json:"hasThumbnail"`
-	Width        *int   `json:"width"` // pixels, after rotation; null: not a picture or video, or not known
-	Height       *int   `json:"height"`
+	Width        *int   `json:"width"`                 // pixels, after rotation; null: not a picture or video, or not known
+	Height       *int   `json:"height"`                // as for Width
 	Memo         *Memo  `json:"memo,omitempty"`        // only for a voice message
 	Description  string `json:"description,omitempty"` // alt text
 }
@@ -42,11 +42,11 @@ type Attachment struct {
 // Message is a message or a thread reply, in a channel or a direct message group.
 type Message struct {
 	ID                   MessageID    `json:"id"`
-	ChannelID            *ChannelID   `json:"channelId"`
-	DirectMessageGroupID *GroupID     `json:"directMessageGroupId"`
-	AuthorID             *UserID      `json:"authorId"` // null: the account was deleted
+	ChannelID            *ChannelID   `json:"channelId"`            // null in a DM
+	DirectMessageGroupID *GroupID     `json:"directMessageGroupId"` // null in a channel
+	AuthorID             *UserID      `json:"authorId"`             // null: the account was deleted
 	SentAt               Instant      `json:"sentAt"`
-	EditedAt             *Instant     `json:"editedAt"`
+	EditedAt             *Instant     `json:"editedAt"` // null: never edited
 	DeletedAt            *Instant     `json:"deletedAt"`
 	PendingAttachments   *int         `json:"pendingAttachments"` // number of files that the author has yet to upload
 	SearchText           *string      `json:"searchText"`         // the text of all spans
@@ -57,38 +57,41 @@ type Message struct {
 	DeletedByReason      *string      `json:"deletedByReason"`
 	ParentMessageID      *MessageID   `json:"parentMessageId"`       // for thread replies: the message that the thread belongs to
 	ClientNonce          string       `json:"clientNonce,omitempty"` // if the request had one
-	ReplyCount           int          `json:"replyCount"`
-	LastReplyAt          *Instant     `json:"lastReplyAt"`
-	Spans                []Span       `json:"spans"`
+	ReplyCount           int          `json:"replyCount"`            // of the thread below the message
+	LastReplyAt          *Instant     `json:"lastReplyAt"`           // of the thread below the message
+	Spans                []Span       `json:"spans"`                 // the text, in parts
 	Reactions            []Reaction   `json:"reactions"`
 	Attachments          []Attachment `json:"attachments"`
 	Seq                  int64        `json:"-" cbor:"seq"`   // position in the conversation
 	Nonce                string       `json:"-" cbor:"nonce"` // chosen by the sending client, to recognise a retry
 
 	// An inline reply has either the first two of these fields, or the third. Set them with SetQuote.
-	ReplyToID      *MessageID `json:"replyToId,omitempty"`
-	ReplyTo        *Quote     `json:"replyTo,omitempty"`
+	ReplyToID      *MessageID `json:"replyToId,omitempty"`      // the original of an inline reply; absent with ReplyToDeleted
+	ReplyTo        *Quote     `json:"replyTo,omitempty"`        // what to show of that original; present with ReplyToID
 	ReplyToDeleted bool       `json:"replyToDeleted,omitempty"` // the message is an inline reply whose original was deleted
 	ReplyNotifies  bool       `json:"replyNotifies,omitempty"`  // the inline reply counts as a mention of the original's author
 
 	Extra        *MessageExtra   `json:"extra,omitempty"`        // absent in most messages
-	LinkPreviews []LinkPreview   `json:"linkPreviews,omitempty"` // derived from Extra
-	Webhook      *MessageWebhook `json:"webhook,omitempty"`      // derived from Extra
+	LinkPreviews []LinkPreview   `json:"linkPreviews,omitempty"` // the previews in Extra, in Semaphore Chat's form
+	Webhook      *MessageWebhook `json:"webhook,omitempty"`      // the webhook that sent it; derived from Extra
 }
 
-// SendMessage sends a message to a channel or a direct message group.
+// SendMessage is a new message for a channel or a DM. Set either ChannelID or DirectMessageGroupID.
 type SendMessage struct {
 	ChannelID            *ChannelID  `json:"channelId" rule:"optional,uuid"`
 	DirectMessageGroupID *GroupID    `json:"directMessageGroupId" rule:"optional,uuid"`
 	Spans                []SpanInput `json:"spans" rule:"arrayMin=1|At least one span is required,array,spans"`
-	Attachments          []FileID    `json:"attachments" rule:"arrayMax=10,array,eachUUID"`
+	Attachments          []FileID    `json:"attachments" rule:"arrayMax=10,array,eachUUID"` // IDs of uploaded files
 	// PendingAttachments is the number of files that the client will add later with AddAttachment. The number may exceed
 	// MaxAttachments, but AddAttachment fails once the message has MaxAttachments files.
 	PendingAttachments *int `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
-	// Nonce is chosen by the client. A retry with the same nonce stores nothing and returns the first message.
+	// Nonce is chosen by the client. A retry with the same nonce stores nothing and returns the first message. This works for ten
+	// minutes, and with Delayed at any age.
 	Nonce string `json:"nonce" rule:"optional,atMost=64,string"`
-	// Delayed marks a retry, or a message that has waited in the client. Its nonce is recognized at any age, which costs a
-	// query. It doesn't mark the conversation as read, because the author may not have seen what has arrived since.
+	// Delayed marks a retry, or a message that has waited in the client. Its nonce is recognized at any age. It doesn't mark the
+	// conversation as read, because the author may not have seen what has arrived since.
+	//
+	// Recognizing an old nonce costs a query.
 	Delayed bool `json:"delayed,omitempty" rule:"optional,bool"`
 
 	ReplyToID   *MessageID `json:"replyToId" rule:"optional,uuid"`   // makes it an inline reply to this message of the conversation
@@ -105,18 +108,21 @@ type SendMessage struct {
 // Sent is the reply of the native websocket to message.send, dm.send and thread.reply.
 type Sent struct {
 	ID     MessageID `json:"id"`
-	Seq    int64     `json:"seq"`
+	Seq    int64     `json:"seq"` // the message's position in its conversation
 	SentAt Instant   `json:"sentAt"`
 }
 
-// ListMessages returns a page of a channel's messages.
+// ListMessages returns a page of a channel's messages, the newest first.
 type ListMessages struct {
-	ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
-	Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`
-	ContinuationToken string    `query:"continuationToken" json:"continuationToken"` // from the previous page, a message id, a seq, or with "newer" a time (RFC 3339)
-	Direction         string    `query:"direction" json:"direction"`                 // "newer"; any other value means older
+	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
+	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"`
+	// ContinuationToken comes from the previous page. It can also be a message ID, a seq, or with "newer" a time (RFC 3339).
+	ContinuationToken string `query:"continuationToken" json:"continuationToken"`
+	Direction         string `query:"direction" json:"direction"` // "newer"; any other value means older
 
-	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people;unread"` // see DetailsPeople
+	// With "people", the reply also describes the users that the page names. "unread" adds the unread count too, and with over
+	// MaxUnreadInPage unread messages it returns the page around the last read one instead.
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people;unread"`
 }
 
 // MessagePage contains messages, the newest first, whichever direction was requested.
@@ -127,12 +133,13 @@ type MessagePage struct {
 	Details *PageDetails `json:"details,omitempty"` // only on request
 }
 
-// GetMessage returns one message.
+// GetMessage returns a message by its ID.
 type GetMessage struct {
 	ID MessageID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// EditMessage replaces the spans and attachments of a message. Absent fields keep their value.
+// EditMessage replaces the spans or attachments of one of the caller's messages. Absent fields keep their value. Polls and
+// forwarded messages can't be edited. It causes updateMessage.
 type EditMessage struct {
 	ID          MessageID    `path:"id" json:"id" rule:"pathUUID"`
 	Spans       *[]SpanInput `json:"spans" rule:"optional,arrayMin=1|At least one span is required,array,spans"`
@@ -141,8 +148,8 @@ type EditMessage struct {
 	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
 }
 
-// DeleteMessage deletes a message with its reactions and attachments. If its replies stay, so does the message, without
-// content: see NamedThread.Emptied.
+// DeleteMessage deletes a message with its reactions and attachments. Authors may delete their own messages, and moderators those
+// of others. If its replies stay, so does the message, without content: see NamedThread.Emptied.
 type DeleteMessage struct {
 	ID MessageID `path:"id" json:"id" rule:"pathUUID"`
 	// Without KeepReplies, the replies of a thread without a name are deleted too, as in Semaphore Chat. But if the
@@ -150,13 +157,13 @@ type DeleteMessage struct {
 	KeepReplies bool `json:"keepReplies" rule:"optional,bool"`
 }
 
-// AddReaction adds an emoji to a message.
+// AddReaction adds the caller's reaction to a message. Repeating it adds no second one.
 type AddReaction struct {
 	MessageID MessageID `json:"messageId" rule:"uuid"`
 	Emoji     string    `json:"emoji" rule:"atMost=64,nonempty,string"`
 }
 
-// RemoveReaction removes an emoji of the caller from a message.
+// RemoveReaction removes one of the caller's reactions from a message. It succeeds even if there was none.
 type RemoveReaction AddReaction
 
 // ReactedMessage is the answer to a changed reaction: the message without spans and attachments.
@@ -183,6 +190,8 @@ type ReactedMessage struct {
 
 // Operations on messages and reactions. Socket.IO events with the same EventGroup share a rate limit.
 var (
+	// MessageSend sends a message to a channel or a DM. It causes newMessage or newDirectMessage. On the native WebSocket, the
+	// reply has only the message's ID, seq and sentAt.
 	MessageSend = Define[SendMessage, Message](Operation{
 		Name: "message.send", Method: "POST", Path: "/api/messages", Event: "sendMessage", EventGroup: MessageEvents,
 		AckHasReply: true, Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionCreateMessage,
@@ -220,9 +229,15 @@ var (
 
 // Events.
 var (
-	EventNewMessage       = DefineEvent[NewMessage]("newMessage")
+	// EventNewMessage reports a new message in a channel. The channel's readers get it. Replies in threads arrive as newThreadReply.
+	EventNewMessage = DefineEvent[NewMessage]("newMessage")
+	// EventNewDirectMessage reports a new message in a DM. The DM's members get it.
 	EventNewDirectMessage = DefineEvent[NewMessage]("newDirectMessage")
-	EventUpdateMessage    = DefineEvent[NewMessage]("updateMessage")
+	// EventUpdateMessage reports that a message or a thread reply has changed, and has its new state. The conversation's readers
+	// get it. Inline replies get no event when their original changes, so also apply it to each replyTo with this ID.
+	EventUpdateMessage = DefineEvent[NewMessage]("updateMessage")
+	// EventDeleteMessage reports that a message or a thread reply was deleted. The conversation's readers get it. Inline replies
+	// get no event of their own, so also apply it to each replyTo that has this ID as its own or as its parentMessageId.
 	EventDeleteMessage    = DefineEvent[MessageDeleted]("deleteMessage")
 	EventReactionAdded    = DefineEvent[ReactionAdded]("reactionAdded")
 	EventReactionRemoved  = DefineEvent[ReactionRemoved]("reactionRemoved")
@@ -232,19 +247,22 @@ var (
 
 // Payloads of the message events.
 type (
-	// NewMessage is the payload of newMessage, newDirectMessage and updateMessage.
+	// NewMessage is the content of the events newMessage, newDirectMessage and updateMessage.
 	NewMessage struct {
-		Message json.RawMessage `json:"message"`          // a Message
+		Message json.RawMessage `json:"message"`          // the whole message, as message.get returns it
 		Sender  *Sender         `json:"sender,omitempty"` // only in newMessage
 	}
-	// MessageDeleted is the payload of deleteMessage.
+	// MessageDeleted says which message was deleted.
 	MessageDeleted struct {
 		MessageID            MessageID  `json:"messageId"`
 		ChannelID            *ChannelID `json:"channelId"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId"`
-		LastSeq              *int64     `json:"lastSeq,omitempty"` // only for the last message of a channel, see LastMessageDeleted
+		// LastSeq is present only if the message was the last one of a channel. It is the seq of the message that is the last one
+		// now: 0 if there is none, and -1 if it is unknown.
+		LastSeq *int64 `json:"lastSeq,omitempty"`
 	}
-	// ReactionAdded is the payload of reactionAdded.
+	// ReactionAdded reports that a user has reacted to a message. The conversation's readers get it. Above 100 reactions,
+	// reactionRemoved and reactionsCounted can take its place.
 	ReactionAdded struct {
 		MessageID            MessageID  `json:"messageId"`
 		Reaction             Reaction   `json:"reaction"` // with all users who chose this emoji
@@ -253,8 +271,9 @@ type (
 		ParentMessageID      *MessageID `json:"parentMessageId"`
 		UserID               UserID     `json:"userId"` // who added the reaction
 	}
-	// ReactionRemoved is the payload of reactionRemoved. If a message gets many reactions, one event
-	// can combine several changes.
+	// ReactionRemoved reports that reactions were removed from a message, and lists those that remain. The conversation's readers
+	// get it. Above 100 reactions, one such event without a user stands for all changes of 1 to 30 seconds, including added
+	// reactions.
 	ReactionRemoved struct {
 		MessageID            MessageID  `json:"messageId"`
 		Emoji                string     `json:"emoji"`
@@ -264,8 +283,8 @@ type (
 		ParentMessageID      *MessageID `json:"parentMessageId"`
 		UserID               *UserID    `json:"userId"` // who removed the reaction; null: several users
 	}
-	// ReactionsCounted is the payload of reactionsCounted, which fills the long pauses between the events of a message with
-	// hundreds of reactions.
+	// ReactionsCounted reports the current counts of a message with over 100 reactions. The conversation's readers get it at most
+	// once a second, in the pauses between the reactionRemoved events that combine the changes.
 	ReactionsCounted struct {
 		MessageID            MessageID       `json:"messageId"`
 		Counts               []ReactionCount `json:"counts"` // of all emoji that the message has, in their order
@@ -280,7 +299,8 @@ type (
 	}
 )
 
-// UserTyping is the payload of userTyping.
+// UserTyping reports that a user has started or stopped typing. The conversation's readers get it, for at most five users at a
+// time. Hide the indicator after 8 seconds unless the event is repeated.
 type UserTyping struct {
 	UserID               UserID     `json:"userId"`
 	ChannelID            *ChannelID `json:"channelId,omitempty"`

@@ -31,23 +31,25 @@ const (
 // Link previews differ in two ways: the text doesn't describe them, and their pictures aren't listed as attachments.
 // Neither are the pictures that the server has fetched for a program's embeds.
 type MessageExtra struct {
-	Name          string     `json:"name,omitempty"`     // shown in place of the author's name
-	AvatarID      *FileID    `json:"avatarId,omitempty"` // shown in place of the author's picture
-	Bot           bool       `json:"bot,omitempty"`      // a program has written the message
-	Forwarded     *Forwarded `json:"forwarded,omitempty"`
-	Embeds        []Embed    `json:"embeds,omitempty"`
-	Stickers      []Sticker  `json:"stickers,omitempty"`
-	FallbackSpans int        `json:"fallbackSpans,omitempty"`
+	Name      string     `json:"name,omitempty"`     // shown in place of the author's name
+	AvatarID  *FileID    `json:"avatarId,omitempty"` // shown in place of the author's picture
+	Bot       bool       `json:"bot,omitempty"`      // a program has written the message
+	Forwarded *Forwarded `json:"forwarded,omitempty"`
+	Embeds    []Embed    `json:"embeds,omitempty"`
+	Stickers  []Sticker  `json:"stickers,omitempty"`
+	// FallbackSpans is how many spans at the end of the message only describe this content for older clients. Hide them if you show
+	// the content itself.
+	FallbackSpans int `json:"fallbackSpans,omitempty"`
 
-	WebhookID    *WebhookID         `json:"webhookId,omitempty"`
+	WebhookID    *WebhookID         `json:"webhookId,omitempty"`    // the webhook that sent the message
 	WebhookBotID *UserID            `json:"webhookBotId,omitempty"` // the bot of the webhook, which answers its components
-	Interaction  *InteractionSource `json:"interaction,omitempty"`  // that the message answers
+	Interaction  *InteractionSource `json:"interaction,omitempty"`  // the interaction that the message answers
 
 	// These come from a RichContent. People can set Silent too.
-	Components   []ActionRow `json:"components,omitempty"`
-	Silent       bool        `json:"silent,omitempty"`
-	NoPreviews   bool        `json:"noPreviews,omitempty"`
-	OriginalText string      `json:"originalText,omitempty"`
+	Components   []ActionRow `json:"components,omitempty"`   // a program's buttons and menus
+	Silent       bool        `json:"silent,omitempty"`       // the message notifies no one
+	NoPreviews   bool        `json:"noPreviews,omitempty"`   // links in the text get no previews
+	OriginalText string      `json:"originalText,omitempty"` // in the program's syntax, if the spans don't give it back
 
 	// RemovedPreviews are the links in the text whose previews the author or a moderator has removed.
 	RemovedPreviews []string `json:"removedPreviews,omitempty"`
@@ -55,9 +57,9 @@ type MessageExtra struct {
 	Thread *NamedThread `json:"thread,omitempty"` // if the thread below the message has a name, as each post of a forum has
 
 	Poll      *Poll      `json:"poll,omitempty"`
-	EndedPoll *EndedPoll `json:"endedPoll,omitempty"` // with AnnouncesPollResults
+	EndedPoll *EndedPoll `json:"endedPoll,omitempty"` // only if Announces is AnnouncesPollResults
 
-	Call *CallSummary `json:"call,omitempty"` // with AnnouncesCall
+	Call *CallSummary `json:"call,omitempty"` // only if Announces is AnnouncesCall
 
 	// Announces is what the server announces about the author. Clients say that in the reader's language, in place of the text.
 	Announces string `json:"announces,omitempty" enum:"JOIN,POLL_RESULTS,CALL,PIN"`
@@ -103,9 +105,9 @@ type Forwarded struct {
 	From      string     `json:"from,omitempty"` // name of a person or channel, such as "#general"
 	SentAt    *Instant   `json:"sentAt,omitempty"`
 	ChannelID *ChannelID `json:"channelId,omitempty"` // of the original, if it is on this server
-	MessageID *MessageID `json:"messageId,omitempty"`
-	Title     string     `json:"title,omitempty"`   // the name of the original's thread
-	Deleted   bool       `json:"deleted,omitempty"` // the original was deleted, so the forward has lost its content
+	MessageID *MessageID `json:"messageId,omitempty"` // of the original
+	Title     string     `json:"title,omitempty"`     // the name of the original's thread
+	Deleted   bool       `json:"deleted,omitempty"`   // the original was deleted, so the forward has lost its content
 }
 
 // Embed is a card in a message, such as the report of a program or the preview of a page. All fields may be absent.
@@ -123,8 +125,8 @@ type Embed struct {
 	Time        *Instant      `json:"time,omitempty"` // shown beside the footer
 
 	// Clients don't show these. They are stored for the program that reads its message again.
-	AuthorIconURL string `json:"authorIconUrl,omitempty"`
-	FooterIconURL string `json:"footerIconUrl,omitempty"`
+	AuthorIconURL string `json:"authorIconUrl,omitempty"` // only for the program that wrote it; don't show it
+	FooterIconURL string `json:"footerIconUrl,omitempty"` // only for the program that wrote it; don't show it
 
 	// Link makes the embed a link preview. It is the address as it stands in the text of the message. The texts of a
 	// preview are plain. The preview of a direct link to an image has only Link and Image.
@@ -151,9 +153,9 @@ type EmbedPicture struct {
 	IsLocal bool `json:"isLocal,omitempty"`
 
 	// Only fetched and local pictures have these fields, because no attachment describes their files.
-	MimeType string `json:"mimeType,omitempty"`
-	Width    int    `json:"width,omitempty"` // pixels
-	Height   int    `json:"height,omitempty"`
+	MimeType string `json:"mimeType,omitempty"` // only for fetched and local pictures
+	Width    int    `json:"width,omitempty"`    // pixels; only for fetched and local pictures
+	Height   int    `json:"height,omitempty"`   // as for Width
 }
 
 // Sticker is a picture that was sent as a message. Without a file clients show its name.

@@ -1,6 +1,6 @@
 package protocol
 
-// FindMessages returns those messages and thread replies of a conversation that have one of the IDs or seqs.
+// FindMessages returns messages and thread replies of a conversation by their IDs or seqs.
 type FindMessages struct {
 	ChannelID            *ChannelID  `json:"channelId" rule:"optional,uuid"`
 	DirectMessageGroupID *GroupID    `json:"directMessageGroupId" rule:"optional,uuid"`
@@ -8,7 +8,7 @@ type FindMessages struct {
 	Seqs                 []int64     `json:"seqs" rule:"optional,arrayMax=100,array"`
 }
 
-// ListMessageRange returns the messages of a conversation, or the replies of one of its threads, next to a position.
+// ListMessageRange returns the messages before and after a position in a conversation or thread.
 type ListMessageRange struct {
 	ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 	DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
@@ -20,7 +20,7 @@ type ListMessageRange struct {
 	SentAt *Instant `json:"sentAt" rule:"optional"`
 
 	Older int `json:"older" rule:"optional,min=0,atMost=100,int"` // how many messages before the position
-	Newer int `json:"newer" rule:"optional,min=0,atMost=100,int"` // how many after it
+	Newer int `json:"newer" rule:"optional,min=0,atMost=100,int"` // how many messages after the position
 }
 
 // NumberedMessages is the answer to FindMessages and ListMessageRange.

@@ -49,8 +49,8 @@ type Moderated struct {
 
 // Requests of moderators about members.
 type (
-	// BanMember prevents a user from joining, and removes them if they are a member. A current ban keeps its reason and
-	// gets the new end. An earlier end needs the permission UNBAN_USER.
+	// BanMember bans a user from a community, and removes them if they are a member. A current ban keeps its reason and gets the
+	// new end. An earlier end needs the permission UNBAN_USER.
 	BanMember struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -59,13 +59,13 @@ type (
 		// Also deletes what the user wrote in any channel during this time before the ban, at most 7 days.
 		DeleteMessageSeconds *int `json:"deleteMessageSeconds" rule:"optional,max=604800,min=0,int"`
 	}
-	// UnbanMember ends a ban.
+	// UnbanMember lifts a user's ban from a community. The user doesn't become a member again.
 	UnbanMember struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 		Reason      *string     `json:"reason" rule:"optional,string"`
 	}
-	// KickMember removes a member, who may join again.
+	// KickMember removes a member from a community. They may join again.
 	KickMember struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -83,7 +83,7 @@ type (
 		// As for a ban, but only in the channels where the caller has DELETE_ANY_MESSAGE.
 		DeleteMessageSeconds *int `json:"deleteMessageSeconds" rule:"optional,max=604800,min=0,int"`
 	}
-	// RemoveTimeout ends a timeout.
+	// RemoveTimeout ends a member's timeout early.
 	RemoveTimeout UnbanMember
 )
 
@@ -110,17 +110,17 @@ func revisionOfCleanup(deleteMessageSeconds *int) Revision {
 
 // Requests that read bans, timeouts and the moderation log.
 type (
-	// ListBans returns the current bans, the newest first.
+	// ListBans returns a page of a community's current bans, the newest first.
 	ListBans struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Search      string      `query:"search" json:"search,omitempty" rule:"optional,max=100,string"` // part of a username, display name or reason
 		Limit       int         `query:"limit" json:"limit" rule:"queryWindow=1000"`
-		// "<createdAt>,<id>" of the previous page's last entry. Its id alone works only while that entry exists.
+		// "<createdAt>,<id>" of the previous page's last entry. Its ID alone works only while that entry exists.
 		ContinuationToken string `query:"continuationToken" json:"continuationToken"`
 	}
-	// GetBan returns the current ban of a user.
+	// GetBan returns a user's current ban from a community.
 	GetBan GetTimeout
-	// ListTimeouts returns the current timeouts, the newest first.
+	// ListTimeouts returns a page of a community's current timeouts, the newest first.
 	ListTimeouts ListBans
 	// GetTimeout returns whether a member is timed out.
 	GetTimeout struct {
@@ -168,7 +168,7 @@ type Timeout struct {
 type TimeoutStatus struct {
 	IsTimedOut bool     `json:"isTimedOut"`
 	ExpiresAt  *Instant `json:"expiresAt,omitempty"`
-	Reason     *string  `json:"reason,omitempty"` // the edge adds it, and only if the caller is the timed-out member
+	Reason     *string  `json:"reason,omitempty"` // only if the caller is the timed-out member
 }
 
 // ModerationEntry is an entry of the moderation log. For a channel that the caller can't read, it has no target, reason or metadata.
@@ -254,21 +254,22 @@ var (
 
 // Payloads of events about moderation. UserKicked is in member.go.
 type (
-	// UserBanned is the payload of userBanned.
+	// UserBanned reports that a user was banned from a community. All members get it, and so does the user if they were one. Of the
+	// users in one raid.ban, other members hear only about the first, while bots hear about all.
 	UserBanned struct {
 		CommunityID CommunityID `json:"communityId"`
 		UserID      UserID      `json:"userId"`
 		ModeratorID UserID      `json:"moderatorId"`
 		Reason      *string     `json:"reason,omitempty"`
-		ExpiresAt   *Instant    `json:"expiresAt,omitempty"`
+		ExpiresAt   *Instant    `json:"expiresAt,omitempty"` // absent: never
 	}
-	// UserUnbanned is the payload of userUnbanned.
+	// UserUnbanned reports that a user's ban was lifted. The community's members get it, but not that user.
 	UserUnbanned struct {
 		CommunityID CommunityID `json:"communityId"`
 		UserID      UserID      `json:"userId"`
 		ModeratorID UserID      `json:"moderatorId"`
 	}
-	// UserTimedOut is the payload of userTimedOut.
+	// UserTimedOut reports that a member was timed out. All members of the community get it.
 	UserTimedOut struct {
 		CommunityID     CommunityID `json:"communityId"`
 		UserID          UserID      `json:"userId"`
@@ -277,7 +278,7 @@ type (
 		DurationSeconds int         `json:"durationSeconds"`
 		ExpiresAt       Instant     `json:"expiresAt"`
 	}
-	// TimeoutRemoved is the payload of timeoutRemoved.
+	// TimeoutRemoved reports that a member's timeout was ended early. All members of the community get it.
 	TimeoutRemoved struct {
 		CommunityID CommunityID `json:"communityId"`
 		UserID      UserID      `json:"userId"`

@@ -7,23 +7,24 @@ type RemoveMessage struct {
 	KeepReplies bool      `json:"keepReplies" rule:"optional,bool"` // otherwise the whole thread is deleted
 }
 
-// MessageDeleteByModerator works even on messages of users with a higher role.
+// MessageDeleteByModerator deletes a message as a moderator, and records that in the moderation log. It works even on messages of
+// users with a higher role, but not in DMs.
 var MessageDeleteByModerator = Define[RemoveMessage, Moderated](Operation{
 	Name: "message.remove", Method: "DELETE", Path: "/api/moderation/message/{messageId}",
 	Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionDeleteAnyMessage,
 	Audit: Logged(),
 })
 
-// RemoveMessages is RemoveMessage for up to 100 messages and thread replies of one channel, with one entry in the
-// moderation log. It skips those that do not exist there, and fails if none does. Other replies stay.
+// RemoveMessages deletes up to 100 messages and thread replies of one channel as a moderator. It makes one entry in the moderation
+// log. It skips those that do not exist there, and fails if none does. Other replies stay.
 type RemoveMessages struct {
 	ChannelID  ChannelID   `path:"channelId" json:"channelId" rule:"pathUUID"`
 	MessageIDs []MessageID `json:"messageIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
 	Reason     *string     `json:"reason" rule:"optional,string"`
 }
 
-// ClearReactions removes reactions from a message: all of them, or only those with Emoji, those of UserID, or both. It
-// records that in the moderation log.
+// ClearReactions removes reactions from a message as a moderator. It removes all of them, or only those with Emoji, those of
+// UserID, or both, and records that in the moderation log.
 type ClearReactions struct {
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 	Emoji     *string   `json:"emoji" rule:"optional,nonempty,string"`

@@ -3,20 +3,22 @@ package protocol
 // Requests about members whom a moderator has muted or deafened. Both hold in all calls of the community until they are
 // lifted, also if the member leaves and joins again.
 type (
-	// UnmuteMember lifts a mute, whether or not the member is in a call.
+	// UnmuteMember lifts a member's voice mute, whether or not they are in a call.
 	UnmuteMember struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 	}
-	// ListMemberMutes returns the mutes, the newest first.
+	// ListMemberMutes returns a page of the members who are muted in calls, the newest first.
 	ListMemberMutes ListBans
-	// MuteMember is MuteVoice for a member who need not be in a call.
+	// MuteMember mutes a member in all calls of a community, whether or not they are in one. The mute lasts until it is lifted,
+	// even if the member leaves and joins again.
 	MuteMember UnmuteMember
-	// DeafenMember keeps a member from hearing and seeing the others in calls.
+	// DeafenMember keeps a member from hearing and seeing the others in a community's calls. That lasts until it is lifted, even if
+	// the member leaves and joins again.
 	DeafenMember UnmuteMember
-	// UndeafenMember undoes DeafenMember.
+	// UndeafenMember lets a deafened member hear and see the others in calls again.
 	UndeafenMember UnmuteMember
-	// ListDeafenedMembers is ListMemberMutes for deafened members.
+	// ListDeafenedMembers returns a page of the members who are deafened in calls, the newest first.
 	ListDeafenedMembers ListBans
 )
 

@@ -8,7 +8,7 @@ type Mute struct {
 	Until                *Instant     `json:"until"` // null: until the user unmutes it
 }
 
-// MuteUpdated is the payload of muteUpdated. There is no event when a mute expires.
+// MuteUpdated says whether the user has muted a community or a DM now.
 type MuteUpdated struct {
 	Mute
 	Muted bool `json:"muted"`
@@ -17,21 +17,21 @@ type MuteUpdated struct {
 // Requests about the caller's mutes. A mute lasts from a minute to a year, or without DurationSeconds until the caller
 // unmutes. It replaces an earlier one, and ends when the caller leaves the community or group.
 type (
-	// MuteCommunity mutes a community of the caller.
+	// MuteCommunity mutes the notifications of a community for the caller. It replaces an earlier mute, and ends when the caller leaves.
 	MuteCommunity struct {
 		ID              CommunityID `path:"id" json:"id" rule:"pathUUID"`
-		DurationSeconds *int        `json:"durationSeconds" rule:"optional,max=31536000,min=60,int"`
+		DurationSeconds *int        `json:"durationSeconds" rule:"optional,max=31536000,min=60,int"` // absent: until it is unmuted
 	}
-	// UnmuteCommunity ends the mute of a community.
+	// UnmuteCommunity ends the caller's mute of a community.
 	UnmuteCommunity struct {
 		ID CommunityID `path:"id" json:"id" rule:"pathUUID"`
 	}
-	// MuteDirect mutes a direct message group of the caller.
+	// MuteDirect mutes the notifications of a DM for the caller. It replaces an earlier mute, and ends when the caller leaves.
 	MuteDirect struct {
 		ID              GroupID `path:"id" json:"id" rule:"pathUUID"`
-		DurationSeconds *int    `json:"durationSeconds" rule:"optional,max=31536000,min=60,int"`
+		DurationSeconds *int    `json:"durationSeconds" rule:"optional,max=31536000,min=60,int"` // absent: until it is unmuted
 	}
-	// UnmuteDirect ends the mute of a direct message group.
+	// UnmuteDirect ends the caller's mute of a DM.
 	UnmuteDirect GetDirect
 )
 
@@ -51,5 +51,6 @@ var (
 	})
 )
 
-// EventMuteUpdated goes to the user's own devices.
+// EventMuteUpdated reports that the user has muted or unmuted a community or a DM. The user's own devices get it. There is no event
+// when a mute expires.
 var EventMuteUpdated = DefineEvent[MuteUpdated]("muteUpdated")

@@ -12,10 +12,10 @@ type Nickname struct {
 	Nickname string `json:"nickname"`
 }
 
-// ListNicknames returns all nicknames of a community if it has at most MaxCompleteNicknames, and otherwise those of UserIDs.
+// ListNicknames returns the nicknames in a community. If it has more than MaxCompleteNicknames, the reply has only those of UserIDs.
 type ListNicknames struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	UserIDs     string      `query:"userIds" json:"userIds" rule:"optional,string"` // separated by commas
+	UserIDs     string      `query:"userIds" json:"userIds" rule:"optional,string"` // up to MaxAskedNicknames, separated by commas
 }
 
 // Nicknames is the answer to ListNicknames, in any order. It leaves out members without a nickname.
@@ -24,13 +24,13 @@ type Nicknames struct {
 	Complete  bool       `json:"complete"` // no other member has a nickname
 }
 
-// SetOwnNickname changes the caller's nickname. Null or an empty text removes it.
+// SetOwnNickname changes the caller's nickname in a community. Null or an empty text removes it.
 type SetOwnNickname struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Nickname    *string     `json:"nickname" rule:"optional,name,max=32,string"`
 }
 
-// SetNickname is like SetOwnNickname, for the caller or a member of a lower rank.
+// SetNickname changes the nickname of a member of a lower rank, or the caller's own. Null or an empty text removes it.
 type SetNickname struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -54,10 +54,11 @@ var (
 	})
 )
 
-// EventNicknameChanged goes to all members. A nickname also ends with the membership.
+// EventNicknameChanged reports that a member's nickname was set or removed. All members get it. A nickname also ends with the
+// membership. The operation NicknameList returns the current ones.
 var EventNicknameChanged = DefineEvent[NicknameChanged]("nicknameChanged")
 
-// NicknameChanged is the payload of the event nicknameChanged.
+// NicknameChanged is a member's nickname after a change.
 type NicknameChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`

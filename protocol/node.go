@@ -16,15 +16,15 @@ type ClusterNode struct {
 	Self    bool             `json:"self"`    // the node that answers this request
 	State   string           `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN,OUT"`
 	Problem string           `json:"problem"` // why the node is OUT
-	Version string           `json:"version"` // of the server; in the states UNKNOWN and OUT, this and the fields below are empty
+	Version string           `json:"version"` // of the server; in the states UNKNOWN and OUT, this and the node's figures are empty
 	Sockets int              `json:"sockets"` // open connections of clients
-	Actors  map[string]int64 `json:"actors"`  // running actors by kind
+	Actors  map[string]int64 `json:"actors"`  // how many channels, users and so on the node runs, by kind
 
-	RunsDatabase   bool   `json:"runsDatabase"`   // Postgres is embedded in this node, so all nodes need it
+	RunsDatabase   bool   `json:"runsDatabase"`   // the database is embedded in this node, so all nodes need it
 	StorageProblem string `json:"storageProblem"` // why the node can't serve all files; empty: no problem is known
 }
 
-// DrainNode moves the actors and the clients of a node to the other nodes.
+// DrainNode moves the work and the clients of a node to the other nodes.
 type DrainNode struct {
 	ID string `path:"id" json:"id" rule:"trim"`
 }
@@ -32,6 +32,7 @@ type DrainNode struct {
 // Operations on the nodes of the cluster. OwnersOnly restricts them to instance owners: a role with the Permission is
 // not enough.
 var (
+	// NodeList returns the nodes of the cluster, with their state and load.
 	NodeList = Define[None, []ClusterNode](Operation{
 		Name: "node.list", Method: "GET", Path: "/api/instance/nodes",
 		Home: KindEdge, Permission: ActionReadInstanceStats, OwnersOnly: true,

@@ -42,14 +42,14 @@ type Notification struct {
 	AuthorID             UserID     `json:"authorId"`        // of the message
 	ParentMessageID      *MessageID `json:"parentMessageId"` // for thread replies: the message that the thread belongs to
 	Read                 bool       `json:"read"`
-	Dismissed            bool       `json:"dismissed"`
+	Dismissed            bool       `json:"dismissed"` // the user has removed it from the list
 	CreatedAt            Instant    `json:"createdAt"`
 }
 
 // NoticeMessage is the part of a message that a notification shows.
 type NoticeMessage struct {
 	ID                   MessageID       `json:"id"`
-	Spans                json.RawMessage `json:"spans"` // []Span
+	Spans                json.RawMessage `json:"spans"` // a list of spans, as in a message
 	ChannelID            *ChannelID      `json:"channelId"`
 	DirectMessageGroupID *GroupID        `json:"directMessageGroupId"`
 }
@@ -66,8 +66,8 @@ type ShownNotification struct {
 	Message     *NoticeMessage `json:"message"` // null: the message was deleted, or the user may not read it any more
 	Channel     *NoticeChannel `json:"channel"`
 	CommunityID *CommunityID   `json:"communityId"`
-	ChannelName *string        `json:"channelName,omitempty"` // only with a Message
-	ThreadName  *string        `json:"threadName,omitempty"`  // likewise, if its thread or post has a name
+	ChannelName *string        `json:"channelName,omitempty"` // absent if Message is null
+	ThreadName  *string        `json:"threadName,omitempty"`  // if its thread or post has a name; absent if Message is null
 }
 
 // NotificationPage contains notifications of the caller, the newest first.
@@ -92,10 +92,10 @@ type NotificationSettings struct {
 	DoNotDisturb        bool    `json:"doNotDisturb"`        // all day, or from DNDStartTime to DNDEndTime if these are set
 	DNDStartTime        *string `json:"dndStartTime"`        // HH:mm
 	DNDEndTime          *string `json:"dndEndTime"`          // HH:mm
-	DefaultChannelLevel string  `json:"defaultChannelLevel"` // for channels without a ChannelOverride
+	DefaultChannelLevel string  `json:"defaultChannelLevel"` // "all", "mentions" or "none"; unless a channel or community has its own
 	DMNotifications     bool    `json:"dmNotifications"`
-	TimeZone            *string `json:"timeZone,omitempty"`    // of the two times above, such as Europe/Paris; absent: the server's
-	DNDTimezone         *string `json:"dndTimezone,omitempty"` // the same, as Semaphore Chat names it
+	TimeZone            *string `json:"timeZone,omitempty"`    // of DNDStartTime and DNDEndTime; absent: the server's
+	DNDTimezone         *string `json:"dndTimezone,omitempty"` // TimeZone, as Semaphore Chat names it
 	CreatedAt           Instant `json:"createdAt"`
 	UpdatedAt           Instant `json:"updatedAt"`
 }
@@ -105,15 +105,15 @@ type ChannelOverride struct {
 	ID        AnyID     `json:"id"`
 	UserID    UserID    `json:"userId"`
 	ChannelID ChannelID `json:"channelId"`
-	Level     string    `json:"level"`
+	Level     string    `json:"level"` // "all", "mentions" or "none"
 	CreatedAt Instant   `json:"createdAt"`
 	UpdatedAt Instant   `json:"updatedAt"`
 }
 
 // Requests about the caller's notifications.
 type (
-	// ListNotifications returns a page of notifications. The default Limit is 50. Limit and Offset are whole numbers,
-	// which may be sent as text. Limit is from 1 to 100, and Offset from 0 to 1000000.
+	// ListNotifications returns a page of the caller's notifications, the newest first. The default Limit is 50. Limit and Offset
+	// are whole numbers, which may be sent as text. Limit is from 1 to 100, and Offset from 0 to 1000000.
 	ListNotifications struct {
 		UnreadOnly string `query:"unreadOnly" json:"unreadOnly"` // any value except "", "false" and "0" means true
 		Limit      *int   `query:"limit" json:"limit" rule:"optional,numeric,max=100,min=1,number,whole"`
@@ -129,7 +129,8 @@ type (
 	DismissNotification ReadNotification
 	// DeleteNotification deletes a notification.
 	DeleteNotification ReadNotification
-	// UpdateNotificationSettings changes the settings. In DNDStartTime, DNDEndTime and DNDTimezone, "" works like null.
+	// UpdateNotificationSettings changes the caller's notification settings. In DNDStartTime, DNDEndTime and DNDTimezone, "" works
+	// like null.
 	UpdateNotificationSettings struct {
 		DesktopEnabled      *bool         `json:"desktopEnabled" rule:"optional,bool"`
 		PlaySound           *bool         `json:"playSound" rule:"optional,bool"`
@@ -142,26 +143,26 @@ type (
 		TimeZone            Patch[string] `json:"timeZone" rule:"optional,timeZone"`         // IANA name, such as Europe/Paris
 		DNDTimezone         Patch[string] `json:"dndTimezone" rule:"optionalBlank,timeZone"` // another name for TimeZone
 	}
-	// GetChannelOverride returns the caller's level for a channel, or null.
+	// GetChannelOverride returns the caller's notification level for a channel, or null if none is set.
 	GetChannelOverride struct {
 		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	}
-	// SetChannelOverride sets the caller's level for a channel.
+	// SetChannelOverride sets the caller's notification level for a channel.
 	SetChannelOverride struct {
 		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 		Level     string    `json:"level" rule:"enum=all;mentions;none"`
 	}
-	// DeleteChannelOverride makes the default level apply to a channel again.
+	// DeleteChannelOverride removes the caller's notification level for a channel, so that the default applies.
 	DeleteChannelOverride GetChannelOverride
-	// ReadAllNotifications marks all notifications as read.
+	// ReadAllNotifications marks all of the caller's notifications as read. It returns how many were unread.
 	ReadAllNotifications struct{}
 	// ReadThreadNotifications marks the notifications about the replies in a thread as read. Read receipts don't cover threads.
 	ReadThreadNotifications struct {
 		ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 	}
-	// ClearNotifications deletes all notifications and settings of the caller.
+	// ClearNotifications deletes all notifications and notification settings of the caller. Only server owners can call it.
 	ClearNotifications struct{}
-	// SendTestNotification sends the caller a notification, to test a client.
+	// SendTestNotification sends the caller a notification, to test a client. Only server owners can call it.
 	SendTestNotification struct {
 		Type          string `json:"type" rule:"enum=USER_MENTION;SPECIAL_MENTION;DIRECT_MESSAGE;CHANNEL_MESSAGE;THREAD_REPLY"`
 		CustomMessage string `json:"customMessage" rule:"optional,string"` // ignored
@@ -189,6 +190,7 @@ var (
 	NotificationList = Define[ListNotifications, NotificationPage](Operation{
 		Name: "notification.list", Method: "GET", Path: "/api/notifications", Home: KindEdge,
 	})
+	// NotificationCount returns how many of the caller's notifications are neither read nor dismissed.
 	NotificationCount = Define[None, Count](Operation{
 		Name: "notification.count", Method: "GET", Path: "/api/notifications/unread-count", Home: KindEdge,
 	})
@@ -212,6 +214,7 @@ var (
 		Name: "notification.delete", Method: "DELETE", Path: "/api/notifications/{id}", Rate: RateBurst, Status: 204,
 		Home: KindUser, Key: KeyCaller,
 	})
+	// NotificationSettingsGet returns the caller's notification settings.
 	NotificationSettingsGet = Define[None, NotificationSettings](Operation{
 		Name: "notification.settings", Method: "GET", Path: "/api/notifications/settings", Home: KindEdge,
 	})
@@ -235,6 +238,7 @@ var (
 		Name: "notification.test", Method: "POST", Path: "/api/notifications/debug/send-test", Status: 200,
 		Home: KindUser, Key: KeyCaller,
 	})
+	// NotificationSubscriptions returns the caller's push subscriptions with their keys, for debugging. Only server owners can call it.
 	NotificationSubscriptions = Define[None, DebugSubscriptions](Operation{
 		Name: "notification.subscriptions", Method: "GET", Path: "/api/notifications/debug/subscriptions", Home: KindEdge,
 	})
@@ -246,18 +250,19 @@ var (
 
 // Events.
 var (
-	EventNewNotification             = DefineEvent[NewNotification]("newNotification")
-	EventNotificationRead            = DefineEvent[NotificationWasRead]("notificationRead")
-	EventNotificationLevelUpdated    = DefineEvent[ChannelLevel]("notificationLevelUpdated")
+	EventNewNotification          = DefineEvent[NewNotification]("newNotification")
+	EventNotificationRead         = DefineEvent[NotificationWasRead]("notificationRead")
+	EventNotificationLevelUpdated = DefineEvent[ChannelLevel]("notificationLevelUpdated")
+	// EventNotificationSettingsUpdated reports that the user has changed their notification settings. Their own devices get it.
 	EventNotificationSettingsUpdated = DefineEvent[NotificationSettings]("notificationSettingsUpdated")
 )
 
 // Payloads of events about notifications.
 type (
-	// NewNotification is the payload of newNotification.
+	// NewNotification reports that the user has a new notification. The user's own devices get it.
 	NewNotification struct {
 		NotificationID       AnyID          `json:"notificationId"`
-		Type                 string         `json:"type"`
+		Type                 string         `json:"type"` // as in a Notification
 		MessageID            *MessageID     `json:"messageId"`
 		ChannelID            *ChannelID     `json:"channelId"`
 		CommunityID          *CommunityID   `json:"communityId"`
@@ -272,11 +277,11 @@ type (
 		AuthorNickname       *string        `json:"authorNickname,omitempty"`  // in the community
 		ThreadName           *string        `json:"threadName,omitempty"`      // if the thread or post has a name
 	}
-	// NotificationWasRead is the payload of notificationRead.
+	// NotificationWasRead reports that an unread notification was read, dismissed or deleted. The user's own devices get it.
 	NotificationWasRead struct {
 		NotificationID AnyID `json:"notificationId"`
 	}
-	// ChannelLevel is the payload of notificationLevelUpdated: the user has set the notification level of a channel.
+	// ChannelLevel reports that the user has set or removed a channel's notification level. The user's own devices get it.
 	ChannelLevel struct {
 		ChannelID ChannelID `json:"channelId"`
 		Level     *string   `json:"level" enum:"all,mentions,none"` // null: the default level applies

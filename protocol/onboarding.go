@@ -1,6 +1,6 @@
 package protocol
 
-// GetOnboarding returns whether the instance still needs its first instance owner.
+// GetOnboarding returns whether the server still needs its first owner.
 type GetOnboarding struct{}
 
 // GetPublicSettings returns the settings that clients need before the login.
@@ -10,7 +10,7 @@ type GetPublicSettings struct{}
 type OnboardingStatus struct {
 	NeedsSetup bool   `json:"needsSetup"`
 	HasUsers   bool   `json:"hasUsers"`
-	SetupToken string `json:"setupToken,omitempty"` // see SetupInstance; absent when the instance is set up
+	SetupToken string `json:"setupToken,omitempty"` // for SetupInstance; absent when the server is set up
 
 	// SetupTokenRequired means that this caller gets no SetupToken, and needs the one in the link that the server prints.
 	SetupTokenRequired bool `json:"setupTokenRequired,omitempty"`
@@ -30,9 +30,9 @@ type SetupInstance struct {
 	InstanceDescription    *string `json:"instanceDescription" rule:"optional,max=500,string"`
 	DefaultCommunityName   *string `json:"defaultCommunityName" rule:"optional,name,max=100,string"`
 	CreateDefaultCommunity *bool   `json:"createDefaultCommunity" rule:"optional,bool"`
-	CreateInvite           *bool   `json:"createInvite" rule:"optional,bool"`     // a permanent one; absent: true
-	MembersMayInvite       *bool   `json:"membersMayInvite" rule:"optional,bool"` // to the first community; absent: false
-	SetupToken             string  `json:"setupToken" rule:"trim,string,nonempty"`
+	CreateInvite           *bool   `json:"createInvite" rule:"optional,bool"`      // a permanent one; absent: true
+	MembersMayInvite       *bool   `json:"membersMayInvite" rule:"optional,bool"`  // to the first community; absent: false
+	SetupToken             string  `json:"setupToken" rule:"trim,string,nonempty"` // from the server's setup link, or from GetOnboarding
 
 	Hash string `json:"-" cbor:"hash"` // argon2id hash of AdminPassword; the edge sets it and empties AdminPassword
 }
@@ -60,7 +60,7 @@ type PublicSettings struct {
 	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // messages are deleted after this many days; absent: never
 	GIFSearchEnabled     bool `json:"gifSearchEnabled,omitempty"`     // the operator has configured a provider of GIFs
 	PasswordResetEnabled bool `json:"passwordResetEnabled,omitempty"` // the server sends email
-	HasTerms             bool `json:"hasTerms,omitempty"`             // see Terms
+	HasTerms             bool `json:"hasTerms,omitempty"`             // the server has terms of use
 }
 
 // Operations on onboarding and public settings.

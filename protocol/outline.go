@@ -5,7 +5,7 @@ package protocol
 // MaxDescribedMembers is the largest number of users in one DescribeMembers.
 const MaxDescribedMembers = 1000
 
-// GetOutline returns the structure of a community. Only bots that are members may ask.
+// GetOutline returns a community with its roles, categories, channels, overrides and emoji. Only bots that are members may ask.
 type GetOutline struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
@@ -38,7 +38,8 @@ type OutlineChannel struct {
 // ListMemberIDs returns the IDs of all members of a community. Only bots that are members may ask.
 type ListMemberIDs GetOutline
 
-// DescribeMembers returns those of the users who are members of a community. Only bots that are members may ask.
+// DescribeMembers returns the membership details of up to 1000 users in a community. It leaves out those who aren't members. Only
+// bots that are members may ask.
 type DescribeMembers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`

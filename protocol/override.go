@@ -25,8 +25,8 @@ type Override struct {
 	TargetType string   `json:"targetType" enum:"EVERYONE,ROLE,MEMBER"`
 	RoleID     *RoleID  `json:"roleId"` // only for ROLE
 	UserID     *UserID  `json:"userId"` // only for MEMBER
-	Allow      []string `json:"allow"`
-	Deny       []string `json:"deny"`
+	Allow      []string `json:"allow"`  // names of permissions, such as CREATE_MESSAGE
+	Deny       []string `json:"deny"`   // names of permissions
 }
 
 // HasTargetOf reports whether two overrides apply to the same role or member, or both to everyone.
@@ -58,13 +58,13 @@ type CategoryOverrides struct {
 	Overrides  []Override `json:"overwrites"`
 }
 
-// ListOverrides returns the overrides of all channels of a community, including those that the caller cannot see.
+// ListOverrides returns the permission overrides of all channels of a community. That includes channels that the caller cannot see.
 type ListOverrides ListChannels
 
-// GetOverrides returns the overrides of a channel.
+// GetOverrides returns the permission overrides of a channel.
 type GetOverrides GetChannel
 
-// SetOverrides replaces the overrides of a channel. Without a list, the channel gets the overrides of the preset.
+// SetOverrides replaces the permission overrides of a channel. Without a list, the channel gets the overrides of the preset.
 type SetOverrides struct {
 	ID         ChannelID   `path:"id" json:"id" rule:"pathUUID"`
 	Preset     string      `json:"preset" rule:"enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM;STAGE"`
@@ -75,16 +75,17 @@ type SetOverrides struct {
 // SyncOverrides gives a channel the overrides of its category, now and whenever they change.
 type SyncOverrides struct {
 	ID         ChannelID `path:"id" json:"id" rule:"pathUUID"`
-	KeepAccess bool      `json:"keepAccess" rule:"optional,bool"` // see SetOverrides
+	KeepAccess bool      `json:"keepAccess" rule:"optional,bool"` // refuse a change that hides the channel from the caller
 }
 
-// GetCategoryOverrides returns the overrides of a category.
+// GetCategoryOverrides returns the permission overrides of a category.
 type GetCategoryOverrides struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// SetCategoryOverrides is SetOverrides for a category and its synced channels.
+// SetCategoryOverrides replaces the permission overrides of a category and its synced channels. Without a list, they get the
+// overrides of the preset.
 type SetCategoryOverrides struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
@@ -93,14 +94,15 @@ type SetCategoryOverrides struct {
 	KeepAccess  bool        `json:"keepAccess" rule:"optional,bool"`
 }
 
-// ChangeOverrides replaces the overrides of a channel that have the targets of the listed ones, and keeps the others. An
-// entry without actions removes an override.
+// ChangeOverrides changes some permission overrides of a channel, and keeps the others. Each entry replaces the override with the
+// same target. An entry without actions removes it.
 type ChangeOverrides struct {
 	ID        ChannelID  `path:"id" json:"id" rule:"pathUUID"`
 	Overrides []Override `json:"overwrites" rule:"arrayMax=100,array"`
 }
 
-// ChangeCategoryOverrides is ChangeOverrides for a category and its synced channels.
+// ChangeCategoryOverrides changes some permission overrides of a category and its synced channels. Each entry replaces the override
+// with the same target. An entry without actions removes it.
 type ChangeCategoryOverrides struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
@@ -148,7 +150,8 @@ var (
 	})
 )
 
-// EventChannelPermissionsUpdated tells those who see a channel that its overrides have changed.
+// EventChannelPermissionsUpdated reports that a channel's overrides have changed, or that it was archived or unarchived. Those who
+// see the channel get it, and should call permission.mineInChannel again.
 var EventChannelPermissionsUpdated = DefineEvent[ChannelPermissionsUpdated]("channelPermissionsUpdated")
 
 // ChannelPermissionsUpdated is the payload of the event channelPermissionsUpdated.

@@ -22,7 +22,7 @@ type PasskeyChallenge struct {
 	Options json.RawMessage `json:"options"` // for navigator.credentials.create or get
 }
 
-// GetPasskeyChallenge begins a login with a passkey.
+// GetPasskeyChallenge returns the challenge that begins a login with a passkey.
 type GetPasskeyChallenge struct {
 	Ticket string `json:"ticket" rule:"optional,max=128,string"` // of a SecondStep; empty: the passkey is the only step
 }
@@ -32,13 +32,13 @@ type PasskeyLogin struct {
 	Passkey json.RawMessage `json:"passkey" rule:"object"`
 }
 
-// AddPasskey answers the challenge of account.beginPasskey.
+// AddPasskey adds a passkey to the caller's account, by answering the challenge of BeginPasskey.
 type AddPasskey struct {
 	Name    string          `json:"name" rule:"name,max=64,string,nonempty"`
 	Passkey json.RawMessage `json:"passkey" rule:"object"`
 }
 
-// BeginPasskey asks for the challenge with which a device creates a passkey.
+// BeginPasskey returns the challenge with which a device creates a passkey.
 type BeginPasskey struct{}
 
 // RenamePasskey renames one of the caller's passkeys.

@@ -5,22 +5,23 @@ const AnnouncesPin = "PIN"
 
 // Requests about pins.
 type (
-	// PinMessage pins a message to its channel.
+	// PinMessage pins a message to its channel. In a DM, use DirectPin.
 	PinMessage struct {
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 		Reason    *string   `json:"reason" rule:"optional,string"`
 		// Announce posts a notice of the pin. In a community with a bot that happens anyway, except for a forum's posts.
 		Announce bool `json:"announce" rule:"optional,bool"`
 	}
-	// UnpinMessage unpins a message.
+	// UnpinMessage unpins a message from its channel.
 	UnpinMessage struct {
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 		Reason    *string   `json:"reason" rule:"optional,string"`
 	}
 	// ListPins returns the pinned messages of a channel, in the order in which they were pinned.
 	ListPins struct {
-		ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
-		ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
+		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
+		// ContinuationToken is the ID of the last message of the previous page. A full page has ModerationPageSize messages.
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"`
 	}
 )
 
@@ -29,7 +30,7 @@ type Author struct {
 	ID          UserID  `json:"id"`
 	Username    string  `json:"username"`
 	DisplayName *string `json:"displayName"`
-	AvatarID    *FileID `json:"avatarUrl"`
+	AvatarID    *FileID `json:"avatarUrl"` // a file ID, not a URL
 }
 
 // PinnedMessage is a pinned message.
@@ -65,14 +66,15 @@ var (
 
 // Payloads of the events of pins.
 type (
-	// MessagePinned is the payload of messagePinned.
+	// MessagePinned reports that a message was pinned. The channel's readers get it. In a DM, pins arrive as updateMessage.
 	MessagePinned struct {
 		MessageID MessageID `json:"messageId"`
 		ChannelID ChannelID `json:"channelId"`
 		PinnedBy  UserID    `json:"pinnedBy"`
 		PinnedAt  Instant   `json:"pinnedAt"`
 	}
-	// MessageUnpinned is the payload of messageUnpinned.
+	// MessageUnpinned reports that a message was unpinned. The channel's readers get it. It also precedes the deletion of a message
+	// that is pinned or has replies, one of which may be pinned.
 	MessageUnpinned struct {
 		MessageID  MessageID `json:"messageId"`
 		ChannelID  ChannelID `json:"channelId"`

@@ -5,14 +5,14 @@ package protocol
 //   - The person registers, with the link's token as the invite code. The placeholder becomes the new account.
 //   - The person has an account and sends ClaimPlaceholder. The messages and memberships move to that account.
 
-// MakeClaimLink creates a link with which a person can claim a placeholder once. It replaces an older link. Unless
-// the caller is an instance owner, the placeholder must have no channel or direct message that the caller cannot read.
+// MakeClaimLink creates a link with which a person can claim an imported author's placeholder. The link works once, and replaces an
+// older one. Unless the caller is a server owner, the placeholder must have no channel or DM that the caller cannot read.
 type MakeClaimLink struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"` // the placeholder
 }
 
-// MakeMemberClaimLink is MakeClaimLink for administrators of a community. The placeholder must not be a member of any
-// other community, because the person who claims it gets all its memberships.
+// MakeMemberClaimLink creates a claim link for a placeholder, as an administrator of its community. The placeholder must not be a
+// member of any other community, because the person who claims it gets all its memberships.
 type MakeMemberClaimLink struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -59,7 +59,8 @@ var (
 		Permission: ActionUpdateCommunity,
 		Audit:      Logged(), HandsOver: HandsOverAccount,
 	})
-	// PlaceholderGet is a POST request, so that the token does not appear in the logs of proxies.
+	// PlaceholderGet returns the placeholder that a claim link is for. It is a POST request, so that the token does not appear in
+	// the logs of proxies.
 	PlaceholderGet = Define[GetClaim, Claim](Operation{
 		Name: "placeholder.get", Method: "POST", Path: "/api/placeholder", Status: 200, Public: true, Rate: RateInvite,
 		Home: KindEdge,

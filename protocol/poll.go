@@ -10,13 +10,13 @@ const (
 	DefaultPollHours = 24
 )
 
-// Poll is the part of a poll that never changes. It is in the MessageExtra of its message, whose id identifies the
-// poll. Its texts are plain. Messages have no votes: PollList returns those.
+// Poll is the part of a poll that never changes. It is in the MessageExtra of its message, whose ID identifies the poll. Its texts
+// are plain. Messages have no votes: PollList returns those.
 type Poll struct {
 	Question string       `json:"question"`
-	Answers  []PollAnswer `json:"answers"` // votes name them by their index
-	Multiple bool         `json:"multiple,omitempty"`
-	EndsAt   Instant      `json:"endsAt"` // unless it is ended earlier
+	Answers  []PollAnswer `json:"answers"`            // votes name them by their index
+	Multiple bool         `json:"multiple,omitempty"` // a voter may choose several answers
+	EndsAt   Instant      `json:"endsAt"`             // unless it is ended earlier
 }
 
 // PollAnswer is an answer that voters can choose.
@@ -27,8 +27,8 @@ type PollAnswer struct {
 
 // PollResults are the votes of a poll so far.
 type PollResults struct {
-	Counts  []int    `json:"counts"` // the votes of each answer
-	Voters  int      `json:"voters"`
+	Counts  []int    `json:"counts"`            // the votes of each answer
+	Voters  int      `json:"voters"`            // how many users have voted
 	EndedAt *Instant `json:"endedAt,omitempty"` // may be absent for a minute after Poll.EndsAt, although votes are refused
 }
 
@@ -36,7 +36,7 @@ type PollResults struct {
 type PollState struct {
 	MessageID MessageID   `json:"messageId"`
 	Results   PollResults `json:"results"`
-	Mine      []int       `json:"mine"` // the answers that the caller has chosen
+	Mine      []int       `json:"mine"` // the indexes of the answers that the caller has chosen
 }
 
 // EndedPoll is the content of the message that announces the final results of a poll.
@@ -52,7 +52,7 @@ const AnnouncesPollResults = "POLL_RESULTS"
 
 // Requests about polls.
 type (
-	// CreatePoll sends a message with a poll to a channel or a direct message group, or to a thread there.
+	// CreatePoll sends a message with a poll to a channel, a DM or a thread.
 	CreatePoll struct {
 		ChannelID            *ChannelID   `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID     `json:"directMessageGroupId" rule:"optional,uuid"`
@@ -61,32 +61,33 @@ type (
 		Answers              []PollAnswer `json:"answers" rule:"arrayMin=1,arrayMax=10,array"`
 		Multiple             bool         `json:"multiple" rule:"optional,bool"`
 		DurationHours        *int         `json:"durationHours" rule:"optional,min=1,atMost=768,int"` // by default 24
-		Nonce                string       `json:"nonce" rule:"optional,atMost=64,string"`             // see SendMessage
-		Delayed              bool         `json:"delayed,omitempty" rule:"optional,bool"`             // see SendMessage
+		Nonce                string       `json:"nonce" rule:"optional,atMost=64,string"`             // as in MessageSend
+		Delayed              bool         `json:"delayed,omitempty" rule:"optional,bool"`             // as in MessageSend
 
 		ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 	}
-	// ListPolls returns the state of several polls of a channel or a direct message group. It omits ids of no such poll.
+	// ListPolls returns the results of several polls in a channel or DM, with the caller's votes. It skips IDs that name no poll there.
 	ListPolls struct {
 		ChannelID            *ChannelID  `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID    `json:"directMessageGroupId" rule:"optional,uuid"`
 		MessageIDs           []MessageID `json:"messageIds" rule:"arrayMax=100,array,eachUUID"`
 	}
-	// Vote replaces the caller's answers in a poll. An empty list withdraws the vote.
+	// Vote replaces the caller's answers in a poll. An empty list withdraws the vote. Everyone who can read the poll may vote, also
+	// in a read-only channel.
 	Vote struct {
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
-		Answers   []int     `json:"answers" rule:"arrayMax=10,array"`
+		Answers   []int     `json:"answers" rule:"arrayMax=10,array"` // indexes, from 0
 	}
-	// EndPoll ends a poll early. It changes nothing if the poll has ended.
+	// EndPoll ends a poll early. Its author may do so, and so may those who may delete it. It changes nothing if the poll has ended.
 	EndPoll struct {
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 	}
-	// ListVoters returns a page of the users who have chosen an answer, ordered by their ids.
+	// ListVoters returns a page of the users who have chosen an answer, ordered by their IDs.
 	ListVoters struct {
 		MessageID         MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
-		Answer            int       `query:"answer" json:"answer" rule:"queryOffset=0"`
+		Answer            int       `query:"answer" json:"answer" rule:"queryOffset=0"`  // its index, from 0
 		Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`      // at most 100
-		ContinuationToken string    `query:"continuationToken" json:"continuationToken"` // from the previous page, or a user id
+		ContinuationToken string    `query:"continuationToken" json:"continuationToken"` // from the previous page, or a user ID
 	}
 )
 
@@ -130,17 +131,18 @@ var (
 
 // Payloads of the events of polls.
 type (
-	// PollUpdated is the payload of pollUpdated. One event combines the votes of up to a second.
+	// PollUpdated reports a poll's new results, at most once a second and at its end. The conversation's readers get it. Messages
+	// have no results: PollList returns the current ones.
 	PollUpdated struct {
 		MessageID            MessageID   `json:"messageId"`
 		Results              PollResults `json:"results"`
 		ChannelID            *ChannelID  `json:"channelId"`
 		DirectMessageGroupID *GroupID    `json:"directMessageGroupId"`
 	}
-	// PollVoteUpdated is the payload of pollVoteUpdated, which goes to the voter's own devices.
+	// PollVoteUpdated reports that the user has voted, or withdrawn a vote. The voter's own devices get it.
 	PollVoteUpdated struct {
 		MessageID MessageID `json:"messageId"`
-		Answers   []int     `json:"answers"`
+		Answers   []int     `json:"answers"` // indexes; empty: the vote was withdrawn
 	}
 )
 

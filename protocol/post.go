@@ -12,22 +12,22 @@ const (
 type Post struct {
 	Message       Message    `json:"message"` // the first message; its extra.thread has the title and the tags
 	IsNew         bool       `json:"isNew"`   // the user has not read the first message
-	Unread        int        `json:"unread"`  // replies
+	Unread        int        `json:"unread"`  // unread replies, at most MaxPostUnread
 	FirstUnreadID *MessageID `json:"firstUnreadId"`
 	LastAuthorID  *UserID    `json:"lastAuthorId"` // of the newest reply
 
 	Match *Message `json:"match,omitempty"` // in a search: the newest matching reply, unless the first message matches
 }
 
-// CreatePost starts a post in a forum. A SendMessage there does so too, with the first line of its text as the title.
+// CreatePost starts a post in a forum. Calling MessageSend there does so too, with the first line of its text as the title.
 type CreatePost struct {
 	ChannelID   ChannelID   `path:"channelId" json:"channelId" rule:"pathUUID"`
-	Name        string      `json:"name" rule:"name,max=100,nonempty,string"`
+	Name        string      `json:"name" rule:"name,max=100,nonempty,string"` // the title
 	TagIDs      []AnyID     `json:"tagIds" rule:"optional,arrayMax=5,array,eachUUID"`
 	Spans       []SpanInput `json:"spans" rule:"arrayMin=1|At least one span is required,array,spans"`
 	Attachments []FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
 	Nonce       string      `json:"nonce" rule:"optional,atMost=64,string"` // chosen by the client, so that a retry starts no second post
-	Delayed     bool        `json:"delayed,omitempty" rule:"optional,bool"` // see SendMessage
+	Delayed     bool        `json:"delayed,omitempty" rule:"optional,bool"` // as in MessageSend
 
 	Silent bool         `json:"silent,omitempty" rule:"optional,bool"` // the message notifies no one
 	Rich   *RichContent `json:"rich,omitempty" rule:"optional"`        // only for bots and webhooks
@@ -38,12 +38,13 @@ type CreatePost struct {
 // ListPosts returns a page of a forum's posts, or of another channel's named threads. With a Query it returns a single
 // page: the posts of the best MaxPage matching messages, those with a matching title first.
 type ListPosts struct {
-	ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
-	Sort              string    `query:"sort" json:"sort" rule:"optionalBlank,enum=ACTIVITY;CREATION"` // ACTIVITY if absent
-	Tags              string    `query:"tags" json:"tags" rule:"optional,max=739,string"`              // up to 20 ids, separated by commas; a post needs one of them
-	Solved            string    `query:"solved" json:"solved" rule:"optionalBlank,enum=true;false"`
-	Query             string    `query:"q" json:"q" rule:"optional,max=512,string"`
-	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
+	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
+	Sort      string    `query:"sort" json:"sort" rule:"optionalBlank,enum=ACTIVITY;CREATION"` // ACTIVITY if absent
+	// Tags are up to 20 tag IDs, separated by commas. A post needs one of them.
+	Tags              string `query:"tags" json:"tags" rule:"optional,max=739,string"`
+	Solved            string `query:"solved" json:"solved" rule:"optionalBlank,enum=true;false"`
+	Query             string `query:"q" json:"q" rule:"optional,max=512,string"`
+	ContinuationToken string `query:"continuationToken" json:"continuationToken"` // from the previous page
 }
 
 // PostPage is the answer to ListPosts.
@@ -53,7 +54,7 @@ type PostPage struct {
 	ContinuationToken string `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
-// GetPost returns one post.
+// GetPost returns a post by the ID of its first message, with the caller's unread state.
 type GetPost GetMessage
 
 // MarkPostRead marks a post as read up to a message: its first one, or a reply.
@@ -90,7 +91,8 @@ var (
 	})
 )
 
-// EventPostRead goes to the devices of a user who has marked posts as read.
+// EventPostRead reports that the user has marked one or all posts of a forum as read. The user's own devices get it. A post is a
+// message with extra.thread, so its other changes arrive as events about messages.
 var EventPostRead = DefineEvent[PostRead]("postRead")
 
 // PostRead is the payload of postRead.

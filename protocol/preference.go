@@ -10,14 +10,14 @@ type CommunityPreferences struct {
 	SuppressEveryone bool          `json:"suppressEveryone"`               // @channel and @here don't notify
 	SuppressRoles    bool          `json:"suppressRoles"`                  // mentions of roles and alias groups don't notify
 	HideMuted        bool          `json:"hideMuted"`                      // clients leave muted channels out of their list
-	Mutes            []ChannelMute `json:"mutes"`                          // that are in effect
+	Mutes            []ChannelMute `json:"mutes"`                          // only those that are in effect
 	Position         *int          `json:"position"`                       // among the user's communities; null: after the others
 	Folder           *string       `json:"folder"`                         // communities with the same name here share a folder
 }
 
 // ChannelMute is a Mute of a channel, or of a category and whatever channels it has.
 type ChannelMute struct {
-	ID    AnyID    `json:"id"`
+	ID    AnyID    `json:"id"`    // of the channel or category
 	Until *Instant `json:"until"` // null: until the user unmutes it
 }
 
@@ -34,7 +34,7 @@ type ListedCommunity struct {
 
 // Requests that change the caller's CommunityPreferences.
 type (
-	// UpdatePreferences changes the given fields.
+	// UpdatePreferences changes the caller's notification preferences for a community. Absent fields keep their value.
 	UpdatePreferences struct {
 		CommunityID      CommunityID   `path:"id" json:"id" rule:"pathUUID"`
 		Level            Patch[string] `json:"level" rule:"optional,enum=all;mentions;none"`
@@ -43,17 +43,17 @@ type (
 		HideMuted        *bool         `json:"hideMuted" rule:"optional,bool"`
 	}
 
-	// MuteChannel is MuteCommunity for one of its channels or categories.
+	// MuteChannel mutes the notifications of a channel or category for the caller.
 	MuteChannel struct {
 		CommunityID     CommunityID `path:"id" json:"id" rule:"pathUUID"`
-		TargetID        AnyID       `path:"targetId" json:"targetId" rule:"pathUUID"`
-		DurationSeconds *int        `json:"durationSeconds" rule:"optional,max=31536000,min=60,int"`
+		TargetID        AnyID       `path:"targetId" json:"targetId" rule:"pathUUID"`                // the channel or category
+		DurationSeconds *int        `json:"durationSeconds" rule:"optional,max=31536000,min=60,int"` // absent: until it is unmuted
 	}
 
 	// UnmuteChannel ends the mute of a channel or category.
 	UnmuteChannel struct {
 		CommunityID CommunityID `path:"id" json:"id" rule:"pathUUID"`
-		TargetID    AnyID       `path:"targetId" json:"targetId" rule:"pathUUID"`
+		TargetID    AnyID       `path:"targetId" json:"targetId" rule:"pathUUID"` // the channel or category
 	}
 
 	// ArrangeCommunities replaces the order and the folders of the caller's communities. It ignores other communities.
@@ -82,5 +82,6 @@ var (
 	})
 )
 
-// EventPreferencesUpdated goes to the user's own devices. There is no event when a mute expires.
+// EventPreferencesUpdated reports that the user's community levels, channel mutes, order or folders have changed. The user's own
+// devices get it, with all of these preferences. There is no event when a mute expires.
 var EventPreferencesUpdated = DefineEvent[Preferences]("preferencesUpdated")

@@ -12,14 +12,14 @@ const (
 	AvailabilityInvisible    Availability = "invisible" // for others the user is offline, and lastSeen stands still
 )
 
-// SetAvailability chooses the caller's availability on all devices. It is also the reply, and the payload of availabilityUpdated.
+// SetAvailability is the availability that a user has chosen for all their devices.
 type SetAvailability struct {
 	Availability Availability `json:"availability" rule:"enum=online;idle;dnd;invisible" enum:"online,idle,dnd,invisible"`
 }
 
 // GetPresence returns whether a user is online. Users whom the caller may not see count as offline.
 type GetPresence struct {
-	UserID string `path:"userId" json:"userId"` // a malformed id counts as offline
+	UserID string `path:"userId" json:"userId"` // a malformed ID counts as offline
 }
 
 // PresenceOf is the answer to GetPresence.
@@ -27,13 +27,14 @@ type PresenceOf struct {
 	UserID   string `json:"userId"`
 	IsOnline bool   `json:"isOnline"`
 
-	Availability Availability `json:"availability,omitempty" enum:"idle,dnd"`
+	Availability Availability `json:"availability,omitempty" enum:"idle,dnd"` // absent unless the user is online and idle or "dnd"
 }
 
 // ListOnline returns the online users whose presence the caller may see.
 type ListOnline struct{}
 
-// GetPresences returns which of several users are online. UserIDs are joined by commas.
+// GetPresences returns which of several users are online. UserIDs are joined by commas. The server ignores all after the first
+// MaxPresences.
 type GetPresences struct {
 	UserIDs string `path:"userIds" json:"userIds"`
 }
@@ -41,8 +42,8 @@ type GetPresences struct {
 // MaxPresences is the largest number of users in one GetPresences. The server ignores further ids.
 const MaxPresences = 4000
 
-// Presences says which users are online, by user id. For ListOnline it contains only the online users. For GetPresences
-// it contains each requested user, with true or false.
+// Presences says which users are online, by user ID. For ListOnline it contains only the online users. For GetPresences it contains
+// each requested user, with true or false.
 type Presences struct {
 	Presence map[string]bool `json:"presence"`
 
@@ -79,14 +80,16 @@ var (
 	PresenceMulti = Define[GetPresences, Presences](Operation{
 		Name: "presence.multi", Method: "GET", Path: "/api/presence/users/{userIds}", Rate: RateBurst, Home: KindEdge,
 	})
-	// PresenceInCommunity needs the grant of MemberList.
+	// PresenceInCommunity returns which members of a community are online. The caller needs the same permission as for MemberList.
 	PresenceInCommunity = Define[GetCommunityPresence, CommunityPresence](Operation{
 		Name: "presence.community", Method: "GET", Path: "/api/presence/community/{communityId}", Home: KindEdge,
 	})
+	// PresenceSet sets the caller's availability on all devices. With "dnd" the caller gets no push messages, and with "invisible"
+	// others see them as offline.
 	PresenceSet = Define[SetAvailability, SetAvailability](Operation{
 		Name: "presence.set", Method: "PUT", Path: "/api/presence/availability", Home: KindUser, Key: KeyCaller,
 	})
 )
 
-// EventAvailabilityUpdated goes to the user's own devices.
+// EventAvailabilityUpdated reports that the user has chosen an availability. The user's own devices get it.
 var EventAvailabilityUpdated = DefineEvent[SetAvailability]("availabilityUpdated")

@@ -83,7 +83,8 @@ type RemovePreview struct {
 	Link string    `json:"link" rule:"atMost=2048,nonempty,string"` // Embed.Link
 }
 
-// PreviewRemove is for the author, and for those who may delete the message. The conversation checks this.
+// PreviewRemove removes a link preview from a message. It stays removed as long as the text has the link. The author may do so, and
+// so may those who may delete the message.
 var PreviewRemove = Define[RemovePreview, None](Operation{
 	Name: "preview.remove", Method: "DELETE", Path: "/api/messages/{id}/link-previews", Status: 204,
 	Home: KindChannel, Key: "id", Locate: LocateMessage, Permission: ActionReadMessage,

@@ -49,7 +49,8 @@ type ApproveUser struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// UserApprove is the operation for ApproveUser. RetentionStatus lists the accounts.
+// UserApprove ends the probation of an account, if it has one. An account that got its access from a session without a fresh login
+// can't do anything irreversible for 7 days. The reply to RetentionStatusGet lists such accounts.
 var UserApprove = Define[ApproveUser, Success](Operation{
 	Name: "user.approve", Method: "POST", Path: "/api/users/admin/{id}/approve", Status: 200,
 	Home: KindEdge, Permission: ActionUpdateUser, OwnersOnly: true, Reauth: true, Audit: Logged(),

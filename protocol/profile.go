@@ -1,6 +1,6 @@
 package protocol
 
-// GetUser returns one user.
+// GetUser returns a user's public profile.
 type GetUser struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }
@@ -8,22 +8,23 @@ type GetUser struct {
 // MaxUsers is the largest number of users in one GetUsers.
 const MaxUsers = 100
 
-// GetUsers returns several users. UserIDs are joined by commas. Unknown and invalid ids are ignored.
+// GetUsers returns the public profiles of up to MaxUsers users. UserIDs are joined by commas. Unknown and invalid IDs are ignored.
 type GetUsers struct {
 	UserIDs string `path:"userIds" json:"userIds"`
 }
 
-// GetUserByName returns the user with exactly this name.
+// GetUserByName returns the user with exactly this username.
 type GetUserByName struct {
 	Name string `path:"name" json:"name"`
 }
 
-// SearchUsers returns users whose name or display name contains a text, or all users for an empty text.
+// SearchUsers searches users by a part of their username or display name. It ignores case and accents, and sorts by username. An
+// empty text matches everyone.
 type SearchUsers struct {
 	Query             string `query:"q" json:"q"`
 	CommunityID       string `query:"communityId" json:"communityId"`             // leave out members of this community
 	Limit             int    `query:"limit" json:"limit" rule:"queryLimit"`       // page size; required
-	ContinuationToken string `query:"continuationToken" json:"continuationToken"` // id of the last user of the previous page
+	ContinuationToken string `query:"continuationToken" json:"continuationToken"` // ID of the last user of the previous page
 }
 
 // ListUsers returns a page of all users, ordered by name.
@@ -38,9 +39,10 @@ type UserPage struct {
 	ContinuationToken *UserID      `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
-// UpdateProfile changes the caller's profile. null or an empty text removes a value. The exception is DisplayName,
-// where an empty text is an error. Avatar and Banner are file ids. The rule "name" removes invisible characters and
-// extra spaces.
+// UpdateProfile changes the caller's profile. Null or an empty text removes a value. The exception is DisplayName, where an empty
+// text is an error. Avatar and Banner are file IDs.
+//
+// The rule "name" removes invisible characters and extra spaces.
 type UpdateProfile struct {
 	DisplayName Patch[string] `json:"displayName" rule:"optional,name,max=32,min=1,string"` // null: use the username
 	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`
@@ -52,6 +54,7 @@ type UpdateProfile struct {
 // Operations on profiles. A client may send one request for each user that it shows. The rate limits RatePerItem (REST
 // and sockets) and RateBurst (only REST) allow for that.
 var (
+	// UserProfile returns the caller's own profile.
 	UserProfile = Define[None, PublicUser](Operation{
 		Name: "user.profile", Method: "GET", Path: "/api/users/profile", Home: KindEdge,
 	})
@@ -81,12 +84,13 @@ var (
 	EventUserProfileUpdated = DefineEvent[ProfileUpdated]("userProfileUpdated")
 )
 
-// ProfileUpdated is the payload of the event userProfileUpdated.
+// ProfileUpdated reports that a user's profile has changed. The user's own devices get it, and so do the members of their
+// communities and DMs.
 type ProfileUpdated struct {
 	UserID      UserID  `json:"userId"`
 	DisplayName *string `json:"displayName"`
-	AvatarID    *FileID `json:"avatarUrl"`
-	BannerID    *FileID `json:"bannerUrl"`
+	AvatarID    *FileID `json:"avatarUrl"` // a file ID, not a URL
+	BannerID    *FileID `json:"bannerUrl"` // a file ID, not a URL
 	Bio         *string `json:"bio"`
-	Status      *string `json:"status"`
+	Status      *string `json:"status"` // the text in the profile, not the availability
 }

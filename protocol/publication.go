@@ -4,15 +4,15 @@ package protocol
 type Publication struct {
 	Language        string    `json:"language"`           // of the pages' own texts
 	IncludesEarlier bool      `json:"includesEarlier"`    // messages from before the channel was published
-	IncludesBots    bool      `json:"includesBots"`       // and webhooks, both of which may bridge people who never agreed
+	IncludesBots    bool      `json:"includesBots"`       // messages of bots and webhooks, which may bridge people who never agreed
 	InviteID        *InviteID `json:"inviteId,omitempty"` // behind "Join to reply"
 
 	ShowsGuidelines bool `json:"showsGuidelines,omitempty"` // of a forum
 }
 
-// PublishChannel publishes a forum or a channel in which members can't send messages, or changes its Publication. Every
-// role must be able to read it. Absent fields keep their last value, also after unpublishing. At first they are false, and the
-// language is the community's.
+// PublishChannel publishes a channel on the web, or changes how it is published. It must be a forum or a channel in which members
+// can't send messages, and every role must be able to read it. Absent fields keep their last value, also after unpublishing. At
+// first they are false, and the language is the community's.
 type PublishChannel struct {
 	ID              ChannelID `path:"id" json:"id" rule:"pathUUID"`
 	Language        *string   `json:"language" rule:"optional,language"`
@@ -26,7 +26,7 @@ type PublishChannel struct {
 // MaxCountedPosts is how many of a forum's newest posts a PublicationStatus covers.
 const MaxCountedPosts = 10_000
 
-// GetPublicationStatus asks what keeps a channel's posts off the web, and its visitors from joining.
+// GetPublicationStatus returns what keeps a channel's posts off the web, and its visitors from joining.
 type GetPublicationStatus UnpublishChannel
 
 // PublicationStatus is the answer to GetPublicationStatus. It is all zero while the pages are offline.
@@ -48,7 +48,7 @@ type ConsentQuestion struct {
 	ChannelIDs []ChannelID `json:"channelIds"` // published channels with imported messages of the caller; empty: don't ask
 }
 
-// UnpublishChannel takes a channel off the web, and deletes that invite.
+// UnpublishChannel takes a channel off the web, and deletes the invite for its visitors.
 type UnpublishChannel struct {
 	ID ChannelID `path:"id" json:"id" rule:"pathUUID"`
 }
@@ -64,6 +64,7 @@ var (
 		Name: "publication.status", Method: "GET", Path: "/api/channels/{id}/publication",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateCommunity, PeopleOnly: true,
 	})
+	// ConsentQuestionGet returns whether to ask the caller for consent to publish their imported messages.
 	ConsentQuestionGet = Define[None, ConsentQuestion](Operation{
 		Name: "publication.question", Method: "GET", Path: "/api/privacy-settings/question", Home: KindEdge, PeopleOnly: true,
 	})

@@ -51,7 +51,7 @@ type (
 	}
 )
 
-// PushDone is the answer to Subscribe and Unsubscribe.
+// PushDone is the answer to a change of push subscriptions, and to ReadPushedNotification.
 type PushDone struct {
 	Success bool   `json:"success"`
 	Message string `json:"message"`
@@ -79,6 +79,7 @@ var (
 
 // Operations on push subscriptions.
 var (
+	// PushKeyGet returns the server's public VAPID key, which a browser needs to subscribe to push.
 	PushKeyGet = Define[None, PushKey](Operation{
 		Name: "push.key", Method: "GET", Path: "/api/push/vapid-public-key", Home: KindEdge,
 	})
@@ -88,15 +89,20 @@ var (
 	PushUnsubscribe = Define[Unsubscribe, PushDone](Operation{
 		Name: "push.unsubscribe", Method: "DELETE", Path: "/api/push/unsubscribe", Home: KindEdge,
 	})
+	// PushStatusGet returns whether web push is enabled, and how many browsers the caller has subscribed.
 	PushStatusGet = Define[None, PushStatus](Operation{
 		Name: "push.status", Method: "GET", Path: "/api/push/status", Home: KindEdge,
 	})
-	// PushTest sends a message to all browsers of the caller. That is expensive, because it takes one request to a push
-	// service per browser. So it has the strict rate limits RatePassword, although it involves no password.
+	// PushTest sends a test push message to all browsers of the caller.
+	//
+	// That is expensive, because it takes one request to a push service per browser. So it has the strict rate limits RatePassword,
+	// although it involves no password.
 	PushTest = Define[None, PushTested](Operation{
 		Name: "push.test", Method: "POST", Path: "/api/push/test", Status: 200, Rate: RatePassword, Home: KindEdge,
 	})
-	// PushDebug is PushTest for instance owners only. Its handler checks that the caller is one.
+	// PushDebug sends a test push message to all browsers of the caller, who must be a server owner.
+	//
+	// Its handler checks that the caller is one.
 	PushDebug = Define[None, PushTested](Operation{
 		Name: "push.debug", Method: "POST", Path: "/api/push/debug/send-test", Status: 200, Home: KindEdge,
 	})

@@ -36,6 +36,7 @@ func ParseMarkReadToken(token string) (subscription, notification AnyID) {
 
 // Operations on the browsers that get push messages.
 var (
+	// PushDeviceList returns the browsers that receive the caller's push messages.
 	PushDeviceList = Define[None, []PushDevice](Operation{
 		Name: "push.devices", Method: "GET", Path: "/api/push/subscriptions", Home: KindEdge,
 	})

@@ -55,11 +55,12 @@ type (
 		ReportID AnyID  `json:"reportId" rule:"uuid"`
 		FileID   FileID `json:"fileId" rule:"uuid"`
 	}
-	// ListQuarantine returns a page of the quarantine. Admins who aren't owners don't get files that they have uploaded.
+	// ListQuarantine returns a page of the quarantined files, the newest first. Admins who aren't owners don't get files that they
+	// have uploaded.
 	ListQuarantine struct {
 		ContinuationToken string `query:"continuationToken" json:"continuationToken"`
 	}
-	// ReleaseFile ends a quarantine, and deletes what it has recorded, including the copies that only it has kept.
+	// ReleaseFile ends the quarantine of a file. It deletes what the quarantine has recorded, including the copies that only it has kept.
 	ReleaseFile struct {
 		ID FileID `path:"id" json:"id" rule:"pathUUID"`
 	}

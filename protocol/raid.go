@@ -23,20 +23,20 @@ var (
 	ErrDMWhileHeld   = Forbidden(ReasonDMWhileHeld, "You can message the members of a community once you can take part in it")
 )
 
-// RaidSettings say how a community detects raids, how it responds, and how long new members wait. 0 turns a check off.
+// RaidSettings are the settings for how a community detects raids, how it responds, and how long new members wait. 0 turns a check off.
 type RaidSettings struct {
 	JoinThreshold    int `json:"joinThreshold"`    // this many users who join within the window are a raid
-	MessageThreshold int `json:"messageThreshold"` // so are this many new members who send similar messages within it
+	MessageThreshold int `json:"messageThreshold"` // this many new members with similar messages within the window are a raid
 	WindowSeconds    int `json:"windowSeconds"`
 
 	PauseInvites    bool `json:"pauseInvites"`    // when a raid is detected
-	HoldNewcomers   bool `json:"holdNewcomers"`   // likewise
-	LockdownSeconds int  `json:"lockdownSeconds"` // how long both last
+	HoldNewcomers   bool `json:"holdNewcomers"`   // when a raid is detected
+	LockdownSeconds int  `json:"lockdownSeconds"` // how long that pause and that hold last
 
 	MinAccountSeconds int `json:"minAccountSeconds"` // newcomers can only read until their account is this old
-	MinMemberSeconds  int `json:"minMemberSeconds"`  // and until they have been a member for this long
+	MinMemberSeconds  int `json:"minMemberSeconds"`  // newcomers can only read until they have been a member for this long
 
-	HoldReported bool `json:"holdReported"` // see ReportersForHold
+	HoldReported bool `json:"holdReported"` // hold a newcomer whom ReportersForHold established members have reported
 }
 
 // DefaultRaidSettings turn everything off.
@@ -73,18 +73,21 @@ const (
 	HoldReports    = "reports"
 )
 
-// Hold is a time during which a new member can only read. The zero value is no hold.
+// Hold is a time during which a new member can only read.
+//
+// The zero value is no hold.
 type Hold struct {
 	Cause string  `json:"cause" enum:"lockdown,accountAge,memberAge,reports"` // of several, the one that ends last
 	Until Instant `json:"until"`
 }
 
-// GetRaidProtection returns the RaidProtection of a community.
+// GetRaidProtection returns a community's raid settings, its lockdown and its last raid.
 type GetRaidProtection struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// UpdateRaidSettings changes the RaidSettings. The verification level also applies to newcomers who have already joined.
+// UpdateRaidSettings changes a community's raid protection settings. The verification level also applies to newcomers who have
+// already joined.
 type UpdateRaidSettings struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	JoinThreshold     *int        `json:"joinThreshold" rule:"optional,max=1000,min=0,int"`
@@ -139,23 +142,26 @@ type Newcomer struct {
 	HeldUntil        *Instant   `json:"heldUntil"`
 	MessageCount     int        `json:"messageCount"`
 	LastMessage      *string    `json:"lastMessage"` // its first 200 characters, in lower case
-	InviteCode       *string    `json:"inviteCode"`  // shortened: see ShownInviteCode
+	InviteCode       *string    `json:"inviteCode"`  // shortened to ShownInviteCode characters
 }
 
-// ReleaseMembers ends the holds of members, including those of the verification level, until they join again.
+// ReleaseMembers ends the holds of new members, so that they can take part. That includes the holds of the verification level, and
+// lasts until they join again.
 type ReleaseMembers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
 }
 
-// KickRaiders is BanRaiders for moderators who can't ban. The users can join again, and their messages stay.
+// KickRaiders removes up to MaxRaidAccounts newcomers from a community at once. The users can join again, and their messages stay.
 type KickRaiders struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
 	Reason      *string     `json:"reason" rule:"optional,string"`
 }
 
-// BanRaiders bans newcomers permanently, in one transaction.
+// BanRaiders permanently bans up to MaxRaidAccounts newcomers at once. A newcomer has joined in the last NewcomerDays days.
+//
+// It is one transaction.
 type BanRaiders struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
@@ -175,7 +181,7 @@ func (b BanRaiders) CleanupSince(now Instant) Instant {
 // NewcomersSince returns the earliest time of joining that makes a user a newcomer.
 func NewcomersSince(now Instant) Instant { return InstantOf(now.Time().AddDate(0, 0, -NewcomerDays)) }
 
-// BannedRaiders is the answer to BanRaiders.
+// BannedRaiders is the answer to BanRaiders and KickRaiders.
 type BannedRaiders struct {
 	UserIDs []UserID `json:"userIds"` // without those who aren't newcomers, or whom the caller doesn't outrank
 }
@@ -221,7 +227,8 @@ var (
 	})
 )
 
-// EventHoldChanged goes to members whose Hold has changed, or to all members if those are many. A hold expires without it.
+// EventHoldChanged reports that the user's hold in a community may have changed. The members concerned get it, or all members if
+// those are many. Call permission.mine for the hold. There is no event when a hold expires.
 var EventHoldChanged = DefineEvent[HoldChanged]("holdChanged")
 
 // HoldChanged is the payload of the event holdChanged.
@@ -236,5 +243,6 @@ type Lockdown struct {
 	HoldUntil          *Instant    `json:"holdUntil"`
 }
 
-// EventLockdownChanged goes to all members. There is no event when a lockdown expires.
+// EventLockdownChanged reports that a community's pause of invites or hold of newcomers has changed. All members get it. There is
+// no event when a lockdown expires.
 var EventLockdownChanged = DefineEvent[Lockdown]("lockdownChanged")

@@ -14,7 +14,8 @@ var (
 	ErrPasswordIncorrect        = Forbidden(ReasonPasswordIncorrect, "Current password is incorrect")
 )
 
-// Reauthenticate proves with either the password or a passkey that the account's user is at the device.
+// Reauthenticate confirms the caller's identity with their password or a passkey. For the next 10 minutes, the session may call the
+// operations that need a fresh login.
 type Reauthenticate struct {
 	Password string          `json:"password" rule:"optional,string"`
 	Passkey  json.RawMessage `json:"passkey,omitempty" rule:"optional,object"` // answers session.reauthChallenge
@@ -26,6 +27,7 @@ var (
 		Name: "session.reauthenticate", Method: "POST", Path: "/api/auth/reauthenticate", Status: 200,
 		Rate: RatePassword, Home: KindEdge,
 	})
+	// SessionReauthChallenge returns the passkey challenge that SessionReauthenticate answers.
 	SessionReauthChallenge = Define[None, PasskeyChallenge](Operation{
 		Name: "session.reauthChallenge", Method: "POST", Path: "/api/auth/reauthenticate/challenge", Rate: RateLogin, Home: KindEdge,
 	})

@@ -12,7 +12,8 @@ var (
 // Requests about read receipts, which say how far a user has read a conversation. Exactly one of ChannelID and
 // DirectMessageGroupID must be set.
 type (
-	// MarkRead stores that the caller has read a conversation up to a message, unless they have already read further.
+	// MarkRead marks a channel or DM as read up to a message. It changes nothing if the caller has already read further. Set
+	// exactly one of ChannelID and DirectMessageGroupID.
 	MarkRead struct {
 		LastReadMessageID    MessageID  `json:"lastReadMessageId" rule:"uuid"`
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
@@ -21,20 +22,21 @@ type (
 		// the first mark in a channel may lack a valid ID.
 		Echo *bool `json:"echo" cbor:"-" rule:"optional,bool"`
 	}
-	// MarkUnread makes a message and all later ones count as unread for the caller, until the caller marks a message
-	// of the conversation as read or writes one. Other users see no change.
+	// MarkUnread marks a message and all later ones as unread for the caller. That lasts until the caller marks a message of the
+	// conversation as read or writes one. Other users see no change.
 	MarkUnread struct {
 		MessageID            MessageID  `json:"messageId" rule:"uuid"`
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
 	}
-	// MarkCommunityRead is MarkRead for the newest message of each channel that the caller may read in a community.
+	// MarkCommunityRead marks all channels that the caller may read in a community as read.
 	MarkCommunityRead struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
 	// ListUnread returns how many messages the caller has not read, for each conversation.
 	ListUnread struct {
-		Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"` // as in GetStart
+		// With "any", a channel's unread count is 0 or 1, which is much faster.
+		Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"`
 	}
 	// GetUnread returns how many messages of one conversation the caller has not read.
 	GetUnread struct {
@@ -47,7 +49,7 @@ type (
 	ListPeerReads struct {
 		GroupID GroupID `path:"directMessageGroupId" json:"directMessageGroupId" rule:"pathUUID"`
 	}
-	// ListReaders returns the users who have read a message.
+	// ListReaders returns the other users who have read a message, the latest reader first. It lists at most MaxReaders.
 	ListReaders struct {
 		MessageID            MessageID  `path:"messageId" json:"messageId" rule:"pathUUID"`
 		ChannelID            *ChannelID `query:"channelId" json:"channelId" rule:"queryUUID"`
@@ -116,7 +118,7 @@ type Reader struct {
 	UserID      UserID  `json:"userId"`
 	Username    string  `json:"username"`
 	DisplayName *string `json:"displayName"`
-	AvatarID    *FileID `json:"avatarUrl"`
+	AvatarID    *FileID `json:"avatarUrl"` // a file ID, not a URL
 	ReadAt      Instant `json:"readAt"`
 }
 
@@ -161,8 +163,12 @@ var (
 
 // Events.
 var (
+	// EventReadReceiptUpdated reports that the user has read a conversation up to a message. The user's own devices get it. In a
+	// DM, all members also get one with the reader's userId, username, displayName and avatarUrl, unless the reader has read by
+	// sending a message.
 	EventReadReceiptUpdated = DefineEvent[ReadReceiptUpdated]("readReceiptUpdated")
-	EventUnreadUpdated      = DefineEvent[Unread]("unreadUpdated")
+	// EventUnreadUpdated reports that the user has marked messages as unread again. The user's own devices get it.
+	EventUnreadUpdated = DefineEvent[Unread]("unreadUpdated")
 	// EventPeerReadUpdated is readReceiptUpdated with the added fields that the other members of a group get.
 	EventPeerReadUpdated = EventType[PeerReadUpdated](EventReadReceiptUpdated)
 )

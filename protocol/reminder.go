@@ -20,8 +20,8 @@ type Reminder struct {
 	Kind    string         `json:"kind" enum:"message,eventSoon,eventMoved,eventCanceled"`
 	FiredAt Instant        `json:"firedAt"`
 	IsRead  bool           `json:"isRead"`
-	Message *SavedContent  `json:"message"` // null for an event, and as in SavedMessage
-	Event   *RemindedEvent `json:"event"`
+	Message *SavedContent  `json:"message"` // null for an event; otherwise as in SavedMessage
+	Event   *RemindedEvent `json:"event"`   // null for a message
 }
 
 // RemindedEvent is what a reminder shows of a scheduled event.
@@ -46,6 +46,7 @@ type (
 
 // Operations on reminders that have fired.
 var (
+	// ReminderList returns up to MaxListedReminders of the caller's reminders that have fired. It prefers unread ones, and then new ones.
 	ReminderList = Define[None, []Reminder](Operation{
 		Name: "reminder.list", Method: "GET", Path: "/api/reminders", Home: KindEdge, PeopleOnly: true,
 	})
@@ -63,7 +64,7 @@ var (
 	})
 )
 
-// ReminderWasRead is the payload of reminderRead.
+// ReminderWasRead reports that the user has read or dismissed a reminder, or read all of them. The user's own devices get it.
 type ReminderWasRead struct {
 	ID          *AnyID `json:"id"` // null: all
 	IsDismissed bool   `json:"isDismissed"`
@@ -71,6 +72,8 @@ type ReminderWasRead struct {
 
 // Events for the user's own devices.
 var (
+	// EventReminderFired reports that a reminder of a saved message or scheduled event is due. The user's own devices get it. It
+	// replaces an earlier reminder with the same ID.
 	EventReminderFired = DefineEvent[Reminder]("reminderFired")
 	EventReminderRead  = DefineEvent[ReminderWasRead]("reminderRead")
 )

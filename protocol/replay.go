@@ -10,7 +10,8 @@ const KindReplay Kind = "replay"
 
 // Requests about recordings.
 type (
-	// StartReplay starts to record the caller's screen share. The video and audio tracks must belong to the caller.
+	// StartReplay starts to record the caller's screen share, keeping only the last minutes. The video and audio tracks must belong
+	// to the caller.
 	StartReplay struct {
 		ChannelID   ChannelID `json:"channelId" rule:"uuid"`
 		RoomName    string    `json:"roomName" rule:"string"` // must be equal to ChannelID
@@ -18,7 +19,8 @@ type (
 		Audio       *string   `json:"audioTrackId" rule:"optional,string"`
 		Participant *string   `json:"participantIdentity" rule:"optional,string"` // ignored
 	}
-	// GetReplaySegment returns a segment of the caller's recording, or the initialisation segment that players need first.
+	// GetReplaySegment returns a video segment of the caller's recording. That can also be the initialization segment that players
+	// need first.
 	GetReplaySegment struct {
 		Name string `path:"segmentFile" json:"segmentFile" rule:"string"`
 	}
@@ -29,7 +31,7 @@ type (
 	// ReplaySession describes a recording that was started or stopped.
 	ReplaySession struct {
 		SessionID AnyID  `json:"sessionId"`
-		EgressID  string `json:"egressId"` // id of the recording in LiveKit Egress, or another id if this server records
+		EgressID  string `json:"egressId"` // ID of the recording in LiveKit Egress, or another ID if this server records
 		Status    string `json:"status"`   // "active" or "stopped"
 	}
 	// ReplayInfo describes the caller's recording.
@@ -45,12 +47,12 @@ type (
 
 // Events of recordings.
 type (
-	// ReplayReady is the payload of egressSegmentsReady: the recording can be watched now.
+	// ReplayReady reports that the recording of the user's screen share can be watched now. The user's own devices get it.
 	ReplayReady struct {
 		SessionID AnyID     `json:"sessionId"`
 		ChannelID ChannelID `json:"channelId"`
 	}
-	// ReplayEnded is the payload of replayBufferStopped and replayBufferFailed.
+	// ReplayEnded says which recording has stopped or failed.
 	ReplayEnded struct {
 		SessionID AnyID     `json:"sessionId"`
 		EgressID  string    `json:"egressId"`
@@ -66,12 +68,15 @@ var (
 		Name: "replay.start", Method: "POST", Path: "/api/livekit/replay/start",
 		Home: KindChannel, Key: "channelId", Permission: ActionJoinChannel,
 	})
+	// ReplayStop stops recording the caller's screen share.
 	ReplayStop = Define[None, ReplaySession](Operation{
 		Name: "replay.stop", Method: "POST", Path: "/api/livekit/replay/stop", Home: KindReplay, Key: KeyCaller,
 	})
+	// ReplayInfoGet returns whether the caller's screen share is being recorded, and how much is stored.
 	ReplayInfoGet = Define[None, ReplayInfo](Operation{
 		Name: "replay.info", Method: "GET", Path: "/api/livekit/replay/session-info", Home: KindEdge,
 	})
+	// ReplayPlaylist returns the HLS playlist of the caller's recording.
 	ReplayPlaylist = DefineGranted[None, ReplayLocation, None](Operation{
 		Name: "replay.playlist", Method: "GET", Path: "/api/livekit/replay/preview/playlist.m3u8", RESTOnly: true,
 		Home: KindEdge, Serves: "application/vnd.apple.mpegurl",
@@ -85,8 +90,10 @@ var (
 // Events.
 var (
 	EventEgressSegmentsReady = DefineEvent[ReplayReady]("egressSegmentsReady")
+	// EventReplayBufferStopped reports that the recording of the user's screen share has ended. The user's own devices get it.
 	EventReplayBufferStopped = DefineEvent[ReplayEnded]("replayBufferStopped")
-	EventReplayBufferFailed  = DefineEvent[ReplayEnded]("replayBufferFailed")
+	// EventReplayBufferFailed reports that the recording of the user's screen share has failed. The user's own devices get it.
+	EventReplayBufferFailed = DefineEvent[ReplayEnded]("replayBufferFailed")
 )
 
 // Errors of recordings. Existing clients expect exactly these texts, so do not even add or remove a full stop.

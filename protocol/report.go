@@ -54,7 +54,7 @@ type Report struct {
 	ChannelID   *ChannelID   `json:"channelId"` // null in the server's queue
 	MessageID   *MessageID   `json:"messageId"` // null once the message is deleted
 	UserID      *UserID      `json:"userId"`    // the accused; null: a webhook, a deleted account or several users
-	Count       int          `json:"count"`     // of complaints, or of AutoMod's hits
+	Count       int          `json:"count"`     // of complaints, or of the hits of an automatic rule
 	Evidence    []Evidence   `json:"evidence"`  // the oldest first
 
 	// QuarantinedFileIDs are the files of Evidence that no one can download.
@@ -67,7 +67,7 @@ type Report struct {
 	CreatedAt  Instant       `json:"createdAt"`
 	UpdatedAt  Instant       `json:"updatedAt"`
 	ClosedBy   *UserID       `json:"closedBy"`
-	Reply      *string       `json:"reply,omitempty"` // that was sent on closing
+	Reply      *string       `json:"reply,omitempty"` // the reply that was sent on closing
 
 	// OfThreadName means that the entry is about the name of the thread below the message. MessageID is null once that name is gone.
 	OfThreadName bool `json:"ofThreadName,omitempty"`
@@ -155,29 +155,30 @@ type (
 		// SharedCommunityID sends a copy of a report without CommunityID to the moderators of that community.
 		SharedCommunityID *CommunityID `json:"sharedCommunityId" rule:"optional,uuid"`
 	}
-	// ListReports returns a page of a community's queue, without the entries from channels that the caller can't read.
+	// ListReports returns a page of a community's report queue, the newest first. It leaves out the entries from channels that the
+	// caller can't read.
 	ListReports struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Status            string      `query:"status" json:"status" rule:"optionalBlank,enum=open;resolved;dismissed"`
 		UserID            *UserID     `query:"userId" json:"userId" rule:"optionalBlank,uuid"` // the accused
 		ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
 	}
-	// ListServerReports returns a page of the server's queue. It has the reports about direct messages and about users
+	// ListServerReports returns a page of the server's report queue, the newest first. It has the reports about DMs and about users
 	// outside a community, those about illegal content, and those that no moderator of their community can see.
 	ListServerReports struct {
 		Status            string  `query:"status" json:"status" rule:"optionalBlank,enum=open;resolved;dismissed"`
 		UserID            *UserID `query:"userId" json:"userId" rule:"optionalBlank,uuid"`
 		ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
 	}
-	// CloseReports closes entries of a community's queue. It skips applications and closed entries, and fails if none is
-	// left. Those who have reported, appealed or inquired get the Reply as a StaffMessage.
+	// CloseReports resolves or dismisses entries of a community's report queue. It skips applications and closed entries, and fails
+	// if none is left. Those who have reported, appealed or inquired get the Reply as a StaffMessage.
 	CloseReports struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		ReportIDs   []AnyID     `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
 		Status      string      `json:"status" rule:"enum=resolved;dismissed"`
 		Reply       string      `json:"reply,omitempty" rule:"optional,trim,atMost=1000,string"`
 	}
-	// CloseServerReports is CloseReports for the server's queue.
+	// CloseServerReports resolves or dismisses entries of the server's report queue. It works like CloseReports.
 	CloseServerReports struct {
 		ReportIDs []AnyID `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
 		Status    string  `json:"status" rule:"enum=resolved;dismissed"`
@@ -210,6 +211,7 @@ var (
 	ReportCreateForUser = Define[ReportUser, None](Operation{
 		Name: "report.user", Method: "POST", Path: "/api/reports/user/{userId}", Status: 204, Home: KindEdge,
 	})
+	// ReportCounts returns the number of open entries in each report queue that the caller sees. It leaves out queues without any.
 	ReportCounts = Define[None, []ReportCount](Operation{
 		Name: "report.counts", Method: "GET", Path: "/api/reports/counts", Rate: RateBurst, Home: KindEdge,
 	})
@@ -235,7 +237,7 @@ var (
 	})
 )
 
-// EventReportsChanged goes to those who see an entry that has changed.
+// EventReportsChanged reports that an entry of a report queue is new or has changed. Only those who see the entry get it.
 var EventReportsChanged = DefineEvent[ReportsChanged]("reportsChanged")
 
 // ReportsChanged is the payload of reportsChanged.

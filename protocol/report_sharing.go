@@ -18,7 +18,8 @@ type ListSharedCommunities struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 }
 
-// ReportSharedCommunities lists the values that sharedCommunityId can have in a report.
+// ReportSharedCommunities returns the communities whose moderators can get a copy of a report about a user. These are the values
+// that sharedCommunityId can have.
 var ReportSharedCommunities = Define[ListSharedCommunities, []SharedCommunity](Operation{
 	Name: "report.sharedCommunities", Method: "GET", Path: "/api/reports/user/{userId}/communities", Home: KindEdge,
 })

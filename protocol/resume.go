@@ -58,8 +58,8 @@ type Focus struct {
 	MessageEndsTyping bool `cbor:",omitempty"` // with Only: the client needs no userTyping when a user has sent their message
 }
 
-// Gap is the payload of the event gap. It lists the streams that a client must load again, because it may not have
-// received all their events.
+// Gap reports that the client may have missed events, and lists the streams to load again. It is the first event after a resume
+// that couldn't recover everything. A conversation's readers also get it when very many of its old messages are deleted at once.
 type Gap struct {
 	Messages  []string `json:"messages"` // streams in which messages may be missing, or that may have been deleted
 	Changes   []string `json:"changes"`  // streams in which only changes, such as edits, deletions and reactions, may be missing

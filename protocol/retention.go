@@ -47,13 +47,13 @@ type RetentionCount struct {
 
 // Requests for a RetentionPreview. Nothing is counted for an absent period.
 type (
-	// PreviewServerRetention counts what periods of the server would delete.
+	// PreviewServerRetention estimates what new retention periods of the server would delete. Nothing is counted for an absent period.
 	PreviewServerRetention struct {
 		MessageRetentionDays *int `query:"messageRetentionDays" json:"messageRetentionDays" rule:"optional,numeric,max=36500,min=1,int"`
 		FileRetentionDays    *int `query:"fileRetentionDays" json:"fileRetentionDays" rule:"optional,numeric,max=36500,min=1,int"`
 		LogRetentionDays     *int `query:"logRetentionDays" json:"logRetentionDays" rule:"optional,numeric,max=36500,min=1,int"`
 	}
-	// PreviewCommunityRetention counts what periods of a community would delete.
+	// PreviewCommunityRetention estimates what new retention periods of a community would delete. Nothing is counted for an absent period.
 	PreviewCommunityRetention struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 
@@ -61,7 +61,7 @@ type (
 		FileRetentionDays    *int `query:"fileRetentionDays" json:"fileRetentionDays" rule:"optional,numeric,max=36500,min=1,int"`
 		LogRetentionDays     *int `query:"logRetentionDays" json:"logRetentionDays" rule:"optional,numeric,max=36500,min=1,int"`
 	}
-	// PreviewChannelRetention counts what periods of a channel would delete.
+	// PreviewChannelRetention estimates what new retention periods of a channel would delete. Nothing is counted for an absent period.
 	PreviewChannelRetention struct {
 		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 
@@ -72,6 +72,8 @@ type (
 
 // Operations on retention. InstanceUpdate, CommunityUpdate and ChannelUpdate set the periods.
 var (
+	// RetentionStatusGet returns pending retention changes, and whether automatic deletion is paused. It covers the server or the
+	// communities that the caller owns.
 	RetentionStatusGet = Define[None, RetentionStatus](Operation{
 		Name: "retention.status", Method: "GET", Path: "/api/retention/status", Home: KindEdge,
 	})
