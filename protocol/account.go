@@ -3,7 +3,7 @@ package protocol
 // ChangePassword replaces the caller's password and ends all logins of the caller. The reply has the tokens of a new login.
 type ChangePassword struct {
 	CurrentPassword string `json:"currentPassword"`                             // an account without one needs reauthentication instead
-	NewPassword     string `json:"newPassword" rule:"nfc,max=128,min=8,string"` // nfc normalises the Unicode text
+	NewPassword     string `json:"newPassword" rule:"nfc,max=128,min=8,string"` // the server normalizes it to Unicode NFC
 
 	// The edge checks CurrentPassword and hashes NewPassword. Then it empties both and sets the fields below.
 
@@ -13,16 +13,21 @@ type ChangePassword struct {
 	Hash         string `json:"-" cbor:"hash"` // of NewPassword
 }
 
-// DeleteOwnAccount deletes the caller's account.
+// DeleteOwnAccount deletes the caller's account. Its messages stay; EraseOwnAccount deletes them too.
 type DeleteOwnAccount struct {
-	CurrentPassword string `json:"currentPassword"` // as in ChangePassword; the edge checks it and empties it
+	// An account without a password needs reauthentication instead.
+	//
+	// The edge checks the password and empties the field.
+	CurrentPassword string `json:"currentPassword"`
 }
 
-// EraseOwnAccount deletes the caller's account together with its messages.
+// EraseOwnAccount deletes the caller's account with all its messages, their files and the replies to them. Its sessions end
+// immediately. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then, administrators see
+// deletingSince.
 type EraseOwnAccount DeleteOwnAccount
 
-// MakeResetLink creates a link that can be used once to set the password of an account. Unless the caller is an instance
-// owner, the account must have no channel, direct message or permission that the caller lacks.
+// MakeResetLink creates a single-use link that sets the password of an account. Unless the caller is an instance owner, the account
+// must have no channel, direct message or permission that the caller lacks.
 type MakeResetLink struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }
@@ -59,7 +64,9 @@ var (
 		Name: "account.erase", Method: "POST", Path: "/api/account/erase", Status: 202, Rate: RatePassword,
 		Home: KindInstance, Key: KeySingleton,
 	})
-	// AccountExport sends the caller's data as a ZIP archive. The HTTP server writes it, so the reply type is None.
+	// AccountExport downloads the caller's data as a ZIP file.
+	//
+	// The HTTP server writes it, so the reply type is None.
 	AccountExport = Define[None, None](Operation{
 		Name: "account.export", Method: "GET", Path: "/api/account/export", Rate: RateExport, RESTOnly: true, Home: KindEdge,
 	})
@@ -68,6 +75,7 @@ var (
 		Home: KindEdge, Permission: ActionUpdateUser,
 		Audit: Logged(), HandsOver: HandsOverAccount,
 	})
+	// AccountReset sets a new password with the token of a reset link. It ends all sessions of the account.
 	AccountReset = Define[ResetPassword, Success](Operation{
 		Name: "account.reset", Method: "POST", Path: "/api/account/password-reset", Status: 200, Public: true,
 		Rate: RateReset, Home: KindInstance, Key: KeySingleton,
@@ -76,10 +84,11 @@ var (
 
 // Events.
 var (
+	// EventUserDeleted reports that an account was deleted. The members of its communities and DMs get it.
 	EventUserDeleted = DefineEvent[UserDeleted]("userDeleted")
 )
 
-// UserDeleted is the payload of the events userDeleted and userRestored.
+// UserDeleted names an account that was deleted or restored.
 type UserDeleted struct {
 	UserID UserID `json:"userId"`
 }

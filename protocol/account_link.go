@@ -25,13 +25,15 @@ type LinkEvent struct {
 	CreatedAt       Instant `json:"createdAt"`
 }
 
-// ListLinkEvents returns the link events of any user.
+// ListLinkEvents lists when reset and claim links for any user's account were created or used. It returns at most MaxLinkEvents
+// entries, newest first.
 type ListLinkEvents struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// LinkEventAdded tells a user's devices that the account has a new LinkEvent. The edge sends it to the user's actor,
-// which publishes it as linkEventAdded.
+// LinkEventAdded reports that AccountLinkEvents has a new entry. The user's own devices get it.
+//
+// The edge sends it to the user's actor, which publishes it.
 type LinkEventAdded struct {
 	CreatedAt Instant `json:"createdAt"`
 }
@@ -39,6 +41,8 @@ type LinkEventAdded struct {
 // Operations that list link events, newest first. No operation deletes events or marks them as read, because the
 // person who has used a link could then hide that from the account's user.
 var (
+	// AccountLinkEvents lists when reset and claim links for the caller's account were created or used. It returns at most
+	// MaxLinkEvents entries, newest first.
 	AccountLinkEvents = Define[None, []LinkEvent](Operation{
 		Name: "account.linkEvents", Method: "GET", Path: "/api/account/link-events", Home: KindEdge,
 	})

@@ -30,8 +30,10 @@ type (
 	ListAliases struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
-	// CreateAlias creates an alias group. The rule "name" removes invisible characters and extra spaces.
-	// Commas separate the rules, so a comma inside an error message is escaped as \\, in the tag.
+	// CreateAlias creates an alias group, which lets a message mention several members at once.
+	//
+	// The rule "name" removes invisible characters and extra spaces. Commas separate the rules, so a comma inside an error message is
+	// escaped as \\, in the tag.
 	CreateAlias struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Name        string      `json:"name" rule:"name,pattern=^[a-zA-Z0-9_-]+$|Group name can only contain letters\\, numbers\\, underscores\\, and hyphens,max=50|Group name must not exceed 50 characters,min=1|Group name must not be empty,string"`

@@ -21,12 +21,14 @@ type Appeal struct {
 
 // Requests with which users write to staff. Each opens an entry of Reports.
 type (
-	// AppealSanction answers a StaffMessage about a sanction that isn't lifted, once. The caller need not be a member.
+	// AppealSanction appeals a sanction against the caller. A sanction can be appealed once, and only while it isn't lifted. The
+	// caller need not be a member.
 	AppealSanction struct {
-		ID   AnyID  `path:"id" json:"id" rule:"pathUUID"`
+		ID   AnyID  `path:"id" json:"id" rule:"pathUUID"` // of the StaffMessage about the sanction
 		Text string `json:"text" rule:"trim,atMost=1000,nonempty,string"`
 	}
-	// ContactModerators is for all members, even those who can't write in any channel.
+	// ContactModerators sends a private inquiry to a community's moderators. Every member may, even one who can't write in any
+	// channel. A member can have MaxOpenInquiries open inquiries in a community.
 	ContactModerators struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Text        string      `json:"text" rule:"trim,atMost=1000,nonempty,string"`

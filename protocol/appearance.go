@@ -1,6 +1,6 @@
 package protocol
 
-// Appearance contains the colours that a user has chosen for the client.
+// Appearance contains the colors that a user has chosen for the client.
 type Appearance struct {
 	ID          AnyID   `json:"id"`
 	UserID      UserID  `json:"userId"`
@@ -11,7 +11,7 @@ type Appearance struct {
 	UpdatedAt   Instant `json:"updatedAt"`
 }
 
-// UpdateAppearance changes the caller's appearance. Absent fields keep their value.
+// UpdateAppearance changes the caller's theme and colors. Absent fields keep their value.
 type UpdateAppearance struct {
 	ThemeMode   *string `json:"themeMode" rule:"optional,enum=dark;light"`
 	AccentColor *string `json:"accentColor" rule:"optional,enum=teal;blue;indigo;purple;rose;red;orange;amber;lime;emerald;cyan;slate"`
@@ -20,6 +20,7 @@ type UpdateAppearance struct {
 
 // Operations on appearance settings.
 var (
+	// AppearanceGet returns the caller's theme and colors.
 	AppearanceGet = Define[None, Appearance](Operation{
 		Name: "appearance.get", Method: "GET", Path: "/api/appearance-settings", Home: KindEdge,
 	})

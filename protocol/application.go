@@ -41,7 +41,7 @@ var (
 	ErrNoApplication       = NotFound(defineReason("APPLICATION_NOT_FOUND"), "Application not found, or already closed")
 )
 
-// ApprovalSettings say whether users who have an invite must apply to join a community.
+// ApprovalSettings are a community's choice of whether users who have an invite must apply to join.
 type ApprovalSettings struct {
 	Required  bool     `json:"required"`
 	Questions []string `json:"questions"`
@@ -75,7 +75,7 @@ type OwnApplication struct {
 type ApplicationForm struct {
 	CommunityID   CommunityID `json:"communityId"`
 	CommunityName string      `json:"communityName"`
-	Code          string      `json:"code"`
+	Code          string      `json:"code"`     // of the invite
 	Required      bool        `json:"required"` // false: accept the invite instead
 	Questions     []string    `json:"questions"`
 }
@@ -103,11 +103,12 @@ type SkippedApplication struct {
 
 // Requests about applications.
 type (
-	// GetApprovalSettings returns the ApprovalSettings.
+	// GetApprovalSettings returns whether users must apply to join a community, and its questions.
 	GetApprovalSettings struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
-	// SetApprovalSettings replaces the ApprovalSettings. Open applications stay open, and keep their questions.
+	// SetApprovalSettings sets whether users must apply to join a community, and its questions. Open applications stay open, and keep
+	// their questions.
 	SetApprovalSettings struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Required    bool        `json:"required" rule:"bool"`
@@ -117,27 +118,29 @@ type (
 	ListOwnApplications struct {
 		Code string `query:"code" json:"code" rule:"optional,trim,string"` // absent: the invite with which an applicant has registered
 	}
-	// SubmitApplication applies to a community of an invite. It must answer each current question, in their order.
+	// SubmitApplication applies to join a community that an invite leads to. It must answer each current question, in their order.
 	SubmitApplication struct {
 		CommunityID CommunityID         `path:"communityId" json:"communityId" rule:"pathUUID"`
-		Code        string              `json:"code" rule:"trim,string"`
+		Code        string              `json:"code" rule:"trim,string"` // of the invite
 		Answers     []ApplicationAnswer `json:"answers" rule:"optional,arrayMax=5,array"`
 	}
 	// WithdrawApplication closes the caller's open application, and deletes its answers.
 	WithdrawApplication GetApprovalSettings
 
-	// ApproveApplications adds applicants to the community. It fails if none of the entries is open.
+	// ApproveApplications approves applications, which adds the applicants to the community. It fails if none of them is open.
 	ApproveApplications struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-		ReportIDs   []AnyID     `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
-		Reason      string      `json:"reason" rule:"optional,trim,atMost=512,string"` // the applicants see it
-		Force       bool        `json:"force" rule:"optional,bool"`                    // skips only those who are banned
+		// The IDs of the applications in ReportList.
+		ReportIDs []AnyID `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
+		Reason    string  `json:"reason" rule:"optional,trim,atMost=512,string"` // the applicants see it
+		Force     bool    `json:"force" rule:"optional,bool"`                    // skips only those who are banned
 	}
-	// DeclineApplications fails if none of the entries is open.
+	// DeclineApplications declines applications to join a community. It fails if none of them is open.
 	DeclineApplications struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-		ReportIDs   []AnyID     `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
-		Reason      string      `json:"reason" rule:"optional,trim,atMost=512,string"` // the applicants see it
+		// The IDs of the applications in ReportList.
+		ReportIDs []AnyID `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
+		Reason    string  `json:"reason" rule:"optional,trim,atMost=512,string"` // the applicants see it
 	}
 )
 

@@ -6,7 +6,8 @@ type AroundMessage struct {
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"` // for the whole page, not for each direction
 
-	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people"` // see DetailsPeople
+	// With "people", the reply also has the users that the page shows.
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people"`
 }
 
 // AroundPage contains messages, the newest first. To get the next page in a direction, a client passes that direction's
@@ -23,9 +24,10 @@ type AroundPage struct {
 type AroundGroupMessage struct {
 	GroupID   GroupID   `path:"groupId" json:"groupId" rule:"pathUUID"`
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
-	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"`
+	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"` // for the whole page, not for each direction
 
-	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people"` // see DetailsPeople
+	// With "people", the reply also has the users that the page shows.
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people"`
 }
 
 // MessageAroundInGroup returns the messages around a message of a direct message group.

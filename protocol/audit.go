@@ -59,7 +59,7 @@ type AuditLog struct {
 
 // Requests that read an audit log. Absent filters select all entries.
 type (
-	// ListAudit returns a page of a community's audit log.
+	// ListAudit returns a page of a community's audit log, newest first.
 	ListAudit struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		ActorID           *UserID     `query:"actorId" json:"actorId" rule:"queryUUID"` // who made the change
@@ -70,9 +70,9 @@ type (
 	}
 	// ListServerAudit returns a page of the server's audit log. Its fields are those of ListAudit.
 	ListServerAudit struct {
-		ActorID           *UserID `query:"actorId" json:"actorId" rule:"queryUUID"`
-		UserID            *UserID `query:"userId" json:"userId" rule:"queryUUID"`
-		Kinds             string  `query:"kinds" json:"kinds"`
+		ActorID           *UserID `query:"actorId" json:"actorId" rule:"queryUUID"` // who made the change
+		UserID            *UserID `query:"userId" json:"userId" rule:"queryUUID"`   // whom it affected
+		Kinds             string  `query:"kinds" json:"kinds"`                      // separated by commas
 		Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`
 		ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
 	}
@@ -84,7 +84,9 @@ var (
 		Name: "audit.list", Method: "GET", Path: "/api/audit-log/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionViewModerationLogs,
 	})
-	// AuditListOfServer is for owners, because it names communities and reset links, which nobody else may list.
+	// AuditListOfServer returns a page of the server's audit log, newest first.
+	//
+	// It is for owners, because it names communities and reset links, which nobody else may list.
 	AuditListOfServer = Define[ListServerAudit, AuditLog](Operation{
 		Name: "audit.listOfServer", Method: "GET", Path: "/api/audit-log/server",
 		Home: KindEdge, Permission: ActionReadInstanceSettings, OwnersOnly: true,

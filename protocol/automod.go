@@ -18,7 +18,7 @@ const (
 	MinSpamLetters        = 16  // shorter messages are likely to be greetings or thanks
 )
 
-// AutoModSettings say what a rule catches and what happens then. Fields that the kind doesn't use are dropped.
+// AutoModSettings are what a rule catches and what happens then. Fields that the kind doesn't use are dropped.
 type AutoModSettings struct {
 	Name    string `json:"name"`
 	Kind    string `json:"kind" enum:"WORDS,LINKS,INVITES,MENTIONS,REPEATS,NEW_ACCOUNTS"`
@@ -28,9 +28,9 @@ type AutoModSettings struct {
 	Patterns []string `json:"patterns,omitempty"` // regular expressions in the syntax of RE2
 	Sites    []string `json:"sites,omitempty"`    // domains, optionally with the start of a path
 	Allowed  []string `json:"allowed,omitempty"`  // exceptions: words, or sites for LINKS and INVITES
-	Limit    int      `json:"limit,omitempty"`
+	Limit    int      `json:"limit,omitempty"`    // the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows
 
-	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS ignores texts under MinSpamLetters without a link or file
+	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS ignores texts under MinSpamLetters letters without a link or file
 	RemoveCopies bool `json:"removeCopies,omitempty"` // REPEATS with Block moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE
 
 	Block          bool   `json:"block,omitempty"`
@@ -58,12 +58,12 @@ type AutoModRule struct {
 	AutoModSettings
 }
 
-// ListAutoModRules returns the rules of a community, oldest first.
+// ListAutoModRules returns the AutoMod rules of a community, oldest first.
 type ListAutoModRules struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// CreateAutoModRule adds a rule. All channels apply it by the time of the reply.
+// CreateAutoModRule adds an AutoMod rule to a community. All channels apply it by the time of the reply.
 type CreateAutoModRule struct {
 	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Rule        AutoModSettings `json:"rule" rule:"object"`
@@ -74,7 +74,7 @@ type CreateAutoModRule struct {
 // NeededRevision implements RevisionDependent.
 func (r *CreateAutoModRule) NeededRevision() Revision { return r.Rule.neededRevision() }
 
-// UpdateAutoModRule replaces all settings of a rule.
+// UpdateAutoModRule replaces all settings of an AutoMod rule.
 type UpdateAutoModRule struct {
 	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RuleID      AnyID           `path:"ruleId" json:"ruleId" rule:"pathUUID"`
@@ -84,13 +84,14 @@ type UpdateAutoModRule struct {
 // NeededRevision implements RevisionDependent.
 func (r *UpdateAutoModRule) NeededRevision() Revision { return r.Rule.neededRevision() }
 
-// DeleteAutoModRule deletes a rule.
+// DeleteAutoModRule deletes an AutoMod rule.
 type DeleteAutoModRule struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RuleID      AnyID       `path:"ruleId" json:"ruleId" rule:"pathUUID"`
 }
 
-// TryAutoModRule applies a rule to the newest messages of the channels that the caller can read. It changes nothing.
+// TryAutoModRule returns what an AutoMod rule would have caught, without changing anything. It checks the newest messages of the
+// channels that the caller can read.
 type TryAutoModRule struct {
 	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Rule        AutoModSettings `json:"rule" rule:"object"`
@@ -98,8 +99,8 @@ type TryAutoModRule struct {
 
 // DryRun is what a rule would have caught.
 type DryRun struct {
-	Checked int         `json:"checked"` // messages
-	Caught  int         `json:"caught"`  // of them
+	Checked int         `json:"checked"` // how many messages were checked
+	Caught  int         `json:"caught"`  // how many of the checked messages the rule caught
 	Exempt  int         `json:"exempt"`  // further ones that match, but whose authors are exempt
 	Hits    []DryRunHit `json:"hits"`    // up to 100 messages and names of their authors, newest first
 }

@@ -62,14 +62,14 @@ type BackupStatus struct {
 	KeyID        string       `json:"keyId"`        // changes when the server's keys are replaced
 
 	KeepWeekly  int  `json:"keepWeekly"`  // how many older backups are kept, one for each week
-	KeepMonthly int  `json:"keepMonthly"` // likewise for months
+	KeepMonthly int  `json:"keepMonthly"` // how many older backups are kept, one for each month
 	IsEncrypted bool `json:"isEncrypted"` // new backups in the destination are encrypted to the operator's public key
 	// DestinationProblem says why the node that answers can't use the destination. Then Health is FAILED, even without an attempt.
 	DestinationProblem string          `json:"destinationProblem"`
 	Former             []FormerBackups `json:"former"`
 }
 
-// FormerBackups are in a place that is no longer the destination, so no rotation deletes them.
+// FormerBackups are backups in a place that is no longer the destination, so no rotation deletes them.
 type FormerBackups struct {
 	Destination  string   `json:"destination"`  // without a URL's login and parameters
 	Folder       string   `json:"folder"`       // in that destination
@@ -100,11 +100,12 @@ var ErrBackupRunning = Conflict(ReasonBackupRunning, "A backup is running. Try a
 
 // The operations on backups.
 var (
+	// BackupGet returns the state of the server's backups.
 	BackupGet = Define[None, BackupStatus](Operation{
 		Name: "backup.status", Method: "GET", Path: "/api/instance/backups",
 		Home: KindEdge, Permission: ActionReadInstanceSettings, OwnersOnly: true,
 	})
-	// BackupStart returns when a backup is running.
+	// BackupStart starts a backup. It replies once the backup is running; BackupGet shows how it ends.
 	BackupStart = Define[None, BackupStatus](Operation{
 		Name: "backup.start", Method: "POST", Path: "/api/instance/backups", Status: 202,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Audit: Logged(),
@@ -113,23 +114,27 @@ var (
 		Name: "backup.schedule", Method: "PUT", Path: "/api/instance/backups/schedule",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged("enabled"),
 	})
-	// BackupDeleteAll deletes the backups in the data folder, which keep deleted uploads on the disk, even if it
-	// is no longer the destination.
+	// BackupDeleteAll deletes the backups in the data folder, even if it is no longer the destination. These backups keep deleted
+	// uploads on the disk.
 	BackupDeleteAll = Define[None, BackupStatus](Operation{
 		Name: "backup.deleteAll", Method: "DELETE", Path: "/api/instance/backups",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),
 	})
-	// BackupReplaceKeys ends all access tokens and closes all sockets, including the caller's.
+	// BackupReplaceKeys replaces the server's keys, so that those in existing backups are useless. It ends all access tokens and
+	// closes all sockets, including the caller's.
 	BackupReplaceKeys = Define[ReplaceKeys, BackupStatus](Operation{
 		Name: "backup.replaceKeys", Method: "POST", Path: "/api/instance/backups/replace-keys", Status: 200, Revision: 4,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),
 	})
-	// BackupCheckDownload fails if BackupDownload would be refused. A page can't see the errors of a download.
+	// BackupCheckDownload checks whether BackupDownload would be refused, and fails if so. Call it first, because a page can't see the
+	// errors of a download.
 	BackupCheckDownload = Define[None, Success](Operation{
 		Name: "backup.checkDownload", Method: "GET", Path: "/api/instance/backups/download/check",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true,
 	})
-	// BackupDownload sends a new archive with all files, but without the signing keys. The HTTP server writes it.
+	// BackupDownload downloads a new backup with all files, but without the signing keys.
+	//
+	// The HTTP server writes it.
 	BackupDownload = Define[None, None](Operation{
 		Name: "backup.download", Method: "GET", Path: "/api/instance/backups/download",
 		Rate: RateExport, RESTOnly: true, Serves: "application/zstd",

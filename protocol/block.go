@@ -6,7 +6,7 @@ type BlockUser struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 }
 
-// UnblockUser ends a block.
+// UnblockUser unblocks a user.
 type UnblockUser BlockUser
 
 // GetBlocked returns whether the caller blocks a user.
@@ -17,9 +17,9 @@ type Blocked struct {
 	Blocked bool `json:"blocked"`
 }
 
-// BlockUpdated is the payload of the event blockUpdated. It says whether the receiver now blocks the user UserID.
+// BlockUpdated reports that the user has blocked or unblocked someone. Only the devices of the user who blocks get it.
 type BlockUpdated struct {
-	UserID  UserID `json:"userId"`
+	UserID  UserID `json:"userId"` // who was blocked or unblocked
 	Blocked bool   `json:"blocked"`
 }
 
@@ -31,6 +31,7 @@ var (
 	BlockRemove = Define[UnblockUser, Success](Operation{
 		Name: "block.remove", Method: "DELETE", Path: "/api/users/block/{userId}", Home: KindUser, Key: KeyCaller,
 	})
+	// BlockList returns the users whom the caller blocks, ordered by username.
 	BlockList = Define[None, []PublicUser](Operation{
 		Name: "block.list", Method: "GET", Path: "/api/users/blocked", Home: KindEdge,
 	})

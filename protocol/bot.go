@@ -35,7 +35,7 @@ type UpdateBot struct {
 	BotID       UserID        `path:"botId" json:"botId" rule:"pathUUID"`
 	Name        *string       `json:"name" rule:"optional,name,max=32,min=1,string"`
 	Description Patch[string] `json:"description" rule:"optional,max=500,string"`
-	Avatar      Patch[string] `json:"avatar" rule:"optional,string"` // a picture that the caller has uploaded as USER_AVATAR
+	Avatar      Patch[string] `json:"avatar" rule:"optional,string"` // the ID of a file that the caller has uploaded as USER_AVATAR
 	IsPublic    *bool         `json:"isPublic" rule:"optional,bool"`
 }
 
@@ -47,9 +47,10 @@ type ResetBotToken struct {
 // DeleteBot deletes a bot of the caller. Its messages stay.
 type DeleteBot ResetBotToken
 
-// GetBotOffer reads a link that adds a bot to a community.
+// GetBotOffer returns the bot and the permissions behind a link that adds a bot to a community.
 type GetBotOffer struct {
-	BotID       string `path:"botId" json:"botId" rule:"max=36,string"`                                      // or its ID in the Discord API
+	// The bot's user ID, or its ID in the Discord API.
+	BotID       string `path:"botId" json:"botId" rule:"max=36,string"`
 	Permissions string `query:"permissions" json:"permissions" rule:"optionalBlank,pattern=^[0-9]{1\\,19}$"` // Discord's bits
 }
 
@@ -60,8 +61,8 @@ type BotOffer struct {
 	Actions []string   `json:"actions"` // that the link's permissions stand for
 }
 
-// AddBot adds a bot to a community, with a role of its own that has the actions. The caller must have all of them.
-// Like every member, the bot also gets the role Member.
+// AddBot adds a bot to a community, with a role of its own that has Actions. The caller must have all of them. Like every member, the
+// bot also gets the role Member.
 type AddBot struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	BotID       UserID      `json:"botId" rule:"uuid"`
@@ -91,6 +92,7 @@ type CommunityBot struct {
 
 // Operations on bots.
 var (
+	// BotList returns the caller's bots, oldest first.
 	BotList = Define[None, []Bot](Operation{
 		Name: "bot.list", Method: "GET", Path: "/api/bots", Home: KindEdge, PeopleOnly: true,
 	})

@@ -12,9 +12,12 @@ var (
 	EventVoteChanged     = DefineEvent[VoteChanged]("voteChanged")
 	EventMemberChanged   = DefineEvent[MemberChanged]("memberChanged")
 
-	// These tell the bots that may read a list to read it again.
+	// EventAuditLogChanged reports that a community's audit log has changed. Only bots that may call AuditList get it. It isn't
+	// throttled, and "at" can't recover it.
 	EventAuditLogChanged = DefineEvent[ListChanged]("auditLogChanged")
-	EventInvitesChanged  = DefineEvent[ListChanged]("invitesChanged")
+	// EventInvitesChanged reports that a community's invites have changed. Only bots that may call CommunityInviteListAll get it. It
+	// isn't throttled, and "at" can't recover it.
+	EventInvitesChanged = DefineEvent[ListChanged]("invitesChanged")
 )
 
 // ToBots is like To, for the sockets of bots only.
@@ -59,52 +62,58 @@ const (
 
 // Payloads of the events for bots.
 type (
-	// MessageChanged is the payload of messageChanged: a message or thread reply was edited, pinned or unpinned.
+	// MessageChanged reports that a message or thread reply was edited, pinned or unpinned. Only bots that can read the conversation
+	// get it. It isn't throttled, and "at" can't recover it.
 	MessageChanged struct {
-		Message    json.RawMessage `json:"message"` // a Message
+		Message    json.RawMessage `json:"message"` // the whole message after the change
 		Seq        int64           `json:"seq"`
-		PinChanged bool            `json:"pinChanged,omitempty"`
+		PinChanged bool            `json:"pinChanged,omitempty"` // it was pinned or unpinned
 	}
-	// ThreadChanged is the payload of threadChanged. A thread is created by its name or by its first reply, whichever
-	// comes first. A post has no such event, because its message creates it.
+	// ThreadChanged reports that the thread below a message has begun, is gone, or has a new name or state. Only bots that can read
+	// the conversation get it. It isn't throttled, and "at" can't recover it. A thread is created by its name or by its first reply,
+	// whichever comes first. A post has no such event, because its message creates it.
 	ThreadChanged struct {
-		Message json.RawMessage `json:"message"` // the Message that the thread belongs to
+		Message json.RawMessage `json:"message"` // the whole message that the thread belongs to
 		Seq     int64           `json:"seq"`
 		Created bool            `json:"created,omitempty"`
-		Deleted bool            `json:"deleted,omitempty"` // the message stays
+		Deleted bool            `json:"deleted,omitempty"` // the thread is gone, but the message stays
 	}
-	// MessagesDeleted is the payload of messagesDeleted. It doesn't list the replies of deleted threads.
+	// MessagesDeleted reports that messages were deleted. Only bots that can read the conversation get it. It isn't throttled, and
+	// "at" can't recover it. It doesn't list the replies of deleted threads.
 	MessagesDeleted struct {
 		Messages []MessageRef `json:"messages"` // of one channel or group
 	}
-	// ReactionChanged is the payload of reactionChanged.
+	// ReactionChanged reports that a reaction was added or removed. Only bots that can read the conversation get it. It isn't
+	// throttled, and "at" can't recover it.
 	ReactionChanged struct {
 		Message MessageRef `json:"message"`
 		Added   bool       `json:"added"`
-		Emoji   *string    `json:"emoji"`  // null: a moderator has removed all reactions
-		UserID  *UserID    `json:"userId"` // null: a moderator has removed those of all users
+		Emoji   *string    `json:"emoji"`  // null: a moderator has removed the reactions with all emoji
+		UserID  *UserID    `json:"userId"` // null: a moderator has removed the reactions of all users
 	}
-	// VoteChanged is the payload of voteChanged. Its lists have the indexes of answers.
+	// VoteChanged reports that a user's vote in a poll has changed. Only bots that can read the conversation get it. It isn't
+	// throttled, and "at" can't recover it.
 	VoteChanged struct {
 		Message MessageRef `json:"message"`
 		UserID  UserID     `json:"userId"`
-		Added   []int      `json:"added"`
-		Removed []int      `json:"removed"`
+		Added   []int      `json:"added"`   // indexes of answers
+		Removed []int      `json:"removed"` // indexes of answers
 	}
-	// ListChanged is the payload of auditLogChanged and invitesChanged.
+	// ListChanged says that a list of a community has changed.
 	ListChanged struct {
 		CommunityID CommunityID `json:"communityId"`
 		At          Instant     `json:"at"`
 	}
 
-	// MemberChanged is the payload of memberChanged. It has the member's state after the change.
+	// MemberChanged reports that a member has joined, changed or left. Only the community's bots get it. It isn't throttled, and "at"
+	// can't recover it. It has the member's state after the change.
 	MemberChanged struct {
 		CommunityID  CommunityID `json:"communityId"`
 		UserID       UserID      `json:"userId"`
 		Change       string      `json:"change" enum:"JOINED,UPDATED,LEFT"`
 		RoleIDs      []RoleID    `json:"roleIds"`
 		Nickname     *string     `json:"nickname"`
-		Pending      bool        `json:"pending"`
+		Pending      bool        `json:"pending"` // the member has yet to accept the community's rules
 		TimeoutUntil *Instant    `json:"timeoutUntil"`
 	}
 )

@@ -21,7 +21,10 @@ type BotRefusal struct {
 // ListBotRefusals returns the refused requests of a bot of the caller, the newest first.
 type ListBotRefusals ResetBotToken
 
-// BotRefusals exists because bots often hide why something has failed.
+// BotRefusals returns the refused Discord API requests of a bot of the caller, newest first. The server keeps up to MaxBotRefusals for
+// 7 days.
+//
+// It exists because bots often hide why something has failed.
 var BotRefusals = Define[ListBotRefusals, []BotRefusal](Operation{
 	Name: "bot.refusals", Method: "GET", Path: "/api/bots/{botId}/refusals", Home: KindEdge, PeopleOnly: true,
 })

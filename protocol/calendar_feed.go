@@ -8,21 +8,24 @@ type CalendarFeed struct {
 	Path      string   `json:"path,omitempty"` // of the URL; only calendarFeed.create returns it
 }
 
-// DownloadCalendar reads a feed. The secret replaces a login.
+// DownloadCalendar returns a calendar feed as an iCalendar file. The secret replaces a login.
 type DownloadCalendar struct {
 	Secret string `path:"secret" json:"secret" rule:"atMost=100,string"`
 }
 
 // Operations on calendar feeds.
 var (
+	// CalendarFeedGet returns whether the caller has a calendar feed, but not its URL.
 	CalendarFeedGet = Define[None, CalendarFeed](Operation{
 		Name: "calendarFeed.get", Method: "GET", Path: "/api/calendar-feed", Home: KindEdge, PeopleOnly: true,
 	})
-	// CalendarFeedCreate revokes the caller's previous URL.
+	// CalendarFeedCreate creates a secret URL at which calendar apps read the caller's scheduled events. The feed has those that the
+	// caller is interested in. The previous URL stops working.
 	CalendarFeedCreate = Define[None, CalendarFeed](Operation{
 		Name: "calendarFeed.create", Method: "POST", Path: "/api/calendar-feed", Rate: RateCalendarFeed,
 		Home: KindEdge, PeopleOnly: true,
 	})
+	// CalendarFeedRevoke revokes the URL of the caller's calendar feed.
 	CalendarFeedRevoke = Define[None, None](Operation{
 		Name: "calendarFeed.revoke", Method: "DELETE", Path: "/api/calendar-feed", Status: 204,
 		Home: KindEdge, PeopleOnly: true,

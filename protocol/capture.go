@@ -7,7 +7,7 @@ type (
 	// StreamReplay returns the last minutes of the caller's recording as MP4. If Minutes is malformed, the error is
 	// ErrReplayMinutes.
 	StreamReplay struct {
-		Minutes string `query:"durationMinutes" json:"durationMinutes" rule:"optional"`
+		Minutes string `query:"durationMinutes" json:"durationMinutes" rule:"optional"` // 1, 2, 5 or 10
 	}
 	// CaptureReplay stores a part of the caller's recording as a clip. Either Minutes selects the end of the recording,
 	// or Start and End select a range. A client previews the recording with an HLS playlist (ReplayPlaylist); Start and End
@@ -16,9 +16,10 @@ type (
 	// Every clip is added to the library, the list of the caller's clips. With the Destination "library", that is all.
 	// With "channel" the clip is also posted in ChannelID, and with "dm" in GroupID.
 	CaptureReplay struct {
-		Minutes     *float64   `json:"durationMinutes" rule:"optional,number"`
-		Start       *float64   `json:"startSeconds" rule:"optional,min=0,number"`
-		End         *float64   `json:"endSeconds" rule:"optional,min=1,number"`
+		Minutes *float64 `json:"durationMinutes" rule:"optional,number"`
+		Start   *float64 `json:"startSeconds" rule:"optional,min=0,number"`
+		End     *float64 `json:"endSeconds" rule:"optional,min=1,number"`
+		// Every clip is added to the caller's library. With "channel" it is also posted in ChannelID, and with "dm" in GroupID.
 		Destination string     `json:"destination" rule:"enum=library;dm;channel|Destination must be library\\, dm\\, or channel"`
 		ChannelID   *ChannelID `json:"targetChannelId" rule:"optional,uuid"`
 		GroupID     *GroupID   `json:"targetDirectMessageGroupId" rule:"optional,uuid"`

@@ -11,11 +11,12 @@ type Category struct {
 	CommunityID CommunityID `json:"communityId"`
 	CreatedAt   Instant     `json:"createdAt"`
 	Position    int         `json:"position"` // lower comes first
-	Preset      string      `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
+	// A label for the category's permission overrides. Only the overrides decide.
+	Preset string `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
 }
 
-// ListCategories returns, in order, the categories that have a channel in the caller's list. Callers who may manage
-// channels get all.
+// ListCategories returns the categories of a community, in order. Callers who may manage channels get all, and others those that have
+// a channel in their list.
 type ListCategories ListChannels
 
 // CreateCategory adds an empty category after all others.
@@ -76,19 +77,21 @@ var (
 
 // Events. Only members who have the category in their list get them.
 var (
+	// EventCategoryCreated reports that a category was created. Only members who have it in their list get it.
 	EventCategoryCreated = DefineEvent[CategoryChanged]("categoryCreated")
-	// EventCategoryUpdated also precedes the event of a channel that enters the category, whose viewers may not know it yet.
+	// EventCategoryUpdated reports that a category has changed. Only members who have it in their list get it. It also precedes the
+	// event of a channel that enters the category, so add the category if you don't know it yet.
 	EventCategoryUpdated = DefineEvent[CategoryChanged]("categoryUpdated")
 	EventCategoryDeleted = DefineEvent[CategoryDeleted]("categoryDeleted")
 )
 
-// CategoryChanged is the payload of the events categoryCreated and categoryUpdated.
+// CategoryChanged has a new or changed category.
 type CategoryChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	Category    Category    `json:"category"`
 }
 
-// CategoryDeleted is the payload of the event categoryDeleted.
+// CategoryDeleted reports that a category was deleted. Only members who had it in their list get it.
 type CategoryDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 	CategoryID  CategoryID  `json:"categoryId"`

@@ -21,27 +21,28 @@ const (
 // MaxChannels is the largest number of channels in a community.
 const MaxChannels = 500
 
-// Channel is a channel as clients see it.
+// Channel is a text channel, voice channel or forum of a community.
 type Channel struct {
 	ID              ChannelID   `json:"id"`
 	Name            string      `json:"name"`
 	CommunityID     CommunityID `json:"communityId"`
 	CreatedAt       Instant     `json:"createdAt"`
 	Type            string      `json:"type" enum:"TEXT,VOICE"`
-	Position        int         `json:"position"`
-	SlowmodeSeconds int         `json:"slowmodeSeconds"`
-	IsPrivate       bool        `json:"isPrivate"`
+	Position        int         `json:"position"`        // lower comes first
+	SlowmodeSeconds int         `json:"slowmodeSeconds"` // how long a member must wait between messages; 0: slow mode is off
+	IsPrivate       bool        `json:"isPrivate"`       // members must be added to it: see ChannelMemberAdd
 
-	// The retention periods: messages, or only their files, are deleted after this many days. null means that the
-	// channel has no period of its own. If the community or the instance has a shorter period, that one counts.
+	// After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a
+	// shorter period, that one counts.
 	MessageRetentionDays *int `json:"messageRetentionDays"`
-	FileRetentionDays    *int `json:"fileRetentionDays"`
+	FileRetentionDays    *int `json:"fileRetentionDays"` // like MessageRetentionDays, but only for the files of messages
 
-	CategoryID        *CategoryID `json:"categoryId"`
-	Topic             *string     `json:"topic"`      // formatted like a message
-	ArchivedAt        *Instant    `json:"archivedAt"` // null: not archived. An archived channel can only be read
-	Preset            string      `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
-	PermissionsSynced bool        `json:"permissionsSynced"` // the channel gets each change of its category's overrides
+	CategoryID *CategoryID `json:"categoryId"` // null: in no category
+	Topic      *string     `json:"topic"`      // formatted like a message
+	ArchivedAt *Instant    `json:"archivedAt"` // null: not archived. An archived channel can only be read
+	// A label for the channel's permission overrides. Only the overrides decide.
+	Preset            string `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
+	PermissionsSynced bool   `json:"permissionsSynced"` // the channel gets each change of its category's overrides
 
 	Forum     *Forum `json:"forum,omitempty"`     // absent unless the channel is a forum
 	UserLimit int    `json:"userLimit,omitempty"` // of a voice channel's call; absent: none
@@ -53,9 +54,14 @@ type Channel struct {
 	CreatedByBot UserID `json:"-" cbor:"-"` // only its community knows this; zero: by a person
 }
 
-// CreateChannel adds a channel to a community. The rule "name" removes invisible characters and extra spaces.
+// CreateChannel adds a channel to a community.
+//
+// The rule "name" removes invisible characters and extra spaces.
 type CreateChannel struct {
-	IsPrivate       bool        `json:"isPrivate" rule:"nonempty,bool"` // nonempty means required; false is allowed
+	// If true, members must be added to the channel.
+	//
+	// The rule nonempty means required; false is allowed.
+	IsPrivate       bool        `json:"isPrivate" rule:"nonempty,bool"`
 	Name            string      `json:"name" rule:"name,max=100,nonempty,string"`
 	CommunityID     CommunityID `json:"communityId" rule:"uuid,nonempty,string"`
 	Type            string      `json:"type" rule:"enum=TEXT;VOICE"`
@@ -65,8 +71,9 @@ type CreateChannel struct {
 	Topic           *string     `json:"topic" rule:"optional,trim,max=1024,string"`
 	UserLimit       *int        `json:"userLimit" rule:"optional,max=99,min=0,int"` // of a voice channel; 0: none
 
-	// The channel's first overrides, as in SetOverrides. Without them it is synced with its category.
-	Preset    *string     `json:"preset" rule:"optional,enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM;STAGE"`
+	// Without Overrides, the channel gets the overrides of this preset, as in SetOverrides.
+	Preset *string `json:"preset" rule:"optional,enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM;STAGE"`
+	// The channel's first overrides. Without them and a Preset other than NORMAL, the channel is synced with its category.
 	Overrides *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
 
 	ID ChannelID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
@@ -82,24 +89,28 @@ type GetChannel struct {
 	ID ChannelID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// UpdateChannel changes a channel. Absent fields keep their value.
+// UpdateChannel changes a channel. Absent fields keep their value. Messages and their files are deleted after MessageRetentionDays;
+// null means never. With FileRetentionDays, the files are deleted earlier than their messages. Of the periods of the server, the
+// community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one
+// cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also
+// needs DELETE_CHANNEL.
 type UpdateChannel struct {
 	ID              ChannelID `path:"id" json:"id" rule:"pathUUID"`
 	Name            *string   `json:"name" rule:"optional,name,max=100,string,nonempty"`
 	SlowmodeSeconds *int      `json:"slowmodeSeconds" rule:"optional,max=21600,min=0,int"` // at most 6 hours
 	Position        *int      `json:"position" rule:"optional,min=0,int"`
 	IsPrivate       *bool     `json:"isPrivate" rule:"optional,bool"`
-	Archived        *bool     `json:"archived" rule:"optional,bool"`
+	Archived        *bool     `json:"archived" rule:"optional,bool"`              // an archived channel can only be read
 	UserLimit       *int      `json:"userLimit" rule:"optional,max=99,min=0,int"` // of a voice channel; 0: none
 
 	SlowmodeInThreads *bool `json:"slowmodeInThreads,omitempty" rule:"optional,bool"`
 
 	Topic Patch[string] `json:"topic" rule:"optional,trim,max=1024,string"` // an empty text removes it, like null
 
-	// A short retention period deletes many messages or files. So to change these two fields, the caller also needs the
-	// permission to delete the channel.
+	// Changing it needs DELETE_CHANNEL, because a short period deletes many messages. With null, the channel has no period of its own.
 	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
-	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
+	// Like MessageRetentionDays, but only for the files of messages.
+	FileRetentionDays Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 }
 
 // DeleteChannel deletes a channel with its messages.
@@ -177,26 +188,31 @@ var (
 
 // Events.
 var (
-	EventChannelCreated    = DefineEvent[ChannelChanged]("channelCreated")
+	// EventChannelCreated reports that a channel was created, or that the user has gained access to it. Members who have the channel
+	// in their list get it.
+	EventChannelCreated = DefineEvent[ChannelChanged]("channelCreated")
+	// EventChannelUpdated reports that a channel has changed. Members who have the channel in their list get it. Add the channel if
+	// you don't know it yet, as when a private channel becomes public.
 	EventChannelUpdated    = DefineEvent[ChannelChanged]("channelUpdated")
 	EventChannelDeleted    = DefineEvent[ChannelDeleted]("channelDeleted")
 	EventChannelsReordered = DefineEvent[ChannelsReordered]("channelsReordered")
 )
 
-// ChannelChanged is the payload of the events channelCreated and channelUpdated.
+// ChannelChanged has a new or changed channel.
 type ChannelChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channel     Channel     `json:"channel"`
 }
 
-// ChannelDeleted is the payload of the event channelDeleted.
+// ChannelDeleted reports that a channel was deleted, or that the user has lost access to it. Members who had the channel in their list
+// get it, and all who lack access when a channel becomes private.
 type ChannelDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 	ChannelID   ChannelID   `json:"channelId"`
 }
 
-// ChannelsReordered is the payload of the event channelsReordered. It contains only the channels that are neither private
-// nor hidden from anyone. For each other channel, its readers receive channelUpdated.
+// ChannelsReordered reports that a community's channels were moved. All members get it. It contains only the channels that are neither
+// private nor hidden from anyone. For each other channel that has moved, its readers get channelUpdated.
 type ChannelsReordered struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channels    []Channel   `json:"channels"`

@@ -23,10 +23,10 @@ type ChannelPermissions struct {
 	// OpenToRoles means that only overrides of single members make it Restricted. They don't take public pages offline.
 	OpenToRoles bool `json:"openToRoles,omitempty"`
 
-	TimedOutUntil *Instant `json:"timedOutUntil"`
+	TimedOutUntil *Instant `json:"timedOutUntil"` // when the user's timeout ends; null: none
 	// The roles that alone suffice to post here, the highest first. The lists are empty if the user may post.
 	PostingRoleNames []string `json:"postingRoleNames"`
-	PostingRoleIDs   []RoleID `json:"postingRoleIds"`
+	PostingRoleIDs   []RoleID `json:"postingRoleIds"` // of the roles in PostingRoleNames
 }
 
 // CommunityPermissions is what a user may do in a community, and in each channel of their list.
@@ -47,7 +47,8 @@ type ListMyPermissions ListChannels
 // GetMyPermissions returns what the caller may do in a channel.
 type GetMyPermissions GetChannel
 
-// ViewAsRole returns what a member could do who has this role and the role Member, and is in no private channel.
+// ViewAsRole returns what a member with a given role could do in a community and its channels. It assumes a member who has only this
+// role and the role Member, and is in no private channel.
 type ViewAsRole struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RoleID      RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`

@@ -20,14 +20,15 @@ type AddChannelMember struct {
 type ListChannelMembers struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	// After is "<joinedAt>,<id>" of the last membership on the previous page, or empty for the first page.
-	// The tag has two rules: optionalBlank accepts the empty text, and pattern=<regular expression>|<error message> checks
-	// all others. Each \\, is an escaped comma, which does not end the rule.
+	//
+	// The tag has two rules: optionalBlank accepts the empty text, and pattern=<regular expression>|<error message> checks all others.
+	// Each \\, is an escaped comma, which does not end the rule.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
 	// Limit is the size of the page. 1000 is both the default and the maximum.
 	Limit int `query:"limit" json:"limit" rule:"queryWindow=1000"`
 }
 
-// ListChannelMemberships returns the private channels of a user. UserID must be the caller's own id.
+// ListChannelMemberships returns a user's memberships of private channels. UserID must be the caller's own ID.
 type ListChannelMemberships struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 }
@@ -57,6 +58,7 @@ var (
 		Name: "channelmember.list", Method: "GET", Path: "/api/channel-membership/channel/{channelId}",
 		Home: KindCommunity, Key: "channelId", Locate: LocateChannel, Permission: ActionReadMember,
 	})
+	// ChannelMemberMine returns the caller's memberships of private channels.
 	ChannelMemberMine = Define[None, []ChannelMembership](Operation{
 		Name: "channelmember.mine", Method: "GET", Path: "/api/channel-membership/my", Home: KindEdge,
 	})

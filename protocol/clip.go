@@ -14,12 +14,12 @@ const (
 type (
 	// ListClips returns the caller's clips, the newest first, in pages of 500.
 	ListClips struct {
-		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // id of the previous page's last clip
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // ID of the previous page's last clip
 	}
 	// ListUserClips returns the public clips of a user.
 	ListUserClips struct {
 		UserID            UserID `path:"userId" json:"userId" rule:"pathID"`
-		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // as in ListClips
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // ID of the previous page's last clip
 	}
 	// UpdateClip makes a clip of the caller public or private.
 	UpdateClip struct {
@@ -43,7 +43,7 @@ type (
 
 // Answers about clips.
 type (
-	// Clip describes a clip.
+	// Clip is an excerpt that a user has saved from the recording of their screen share.
 	Clip struct {
 		ID          AnyID      `json:"id"`
 		FileID      FileID     `json:"fileId"`

@@ -46,9 +46,9 @@ type Translations = map[string]string
 type CommandDefinition struct {
 	Type         string          `json:"type" enum:"CHAT,USER,MESSAGE"`
 	Name         string          `json:"name"`
-	Names        Translations    `json:"names,omitempty"`
-	Description  string          `json:"description,omitempty"` // only of the type CHAT
-	Descriptions Translations    `json:"descriptions,omitempty"`
+	Names        Translations    `json:"names,omitempty"`        // translations by locale, such as "de"
+	Description  string          `json:"description,omitempty"`  // only of the type CHAT
+	Descriptions Translations    `json:"descriptions,omitempty"` // translations by locale
 	Options      []CommandOption `json:"options,omitempty"`
 
 	Needs      ActionSet `json:"needs,omitzero"`       // permissions that a user must have in the channel
@@ -56,11 +56,11 @@ type CommandDefinition struct {
 	NotInDMs   bool      `json:"notInDms,omitempty"`
 	OnlyInDMs  bool      `json:"onlyInDms,omitempty"`
 
-	// Discord has the fields of Discord's API that the fields above don't give back, so that a bot reads what it wrote.
+	// Keeps what a bot has sent and the other fields don't give back, so that it reads what it wrote.
 	Discord *DiscordCommandFields `json:"discord,omitempty"`
 }
 
-// DiscordCommandFields have no effect.
+// DiscordCommandFields are fields of a Discord command that have no effect here.
 type DiscordCommandFields struct {
 	Permissions      string `json:"permissions,omitempty"`
 	Contexts         []int  `json:"contexts,omitempty"`
@@ -79,7 +79,7 @@ type CommandOption struct {
 	Required     bool            `json:"required,omitempty"`
 	Choices      []Choice        `json:"choices,omitempty"` // the only allowed values
 	Autocomplete bool            `json:"autocomplete,omitempty"`
-	ChannelTypes []string        `json:"channelTypes,omitempty"` // as in a Component
+	ChannelTypes []string        `json:"channelTypes,omitempty"` // TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all
 	MinValue     *float64        `json:"minValue,omitempty"`
 	MaxValue     *float64        `json:"maxValue,omitempty"`
 	MinLength    *int            `json:"minLength,omitempty"`
@@ -104,38 +104,38 @@ type BotCommand struct {
 
 // UsableCommands is the answer to ListCommands.
 type UsableCommands struct {
-	Commands []BotCommand `json:"commands"` // by name
+	Commands []BotCommand `json:"commands"` // ordered by name
 	Bots     []Author     `json:"bots"`     // of these commands
 }
 
 // Requests about commands. Without a CommunityID, those of bots are about global commands.
 type (
-	// ListCommands returns the commands that the caller may use in a channel or a direct message group. Only bots
-	// that can read the conversation offer commands there.
+	// ListCommands returns the bot commands that the caller may use in a channel or DM. Only bots that can read the conversation offer
+	// commands there.
 	ListCommands struct {
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
 	}
 	// ListOwnCommands returns the commands of the calling bot.
 	ListOwnCommands struct {
-		CommunityID *CommunityID `query:"communityId" json:"communityId" rule:"queryUUID"`
+		CommunityID *CommunityID `query:"communityId" json:"communityId" rule:"queryUUID"` // absent: the global commands
 	}
 	// SetCommands replaces the commands of the calling bot. A command whose type and name are known keeps its ID.
 	SetCommands struct {
-		CommunityID *CommunityID        `json:"communityId" rule:"optional,uuid"`
+		CommunityID *CommunityID        `json:"communityId" rule:"optional,uuid"` // absent: the global commands
 		Commands    []CommandDefinition `json:"commands" rule:"arrayMax=130,array"`
 	}
-	// SaveCommand replaces the command with the ID. Without an ID, it replaces the one with the same type and name, or
-	// adds one.
+	// SaveCommand adds or replaces one command of the calling bot. Without an ID, it replaces the command with the same type and name,
+	// if there is one.
 	SaveCommand struct {
-		CommunityID *CommunityID      `json:"communityId" rule:"optional,uuid"`
+		CommunityID *CommunityID      `json:"communityId" rule:"optional,uuid"` // absent: a global command
 		ID          *AnyID            `json:"id" rule:"optional,uuid"`
 		Command     CommandDefinition `json:"command" rule:"object"`
 	}
 	// DeleteCommand deletes a command of the calling bot.
 	DeleteCommand struct {
 		ID          AnyID        `path:"id" json:"id" rule:"pathUUID"`
-		CommunityID *CommunityID `query:"communityId" json:"communityId" rule:"queryUUID"`
+		CommunityID *CommunityID `query:"communityId" json:"communityId" rule:"queryUUID"` // absent: a global command
 	}
 )
 
@@ -162,8 +162,8 @@ var (
 	})
 )
 
-// EventCommandsChanged goes to the communities in which a bot's commands have changed. Changes of
-// roles, overrides and members also change the result of command.list, but have only their own events.
+// EventCommandsChanged reports that a bot's commands have changed, so call CommandList again. The members of the communities in which
+// they have changed get it. Changes of roles, overrides and members also change that list, but have only their own events.
 var EventCommandsChanged = DefineEvent[CommandsChanged]("commandsChanged")
 
 // CommandsChanged is the payload of commandsChanged.

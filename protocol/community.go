@@ -1,12 +1,12 @@
 package protocol
 
-// Community is a community as clients see it.
+// Community is a group of members with its own channels and roles.
 type Community struct {
 	ID          CommunityID `json:"id"`
 	Name        string      `json:"name"`
 	CreatedAt   Instant     `json:"createdAt"`
-	Avatar      *FileID     `json:"avatar"`
-	Banner      *FileID     `json:"banner"`
+	Avatar      *FileID     `json:"avatar"` // file ID of its icon
+	Banner      *FileID     `json:"banner"` // a file ID
 	Description *string     `json:"description"`
 
 	// Retention periods in days. The instance and each channel can also set retention periods; the shortest one applies.
@@ -20,12 +20,13 @@ type Community struct {
 }
 
 // CreateCommunity creates a community. The caller becomes its admin.
+//
 // The rule "name" removes invisible characters and extra spaces.
 type CreateCommunity struct {
 	Name        string  `json:"name" rule:"name,max=100,min=1,string"`
 	Description *string `json:"description" rule:"optional,max=500,string"`
-	Avatar      *string `json:"avatar" rule:"optional,string"` // id of a picture that the caller has uploaded
-	Banner      *string `json:"banner" rule:"optional,string"` // likewise
+	Avatar      *string `json:"avatar" rule:"optional,string"` // file ID of an image that the caller has uploaded
+	Banner      *string `json:"banner" rule:"optional,string"` // file ID of an image that the caller has uploaded
 
 	// Template chooses the first categories, channels and permissions. Without one, there is only the channel "general".
 	Template *string `json:"template" rule:"optional,enum=FRIENDS;CLUB;PUBLIC"`
@@ -40,7 +41,8 @@ type CreateCommunity struct {
 	ID CommunityID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// SetCommunityOwner makes a member the owner, and a Community Admin. Only the present owner and instance owners may do that.
+// SetCommunityOwner makes a member the community's owner, and a Community Admin. Only the present owner and instance owners may do
+// that.
 type SetCommunityOwner struct {
 	ID     CommunityID `path:"id" json:"id" rule:"pathUUID"`
 	UserID UserID      `json:"userId" rule:"uuid"`
@@ -51,17 +53,20 @@ type GetCommunity struct {
 	ID CommunityID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// UpdateCommunity changes a community.
+// UpdateCommunity changes a community. Absent fields keep their value. Messages and their files are deleted after
+// MessageRetentionDays, and logs after LogRetentionDays; null means never. With FileRetentionDays, the files are deleted earlier than
+// their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect
+// after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as
+// one of them does. To change a period, the caller also needs DELETE_COMMUNITY.
 type UpdateCommunity struct {
 	ID          CommunityID   `path:"id" json:"id" rule:"pathUUID"`
 	Name        *string       `json:"name" rule:"optional,name,max=100,min=1,string"`
 	Description Patch[string] `json:"description" rule:"optional,max=500,string"`
-	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`
-	Banner      Patch[string] `json:"banner" rule:"optional,string"`
+	Avatar      Patch[string] `json:"avatar" rule:"optional,string"` // a file ID; null removes the icon
+	Banner      Patch[string] `json:"banner" rule:"optional,string"` // a file ID; null removes the banner
 	Language    *string       `json:"language,omitempty" rule:"optional,language"`
 
-	// A short retention period deletes much data. So to change these three fields, the caller also needs the permission
-	// to delete the community.
+	// Changing any retention period needs DELETE_COMMUNITY, because a short one deletes much data.
 	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 	LogRetentionDays     Patch[int] `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
@@ -97,10 +102,10 @@ type CommunityPage struct {
 	ContinuationToken *CommunityID     `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
-// InspectCommunity returns a community with its counts, for administrators of the instance, who need not be members.
+// InspectCommunity returns any community with its counts, for server administrators. They need not be members.
 type InspectCommunity GetCommunity
 
-// RemoveCommunity does the same as DeleteCommunity, for administrators of the instance.
+// RemoveCommunity deletes any community with its channels and messages, for server administrators.
 type RemoveCommunity GetCommunity
 
 // MaxCommunities is the largest number of communities in one reply.
@@ -113,6 +118,7 @@ var (
 		Home: KindCommunity, Key: KeyNew, Permission: ActionCreateCommunity, Resource: ResourceInstance,
 		Audit: LoggedChange(AuditCommunity),
 	})
+	// CommunityMine returns the caller's communities, in the order in which the caller joined them.
 	CommunityMine = Define[None, []Community](Operation{
 		Name: "community.mine", Method: "GET", Path: "/api/community/mine", Home: KindEdge,
 	})
@@ -134,11 +140,11 @@ var (
 		Home: KindCommunity, Key: "id", Permission: ActionDeleteCommunity, PeopleOnly: true,
 		Audit: &Audit{Subject: AuditCommunity, OnServer: true},
 	})
-	// CommunityList returns only the oldest communities, at most MaxCommunities.
+	// CommunityList returns the server's oldest communities, at most MaxCommunities. Use CommunityPages to get all.
 	CommunityList = Define[None, []Community](Operation{
 		Name: "community.list", Method: "GET", Path: "/api/community", Home: KindEdge, Permission: ActionReadAllCommunities,
 	})
-	// CommunityPages returns all communities, in pages and with counts.
+	// CommunityPages returns a page of all communities on the server, newest first and with counts.
 	CommunityPages = Define[ListCommunities, CommunityPage](Operation{
 		Name: "community.pages", Method: "GET", Path: "/api/community/admin/list",
 		Home: KindEdge, Permission: ActionReadAllCommunities,
@@ -160,13 +166,14 @@ var (
 	EventCommunityDeleted = DefineEvent[CommunityDeleted]("communityDeleted")
 )
 
-// CommunityUpdated is the payload of the event communityUpdated.
+// CommunityUpdated reports that a community's profile, settings or owner have changed. All members get it. Its fields have the current
+// values, as in a Community.
 type CommunityUpdated struct {
 	CommunityID CommunityID `json:"communityId"`
 	Name        string      `json:"name"`
 	Description *string     `json:"description"`
-	Avatar      *FileID     `json:"avatar"`
-	Banner      *FileID     `json:"banner"`
+	Avatar      *FileID     `json:"avatar"` // file ID of its icon
+	Banner      *FileID     `json:"banner"` // a file ID
 
 	MessageRetentionDays *int `json:"messageRetentionDays"`
 	FileRetentionDays    *int `json:"fileRetentionDays"`
@@ -176,7 +183,7 @@ type CommunityUpdated struct {
 	Language string  `json:"language,omitempty"`
 }
 
-// CommunityDeleted is the payload of the event communityDeleted.
+// CommunityDeleted reports that a community was deleted. All members get it.
 type CommunityDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 }

@@ -71,23 +71,23 @@ type Component struct {
 	Disabled bool   `json:"disabled,omitempty"`
 
 	// Buttons.
-	Label string `json:"label,omitempty"`
+	Label string `json:"label,omitempty"` // of a button
 	Emoji string `json:"emoji,omitempty"` // as in a Reaction
-	URL   string `json:"url,omitempty"`
+	URL   string `json:"url,omitempty"`   // what a button of the style LINK opens
 
 	// Select menus.
-	Placeholder   string         `json:"placeholder,omitempty"` // also of a text input
-	MinValues     *int           `json:"minValues,omitempty"`   // by default 1
-	MaxValues     *int           `json:"maxValues,omitempty"`   // by default 1
+	Placeholder   string         `json:"placeholder,omitempty"` // of a select menu or a text input
+	MinValues     *int           `json:"minValues,omitempty"`   // of a select menu; by default 1
+	MaxValues     *int           `json:"maxValues,omitempty"`   // of a select menu; by default 1
 	Options       []SelectOption `json:"options,omitempty"`     // of STRING_SELECT
 	DefaultValues []DefaultValue `json:"defaultValues,omitempty"`
 	ChannelTypes  []string       `json:"channelTypes,omitempty"` // TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all
 
 	// Text inputs.
-	Value     string `json:"value,omitempty"` // the text at the start
+	Value     string `json:"value,omitempty"` // the initial text of a text input
 	MinLength int    `json:"minLength,omitempty"`
-	MaxLength int    `json:"maxLength,omitempty"` // by default 4,000
-	Optional  bool   `json:"optional,omitempty"`  // may stay empty; also of a select menu in a modal
+	MaxLength int    `json:"maxLength,omitempty"` // of a text input; by default 4,000
+	Optional  bool   `json:"optional,omitempty"`  // a text input, or a select menu in a modal, may stay empty
 }
 
 // SelectOption is an entry of a select menu.

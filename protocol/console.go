@@ -17,11 +17,14 @@ type Console struct {
 	Channels  []ConsoleChannel `json:"channels"` // the 8 busiest, the busiest first
 	// Messages counts the new messages of the last 15 minutes, in periods of 10 seconds. The last period is still
 	// running.
-	Messages    []int64        `json:"messages"`
-	LastPeriod  int64          `json:"lastPeriod"`  // number of the last period in Messages: its Unix time divided by 10 s
-	MailboxWait ConsoleTimes   `json:"mailboxWait"` // how long requests waited in the mailbox of their actor
-	CommitTime  ConsoleTimes   `json:"commitTime"`  // how long Postgres took to store queued rows
-	Events      []ConsoleEvent `json:"events"`      // the last 12, newest first
+	Messages   []int64 `json:"messages"`
+	LastPeriod int64   `json:"lastPeriod"` // number of the last period in Messages: its Unix time divided by 10 s
+	// How long requests waited for their turn.
+	//
+	// They wait in the mailbox of their actor.
+	MailboxWait ConsoleTimes   `json:"mailboxWait"`
+	CommitTime  ConsoleTimes   `json:"commitTime"` // how long the database took to store queued rows
+	Events      []ConsoleEvent `json:"events"`     // the last 12, newest first
 }
 
 // ConsoleNode is a node of the cluster.
@@ -42,11 +45,11 @@ type ConsoleNode struct {
 type ConsoleFigures struct {
 	Connections      int              `json:"connections"`      // of clients
 	Resumable        int64            `json:"resumable"`        // sessions that wait for a client whose connection broke
-	Actors           map[string]int64 `json:"actors"`           // in memory, by kind
+	Actors           map[string]int64 `json:"actors"`           // how many channels, users and the like are in memory, by kind
 	Calls            int64            `json:"calls"`            // running calls in channels and direct message groups
 	Recordings       int              `json:"recordings"`       // screen shares that are being recorded
-	QueuedRows       int64            `json:"queuedRows"`       // rows that wait to be written to Postgres
-	DatabaseUsed     int              `json:"databaseUsed"`     // connections to Postgres in use
+	QueuedRows       int64            `json:"queuedRows"`       // rows that wait to be written to the database
+	DatabaseUsed     int              `json:"databaseUsed"`     // database connections in use
 	DatabaseCapacity int              `json:"databaseCapacity"` // size of the connection pools
 }
 
@@ -74,16 +77,16 @@ const (
 type ConsoleEvent struct {
 	Type      string           `json:"type" enum:"STARTED,STOPPED,FAILED,MOVED"`
 	At        Instant          `json:"at"`
-	Node      string           `json:"node"`                // id
+	Node      string           `json:"node"`                // ID of the node
 	Name      string           `json:"name"`                // of the node
-	From      string           `json:"from,omitempty"`      // id of the node on which the actors ran before
+	From      string           `json:"from,omitempty"`      // ID of the node that had the work before
 	FromName  string           `json:"fromName,omitempty"`  // name of the node in From
-	Actors    map[string]int64 `json:"actors,omitempty"`    // number of moved actors by kind
-	Channel   *ChannelID       `json:"channel,omitempty"`   // of the channels whose actors moved, the one that moved last
-	SlowestMs int64            `json:"slowestMs,omitempty"` // the longest time that one of the actors needed to load
+	Actors    map[string]int64 `json:"actors,omitempty"`    // how many channels, users and the like have moved, by kind
+	Channel   *ChannelID       `json:"channel,omitempty"`   // the channel that moved last
+	SlowestMs int64            `json:"slowestMs,omitempty"` // the longest time that one of them needed to load
 }
 
-// ConsoleGet returns what the cluster does at the moment.
+// ConsoleGet returns live statistics of the server and its nodes, for the admin dashboard.
 var ConsoleGet = Define[None, Console](Operation{
 	Name: "console.get", Method: "GET", Path: "/api/instance/console",
 	Home: KindEdge, Permission: ActionReadInstanceSettings,

@@ -11,19 +11,22 @@ type DebugEnabled struct {
 	Enabled bool `json:"enabled"`
 }
 
-// EmitEvent sends an event with any name and payload to the sockets of one room. It is for testing clients.
+// EmitEvent sends an event with any name and data to the sockets of one room. It is for testing clients.
 type EmitEvent struct {
 	Event    string          `json:"event" rule:"string"`
 	RoomType string          `json:"roomType" rule:"enum=channel;dmGroup;user;community;raw"`
-	RoomID   string          `json:"roomId" rule:"string"` // for "raw" the name of the room, else the id of the channel, group, user or community
+	RoomID   string          `json:"roomId" rule:"string"` // for "raw" the room's name, else the ID of the channel, DM, user or community
 	Payload  json.RawMessage `json:"payload" rule:"object"`
 }
 
 // Emitted is the answer to EmitEvent.
 type Emitted struct {
-	Success bool   `json:"success"`
-	Room    string `json:"room"` // see EmitEvent.Room
-	Event   string `json:"event"`
+	Success bool `json:"success"`
+	// The full name of the room, such as "user:<ID>".
+	//
+	// See EmitEvent.Room.
+	Room  string `json:"room"`
+	Event string `json:"event"`
 }
 
 // Room returns the room's name in Socket.IO: "user:<id>", "community:<id>", "dm:<id>", or only the id of a channel.
@@ -59,6 +62,7 @@ var ErrDebugOwners = Forbidden(ReasonOwnerRequired, "Debug endpoints are admin-o
 
 // Operations to debug clients. They exist only when the operator has enabled them.
 var (
+	// DebugStatus confirms that the debug operations are turned on. Otherwise it fails.
 	DebugStatus = Define[None, DebugEnabled](Operation{
 		Name: "debug.status", Method: "GET", Path: "/api/debug/status", Home: KindEdge, Debug: true,
 	})

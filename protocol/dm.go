@@ -6,8 +6,8 @@ const (
 	MaxGroups       = 1000 // per user
 )
 
-// CreateDirect creates a direct message group with other users. If UserIDs names one other user and IsGroup is not true,
-// it returns the existing conversation of the two users, if they have one.
+// CreateDirect creates a DM or group DM with other users. If UserIDs names one other user and IsGroup is not true, it returns the
+// existing DM of the two users, if they have one.
 //
 // The rule "name" removes invisible characters and extra spaces. The rule "atMost" limits the length of a string, and
 // "arrayMax" that of a list.
@@ -19,64 +19,68 @@ type CreateDirect struct {
 	ID GroupID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// GetDirect returns one direct message group.
+// GetDirect returns one DM or group DM.
 type GetDirect struct {
 	ID GroupID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// GetDirectMessages returns a page of a group's messages. ListGroupMessages does the same under another path.
+// GetDirectMessages returns a page of the messages of a DM or group DM, newest first. ListGroupMessages does the same under another
+// path.
 type GetDirectMessages struct {
 	ID                GroupID `path:"id" json:"id" rule:"pathUUID"`
-	Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`
-	ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
-	Direction         string  `query:"direction" json:"direction"` // "newer"; any other value means older
+	Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`      // at most MaxPage
+	ContinuationToken string  `query:"continuationToken" json:"continuationToken"` // from the previous page
+	Direction         string  `query:"direction" json:"direction"`                 // "newer"; any other value means older
 }
 
-// UpdateDirect changes the name and the picture of a group. Only a conversation that was created as a group
-// (DirectGroup.IsGroup) can have a name and a picture.
+// UpdateDirect changes the name and icon of a group DM. Only a conversation that was created as a group (DirectGroup.IsGroup) can have
+// them.
 type UpdateDirect struct {
 	ID     GroupID       `path:"id" json:"id" rule:"pathUUID"`
 	Name   Patch[string] `json:"name" rule:"optional,name,atMost=100,string"`
-	Avatar Patch[string] `json:"avatar" rule:"optional,string"` // a picture that the caller has uploaded as GROUP_AVATAR
+	Avatar Patch[string] `json:"avatar" rule:"optional,string"` // ID of a file that the caller has uploaded as GROUP_AVATAR
 }
 
-// AddDirectMembers adds users to a group of the caller.
+// AddDirectMembers adds users to a group DM of the caller. A group has at most MaxGroupMembers members.
 type AddDirectMembers struct {
 	ID      GroupID  `path:"id" json:"id" rule:"pathUUID"`
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=50,eachUUID,array"`
 }
 
-// LeaveDirect removes the caller from a group.
+// LeaveDirect removes the caller from a DM or group DM.
 type LeaveDirect GetDirect
 
-// CloseDirect hides a group from the caller's list until someone writes there. The caller stays a member, and dm.list
-// still returns the group: clients hide those in Start.ClosedDirectMessages.
+// CloseDirect hides a DM from the caller's list until someone writes there. The caller stays a member, and DirectList still returns
+// the DM: clients hide those in Start.ClosedDirectMessages.
 type CloseDirect GetDirect
 
-// ReopenDirect reverts CloseDirect.
+// ReopenDirect shows a closed DM in the caller's list again.
 type ReopenDirect GetDirect
 
-// DirectClosed is the payload of the event dmClosedUpdated. A message or reply reopens a group without this event.
+// DirectClosed reports that the user has closed or reopened a DM. The user's own devices get it. A message or reply reopens a DM
+// without this event.
 type DirectClosed struct {
 	DirectMessageGroupID GroupID `json:"directMessageGroupId"`
 	Closed               bool    `json:"closed"`
 }
 
-// ListGroupMessages returns a page of a group's messages.
+// ListGroupMessages returns a page of the messages of a DM or group DM, newest first.
 type ListGroupMessages struct {
 	GroupID           GroupID `path:"groupId" json:"groupId" rule:"pathUUID"`
-	Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`
-	ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
-	Direction         string  `query:"direction" json:"direction"` // "newer"; any other value means older
+	Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`      // at most MaxPage
+	ContinuationToken string  `query:"continuationToken" json:"continuationToken"` // from the previous page
+	Direction         string  `query:"direction" json:"direction"`                 // "newer"; any other value means older
 
-	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people;unread"` // see DetailsPeople
+	// With "people", the reply also has the users that the page shows. So it does with "unread", which is for opening a DM: with more
+	// than MaxUnreadInPage unread messages, it returns the page around the last read one instead.
+	Details string `query:"details" json:"details,omitempty" cbor:"-" rule:"optionalBlank,enum=people;unread"`
 }
 
-// DirectGroup is a direct message group as its members see it.
+// DirectGroup is a DM or group DM as its members see it.
 type DirectGroup struct {
 	ID          GroupID            `json:"id"`
-	Name        *string            `json:"name"`
-	Avatar      *FileID            `json:"avatar"`
+	Name        *string            `json:"name"`    // null: it has none
+	Avatar      *FileID            `json:"avatar"`  // file ID of a group's icon
 	IsGroup     bool               `json:"isGroup"` // false for a one-to-one conversation
 	CreatedAt   Instant            `json:"createdAt"`
 	Members     []DirectMember     `json:"members"`
@@ -99,7 +103,7 @@ type DirectUser struct {
 	ID          UserID  `json:"id"`
 	Username    string  `json:"username"`
 	DisplayName *string `json:"displayName"`
-	AvatarID    *FileID `json:"avatarUrl"`
+	AvatarID    *FileID `json:"avatarUrl"` // a file ID, not a URL
 	Bot         bool    `json:"bot,omitempty"`
 }
 
@@ -111,20 +115,22 @@ type LastDirectMessage struct {
 	SentAt               Instant   `json:"sentAt"`
 	DirectMessageGroupID *GroupID  `json:"directMessageGroupId,omitempty"` // only in lists of groups
 
-	Call *CallSummary `json:"call,omitempty"` // as in MessageExtra
+	Call *CallSummary `json:"call,omitempty"` // only if the message stands for a call
 }
 
-// GroupMembers is the payload of the event dmGroupUpdated: the members, name or picture of a group have changed.
+// GroupMembers reports that the members, name or icon of a group DM have changed. Its members get it, and so does a user who has just
+// left.
 type GroupMembers struct {
 	DirectMessageGroupID GroupID  `json:"directMessageGroupId"`
 	UserIDs              []UserID `json:"userIds"` // all members; a receiver who is not among them has left
 	Name                 *string  `json:"name"`
-	Avatar               *FileID  `json:"avatar"`
+	Avatar               *FileID  `json:"avatar"` // file ID of the group's icon
 }
 
 // Operations on direct messages. Members of a group have every permission there, and others have none. So any
 // Permission below, such as ActionDeleteMessage for leaving, only requires that the caller is a member.
 var (
+	// DirectSend sends a message to a DM or group DM.
 	DirectSend = Define[SendMessage, Message](Operation{
 		Name: "dm.send", Method: "POST", Path: "/api/messages/dm", Event: "sendDirectMessage", AckHasReply: true,
 		EventGroup: MessageEvents, // the Socket.IO events that share a rate limit with this one
@@ -135,6 +141,7 @@ var (
 		Name: "message.listGroup", Method: "GET", Path: "/api/messages/group/{groupId}", Rate: RateBurst,
 		Home: KindDM, Key: "groupId", Permission: ActionReadMessage,
 	})
+	// DirectList returns the caller's DMs and group DMs, the most recently active first. It includes closed ones.
 	DirectList = Define[None, []DirectGroup](Operation{
 		Name: "dm.list", Method: "GET", Path: "/api/direct-messages", Rate: RateBurst, Home: KindEdge,
 	})

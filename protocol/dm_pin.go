@@ -2,17 +2,17 @@ package protocol
 
 // Requests about the pins of a direct message group. Any member who may write there can pin and unpin. The event is updateMessage.
 type (
-	// PinDirect pins or unpins a message.
+	// PinDirect pins or unpins a message in a DM. Any member who may write there can. It causes the event updateMessage.
 	PinDirect struct {
 		ID        GroupID   `path:"id" json:"id" rule:"pathUUID"`
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 		Pinned    bool      `json:"pinned" rule:"nonempty,bool"`
 	}
 
-	// ListDirectPins is ListPins for a group.
+	// ListDirectPins returns the pinned messages of a DM, in the order in which they were pinned.
 	ListDirectPins struct {
 		ID                GroupID `path:"id" json:"id" rule:"pathUUID"`
-		ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
+		ContinuationToken string  `query:"continuationToken" json:"continuationToken"` // ID of the previous page's last message
 	}
 )
 

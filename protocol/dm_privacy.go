@@ -8,12 +8,13 @@ type PrivacySettings struct {
 	// once the user accepts its rules or an invite, or writes there.
 	DirectMessages string `json:"directMessages" rule:"enum=everyone;communities;friends" enum:"everyone,communities,friends"`
 
-	// What published channels show of the user. A request without these fields keeps their values.
-	PublicAs          *string `json:"publicAs,omitempty" rule:"optional,enum=named;anonymous;hidden" enum:"named,anonymous,hidden"`
-	PublishesImported *bool   `json:"publishesImported,omitempty" rule:"optional,bool"` // also the messages that an import has brought
+	// What published channels show of the user. A request without it keeps the value.
+	PublicAs *string `json:"publicAs,omitempty" rule:"optional,enum=named;anonymous;hidden" enum:"named,anonymous,hidden"`
+	// Whether published channels also show the user's imported messages. A request without it keeps the value.
+	PublishesImported *bool `json:"publishesImported,omitempty" rule:"optional,bool"`
 }
 
-// GetDirectRefusal asks whether privacy settings would refuse the caller's messages in a direct message group.
+// GetDirectRefusal returns whether privacy settings would refuse the caller's messages in a DM.
 type GetDirectRefusal GetDirect
 
 // DirectRefusal is the answer to GetDirectRefusal.
@@ -23,9 +24,11 @@ type DirectRefusal struct {
 
 // Operations on privacy settings.
 var (
+	// PrivacyGet returns the caller's privacy settings.
 	PrivacyGet = Define[None, PrivacySettings](Operation{
 		Name: "privacy.get", Method: "GET", Path: "/api/privacy-settings", Home: KindEdge,
 	})
+	// PrivacySet changes the caller's privacy settings.
 	PrivacySet = Define[PrivacySettings, PrivacySettings](Operation{
 		Name: "privacy.set", Method: "PUT", Path: "/api/privacy-settings", Home: KindEdge,
 	})

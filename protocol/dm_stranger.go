@@ -8,7 +8,8 @@ type Stranger struct {
 	FriendIDs            []UserID      `json:"friendIds"`    // up to 10 friends of both
 }
 
-// DirectStrangers returns the strangers among the caller's 100 newest DMs.
+// DirectStrangers returns the users who aren't friends and have begun a DM that the caller hasn't answered. It looks at the caller's
+// 100 newest DMs.
 var DirectStrangers = Define[None, []Stranger](Operation{
 	Name: "dm.strangers", Method: "GET", Path: "/api/strangers", Home: KindEdge, PeopleOnly: true,
 })

@@ -28,7 +28,7 @@ type DoctorReport struct {
 	ProxyWarning  *ProxyWarning `json:"proxyWarning"` // always null over a socket
 }
 
-// DoctorRun runs the checks of rookery doctor.
+// DoctorRun checks the server's setup as the command rookery doctor does, and returns the findings.
 var DoctorRun = Define[None, DoctorReport](Operation{
 	Name: "doctor.run", Method: "GET", Path: "/api/instance/doctor",
 	Home: KindEdge, Permission: ActionReadInstanceStats, OwnersOnly: true,

@@ -10,33 +10,33 @@ type AccountEmail struct {
 	Language       string  `json:"language"`
 	PendingAddress *string `json:"pendingAddress"` // replaces address when the link that was sent to it is used
 	WasRefused     bool    `json:"wasRefused"`     // the mail server has refused the email to pendingAddress
-	Summary        bool    `json:"summary"`        // see SetEmailSummary
+	Summary        bool    `json:"summary"`        // the address gets a summary of missed mentions and DMs
 }
 
-// SetEmailSummary says whether the caller's confirmed address gets a summary of missed mentions and direct messages.
+// SetEmailSummary turns the caller's email summary of missed mentions and DMs on or off. Only a confirmed address gets it.
 type SetEmailSummary struct {
 	Summary bool `json:"summary" rule:"nonempty,bool"`
 }
 
-// SetEmail sends a confirmation link to an address. The caller's address changes when the link is used,
-// and their language immediately.
+// SetEmail starts changing the caller's email address by sending a confirmation link to it. The address changes when the link is used,
+// and the caller's language immediately.
 type SetEmail struct {
 	Email    string `json:"email" rule:"trim,email"`
 	Language string `json:"language" rule:"optional,language"` // absent: the account's
 }
 
-// SetEmailLanguage is the older form of SetLanguage.
+// SetEmailLanguage sets the language of the caller's account. It is the older form of SetLanguage.
 type SetEmailLanguage struct {
 	Language string `json:"language" rule:"language"`
 }
 
-// ConfirmEmail uses one of the caller's confirmation links. The link alone isn't enough, because a stranger at a mistyped
-// address could then confirm it and reset the password.
+// ConfirmEmail confirms the caller's email address with the token of a confirmation link. The link alone isn't enough, because a
+// stranger at a mistyped address could then confirm it and reset the password.
 type ConfirmEmail struct {
 	Token string `json:"token" rule:"trim,max=128,string,nonempty"`
 }
 
-// ForgotPassword sends a reset link, if the address is the confirmed one of an account. The reply is always the same.
+// ForgotPassword emails a password reset link, if the address is the confirmed one of an account. The reply is always the same.
 type ForgotPassword struct {
 	Email string `json:"email" rule:"trim,email"`
 }
@@ -60,7 +60,7 @@ type EmailStatus struct {
 	PublicURL    string         `json:"publicUrl"`    // of --public-url, which wins over that of settings; may be empty
 }
 
-// SendTestEmail sends an email at once, without retries.
+// SendTestEmail sends a test email immediately, without retries, and returns the SMTP server's answer.
 type SendTestEmail SetEmail
 
 // TestEmailResult answers SendTestEmail.
@@ -71,15 +71,18 @@ type TestEmailResult struct {
 
 // Operations on email.
 var (
+	// EmailGet returns the caller's email address and email settings.
 	EmailGet = Define[None, AccountEmail](Operation{
 		Name: "email.get", Method: "GET", Path: "/api/account/email", Home: KindEdge,
 	})
 	EmailSet = Define[SetEmail, AccountEmail](Operation{
 		Name: "email.set", Method: "PUT", Path: "/api/account/email", Home: KindEdge, Reauth: true, Rate: RateReset,
 	})
+	// EmailRemove removes the caller's email address.
 	EmailRemove = Define[None, AccountEmail](Operation{
 		Name: "email.remove", Method: "DELETE", Path: "/api/account/email", Home: KindEdge, Reauth: true,
 	})
+	// EmailCancel cancels a change of the caller's email address that isn't confirmed yet.
 	EmailCancel = Define[None, AccountEmail](Operation{
 		Name: "email.cancel", Method: "DELETE", Path: "/api/account/email/pending", Home: KindEdge,
 	})
@@ -96,12 +99,15 @@ var (
 		Name: "email.forgotPassword", Method: "POST", Path: "/api/auth/forgot-password", Status: 200, Home: KindEdge,
 		Public: true, Rate: RateReset,
 	})
-	// EmailResetPassword is AccountReset with the route and the reply of Semaphore Chat.
+	// EmailResetPassword sets a new password with the token of a reset link. It is AccountReset with the route and the reply of
+	// Semaphore Chat.
 	EmailResetPassword = Define[ResetPassword, Text](Operation{
 		Name: "email.resetPassword", Method: "POST", Path: "/api/auth/reset-password", Status: 200, Home: KindEdge,
 		Public: true, Rate: RateReset,
 	})
-	// EmailStatusGet is for owners, because the errors of a mail server can name the addresses of users.
+	// EmailStatusGet returns how the server sends email, and counts the emails of the last 24 hours.
+	//
+	// It is for owners, because the errors of a mail server can name the addresses of users.
 	EmailStatusGet = Define[None, EmailStatus](Operation{
 		Name: "email.status", Method: "GET", Path: "/api/instance/email", Home: KindEdge,
 		Permission: ActionReadInstanceSettings, OwnersOnly: true,

@@ -33,6 +33,7 @@ var (
 		Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true,
 		Audit: LoggedChange(AuditEmailSettings),
 	})
+	// EmailDeleteSettings deletes the SMTP settings that an owner has saved.
 	EmailDeleteSettings = Define[None, Success](Operation{
 		Name: "email.deleteSettings", Method: "DELETE", Path: "/api/instance/email", Home: KindEdge,
 		Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),

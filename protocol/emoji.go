@@ -30,8 +30,8 @@ func ParseCustomReaction(emoji string) (id EmojiID, isCustom bool) {
 	return EmojiID{}, isCustom
 }
 
-// CustomEmoji is a picture that members can use in the messages and reactions of their community. Messages refer to it
-// by its id and keep that id when it is deleted, so clients show the text of a span whose emoji they don't find.
+// CustomEmoji is an image that members can use in the messages and reactions of their community. Messages refer to it by its ID and
+// keep that ID when it is deleted, so clients show the text of a span whose emoji they don't find.
 type CustomEmoji struct {
 	ID          EmojiID     `json:"id"`
 	CommunityID CommunityID `json:"communityId"`
@@ -41,12 +41,12 @@ type CustomEmoji struct {
 	CreatedAt   Instant     `json:"createdAt"`
 }
 
-// ListEmoji returns the custom emoji of a community by name. Every member may list them.
+// ListEmoji returns the custom emoji of a community, ordered by name. Every member may list them.
 type ListEmoji struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// CreateEmoji adds a custom emoji. Upload its file first, with the resource type CUSTOM_EMOJI and the community's id.
+// CreateEmoji adds a custom emoji. Upload its file first, with the resource type CUSTOM_EMOJI and the community's ID.
 type CreateEmoji struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Name        string      `json:"name" rule:"pattern=^[a-z0-9_]{2\\,32}$|name must have 2 to 32 lowercase letters\\, digits or underscores,string"`
@@ -68,7 +68,7 @@ type DeleteEmoji struct {
 	EmojiID     EmojiID     `path:"emojiId" json:"emojiId" rule:"pathUUID"`
 }
 
-// UploadForEmoji asks whether the caller may upload the file of a custom emoji.
+// UploadForEmoji checks whether the caller may upload the file of a custom emoji, and fails if not.
 type UploadForEmoji UploadForCommunity
 
 // Operations on custom emoji.
@@ -100,19 +100,22 @@ var (
 
 // Events. All members get them.
 var (
+	// EventEmojiCreated reports that a custom emoji was added. All members of the community get it.
 	EventEmojiCreated = DefineEvent[EmojiChanged]("customEmojiCreated")
+	// EventEmojiUpdated reports that a custom emoji has changed. All members of the community get it.
 	EventEmojiUpdated = DefineEvent[EmojiChanged]("customEmojiUpdated")
 	EventEmojiDeleted = DefineEvent[EmojiDeleted]("customEmojiDeleted")
 )
 
-// EmojiChanged is the payload of the events customEmojiCreated and customEmojiUpdated.
+// EmojiChanged has a new or changed custom emoji.
 type EmojiChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	EmojiID     EmojiID     `json:"emojiId"`
 	Emoji       CustomEmoji `json:"emoji"`
 }
 
-// EmojiDeleted is the payload of the event customEmojiDeleted.
+// EmojiDeleted reports that a custom emoji was deleted. All members of the community get it. Messages keep its ID, so show the text of
+// their spans instead.
 type EmojiDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 	EmojiID     EmojiID     `json:"emojiId"`

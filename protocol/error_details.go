@@ -2,23 +2,25 @@ package protocol
 
 import "time"
 
-// ErrorDetails repeats as data what the text of an error says, so that clients can say it in their own words. The reason
-// of the error determines which fields are set.
+// ErrorDetails repeats as data what the text of an error says, so that clients can say it in their own words. The error's code
+// determines which fields are set.
 type ErrorDetails struct {
-	BrokenRules []BrokenRule `json:"brokenRules,omitempty"` // ReasonValidationFailed
-	Communities []string     `json:"communities,omitempty"` // ReasonLastAdmin: their names, if the caller may know them
-	SecondStep  *SecondStep  `json:"secondStep,omitempty"`  // ReasonSecondFactorRequired
-	MaxBytes    int64        `json:"maxBytes,omitempty"`    // ReasonFileTooLarge
-	MimeType    string       `json:"mimeType,omitempty"`    // ReasonFileTypeNotAllowed, if the server refuses it everywhere
-	Address     string       `json:"address,omitempty"`     // ReasonImportSourceUnreachable: host and port
-	Diagnosis   string       `json:"diagnosis,omitempty"`   // ReasonImportSourceUnreadable: the words of Postgres or its driver
+	BrokenRules []BrokenRule `json:"brokenRules,omitempty"` // with VALIDATION_FAILED
+	Communities []string     `json:"communities,omitempty"` // with LAST_ADMIN: their names, if the caller may know them
+	SecondStep  *SecondStep  `json:"secondStep,omitempty"`  // with SECOND_FACTOR_REQUIRED
+	MaxBytes    int64        `json:"maxBytes,omitempty"`    // with FILE_TOO_LARGE
+	MimeType    string       `json:"mimeType,omitempty"`    // with FILE_TYPE_NOT_ALLOWED, if the server refuses it everywhere
+	Address     string       `json:"address,omitempty"`     // with IMPORT_SOURCE_UNREACHABLE: host and port
+	Diagnosis   string       `json:"diagnosis,omitempty"`   // with IMPORT_SOURCE_UNREADABLE: what the database or its driver says
 
-	Entry   string        `json:"entry,omitempty"`   // ReasonValidationFailed: the bad element of a list
-	AutoMod *AutoModBlock `json:"autoMod,omitempty"` // ReasonAutoModBlocked
-	Ban     *ServerBan    `json:"ban,omitempty"`     // ReasonAccountBanned, for a login with correct credentials
+	Entry   string        `json:"entry,omitempty"`   // with VALIDATION_FAILED: the bad element of a list
+	AutoMod *AutoModBlock `json:"autoMod,omitempty"` // with AUTOMOD_BLOCKED
+	Ban     *ServerBan    `json:"ban,omitempty"`     // with ACCOUNT_BANNED, for a login with correct credentials
 }
 
-// BrokenRule is a FieldError without its text.
+// BrokenRule names a field of a request and the validation rule that it breaks.
+//
+// It is a FieldError without its text.
 type BrokenRule struct {
 	Field string `json:"field"`
 	Rule  string `json:"rule"`

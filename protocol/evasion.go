@@ -18,7 +18,8 @@ type EvasionHint struct {
 	OtherAccounts int    `json:"otherAccounts"` // that use the network, besides these two
 }
 
-// UserEvasionHints is for those who manage the server's accounts. A community's moderators get no hints.
+// UserEvasionHints returns which of up to 100 new accounts share a network with a banned one. Each user has at most one hint. It is
+// for those who manage the server's accounts; a community's moderators get no hints.
 var UserEvasionHints = Define[ListEvasionHints, []EvasionHint](Operation{
 	Name: "user.evasionHints", Method: "POST", Path: "/api/evasion-hints", Status: 200, Rate: RateBurst,
 	Home: KindEdge, Permission: ActionReadUser, PeopleOnly: true, Audit: NotLogged,

@@ -14,14 +14,14 @@ var (
 	ErrFactorNotFound   = NotFound(ReasonNotFound, "Second factor not found")
 )
 
-// SecondStep tells a client how to continue a login that has failed with ErrSecondFactorRequired.
+// SecondStep tells a client how to continue a login that has failed with SECOND_FACTOR_REQUIRED.
 type SecondStep struct {
 	Ticket           string `json:"ticket"` // proves the first step for ten minutes, and nothing else
 	HasAuthenticator bool   `json:"hasAuthenticator"`
 	HasPasskey       bool   `json:"hasPasskey"`
 }
 
-// ProveSecondFactor completes a login with either a code or a passkey.
+// ProveSecondFactor completes a two-factor login with either a code or a passkey.
 type ProveSecondFactor struct {
 	Ticket  string          `json:"ticket" rule:"max=128,string,nonempty"`
 	Code    string          `json:"code" rule:"optional,max=128,string"`      // of the authenticator app, or a backup code
@@ -33,7 +33,7 @@ type Factors struct {
 	HasPassword          bool      `json:"hasPassword"`
 	AuthenticatorAddedAt *Instant  `json:"authenticatorAddedAt"` // null: no authenticator app
 	BackupCodesLeft      int       `json:"backupCodesLeft"`
-	Required             bool      `json:"required"` // as in FactorPolicy
+	Required             bool      `json:"required"` // the server suspends the privileges of users without a second factor
 	Passkeys             []Passkey `json:"passkeys"`
 	PasskeyDomain        string    `json:"passkeyDomain"` // passkeys work only on pages with this host name
 
@@ -47,17 +47,18 @@ type AuthenticatorSetup struct {
 	URI    string `json:"uri"`    // for a QR code
 }
 
-// AddAuthenticator confirms the session's latest AuthenticatorSetup, which replaces the account's previous app.
+// AddAuthenticator adds an authenticator app to the caller's account, replacing the previous one. The code must fit the session's
+// latest secret from AccountBeginAuthenticator.
 type AddAuthenticator struct {
 	Code string `json:"code" rule:"max=128,string,nonempty"`
 }
 
-// BackupCodes are shown once, because the server stores only their hashes.
+// BackupCodes are codes that stand in for a second factor. They are shown once, because the server stores only their hashes.
 type BackupCodes struct {
 	Codes []string `json:"backupCodes"` // empty if the account keeps its codes, as when it adds another factor
 }
 
-// GetUserFactors asks whether any user has a second factor.
+// GetUserFactors returns whether a given user has a second factor.
 type GetUserFactors struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }
@@ -67,7 +68,7 @@ type UserFactors struct {
 	Enabled bool `json:"enabled"`
 }
 
-// RemoveUserFactors removes the second factors and backup codes of another user, and ends that user's sessions.
+// RemoveUserFactors removes another user's second factors and backup codes, and ends their sessions.
 type RemoveUserFactors GetUserFactors
 
 // Operations on second factors. Package login executes them.
@@ -76,9 +77,11 @@ var (
 		Name: "session.secondFactor", Method: "POST", Path: "/api/auth/second-factor", Status: 200, Public: true,
 		Rate: RateLogin, Home: KindEdge,
 	})
+	// AccountFactors returns how the caller can log in: password, authenticator app, passkeys and backup codes.
 	AccountFactors = Define[None, Factors](Operation{
 		Name: "account.factors", Method: "GET", Path: "/api/account/factors", Home: KindEdge,
 	})
+	// AccountBeginAuthenticator returns a new secret for an authenticator app. It takes effect with AddAuthenticator.
 	AccountBeginAuthenticator = Define[None, AuthenticatorSetup](Operation{
 		Name: "account.beginAuthenticator", Method: "POST", Path: "/api/account/authenticator/setup",
 		Rate: RateLogin, Home: KindEdge, Reauth: true,
@@ -87,9 +90,11 @@ var (
 		Name: "account.addAuthenticator", Method: "PUT", Path: "/api/account/authenticator",
 		Rate: RateLogin, Home: KindEdge, Reauth: true,
 	})
+	// AccountRemoveAuthenticator removes the authenticator app from the caller's account.
 	AccountRemoveAuthenticator = Define[None, Success](Operation{
 		Name: "account.removeAuthenticator", Method: "DELETE", Path: "/api/account/authenticator", Home: KindEdge, Reauth: true,
 	})
+	// AccountReplaceBackupCodes replaces the caller's backup codes, and returns the new ones.
 	AccountReplaceBackupCodes = Define[None, BackupCodes](Operation{
 		Name: "account.replaceBackupCodes", Method: "POST", Path: "/api/account/backup-codes",
 		Rate: RateLogin, Home: KindEdge, Reauth: true,

@@ -12,10 +12,13 @@ type FactorPolicy struct {
 
 // Operations on the server's rule for second factors.
 var (
+	// InstanceFactorPolicy returns whether moderation and administration require a second factor.
 	InstanceFactorPolicy = Define[None, FactorPolicy](Operation{
 		Name: "instance.factorPolicy", Method: "GET", Path: "/api/instance/two-factor",
 		Home: KindEdge, Permission: ActionReadInstanceSettings,
 	})
+	// InstanceRequireFactor sets whether moderation and administration require a second factor. To turn it on, the caller must have
+	// one.
 	InstanceRequireFactor = Define[FactorPolicy, FactorPolicy](Operation{
 		Name: "instance.requireFactor", Method: "PUT", Path: "/api/instance/two-factor",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Reauth: true, Audit: Logged("required"),

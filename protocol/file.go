@@ -61,7 +61,7 @@ type File struct {
 	UserID       *UserID      `json:"fileUserId"`      // the user whose avatar or banner it is
 	CommunityID  *CommunityID `json:"fileCommunityId"` // the community whose avatar or banner it is
 	MessageID    *MessageID   `json:"fileMessageId"`   // the message that shows it
-	StorageType  string       `json:"storageType"`     // one of the storage types, such as StorageLocal
+	StorageType  string       `json:"storageType"`     // LOCAL, S3, AZURE_BLOB or GCS
 	Width        *int         `json:"-" cbor:"width"`  // pixels; nil or 0: not a picture or video, or not known
 	Height       *int         `json:"-" cbor:"height"`
 	Memo         *Memo        `json:"memo,omitempty"`        // only for a voice message
@@ -75,23 +75,24 @@ var ScaledWidths = []int{96, 320, 960}
 // The web client has the same number in its URLs.
 const PreviewRevision = 2
 
-// UploadFile contains the form fields of an upload. The file itself is another part of the form.
+// UploadFile uploads a file in one request. The body is a multipart form with these fields, and with the content in the part "file".
 type UploadFile struct {
 	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND;EVENT_COVER,nonempty"`
 	ResourceID   string `json:"resourceId" rule:"optional,string"`  // the user, community, group or message that the file is for; empty: not known yet
 	Description  string `json:"description" rule:"optional,string"` // alt text
 
-	// A voice message has both fields of a Memo.
+	// Only for a voice message, which needs Waveform too.
 	DurationMs string `json:"durationMs" rule:"optional,string"`
-	Waveform   string `json:"waveform" rule:"optional,string"`
+	// Only for a voice message: base64 of a byte for each equal part of the duration, from 0 (silent) to 255.
+	Waveform string `json:"waveform" rule:"optional,string"`
 }
 
-// UploadForMessage asks whether the caller may upload a file for a message. Only the message's author may.
+// UploadForMessage checks whether the caller may upload a file for a message, and fails if not. Only the message's author may.
 type UploadForMessage struct {
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 }
 
-// UploadForCommunity asks whether the caller may upload an avatar or banner for a community.
+// UploadForCommunity checks whether the caller may upload a community's icon or banner, and fails if not.
 type UploadForCommunity struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
@@ -101,14 +102,15 @@ type DeleteFile struct {
 	ID FileID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// GetFile requests the thumbnail, metadata or link of a file. The rule pathID treats a malformed id like an id that
-// does not exist, so the reply is ErrFileNotFound.
+// GetFile names the file whose thumbnail, metadata or link is requested.
+//
+// The rule pathID treats a malformed ID like one that does not exist, so the reply is ErrFileNotFound.
 type GetFile struct {
 	ID FileID `path:"id" json:"id" rule:"pathID"`
 }
 
-// GetContent requests the content of a file. A picture that is not animated is scaled to the smallest of ScaledWidths
-// that is at least Width. If there is no such width, the client gets the original.
+// GetContent downloads a file. An image that isn't animated is scaled down to the smallest of 96, 320 and 960 pixels that is at least
+// Width. If there is no such width, the client gets the original. A signed link can replace the token.
 type GetContent struct {
 	ID    FileID `path:"id" json:"id" rule:"pathID"`
 	Width string `query:"w" json:"w"` // the width in pixels that the client needs; empty: the original
@@ -120,7 +122,7 @@ type FileMetadata struct {
 	Filename     string `json:"filename"`
 	MimeType     string `json:"mimeType"`
 	FileType     string `json:"fileType" enum:"IMAGE,VIDEO,AUDIO,DOCUMENT,OTHER"`
-	Size         int64  `json:"size"`
+	Size         int64  `json:"size"` // bytes
 	HasThumbnail bool   `json:"hasThumbnail"`
 }
 
@@ -153,13 +155,17 @@ var (
 		Name: "file.get", Method: "GET", Path: "/api/file/{id}", RESTOnly: true, Rate: RatePerItem,
 		Home: KindEdge, Serves: "application/octet-stream",
 	})
+	// FileThumbnail downloads the thumbnail of a file as JPEG. It fails if the file has none. A signed link can replace the token.
 	FileThumbnail = DefineGranted[GetFile, FileGrant, None](Operation{
 		Name: "file.thumbnail", Method: "GET", Path: "/api/file/{id}/thumbnail", RESTOnly: true, Rate: RatePerItem,
 		Home: KindEdge, Serves: "image/jpeg",
 	})
+	// FileMetadataGet returns a file's name, type and size. A signed link can replace the token.
 	FileMetadataGet = Define[GetFile, FileMetadata](Operation{
 		Name: "file.metadata", Method: "GET", Path: "/api/file/{id}/metadata", Rate: RateBurst, Home: KindEdge,
 	})
+	// FileSign returns a link to a file that works for an hour without a token. Anyone who has the link can read the file with the
+	// caller's permissions.
 	FileSign = Define[GetFile, SignedURL](Operation{
 		Name: "file.signedUrl", Method: "GET", Path: "/api/file/{id}/signed-url", Rate: RateBurst, Home: KindEdge,
 	})

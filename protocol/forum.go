@@ -38,7 +38,7 @@ type CreateForum CreateChannel
 type UpdateForum struct {
 	ID          ChannelID   `path:"id" json:"id" rule:"pathUUID"`
 	Guidelines  *string     `json:"guidelines" rule:"optional,trim,max=4096,string"`
-	Tags        *[]ForumTag `json:"tags" rule:"optional,arrayMax=20,array"` // replaces all tags; one without an id gets a new id
+	Tags        *[]ForumTag `json:"tags" rule:"optional,arrayMax=20,array"` // replaces all tags; one without an ID gets a new ID
 	TagRequired *bool       `json:"tagRequired" rule:"optional,bool"`
 	DefaultSort *string     `json:"defaultSort" rule:"optional,enum=ACTIVITY;CREATION"`
 }

@@ -6,21 +6,23 @@ var (
 	ReasonForwardNotEditable = defineReason("FORWARD_NOT_EDITABLE")
 )
 
-// ForwardMessage sends a copy of a message that the caller can read to a channel or a direct message group. The copy has
-// the text, files, embeds and stickers, but not the author. It can't be edited, its mentions notify no one, and it loses
-// its content when the original is deleted. Polls and announcements can't be forwarded.
+// ForwardMessage is the request of MessageForward.
 type ForwardMessage struct {
-	ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
-	DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
-	MessageID            MessageID  `json:"messageId" rule:"uuid"`
-	Nonce                string     `json:"nonce" rule:"optional,atMost=64,string"` // see SendMessage
-	Delayed              bool       `json:"delayed,omitempty" rule:"optional,bool"` // see SendMessage
+	ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`            // the destination, unless it is a DM
+	DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"` // the destination, unless it is a channel
+	MessageID            MessageID  `json:"messageId" rule:"uuid"`                     // the original
+	// Chosen by the client. A retry with the same nonce stores nothing and returns the first message.
+	Nonce string `json:"nonce" rule:"optional,atMost=64,string"`
+	// Marks a retry, or a request that has waited in the client, as in message.send.
+	Delayed bool `json:"delayed,omitempty" rule:"optional,bool"`
 
 	ID       MessageID `json:"-" cbor:"id"`       // chosen by the edge, the same for every retry
 	Original *Message  `json:"-" cbor:"original"` // the edge has read it as the caller
 }
 
-// MessageForward forwards a message.
+// MessageForward forwards a message that the caller can read to a channel or DM. The copy has the text, files, embeds and stickers,
+// but not the author. It can't be edited, its mentions notify no one, and it loses its content when the original is deleted. Polls and
+// announcements can't be forwarded.
 var MessageForward = Define[ForwardMessage, Message](Operation{
 	Name: "message.forward", Method: "POST", Path: "/api/messages/forward",
 	Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionCreateMessage,

@@ -49,7 +49,7 @@ type Success struct {
 
 // Requests about friendships.
 type (
-	// GetFriendStatus returns the relation between the caller and another user.
+	// GetFriendStatus returns whether the caller and another user are friends or have an open request.
 	GetFriendStatus struct {
 		UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 	}
@@ -61,7 +61,7 @@ type (
 	}
 	// AcceptFriend accepts a friend request that the caller received.
 	AcceptFriend struct {
-		ID FriendshipID `path:"id" json:"id" rule:"pathUUID"`
+		ID FriendshipID `path:"id" json:"id" rule:"pathUUID"` // of the friendship, not of the user
 	}
 
 	// The next three requests have the same field as AcceptFriend.
@@ -74,8 +74,8 @@ type (
 	RemoveFriend AcceptFriend
 )
 
-// FriendshipUpdated is the payload of the event friendshipUpdated. It describes the new relation between the user who
-// gets the event and another user.
+// FriendshipUpdated reports that a friendship or friend request has begun, changed or ended. Both users get it, each with the other's
+// ID.
 type FriendshipUpdated struct {
 	UserID       UserID       `json:"userId"` // the other user
 	FriendshipID FriendshipID `json:"friendshipId"`
@@ -88,9 +88,11 @@ const MaxFriends = 5000
 
 // Operations on friendships.
 var (
+	// FriendList returns the caller's friends, ordered by username.
 	FriendList = Define[None, []Friend](Operation{
 		Name: "friend.list", Method: "GET", Path: "/api/friends", Home: KindEdge,
 	})
+	// FriendRequestList returns the unanswered friend requests from and to the caller, newest first.
 	FriendRequestList = Define[None, FriendRequests](Operation{
 		Name: "friend.requests", Method: "GET", Path: "/api/friends/requests", Home: KindEdge,
 	})

@@ -6,17 +6,19 @@ const (
 	MaxGIFQuery    = 100 // characters
 )
 
-// SearchGIFs returns a page of the GIFs that the provider finds for a text.
+// SearchGIFs returns a page of the GIFs that the provider finds for a text. It fails with 503 unless PublicSettings.GIFSearchEnabled
+// is true.
 type SearchGIFs struct {
 	Query    string `query:"q" json:"q"`
 	Limit    int    `query:"limit" json:"limit" rule:"queryInt=20"`
-	Position string `query:"pos" json:"pos"` // GIFPage.Next of the previous page
+	Position string `query:"pos" json:"pos"` // "next" of the previous page
 }
 
-// ListFeaturedGIFs returns a page of the GIFs that are popular at the provider.
+// ListFeaturedGIFs returns a page of the GIFs that are popular at the provider. It fails with 503 unless
+// PublicSettings.GIFSearchEnabled is true.
 type ListFeaturedGIFs struct {
 	Limit    int    `query:"limit" json:"limit" rule:"queryInt=20"`
-	Position string `query:"pos" json:"pos"` // GIFPage.Next of the previous page
+	Position string `query:"pos" json:"pos"` // "next" of the previous page
 }
 
 // GIF is a result of the GIF search. To send it, send a message whose text is its URL.

@@ -11,16 +11,17 @@ const (
 
 // GuardList has names of guards.
 type GuardList struct {
-	Guards []string `json:"guards"`
+	Guards []string `json:"guards"` // MENTIONS, NEW_MENTIONS, REPEATS, RAIDS or REPORTS
 }
 
-// ListMissingGuards returns the guards that AddGuards would add.
+// ListMissingGuards returns the guards against spam and raids that AddGuards would add to a community.
 type ListMissingGuards struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// AddGuards adds the guards that a community lacks, and returns them. It leaves out those for which the community has a rule
-// or a setting of its own, even one that is turned off.
+// AddGuards adds the guards against spam and raids that a community lacks, and returns them. They are the AutoMod rules and raid
+// settings of the template PUBLIC. It leaves out those for which the community has a rule or a setting of its own, even one that is
+// turned off.
 type AddGuards struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }

@@ -30,7 +30,7 @@ type Import struct {
 	ID             AnyID           `json:"id"`
 	Source         string          `json:"source" enum:"slack,mattermost,discord,semaphore"`
 	Name           string          `json:"name"`   // as in CreateImport; for Semaphore: address and name of the old database
-	Public         bool            `json:"public"` // Discord: every member can read the channels
+	Public         bool            `json:"public"` // with the source discord: every member can read the channels
 	FileName       string          `json:"fileName"`
 	FileSize       int64           `json:"fileSize"` // 0: nothing is uploaded
 	FileModifiedAt Instant         `json:"fileModifiedAt"`
@@ -44,7 +44,7 @@ type Import struct {
 	Error          *string         `json:"error"`    // only in the state FAILED
 	CreatedAt      Instant         `json:"createdAt"`
 
-	Discord *DiscordSource `json:"discord,omitempty"` // only if it reads Discord's API instead of a file
+	Discord *DiscordSource `json:"discord,omitempty"` // only if it reads from an API instead of a file
 }
 
 // ImportCount is how many records of a kind an export has.
@@ -133,8 +133,8 @@ type ImportReason struct {
 
 // Requests about imports.
 type (
-	// CreateImport announces the upload of an export. A client that resumes an upload compares FileName, FileSize and
-	// FileModifiedAt with the user's file, to verify that it is the same file.
+	// CreateImport creates an import from a Slack, Mattermost or Discord export, which is uploaded next. A client that resumes an
+	// upload compares FileName, FileSize and FileModifiedAt with the user's file, to verify that it is the same file.
 	CreateImport struct {
 		Source         string  `json:"source" rule:"enum=slack;mattermost;discord"`
 		FileName       string  `json:"fileName" rule:"trim,max=200,string,nonempty"`
@@ -145,8 +145,8 @@ type (
 		Name   string `json:"name" rule:"optional,name,max=100,string"`
 		Public bool   `json:"public" rule:"optional,bool"` // Discord: every member can read the channels
 	}
-	// CreateSemaphoreImport connects to the database of a Semaphore server, and announces the upload of a zip archive
-	// with that server's files. Without a FileSize, nothing is uploaded, and the import has no files.
+	// CreateSemaphoreImport creates an import from the database of a Semaphore server. It connects to the database, and announces the
+	// upload of a ZIP file with that server's files. Without a FileSize, nothing is uploaded, and the import has no files.
 	//
 	// DatabaseURL (with its password) and RefreshSecret are secrets: no reply contains them, and the server deletes
 	// them when the import ends.
@@ -157,27 +157,30 @@ type (
 		FileSize       int64   `json:"fileSize" rule:"optional,max=107374182400,min=0,number,whole"`
 		FileModifiedAt Instant `json:"fileModifiedAt" rule:"optional,isoDate"`
 	}
-	// AppendToImport is like AppendToUpload, for an export. The last part ends the upload.
+	// AppendToImport uploads the next part of an import's file. The body is the part: 32 KiB to 4 MiB, or less at the end. The server
+	// ignores it unless Offset equals receivedBytes, so continue at receivedBytes of the reply. The last part ends the upload.
 	AppendToImport struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
 		Offset int64 `query:"offset" json:"offset" rule:"numeric,min=0,number,whole"`
 	}
-	// SendImportPart is like AppendToImport, for parts of ImportPartSize. Parts count from 0 and must arrive in order.
-	// The server ignores a part out of order. Import.ReceivedParts in the reply says which part to send next.
+	// SendImportPart uploads a numbered part of an import's file. Each part but the last has 4 MiB. Parts count from 0 and must arrive
+	// in order. The server ignores a part out of order. In the reply, receivedParts says which part to send next.
 	SendImportPart struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
 		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // which part this is; 0 if absent
 	}
 	// StartImport starts an import whose export was checked, or one that has failed.
 	StartImport struct {
-		ID            AnyID  `path:"id" json:"id" rule:"pathUUID"`
-		DatabaseURL   string `json:"databaseUrl" rule:"optional,trim,max=2000,string"`   // Semaphore: required after a failure
-		RefreshSecret string `json:"refreshSecret" rule:"optional,trim,max=2000,string"` // Semaphore: see CreateSemaphoreImport
-		Token         string `json:"token" rule:"optional,trim,max=200,string"`          // of a Discord bot: required after a failure
+		ID          AnyID  `path:"id" json:"id" rule:"pathUUID"`
+		DatabaseURL string `json:"databaseUrl" rule:"optional,trim,max=2000,string"` // Semaphore: required after a failure
+		// Semaphore: JWT_REFRESH_SECRET of the old server; with it, users stay logged in.
+		RefreshSecret string `json:"refreshSecret" rule:"optional,trim,max=2000,string"`
+		Token         string `json:"token" rule:"optional,trim,max=200,string"` // of a Discord bot: required after a failure
 
-		// See ImportConsent.
+		// The PermissionReview.Code, to apply the review's changes.
 		AcceptPermissions string `json:"acceptPermissions" rule:"optional,trim,max=64,string"`
-		ImportWithheld    string `json:"importWithheld" rule:"optional,trim,max=64,string"`
+		// The PermissionReview.Code, to import the withheld messages anyway.
+		ImportWithheld string `json:"importWithheld" rule:"optional,trim,max=64,string"`
 	}
 	// DeleteImport deletes an import with the uploaded export. What was imported stays.
 	DeleteImport struct {
@@ -187,6 +190,7 @@ type (
 
 // Operations on imports.
 var (
+	// ImportList returns the server's imports with their state and progress.
 	ImportList = Define[None, []Import](Operation{
 		Name: "import.list", Method: "GET", Path: "/api/instance/imports",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,

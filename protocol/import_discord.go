@@ -16,7 +16,7 @@ type DiscordSource struct {
 	Consent ImportConsent `json:"consent,omitzero"`
 }
 
-// CheckDiscordBot asks Discord what a bot can read. The token isn't stored.
+// CheckDiscordBot asks Discord what a bot can read, to prepare an import. The token isn't stored.
 type CheckDiscordBot struct {
 	Token string `json:"token" rule:"trim,max=200,string,nonempty"`
 }
@@ -38,7 +38,8 @@ type DiscordGuild struct {
 	IsAdministrator bool   `json:"isAdministrator"`
 }
 
-// CreateDiscordImport checks a template, or else a guild: see DiscordSource. The server deletes the token when the import ends.
+// CreateDiscordImport creates an import that reads a template, or else a guild, from Discord's API. The server checks the source, and
+// deletes the token when the import ends.
 type CreateDiscordImport struct {
 	Template string `json:"template" rule:"optional,trim,max=200,string"` // a link such as https://discord.new/CODE
 	Token    string `json:"token" rule:"optional,trim,max=200,string"`

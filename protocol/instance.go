@@ -21,19 +21,25 @@ type InstanceSettings struct {
 
 	AllowsPublishing bool   `json:"allowsPublishing,omitempty"` // communities can publish channels on the web
 	PublicContact    string `json:"publicContact,omitempty"`    // where visitors of those pages report abuse
-	VisitorsPerDay   int    `json:"visitorsPerDay,omitempty"`   // see PublicationStatus
+	// How many accounts the publications of one member can create in 24 hours.
+	VisitorsPerDay int `json:"visitorsPerDay,omitempty"`
 
-	InvitedPerDay int `json:"invitedPerDay,omitempty"` // see Invite.AccountsPerDay
+	// The limit that invites show as Invite.AccountsPerDay.
+	InvitedPerDay int `json:"invitedPerDay,omitempty"`
 
 	// FirstContactsPerDay is how many strangers a user can approach in a day without an answer. An account under a day old gets
 	// a quarter. 0: no limit. Absent: no limit, because the server was upgraded and its owners haven't decided yet.
 	FirstContactsPerDay *int `json:"firstContactsPerDay,omitempty"`
 }
 
-// GetInstanceSettings returns the settings of the instance.
+// GetInstanceSettings returns the server's settings.
 type GetInstanceSettings struct{}
 
-// UpdateInstanceSettings changes the settings of the instance. Absent fields keep their value.
+// UpdateInstanceSettings changes the server's settings. Absent fields keep their value. Messages and their files are deleted after
+// MessageRetentionDays, and logs after LogRetentionDays; null means never. With FileRetentionDays, the files are deleted earlier than
+// their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect
+// after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as
+// one of them does. The period for logs also shortens how long data about earlier logins is kept.
 //
 // Some rules in its tags are not obvious:
 //   - The rule "name" removes invisible characters and extra spaces.
@@ -47,10 +53,13 @@ type UpdateInstanceSettings struct {
 	RegistrationMode         *string       `json:"registrationMode" rule:"optional,enum=OPEN;INVITE_ONLY;CLOSED"`
 	MemberInvites            *bool         `json:"memberInvites" rule:"optional,bool"`
 	DefaultStorageQuotaBytes *int64        `json:"defaultStorageQuotaBytes" rule:"optional,numeric,min=0,number,whole"`
-	MaxFileSizeBytes         *int64        `json:"maxFileSizeBytes" rule:"optional,numeric,atMost=1073741824,min=0,number,whole"` // at most 1 GiB (MaxUpload)
-	MessageRetentionDays     Patch[int]    `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
-	FileRetentionDays        Patch[int]    `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
-	LogRetentionDays         Patch[int]    `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
+	// At most 1 GiB.
+	//
+	// The rule repeats MaxUpload.
+	MaxFileSizeBytes     *int64     `json:"maxFileSizeBytes" rule:"optional,numeric,atMost=1073741824,min=0,number,whole"`
+	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
+	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
+	LogRetentionDays     Patch[int] `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
 
 	AllowsPublishing *bool   `json:"allowsPublishing" rule:"optional,bool"`
 	PublicContact    *string `json:"publicContact" rule:"optional,name,max=200,string"`
@@ -92,6 +101,7 @@ var (
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings,
 		Audit: LoggedChange(AuditServer),
 	})
+	// InstanceStatsGet returns the server's counts of users, communities, channels, messages and invites.
 	InstanceStatsGet = Define[None, InstanceStats](Operation{
 		Name: "instance.stats", Method: "GET", Path: "/api/instance/stats",
 		Home: KindEdge, Permission: ActionReadInstanceStats,

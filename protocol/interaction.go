@@ -50,7 +50,7 @@ type InteractionSource struct {
 	Command     string `json:"command,omitempty"` // with its group and subcommand, such as "role add"
 	CommandType string `json:"commandType,omitempty" enum:"CHAT,USER,MESSAGE"`
 	FollowUp    bool   `json:"followUp,omitempty"` // not the first answer
-	Thinking    bool   `json:"thinking,omitempty"` // the bot has failed if this lasts longer than InteractionLifetime
+	Thinking    bool   `json:"thinking,omitempty"` // a placeholder; the bot has failed if it lasts longer than 15 minutes
 	Private     bool   `json:"private,omitempty"`  // a private answer: operations on messages don't find it
 }
 
@@ -71,7 +71,8 @@ type FieldValue struct {
 // arrive before the reply, and reaches all of the user's devices. An error about a value has the name of its option, or
 // the custom ID of its field, as the field.
 type (
-	// UseCommand runs a command.
+	// UseCommand runs a bot's command in a channel or DM. When the bot answers, the caller gets interactionAnswered, which can arrive
+	// before the reply. An error about a value names its option as the field.
 	UseCommand struct {
 		ChannelID            *ChannelID    `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID      `json:"directMessageGroupId" rule:"optional,uuid"`
@@ -82,12 +83,12 @@ type (
 		TargetID             *AnyID        `json:"targetId" rule:"optional,uuid"`            // the user or message, for commands of these types
 		Focused              string        `json:"focused" rule:"optional,atMost=32,string"` // only in CompleteCommand
 		Locale               string        `json:"locale" rule:"optional,atMost=16,string"`  // by default en-US
-		Nonce                string        `json:"nonce" rule:"optional,atMost=64,string"`
+		Nonce                string        `json:"nonce" rule:"optional,atMost=64,string"`   // interactionAnswered repeats it
 	}
-	// CompleteCommand asks the bot for the choices of the option Focused, whose value may be any text. Required options
-	// may be missing, and invalid values are left out.
+	// CompleteCommand asks a bot for autocomplete choices for the option Focused of a command. They arrive in interactionAnswered. The
+	// value of that option may be any text. Required options may be missing, and invalid values are left out.
 	CompleteCommand UseCommand
-	// UseComponent presses a button or selects values, in a message or a private answer.
+	// UseComponent presses a bot's button or selects values, in a message or a private answer.
 	UseComponent struct {
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
@@ -95,7 +96,7 @@ type (
 		CustomID             string     `json:"customId" rule:"atMost=100,nonempty,string"`
 		Values               []string   `json:"values" rule:"optional,arrayMax=25,array"` // of options, or IDs
 		Locale               string     `json:"locale" rule:"optional,atMost=16,string"`
-		Nonce                string     `json:"nonce" rule:"optional,atMost=64,string"`
+		Nonce                string     `json:"nonce" rule:"optional,atMost=64,string"` // interactionAnswered repeats it
 	}
 	// SubmitModal sends the values of the modal with which a bot has answered an interaction.
 	SubmitModal struct {
@@ -104,11 +105,12 @@ type (
 		InteractionID        AnyID        `json:"interactionId" rule:"uuid"`
 		Fields               []FieldValue `json:"fields" rule:"arrayMax=5,array"`
 		Locale               string       `json:"locale" rule:"optional,atMost=16,string"`
-		Nonce                string       `json:"nonce" rule:"optional,atMost=64,string"`
+		Nonce                string       `json:"nonce" rule:"optional,atMost=64,string"` // interactionAnswered repeats it
 	}
-	// ListPrivateAnswers returns the caller's latest private answers in a conversation and its threads, the oldest first.
+	// ListPrivateAnswers returns the latest answers of bots that only the caller sees in a channel or DM. It includes those in
+	// threads, and has at most MaxListedPrivateAnswers, oldest first.
 	ListPrivateAnswers ListCommands
-	// DismissPrivateAnswer deletes a private answer to the caller.
+	// DismissPrivateAnswer deletes an answer of a bot that only the caller sees.
 	DismissPrivateAnswer GetMessage
 )
 
@@ -120,34 +122,37 @@ type InteractionStarted struct {
 // Requests of bots. Content is the body of message.send for a new message, without the conversation, and that of
 // message.edit for an edit. In these messages a bot needs no permission to send, attach files or embed links.
 type (
-	// AnswerInteraction gives the first answer.
+	// AnswerInteraction gives the calling bot's first answer to an interaction. The bot has 10 seconds for it.
 	AnswerInteraction struct {
-		ID      AnyID           `path:"id" json:"id" rule:"pathUUID"`
-		Type    string          `json:"type" rule:"enum=MESSAGE;THINKING;UPDATE;DEFERRED_UPDATE;CHOICES;MODAL"`
-		Private bool            `json:"private" rule:"optional,bool"` // with MESSAGE and THINKING
+		ID      AnyID  `path:"id" json:"id" rule:"pathUUID"`
+		Type    string `json:"type" rule:"enum=MESSAGE;THINKING;UPDATE;DEFERRED_UPDATE;CHOICES;MODAL"`
+		Private bool   `json:"private" rule:"optional,bool"` // with MESSAGE and THINKING
+		// The body of message.send without the conversation, or with UPDATE that of message.edit.
 		Content json.RawMessage `json:"content" rule:"optional,object"`
 		Choices []Choice        `json:"choices" rule:"optional,arrayMax=25,array"`
 		Modal   *Modal          `json:"modal" rule:"optional,object"`
 	}
-	// FollowUp sends another answer. While the first answer is THINKING, it replaces that instead, and ignores Private.
+	// FollowUp sends another answer to an interaction, up to MaxFollowUps within 15 minutes. While the first answer is THINKING, it
+	// replaces that instead, and ignores Private.
 	FollowUp struct {
 		ID      AnyID           `path:"id" json:"id" rule:"pathUUID"`
 		Private bool            `json:"private" rule:"optional,bool"`
-		Content json.RawMessage `json:"content" rule:"object"`
+		Content json.RawMessage `json:"content" rule:"object"` // the body of message.send, without the conversation
 	}
-	// GetAnswer returns an answer. MessageID is its ID, or "original": the first answer, or after UPDATE and
-	// DEFERRED_UPDATE the message of the component.
+	// GetAnswer returns one of the calling bot's answers to an interaction.
 	GetAnswer struct {
-		ID        AnyID  `path:"id" json:"id" rule:"pathUUID"`
+		ID AnyID `path:"id" json:"id" rule:"pathUUID"`
+		// The answer's ID, or "original": the first answer, or after UPDATE and DEFERRED_UPDATE the message of the component.
 		MessageID string `path:"messageId" json:"messageId" rule:"atMost=36,string"`
 	}
-	// DeleteAnswer deletes an answer.
+	// DeleteAnswer deletes one of the calling bot's answers to an interaction.
 	DeleteAnswer GetAnswer
-	// EditAnswer edits an answer.
+	// EditAnswer edits one of the calling bot's answers to an interaction.
 	EditAnswer struct {
-		ID        AnyID           `path:"id" json:"id" rule:"pathUUID"`
-		MessageID string          `path:"messageId" json:"messageId" rule:"atMost=36,string"` // see GetAnswer
-		Content   json.RawMessage `json:"content" rule:"object"`
+		ID AnyID `path:"id" json:"id" rule:"pathUUID"`
+		// The answer's ID, or "original", as in GetAnswer.
+		MessageID string          `path:"messageId" json:"messageId" rule:"atMost=36,string"`
+		Content   json.RawMessage `json:"content" rule:"object"` // the body of message.edit
 	}
 )
 
@@ -213,23 +218,27 @@ var (
 
 // Events of interactions. The first goes to the bot, and the others to the user's own devices.
 var (
-	EventInteractionCreated   = DefineEvent[Interaction]("interactionCreated")
-	EventInteractionAnswered  = DefineEvent[InteractionAnswered]("interactionAnswered")
-	EventPrivateAnswer        = DefineEvent[NewMessage]("privateAnswer") // new or edited
+	EventInteractionCreated  = DefineEvent[Interaction]("interactionCreated")
+	EventInteractionAnswered = DefineEvent[InteractionAnswered]("interactionAnswered")
+	// EventPrivateAnswer reports a new or edited answer of a bot that only this user sees. The user's own devices get it.
+	EventPrivateAnswer = DefineEvent[NewMessage]("privateAnswer")
+	// EventPrivateAnswerDeleted reports that an answer that only this user sees was deleted. The user's own devices get it.
 	EventPrivateAnswerDeleted = DefineEvent[MessageDeleted]("privateAnswerDeleted")
 )
 
-// InteractionAnswered is the payload of interactionAnswered.
+// InteractionAnswered reports that a bot has given its first answer to the user's interaction. The user's own devices get it, possibly
+// before the reply to the request.
 type InteractionAnswered struct {
-	ID      AnyID    `json:"id"`
-	Nonce   string   `json:"nonce"`
+	ID      AnyID    `json:"id"`    // of the interaction
+	Nonce   string   `json:"nonce"` // from the user's request
 	BotID   UserID   `json:"botId"`
 	Type    string   `json:"type" enum:"MESSAGE,THINKING,UPDATE,DEFERRED_UPDATE,CHOICES,MODAL"`
 	Choices []Choice `json:"choices,omitempty"`
 	Modal   *Modal   `json:"modal,omitempty"`
 }
 
-// Interaction is the payload of interactionCreated. The server has checked all of its values.
+// Interaction reports that a user has used a bot's command, component or modal. Only that bot gets it, and has 10 seconds to call
+// InteractionAnswer. The server has checked all of its values.
 type Interaction struct {
 	ID                   AnyID        `json:"id"`
 	Type                 string       `json:"type" enum:"COMMAND,AUTOCOMPLETE,COMPONENT,MODAL"`
@@ -244,9 +253,10 @@ type Interaction struct {
 	UserActions          ActionSet    `json:"userActions"` // in the conversation
 	BotActions           ActionSet    `json:"botActions"`
 
-	// If FactorPolicy suspends the privileges of the user or the bot, their roles allow more than the actions above.
+	// The user lacks a second factor that the server requires, so their roles may allow more than UserActions.
 	UserLacksFactor bool `json:"userLacksFactor,omitempty"`
-	BotLacksFactor  bool `json:"botLacksFactor,omitempty"`
+	// The bot's privileges are suspended for lack of a second factor, so its roles may allow more than BotActions.
+	BotLacksFactor bool `json:"botLacksFactor,omitempty"`
 
 	Command *UsedCommand `json:"command,omitempty"` // with COMMAND and AUTOCOMPLETE
 

@@ -9,9 +9,10 @@ type Invite struct {
 	Uses        int      `json:"uses"`
 	ValidUntil  *Instant `json:"validUntil"` // null: no limit
 	CreatedAt   Instant  `json:"createdAt"`
-	Disabled    bool     `json:"disabled"`
-	// CreatedBy is a double pointer, because its JSON has three forms. With nil the key is absent, as in the answer to
-	// CreateInvite. A pointer to nil gives null: the creator's account was deleted. Otherwise it is the creator.
+	Disabled    bool     `json:"disabled"` // for example because it is used up, or its creator may no longer invite
+	// Null if the creator's account was deleted. Absent in some replies, such as that of CreateInvite.
+	//
+	// It is a double pointer, because its JSON has three forms: with nil the key is absent, and a pointer to nil gives null.
 	CreatedBy          **InviteCreator   `json:"createdBy,omitempty" cbor:"-"`
 	DefaultCommunities []InviteCommunity `json:"defaultCommunities"` // users of the invite join them
 	Usages             []InviteUsage     `json:"usages"`
@@ -70,17 +71,18 @@ type InviteUsage struct {
 	UsedAt   Instant  `json:"usedAt"`
 }
 
-// CreateInvite creates an invite. ValidUntil is milliseconds since 1970, or a date as text that JavaScript can parse
-// (jsDate). A date without a time means the end of that day (endOfDay).
+// CreateInvite creates an invite to register on the server and join communities.
 type CreateInvite struct {
 	ID InviteID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 
-	MaxUses      *int          `json:"maxUses" rule:"optional,min=1,int"`
+	MaxUses *int `json:"maxUses" rule:"optional,min=1,int"` // absent: no limit
+	// Milliseconds since 1970, or a date as text that JavaScript can parse. A date without a time means the end of that day. Absent:
+	// no limit.
 	ValidUntil   *Instant      `json:"validUntil" rule:"optional,jsDate,endOfDay"`
 	CommunityIDs []CommunityID `json:"communityIds" rule:"eachUUID,array"` // users of the invite join them
 }
 
-// GetInvite returns the invite that has this code.
+// GetInvite names an invite by its code.
 type GetInvite struct {
 	Code string `path:"code" json:"code" rule:"trim"`
 }
@@ -118,8 +120,8 @@ type CreateCommunityInvite struct {
 	ID InviteID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	MaxUses     *int        `json:"maxUses" rule:"optional,min=1,int"`
-	ValidUntil  *Instant    `json:"validUntil" rule:"optional,jsDate,endOfDay"`
+	MaxUses     *int        `json:"maxUses" rule:"optional,min=1,int"`          // absent: no limit
+	ValidUntil  *Instant    `json:"validUntil" rule:"optional,jsDate,endOfDay"` // as in CreateInvite
 }
 
 // ListCommunityInvites returns the caller's own invites to a community.
@@ -130,9 +132,9 @@ type ListCommunityInvites struct {
 // MaxInvitePage is the highest limit of ListAllInvites, and the page size of ListInvites.
 const MaxInvitePage = 1000
 
-// ListAllInvites returns everyone's invites to a community, newest first, without their usages and other communities.
-// If someone else's invite also leads to another community, or has the privilege to invite to the server, only instance
-// owners get its whole code: see ShownInviteCode.
+// ListAllInvites returns a page of everyone's invites to a community, newest first. It leaves out their usages and other communities.
+// If someone else's invite also leads to another community, or has the privilege to invite to the server, only instance owners get its
+// whole code. Others get its first ShownInviteCode characters and "…".
 type ListAllInvites struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Search            string      `query:"search" json:"search" rule:"optional,string"`           // an ID, a whole or shortened code, or part of the creator's name
@@ -169,6 +171,7 @@ var (
 	InviteList = Define[ListInvites, []Invite](Operation{
 		Name: "invite.list", Method: "GET", Path: "/api/invite", Home: KindEdge, Permission: ActionReadInstanceInvite,
 	})
+	// InviteGet returns the invite that has a code.
 	InviteGet = Define[GetInvite, Invite](Operation{
 		Name: "invite.get", Method: "GET", Path: "/api/invite/{code}", Home: KindEdge, Permission: ActionReadInstanceInvite,
 	})
@@ -177,6 +180,7 @@ var (
 		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteInstanceInvite,
 		Audit: LoggedChange(AuditInvite),
 	})
+	// InvitePublic returns an invite to anyone who has its code. While the invite is usable, the reply also describes its communities.
 	InvitePublic = Define[GetInvite, Invite](Operation{
 		Name: "invite.public", Method: "GET", Path: "/api/invite/public/{code}",
 		Home: KindEdge, Public: true, Rate: RateInvite, // Public: callers need no login
