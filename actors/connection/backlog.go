@@ -45,6 +45,9 @@ func (c *conn) onFrame(data []byte) {
 		c.reduceBacklog(weightOf(data))
 		return
 	}
+	if isActivity(r.op) {
+		c.recordActivity()
+	}
 	r.weight = weightOf(data)
 	c.enqueueRequest(r)
 }

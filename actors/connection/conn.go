@@ -39,7 +39,9 @@ type conn struct {
 	registered          bool  // the user actor and the relay know this connection
 	sessionEnded        bool  // the client cannot resume the session
 	closedByClient      bool  // the client closed the connection itself
-	idle                bool  // the user is away from the keyboard
+	reportedIdle        bool  // the client has reported that the user is away from the screen
+	inactiveHeartbeats  uint8 // since the login or the last activity, see idle.go
+	isWebClient         bool  // native: see webClientName
 	refreshing          bool  // the login, presence and topics are being refreshed, see refresh
 	refreshRequested    bool  // another refresh must follow the running one
 	focused             bool  // native: the session is focused, see doc.go

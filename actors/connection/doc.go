@@ -51,6 +51,7 @@
 // # Decisions
 //
 //   - The server refreshes the presence of open sockets, because browsers slow down the timers of background tabs.
+//   - A connection without activity turns idle (idle.go), because a needless push notification is better than a lost one.
 //   - Limits.Events limits what clients send: all requests in Socket.IO, typing and presence in the native protocol. It
 //     counts per user and node, so that a user gains nothing by opening more sockets.
 package connection

@@ -327,7 +327,7 @@ func (env *environment) receiveTopic(id string, ctx actor.Context) {
 	}
 }
 
-// authenticate accepts "token-", a user id, and any text, which becomes the id of the session.
+// authenticate accepts "token-", a user id, and any text, which becomes the id of the session. "bot" makes a bot.
 func (env *environment) authenticate(_ context.Context, token string) (protocol.Caller, error) {
 	env.mu.Lock()
 	defer env.mu.Unlock()
@@ -342,7 +342,7 @@ func (env *environment) authenticate(_ context.Context, token string) (protocol.
 	if err != nil {
 		return protocol.Caller{}, protocol.ErrUnauthorized
 	}
-	caller := protocol.Caller{UserID: id}
+	caller := protocol.Caller{UserID: id, Bot: rest[36:] == "bot"}
 	copy(caller.Session[:], rest[36:])
 	copy(caller.Token[:], rest[36:])
 	return caller, nil

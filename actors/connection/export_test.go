@@ -74,3 +74,16 @@ func (s *Server) SharedRosters() int {
 
 // Len returns the number of connections with a socket.
 func (s *Server) Len() int { return len(s.conns.list(isOpen)) }
+
+// PassHeartbeats lets the time of n heartbeats pass. It returns when the user actors know the result.
+func (s *Server) PassHeartbeats(n int) {
+	for _, c := range s.conns.list(isOpen) {
+		for range n {
+			c.post((*conn).onHeartbeatDue)
+		}
+		isRefreshing := make(chan bool)
+		for waits := true; waits; waits = <-isRefreshing {
+			c.post(func(c *conn) { isRefreshing <- c.refreshing })
+		}
+	}
+}

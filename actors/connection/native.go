@@ -106,6 +106,7 @@ func (c *conn) onHello(r *rookeryws.Request) {
 		c.handshake.focus = &protocol.Focus{Only: true, Passive: hello.Passive, Channels: channels, MessageEndsTyping: hello.MessageEndsTyping}
 	}
 	c.handshake.withoutUnread = hello.UnreadCounts != nil && !*hello.UnreadCounts // only an explicit false turns them off
+	c.isWebClient = hello.Client.Name == webClientName
 	c.wantsDittos, c.wantsCompression = hello.Dittos, hello.CompressedPages
 	if hello.Reactions == rookeryws.ReactionCounts {
 		c.wantsReactionCounts = true
@@ -132,6 +133,9 @@ func (c *conn) setFocus(r *rookeryws.Request) {
 	if err != nil {
 		c.replyError(r.ID, errFocus)
 		return
+	}
+	if !focus.Repeat { // clients repeat by themselves
+		c.recordActivity()
 	}
 	switch {
 	case !c.focused: // the client gets all events

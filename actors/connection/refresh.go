@@ -23,7 +23,7 @@ func (c *conn) startRefresh(isRoutine bool) {
 	c.refreshCount++
 	t := &refreshTask{
 		server: c.server, socket: c.socket, pid: c.pid, caller: c.caller, accountRevision: c.accountRevision,
-		topicsVersion: c.topicsVersion, idle: c.idle, parked: c.state == stateParked,
+		topicsVersion: c.topicsVersion, idle: c.isIdle(), parked: c.state == stateParked,
 		fullCheck: c.refreshCount%fullCheckEvery == 0, isRoutine: isRoutine,
 	}
 	c.runInBackground(func() {
@@ -125,6 +125,7 @@ func (c *conn) onRefreshDone(t *refreshTask) {
 // onHeartbeatDue refreshes the connection, unless that was done less than half a heartbeat interval ago. A parked
 // connection is refreshed only at every second heartbeat, which is enough to keep it registered with the user actor.
 func (c *conn) onHeartbeatDue() {
+	c.countInactiveHeartbeat()
 	minInterval := c.server.cfg.Limits.Heartbeat / 2
 	if c.state == stateParked {
 		minInterval += c.server.cfg.Limits.Heartbeat // 1.5 intervals in total, so one heartbeat is skipped

@@ -8,20 +8,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
-// setPresence records whether the user is idle: {"idle":true} means idle, and any other payload means active. Clients
-// resend the same value as a heartbeat. Such repeats are ignored, because the server refreshes connections itself.
-func (c *conn) setPresence(payload json.RawMessage) {
-	var m struct {
-		Idle any `json:"idle"`
-	}
-	_ = boundedjson.Unmarshal(payload, &m) // after an error, m says active
-	idle := m.Idle == true                 // Idle can be any JSON value
-	if idle != c.idle {
-		c.idle = idle
-		c.refresh() // sends c.idle to the user actor
-	}
-}
-
 // publishTyping informs a topic that the user is typing, or has stopped. A payload that names no topic is ignored.
 // The relay checks that the user is in the topic.
 func (c *conn) publishTyping(payload json.RawMessage, active bool) {
@@ -29,6 +15,9 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 		Channel *string `json:"channelId"`
 		Group   *string `json:"directMessageGroupId"`
 		Sent    any     `json:"sent"`
+	}
+	if active { // clients stop by a timer
+		c.recordActivity()
 	}
 	if c.server.cfg.Gate.Check(overload.Low) != nil || boundedjson.Unmarshal(payload, &m) != nil {
 		return
