@@ -141,7 +141,7 @@ func TestMayBeOnlineUntil(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
 	ada, at := addUser(t, db, "ada"), protocol.InstantOf(time.Now())
-	for stillOnline, want := range map[bool]time.Duration{true: persistence.LastSeenInterval + 2*time.Minute, false: 2 * time.Minute} {
+	for stillOnline, want := range map[bool]time.Duration{true: persistence.LastSeenInterval + 2*time.Minute, false: 0} {
 		db.RecordSeen(persistence.Seen{User: ada, At: at, StillOnline: stillOnline})
 		db.FlushSeen()
 		rows, err := db.User(t.Context(), ada)

@@ -17,15 +17,15 @@ import (
 const LastSeenInterval = 10 * time.Minute
 
 // mayBeOnlineUntil is an SQL expression: until when the user u counts as online for those who cannot ask an actor. That is
-// two minutes after the next write of last_seen is due (LastSeenInterval). Without still_online it is two minutes after
-// last_seen.
-const mayBeOnlineUntil = `(u.last_seen + CASE WHEN u.still_online THEN interval '12 minutes' ELSE interval '2 minutes' END)`
+// two minutes after the next write of last_seen is due (LastSeenInterval). Without still_online the user went offline
+// or turned invisible at last_seen.
+const mayBeOnlineUntil = `(u.last_seen + CASE WHEN u.still_online THEN interval '12 minutes' ELSE interval '0' END)`
 
 var selectSeenMembers = query(`
 	SELECT m.user_id FROM membership m JOIN app_user u ON u.id = m.user_id
 	WHERE m.community_id = $1 AND ` + mayBeOnlineUntil + ` > $2`)
 
-// RecentlyOnlineMembers lists the members of a community who are online, or were a short time ago.
+// RecentlyOnlineMembers lists the members of a community who are online, as far as their actors have stored it.
 func (db *DB) RecentlyOnlineMembers(ctx context.Context, community protocol.CommunityID, now protocol.Instant) ([]protocol.UserID, error) {
 	return listRows(ctx, db, "list recently seen members of "+community.String(), pgx.RowTo[protocol.UserID], selectSeenMembers, community, now)
 }
@@ -127,9 +127,9 @@ func (db *DB) closeSeen() {
 	db.FlushSeen()
 }
 
-var selectOnlineUsers = query(`SELECT u.id FROM app_user u WHERE u.still_online AND ` + mayBeOnlineUntil + ` > $1`)
+var selectOnlineUsers = query(`SELECT u.id FROM app_user u WHERE ` + mayBeOnlineUntil + ` > $1`)
 
-// OnlineUsers lists the users who are online, as far as their actors have stored it.
-func (db *DB) OnlineUsers(ctx context.Context, now protocol.Instant) ([]protocol.UserID, error) {
-	return listRows(ctx, db, "list online users", pgx.RowTo[protocol.UserID], selectOnlineUsers, now)
+// OnlineUsers lists the users who have been online after a time, as far as their actors have stored it.
+func (db *DB) OnlineUsers(ctx context.Context, after protocol.Instant) ([]protocol.UserID, error) {
+	return listRows(ctx, db, "list online users", pgx.RowTo[protocol.UserID], selectOnlineUsers, after)
 }

@@ -305,7 +305,7 @@ var selectMemberOrder = query(`
 // MemberOrder has what the server needs to sort the list of members, besides their roles.
 type MemberOrder struct {
 	ByName         []protocol.UserID // all members, sorted by name
-	RecentlyOnline []protocol.UserID // who are online, or were a short time ago
+	RecentlyOnline []protocol.UserID // who are online, as far as their actors have stored it
 }
 
 // MemberOrder reads the order of a community's members. With 100,000 members it takes a few tenths of a second.

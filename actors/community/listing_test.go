@@ -141,7 +141,7 @@ func TestRosterByName(t *testing.T) {
 	join("cleo")
 	check(2, "Finn", "zoe", "ada", "cleo", "Émile", "oskar", "bea")
 
-	w.exec(`UPDATE app_user SET last_seen = $2 WHERE id = $1`, ids["oskar"], w.now)
+	w.exec(`UPDATE app_user SET last_seen = $2, still_online = true WHERE id = $1`, ids["oskar"], w.now)
 	w.activate(w.s.id)
 	check(1, "oskar", "ada", "cleo", "Émile", "Finn", "bea", "zoe")
 	w.complete(w.s.recordPresence(w.turn(protocol.Caller{}), &protocol.MemberPresence{User: ids["oskar"]}))

@@ -55,7 +55,7 @@ type State struct {
 	mayHaveCall     []protocol.ChannelID                      // voice channels that had a call at the load, or have asked for rights since
 	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members for whom a channel may have cached a refusal
 
-	// User actors report who is online. A new activation has no reports yet, so it counts recently online members as online.
+	// User actors report who is online. A new activation has no reports yet, so it starts with what they have stored.
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
 	loadedAt protocol.Instant                     // when this activation loaded the community
 	// The members who are idle or don't want to be disturbed. Entries count only for those in online. nil until the first one.

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -14,38 +15,45 @@ import (
 )
 
 const (
-	reconnectTime      = 10 * time.Second // for the clients of a dead node, before their users go offline
+	reconnectTime      = 10 * time.Second // for the clients of a node that has stopped, before their users go offline
 	endPresenceTimeout = 2 * time.Minute
+	// A user actor that moves during a grace period stores that the user is offline, but publishes nothing. So the users who
+	// went offline this long before a check are checked too.
+	recentlyOffline = 2 * time.Minute
 )
 
-// EndPresenceAfterDeaths makes the users of a dead node go offline, unless they connect to another node. Their actors may
-// have died too, so nothing else would notice for minutes.
-func (d *NodeDirectory) EndPresenceAfterDeaths(db *persistence.DB) {
-	d.node.OnDeath(func() {
-		survivors := d.node.View().IDs()
-		time.AfterFunc(reconnectTime, func() {
-			defer panics.Log(d.log, "end the presence of a dead node's users")
-			view := d.node.View()
-			first := slices.IndexFunc(view.Members, func(m cluster.Member) bool { return slices.Contains(survivors, m.ID) })
-			if first < 0 || view.Members[first].ID != d.node.ID() {
-				return
-			}
-			err := d.endPresenceOfAbsent(db)
-			if err != nil { // another node or Postgres may have had a short fault too
-				time.Sleep(reconnectTime)
-				err = d.endPresenceOfAbsent(db)
-			}
-			if err != nil {
-				d.log.Warn("users of a dead node appear online for some more minutes", "error", err)
-			}
-		})
+// EndPresenceAfterChanges makes users without a connection go offline, shortly after this node has started and after a node
+// has joined, left or died. Their actors may have died or moved, so nothing else would notice for minutes.
+func (d *NodeDirectory) EndPresenceAfterChanges(db *persistence.DB) {
+	var mayActorsHaveMoved atomic.Bool // false on a single node, which then loads no actors for those who had left
+	timer := time.AfterFunc(reconnectTime, func() {
+		defer panics.Log(d.log, "end the presence of users without a connection")
+		if d.node.View().Members[0].ID != d.node.ID() { // one node does it for all
+			return
+		}
+		onlineAfter := time.Now()
+		if mayActorsHaveMoved.Load() {
+			onlineAfter = onlineAfter.Add(-recentlyOffline)
+		}
+		err := d.endPresenceOfAbsent(db, onlineAfter)
+		if err != nil { // another node or Postgres may have had a short fault too
+			time.Sleep(reconnectTime)
+			err = d.endPresenceOfAbsent(db, onlineAfter)
+		}
+		if err != nil {
+			d.log.Warn("users who have not reconnected may appear online for some more minutes", "error", err)
+		}
+	})
+	d.node.OnView(func(cluster.View) {
+		mayActorsHaveMoved.Store(true)
+		timer.Reset(reconnectTime)
 	})
 }
 
-func (d *NodeDirectory) endPresenceOfAbsent(db *persistence.DB) error {
+func (d *NodeDirectory) endPresenceOfAbsent(db *persistence.DB, onlineAfter time.Time) error {
 	ctx, cancel := context.WithTimeout(context.Background(), endPresenceTimeout)
 	defer cancel()
-	online, err := db.OnlineUsers(ctx, protocol.InstantOf(time.Now()))
+	online, err := db.OnlineUsers(ctx, protocol.InstantOf(onlineAfter))
 	if err != nil {
 		return err
 	}

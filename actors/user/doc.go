@@ -10,7 +10,7 @@
 //   - Presence is whether a user is online. The node of a socket sends heartbeats, which register the socket again.
 //   - The appearance is what others see: presence and the chosen availability together. An invisible user appears offline,
 //     and the actor tells no community that the user is online.
-//   - A client is idle while the user is away from the screen, and active otherwise.
+//   - A client is idle while the user is away from the screen, and active otherwise. Package connection decides that.
 //   - After a failover a new activation knows no sockets. It is settled after 90 s (deadAfter), when all sockets have had
 //     time to register.
 //
@@ -25,7 +25,8 @@
 // An activation that is not settled may learn that a socket has closed before any client has registered. It then waits
 // until it is settled to publish the user as offline: other sockets may still register.
 //
-// When a node dies, the actors of the users who don't connect to another node get protocol.NodeLost, and go offline.
+// Ten seconds after a node has started, left or died, the users who may appear online without a connection get
+// protocol.NodeLost, and go offline.
 //
 // # Concurrency
 //

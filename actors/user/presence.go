@@ -224,7 +224,8 @@ func (s *State) writeLastSeen(now protocol.Instant, stillOnline bool) {
 	s.db.RecordSeen(persistence.Seen{User: s.id, At: now, StillOnline: stillOnline})
 }
 
-// recordSeenBeforeStop ends a grace period in Postgres, because its timer is lost with the activation.
+// recordSeenBeforeStop ends a grace period in Postgres, because its timer is lost with the activation. The next
+// activation publishes the change, see checkPresence.
 func (s *State) recordSeenBeforeStop(t turn.Turn) {
 	if connected, _ := s.countClients(); s.online && connected == 0 {
 		s.online = false

@@ -224,7 +224,7 @@ func TestLastSeenWrites(t *testing.T) {
 	}
 }
 
-// When a server stops, its users must not count as online for the rest of the interval. Those of an actor that moves must.
+// When a server stops, its users must not count as online after it. Those of an actor that moves must.
 func TestLastSeenAtStop(t *testing.T) {
 	t.Parallel()
 	for _, staysConnected := range []bool{true, false} {
@@ -234,7 +234,6 @@ func TestLastSeenAtStop(t *testing.T) {
 		}
 		w.s.recordSeenBeforeStop(w.turn())
 		w.verify()
-		w.now += milliseconds(3 * time.Minute)
 		w.activate(w.s.user.ID)
 		if got := w.s.mayHaveUnknownSockets(w.turn()); got != staysConnected {
 			t.Errorf("stays connected: %v, but may be online: %v", staysConnected, got)

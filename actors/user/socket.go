@@ -153,14 +153,14 @@ func (s *State) sweepSockets(t turn.Turn, _ *sweepTimer) (turn.Outcome, error) {
 	return out, nil
 }
 
-// checkPresence runs some seconds after a node has died, if no other node has a connection of the user.
+// checkPresence runs some seconds after a node has started, left or died, if no node has a connection of the user.
 func (s *State) checkPresence(t turn.Turn, _ *protocol.NodeLost) (turn.Outcome, error) {
 	nodes, before := s.nodes(), len(s.sockets)
 	s.removeSockets(func(sock socket) bool { return !slices.Contains(nodes, sock.Node) })
 	switch connected, _ := s.countClients(); {
 	case connected > 0:
 		return turn.Outcome{}, nil
-	case !s.online && s.mayBeOnlineUntil != 0: // the previous activation has died too
+	case !s.online && s.mayBeOnlineUntil != 0: // the previous activation may have ended without publishing it
 		s.offlineWhenSettled = false
 		return s.forcePublishOffline(), nil
 	case s.online && len(s.sockets) < before:
