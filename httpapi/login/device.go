@@ -1,18 +1,25 @@
 package login
 
 import (
+	"cmp"
+	"net/url"
+	"regexp"
 	"strings"
 
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-const maxDeviceName = 64 // characters
+// Limits in characters.
+const (
+	maxDeviceName  = 64
+	maxProductName = 40 // leaves room for the system
+)
 
 // CleanDeviceName returns a name that a client has chosen as one short line of visible text.
 func CleanDeviceName(name string) string {
 	name = strings.ToValidUTF8(name[:min(len(name), maxAgent)], "")
-	characters := []rune(names.Clean(name))
-	return strings.TrimSpace(string(characters[:min(len(characters), maxDeviceName)]))
+	return strings.TrimSpace(protocol.Truncate(names.Clean(name), maxDeviceName))
 }
 
 // agentName gives the name of a browser or operating system, and the substring of a lower-case User-Agent that
@@ -27,32 +34,77 @@ var (
 		{"opera", "Opera"}, {"opr", "Opera"},
 	}
 	systems         = []agentName{{"windows", "Windows"}, {"mac os", "macOS"}, {"linux", "Linux"}, {"cros", "Chrome OS"}}
-	androidBrowsers = []agentName{{"chrome", "Chrome on Android"}, {"firefox", "Firefox on Android"}}
+	androidBrowsers = []agentName{{"edga/", "Edge"}, {"chrome", "Chrome"}, {"firefox", "Firefox"}}
+	iosBrowsers     = []agentName{{"edgios/", "Edge"}, {"crios/", "Chrome"}, {"fxios/", "Firefox"}}
+
+	// The space before "ios" keeps it from matching "axios". CFNetwork sends the same on all of Apple's systems.
+	appSystems = []agentName{
+		{"ipad", "iPad"}, {"iphone", "iPhone"}, {" ios", "iOS"}, {"android", "Android"}, {"windows", "Windows"}, {"win32", "Windows"},
+		{"mac os", "macOS"}, {"macos", "macOS"}, {"macintosh", "macOS"}, {"cfnetwork", "iOS/macOS"}, {"darwin", "macOS"}, {"linux", "Linux"},
+	}
 
 	desktopClientSuffixes = []agentName{{"windows", " (Windows)"}, {"mac", " (macOS)"}, {"linux", " (Linux)"}}
 )
 
-// deviceName returns the name of a client in the list of sessions, for example "Firefox on Linux". Existing clients
-// rely on these names, including a wrong one: current versions of Opera are reported as "Chrome".
-func deviceName(agent string) string {
+// electronProduct finds the app's name, which Electron puts into the User-Agent of Chrome.
+var electronProduct = regexp.MustCompile(`like Gecko\) ([^/]+)/\S+ Chrome/`)
+
+// nameFor returns the name of a client in the list of sessions, for example "Firefox on Linux".
+func (d Device) nameFor(agent string) string {
 	a := strings.ToLower(agent)
+	isApp := d.HasNoCookies && d.ID.IsZero()
 	switch {
+	case d.Name != "":
+		return d.Name
 	case a == "":
 		return "Unknown Device"
-	case strings.Contains(a, "electron"):
+	case strings.Contains(a, "electron") && !isApp:
 		return "Semaphore Chat Desktop" + findName(a, desktopClientSuffixes, "")
-	case strings.Contains(a, "iphone"):
-		return "Safari on iPhone"
-	case strings.Contains(a, "ipad"):
-		return "Safari on iPad"
-	case strings.Contains(a, "android"):
-		return findName(a, androidBrowsers, "Browser on Android")
+	case !strings.HasPrefix(a, "mozilla/") && !strings.HasPrefix(a, "opera/"):
+		return appName(agent)
 	}
-	name := findName(a, browsers, "Browser")
-	if system := findName(a, systems, ""); system != "" {
-		name += " on " + system
+	if match := electronProduct.FindStringSubmatch(agent); isApp && match != nil {
+		return appName(match[1] + "/ " + agent)
 	}
-	return name
+	return browserName(a)
+}
+
+// browserName takes a User-Agent in lower case. Existing clients rely on these names, including a wrong one: current
+// versions of Opera are reported as "Chrome".
+func browserName(agent string) string {
+	switch {
+	case strings.Contains(agent, "iphone"):
+		return onSystem(findName(agent, iosBrowsers, "Safari"), "iPhone")
+	case strings.Contains(agent, "ipad"), findName(agent, iosBrowsers, "") != "": // an iPad may claim to be a Mac
+		return onSystem(findName(agent, iosBrowsers, "Safari"), "iPad")
+	case strings.Contains(agent, "android"):
+		return onSystem(findName(agent, androidBrowsers, "Browser"), "Android")
+	}
+	return onSystem(findName(agent, browsers, "Browser"), findName(agent, systems, ""))
+}
+
+// appName names an app after the first product in its User-Agent, such as "Perch/1.0 (iPhone; iOS 19)".
+func appName(agent string) string {
+	end := strings.IndexAny(agent+"/", "/(")
+	product, details := agent[:end], strings.ToLower(strings.ReplaceAll(agent[end:], "(", " "))
+	if decoded, err := url.PathUnescape(product); err == nil { // CFNetwork encodes the app's name
+		product = decoded
+	}
+	product = strings.TrimSpace(protocol.Truncate(CleanDeviceName(product), maxProductName))
+	switch strings.ToLower(product) {
+	case "okhttp", "dalvik":
+		return "App on Android"
+	case "node", "undici", "node-fetch":
+		product = "Node"
+	}
+	return onSystem(cmp.Or(product, "App"), findName(details, appSystems, ""))
+}
+
+func onSystem(name, system string) string {
+	if system == "" {
+		return name
+	}
+	return name + " on " + system
 }
 
 // findName returns the name of the first entry whose substring occurs in agent. If there is none, it returns fallback.

@@ -1,7 +1,6 @@
 package login
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -74,7 +73,7 @@ func (s *Service) newRefreshToken(
 	return persistence.RefreshToken{
 		ID: id, User: user, TokenHash: sha256.Sum256([]byte(token)),
 		At: protocol.InstantOf(now), Expires: protocol.InstantOf(now.Add(protocol.RefreshLifetime)),
-		DeviceID: r.Device.ID, DeviceName: cmp.Or(r.Device.Name, deviceName(agent)), UserAgent: storedAgent, IPAddress: r.Caller.Address,
+		DeviceID: r.Device.ID, DeviceName: r.Device.nameFor(storedAgent), UserAgent: storedAgent, IPAddress: r.Caller.Address,
 		Network: r.Caller.Network(), // later logins of this user from there have less strict rate limits
 	}, token, nil
 }

@@ -1,6 +1,7 @@
 package email
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -100,11 +101,19 @@ func wordingOf(e *persistence.Email, language *locales.Language, server string) 
 	}
 }
 
+// unsafeInDevice matches what could make a mail program show a link, or make a part of the name look like the network.
+// Whatever has logged in chooses the name, and may be an intruder.
+var unsafeInDevice = regexp.MustCompile(`[^\pL\pM\p{Nd}'’()/_+-]+|//+`)
+
 // deviceIn translates a detail such as "Firefox on Linux, 192.0.2.0". Sessions have English names, on which clients rely.
 func deviceIn(words locales.Email, detail string) string {
-	device, _, _ := strings.Cut(detail, ", ")
-	if browser, system, hasSystem := strings.Cut(device, " on "); hasSystem {
-		return words.Device(browser, system) + detail[len(device):]
+	end := strings.LastIndex(detail, ",")
+	if end < 0 {
+		end = len(detail)
 	}
-	return detail
+	device := strings.TrimSpace(unsafeInDevice.ReplaceAllString(detail[:end], " "))
+	if browser, system, hasSystem := strings.Cut(device, " on "); hasSystem {
+		device = words.Device(browser, system)
+	}
+	return device + detail[end:]
 }

@@ -134,10 +134,10 @@ function Devices() {
   );
 }
 
-/** The server names devices in English: "Firefox on Linux". */
+/** The server names devices in English: "Firefox on Linux". An app can choose any other name. */
 function translateDevice(name: string) {
   if (name === "Unknown Device" || name === "Browser") return text.account.unknownDevice;
-  const [browser, system] = name.split(" on ");
+  const [, browser, system] = name.match(/^(.+) on (Windows|macOS|Linux|Chrome OS|Android|iPhone|iPad|iOS\S*)$/) ?? [];
   if (browser === "Browser" && system) return system;
   return browser && system ? text.account.deviceName({ browser, system }) : name;
 }
