@@ -73,7 +73,7 @@ func TestAuthenticatorApp(t *testing.T) {
 	bea.See("Welcome to Heron & Hull")
 	bea.SeeNot("Set up 2FA")
 
-	logInToDesktopApp(t, server, bea, func() {
+	logInToApp(t, server, bea, func() {
 		bea.Click("Log in to app")
 		fillAndSubmit(bea, "Your password", webtest.Password)
 	})
@@ -105,8 +105,17 @@ func TestPasskey(t *testing.T) {
 
 	bea.LogOut()
 	bea.Open("/login")
-	logInToDesktopApp(t, server, bea, func() {
+	logInToApp(t, server, bea, func() {
 		bea.Click("Continue with passkey")
+		bea.Click("Log in to app")
+		bea.Click("Use passkey")
+	})
+	bea.Open("/")
+	bea.LogOut()
+	logInToApp(t, server, bea, func() {
+		bea.Fill("Username", "bea")
+		fillAndSubmit(bea, "Password", webtest.Password)
+		bea.Click("Use passkey")
 		bea.Click("Log in to app")
 		bea.Click("Use passkey")
 	})

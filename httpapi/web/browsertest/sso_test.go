@@ -1,16 +1,9 @@
 package browsertest
 
 import (
-	"fmt"
-	"net"
-	"net/http"
-	"net/http/httptest"
 	"testing"
 
-	"golang.org/x/oauth2"
-
 	"github.com/rookery-chat/rookery/actors/service/sso/ssotest"
-	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -79,7 +72,7 @@ func TestSingleSignOn(t *testing.T) {
 	oskar.See("bea")
 
 	browser := server.NewVisitor(t, webtest.Phone)
-	logInToDesktopApp(t, server, browser, func() {
+	logInToApp(t, server, browser, func() {
 		browser.See("Log in with a password")
 		browser.Screenshot("sso-login")
 		browser.Click("Continue with Harbor ID")
@@ -98,22 +91,4 @@ func TestSingleSignOn(t *testing.T) {
 	oskar.Click("Continue with Harbor ID")
 	logInAtProvider(oskar.Popup(provider.Issuer+"/interaction/"), "oskar")
 	oskar.See("Current password")
-}
-
-// logInToDesktopApp plays the desktop app. approve does what the user does on the page that the app opens.
-func logInToDesktopApp(t *testing.T, server *webtest.Server, p *webtest.Person, approve func()) {
-	t.Helper()
-	verifier := oauth2.GenerateVerifier()
-	routes := http.NewServeMux()
-	routes.HandleFunc("/callback", func(w http.ResponseWriter, r *http.Request) {
-		body := map[string]string{"code": r.FormValue("code"), "codeVerifier": verifier}
-		err := load.API{Base: server.URL}.Call(r.Context(), "POST", "/api/auth/desktop/token", body, nil)
-		fmt.Fprintf(w, "state %s, error %v", r.FormValue("state"), err)
-	})
-	app := httptest.NewServer(routes)
-	t.Cleanup(app.Close)
-	port := app.Listener.Addr().(*net.TCPAddr).Port
-	p.Open(fmt.Sprintf("/#/desktop-login?port=%d&state=kept&code_challenge=%s", port, oauth2.S256ChallengeFromVerifier(verifier)))
-	approve()
-	p.See("state kept, error <nil>")
 }

@@ -87,7 +87,7 @@ const AccountWithPassword = ({ code, button }: Props) => {
     const isNew = await register(username.trim(), password, code, displayName);
     hasJustJoined.value = isNew;
     // If the account existed before, the user still has to accept the invite. The page at this URL lets him do that.
-    if ((isNew || !code) && route.peek().at !== "desktop-login") go(destination, { replace: true });
+    if ((isNew || !code) && route.peek().at !== "app-login") go(destination, { replace: true });
   };
   return (
     <Form submit={submit} explainFields={explainAccount}>

@@ -1,9 +1,9 @@
 import { phase } from "../state/me";
 import { route } from "../state/route";
+import { AppLogin } from "./app-login";
 import { ArrivalOfVisitor } from "./arrival";
 import { ClaimByNewcomer, ClaimByUser } from "./claim";
 import { ConfirmEmail } from "./confirm-email";
-import { DesktopLogin } from "./desktop";
 import { Accept, Join } from "./join";
 import { Login } from "./login";
 import { Reset } from "./reset";
@@ -21,5 +21,5 @@ export function Start() {
   if (at.at === "reset") return <Reset />;
   if (at.at === "confirm-email") return <ConfirmEmail />;
   if (at.at === "claim") return isLoggedIn ? <ClaimByUser /> : <ClaimByNewcomer />;
-  return isLoggedIn ? <DesktopLogin /> : <Login />;
+  return isLoggedIn ? <AppLogin key={location.href} /> : <Login />;
 }

@@ -90,7 +90,7 @@ function Page() {
   }
 }
 
-const startRoutes = ["reset", "confirm-email", "claim", "join", "sso", "desktop-login"];
+const startRoutes = ["reset", "confirm-email", "claim", "join", "sso", "app-login"];
 
 function LoggedIn() {
   const currentRoute = route.value;

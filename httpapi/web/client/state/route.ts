@@ -13,7 +13,7 @@ export type Route =
   | { at: "confirm-email" }
   | { at: "claim" }
   | { at: "discord"; id: string }
-  | { at: "sso" | "desktop-login" }
+  | { at: "sso" | "app-login" }
   /** Pages that load when they are opened: /settings/profile, /instance/users, /c/<id>/settings/roles ... */
   | { at: "settings"; page: string }
   | { at: "instance"; page: string }
@@ -69,8 +69,10 @@ export function parse(address: string): Route {
     case "discord":
       return { at: "discord", id: second };
     case "sso":
-    case "desktop-login":
+    case "app-login":
       return { at: first };
+    case "desktop-login": // Semaphore Chat's link
+      return { at: "app-login" };
     case "c":
       if (third === "settings") return { at: "manage", communityId: second, page: fourth ?? "overview", userId };
       if (third === "events") return { at: "community", communityId: second, events: { openId: fourth } };

@@ -4495,10 +4495,17 @@ export type Texts = {
     "noWayToConfirm": string;
     "noPassword": string;
     "passwordSet": string;
-    "desktop": {
-      "title": string;
-      "lead": string;
+    "app": {
+      "title": (app: Value) => string;
+      "unverified": string;
+      "access": string;
+      "toLoopback": (address: Value) => string;
+      "toScheme": (scheme: Value) => string;
       "allow": string;
+      "allowed": string;
+      "canceled": string;
+      "notOpened": string;
+      "open": string;
       "invalid": string;
       "invalidHint": string;
     };

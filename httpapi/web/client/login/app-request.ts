@@ -1,0 +1,68 @@
+/** What an app has put into the URL of the login page (RFC 8252). Anyone can write such a link. */
+export interface AppRequest {
+  name: string;
+  redirectUri: string;
+  /** The app's own URL scheme. Without one, the redirect goes to a loopback address. */
+  scheme?: string;
+  challenge: string;
+  state?: string;
+}
+
+const maxName = 40;
+const maxParameter = 1024;
+
+/** Returns undefined for an invalid URL. */
+export function readAppRequest(url: string): AppRequest | undefined {
+  const { pathname, search, hash } = new URL(url);
+  const given = new URLSearchParams(hash.match(/\?.*/)?.[0] ?? search);
+  const query = /^\/?#?\/?desktop-login/.test(pathname + hash) ? fromSemaphore(given) : given;
+  const get = (name: string) => query.get(name) ?? "";
+  if ([...query.values()].some(({ length }) => length > maxParameter)) return undefined;
+  const name = cleanName(get("client_name"));
+  const redirect = readRedirect(get("redirect_uri"));
+  const challenge = get("code_challenge");
+  const hasChallenge = get("code_challenge_method") === "S256" && /^[\w-]{43}$/.test(challenge);
+  return name && redirect && hasChallenge
+    ? { name, ...redirect, challenge, state: get("state") || undefined }
+    : undefined;
+}
+
+/** Semaphore Chat doesn't document the parameters of its link, so the usual names all work. */
+function fromSemaphore(query: URLSearchParams) {
+  const get = (...names: string[]) => names.map((name) => query.get(name)).find(Boolean) ?? "";
+  const port = get("port");
+  return new URLSearchParams({
+    client_name: "Semaphore Chat",
+    redirect_uri: port ? `http://127.0.0.1:${Number(port)}/callback` : get("redirect_uri", "redirectUri"),
+    code_challenge: get("code_challenge", "codeChallenge", "challenge"),
+    code_challenge_method: "S256",
+    state: get("state"),
+  });
+}
+
+/** Leaves one short line of visible text, so that a name can't hide or reorder the warnings around it. */
+function cleanName(name: string) {
+  const visible = name
+    .replace(/\s/g, " ")
+    .replace(/[\p{C}\p{Default_Ignorable_Code_Point}]/gu, "")
+    .replace(/(\p{M}{3})\p{M}+/gu, "$1");
+  return [...visible.replace(/ +/g, " ").trim()].slice(0, maxName).join("");
+}
+
+/** Accepts only addresses on the user's device. No scheme that browsers handle themselves has a dot. */
+function readRedirect(address: string) {
+  if (!URL.canParse(address) || address.includes("#")) return undefined;
+  const { href, protocol, hostname, port, username, password } = new URL(address);
+  if (username || password) return undefined;
+  const scheme = href.match(/^([a-z][a-z\d-]*(\.[a-z\d-]+)+):\//)?.[1];
+  const isLoopback = protocol === "http:" && ["127.0.0.1", "[::1]"].includes(hostname) && Number(port) >= 1024;
+  return scheme || isLoopback ? { redirectUri: href, scheme } : undefined;
+}
+
+export type Answer = { code: string } | { error: "access_denied" };
+
+export function callbackUrl({ redirectUri, state }: AppRequest, answer: Answer) {
+  const url = new URL(redirectUri);
+  for (const [name, value] of Object.entries({ ...answer, state })) if (value) url.searchParams.set(name, value);
+  return url.href;
+}

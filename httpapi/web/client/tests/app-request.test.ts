@@ -1,0 +1,102 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type Answer, callbackUrl, readAppRequest } from "../login/app-request";
+
+const challenge = "c".repeat(43);
+
+function semaphoreCallback(query: string) {
+  const request = readAppRequest(`http://localhost/#/desktop-login?${query}`);
+  return request && callbackUrl(request, { code: "C" });
+}
+
+function requestWith(parameters: Record<string, string>) {
+  const query = new URLSearchParams({
+    client_name: "Perch",
+    redirect_uri: "com.example.perch:/callback",
+    code_challenge: challenge,
+    code_challenge_method: "S256",
+    state: "S",
+    ...parameters,
+  });
+  return readAppRequest(`http://localhost/#/app-login?${query}`);
+}
+
+function callbackFor(redirect_uri: string, answer: Answer = { code: "C" }) {
+  const request = requestWith({ redirect_uri });
+  return request && callbackUrl(request, answer);
+}
+
+test("the code and the state go to Semaphore Chat's port", () => {
+  const want = "http://127.0.0.1:5000/callback?code=C";
+  assert.equal(semaphoreCallback(`port=5000&challenge=${challenge}`), want);
+  assert.equal(semaphoreCallback(`port=5000&codeChallenge=${challenge}&state=a%26b`), `${want}&state=a%26b`);
+  assert.equal(semaphoreCallback(`redirect_uri=http://127.0.0.1:5000/callback&code_challenge=${challenge}`), want);
+});
+
+test("Semaphore Chat's link can't send the code anywhere else", () => {
+  for (const target of [
+    "",
+    "port=80",
+    "port=70000",
+    "port=5000@example.org",
+    "redirect_uri=http://example.org:5000/callback",
+  ])
+    assert.equal(semaphoreCallback(`${target}&challenge=${challenge}`), undefined);
+  assert.equal(semaphoreCallback("port=5000&challenge=short"), undefined);
+});
+
+test("the answer goes to a loopback address or the app's scheme", () => {
+  for (const uri of [
+    "http://127.0.0.1:1024/",
+    "http://[::1]:65535/any/path",
+    "com.example.perch:/callback",
+    "com.example.perch://callback",
+  ]) {
+    assert.equal(callbackFor(uri), `${uri}?code=C&state=S`);
+    assert.equal(callbackFor(uri, { error: "access_denied" }), `${uri}?error=access_denied&state=S`);
+  }
+  assert.equal(callbackFor("com.example.perch:/?tab=2&code=X"), "com.example.perch:/?tab=2&code=C&state=S");
+});
+
+test("an app's link can't send the code anywhere else", () => {
+  for (const uri of [
+    "",
+    "/callback",
+    "//example.org/",
+    "example.org:5000/callback",
+    "https://example.org/",
+    "http://127.0.0.1/",
+    "http://127.0.0.1:1023/",
+    "http://localhost:5000/",
+    "http://127.0.0.1.example.org:5000/",
+    "http://127.0.0.1:5000@example.org:5000/",
+    "http://example.org:5000\\@127.0.0.1:5000/",
+    "http://127.0.0.1:5000/#fragment",
+    "javascript:/a.b:/",
+    " java\nscript://a.b/",
+    "data:/a.b",
+    "file:///a.b",
+    "blob:http://127.0.0.1:5000/",
+    "intent://a.b/",
+    "web+a.b:/",
+    "perch://callback",
+  ])
+    assert.equal(callbackFor(uri), undefined, uri);
+});
+
+test("an app's link needs a name and a challenge of the method S256", () => {
+  for (const [name, value] of [
+    ["client_name", " \u200b\u3164"],
+    ["code_challenge", "short"],
+    ["code_challenge_method", "plain"],
+    ["code_challenge_method", ""],
+    ["state", "s".repeat(1025)],
+  ] as const)
+    assert.equal(requestWith({ [name]: value }), undefined, name);
+});
+
+test("an app's name is one short line", () => {
+  assert.equal(requestWith({ client_name: " Per\u202ech\n\n for\0 iOS" })?.name, "Perch for iOS");
+  assert.equal(requestWith({ client_name: "🐦".repeat(99) })?.name, "🐦".repeat(40));
+  assert.equal(requestWith({ client_name: "desktop-login" })?.name, "desktop-login");
+});
