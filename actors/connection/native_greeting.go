@@ -13,24 +13,6 @@ import (
 // maxPingInterval is announced to native clients: the server sends a ping at least this often.
 const maxPingInterval = 30 * time.Second
 
-// readyEvent is the first event of a new session.
-type readyEvent struct {
-	Session     string                       `json:"session"` // token to resume the session with
-	User        protocol.PublicUser          `json:"user"`
-	Communities []protocol.CommunityOverview `json:"communities,omitzero"` // only in version 1
-	DMs         []protocol.GroupOverview     `json:"dms,omitzero"`         // likewise
-	ResumeMs    int64                        `json:"resumeMs"`             // how long a session waits for its client
-	HeartbeatMs int64                        `json:"heartbeatMs"`          // see maxPingInterval
-	Limits      readyLimits                  `json:"limits"`
-	ServerTime  protocol.Instant             `json:"serverTime"`
-}
-
-type readyLimits struct {
-	FrameBytes    int   `json:"frameBytes"`
-	Frames        int   `json:"frames"` // how many frames the client may send within FrameWindowMs
-	FrameWindowMs int64 `json:"frameWindowMs"`
-}
-
 // greeting returns the event "resumed" or "ready". If the client asked for a session that could not be resumed,
 // greeting first sends the event "reset" itself.
 func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
@@ -40,10 +22,12 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	}
 	limits := l.server.cfg.Limits
 	resumeWindow := max(0, limits.ResumeWindow) // negative: clients cannot return to their sessions
-	ready := readyEvent{
+	ready := rookeryws.Ready{
 		Session: token, User: l.connected.User,
 		ResumeMs: resumeWindow.Milliseconds(), HeartbeatMs: maxPingInterval.Milliseconds(),
-		Limits:     readyLimits{rookeryws.MaxFrame, limits.Frames * frameFactor(l.caller), limits.FrameWindow.Milliseconds()},
+		Limits: rookeryws.Limits{
+			FrameBytes: rookeryws.MaxFrame, Frames: limits.Frames * frameFactor(l.caller), FrameWindowMs: limits.FrameWindow.Milliseconds(),
+		},
 		ServerTime: protocol.InstantOf(time.Now()),
 	}
 	if !l.isVersion2 {

@@ -25,7 +25,7 @@ type memberWindow struct {
 	community protocol.CommunityID
 	operation *protocol.Operation // reads the rows: MemberRoster, or MemberList for a plain list
 	body      json.RawMessage     // request for the operation
-	compact   bool                // see windowOptions
+	compact   bool                // see rookeryws.Window
 	opened    bool                // the client has the first rows
 	reading   bool                // the operation is running
 	stale     bool                // the rows must be read again: the members changed during the operation, or it failed
@@ -49,14 +49,7 @@ var errWindow = protocol.BadRequest(protocol.ReasonBadRequest, "A window names a
 func (w *memberWindow) isRoster() bool { return w.operation == &protocol.MemberRoster.Operation }
 
 // windowOptions is what a client sends to open, move or close a window.
-type windowOptions struct {
-	CommunityID protocol.CommunityID `json:"communityId"`
-	Count       int                  `json:"count"`     // rows; 0 closes the window
-	After       string               `json:"after"`     // the cursor at which a plain list begins, see protocol.ListMembers
-	Offset      *int                 `json:"offset"`    // number of the first row of a roster; nil for a plain list
-	Compact     bool                 `json:"compact"`   // only for a roster: send moves instead of rows, no lastSeen, and no presence.count
-	ChannelID   protocol.ChannelID   `json:"channelId"` // only for a roster: list those who see this channel
-}
+type windowOptions rookeryws.Window
 
 func (o *windowOptions) valid() bool {
 	hasValidOffset := o.Offset == nil || *o.Offset >= 0

@@ -21,10 +21,10 @@ type Hello struct {
 	Token        string       `json:"token"`
 	Resume       *Resume      `json:"resume,omitempty"` // nil for a new session
 	Focus        []string     `json:"focus,omitempty"`  // ids of channels
-	Mode         Mode         `json:"mode,omitempty"`
+	Mode         Mode         `json:"mode,omitempty" enum:"all,focused"`
 	Passive      bool         `json:"passive,omitempty"` // in ModeFocused: one event when a channel turns unread, instead of counts
-	Client       Client       `json:"client"`
-	Reactions    ReactionForm `json:"reactions,omitempty"`
+	Client       Client       `json:"client,omitzero"`
+	Reactions    ReactionForm `json:"reactions,omitempty" enum:"counts"`
 	UnreadCounts *bool        `json:"figures,omitempty"` // false omits the unread counts from the event ready; nil means true
 
 	Dittos            bool `json:"dittos,omitempty"`            // replies are shortened by WithDittos
@@ -91,7 +91,7 @@ type Client struct {
 
 // Focus is the content of a focus request.
 type Focus struct {
-	Channels  []string `json:"channels"`
+	Channels  []string `json:"channels,omitempty"`
 	Community string   `json:"community,omitempty"`
 	Repeat    bool     `json:"repeat,omitempty"` // see "Passive channels" in the package comment
 }
