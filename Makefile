@@ -146,12 +146,13 @@ bench: programs-run build ## benchmarks: ratios within one run
 # What the parts of the tests need.
 STOCK_CLIENTS := cmd/rookery/servertest/testdata/client/node_modules
 IDENTITY_PROVIDER := actors/service/sso/ssotest/testdata/provider/node_modules
+ASYNCAPI_PARSER := httpapi/testdata/asyncapi/node_modules
 .PHONY: test-tools tools-client tools-server tools-network tools-bots tools-media tools-browser tools-race
 test-tools: ## install and build what all tests need, to run some of them with go test
 	@deploy/dev/install.sh run server network bots media browser packaging race
 	@$(MAKE) --no-print-directory runner build $(addprefix tools-,client server network bots media browser race)
 tools-client: $(WEB)/node_modules
-tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
+tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(ASYNCAPI_PARSER) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-network: programs-network previous-release $(STOCK_CLIENTS) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-bots: programs-bots bots $(WEB)/node_modules
 tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"reflect"
@@ -12,42 +13,42 @@ import (
 )
 
 const (
-	documentPath = "/api/openapi.json" // the OpenAPI document
-	docsPath     = "/api-docs"         // the HTML page that shows it
+	openAPIPath  = "/api/openapi.json"  // describes the REST API
+	asyncAPIPath = "/api/asyncapi.json" // describes the native websocket
+	docsPath     = "/api-docs"          // the HTML page that shows both
 )
 
-// apiDocs is the API documentation. The server builds it on the first request for it, because building takes longer
-// than all the rest of the server's startup.
+// apiDocs is the API documentation. The server builds it on the first request for it, to start sooner and to save memory.
 type apiDocs struct {
-	document []byte // OpenAPI
-	page     []byte // HTML that shows the document
+	openAPI  []byte
+	asyncAPI []byte
+	page     []byte // HTML that shows the documents
 	policy   string // Content-Security-Policy of the page
 }
 
-// newAPIDocs describes all operations. It panics if that fails, because the operations are compiled in, so a failure is
+// newAPIDocs describes all operations and events. It panics if that fails, because they are compiled in, so a failure is
 // a programming error.
 func newAPIDocs(cfg Config) *apiDocs {
-	healthReply := reflect.TypeFor[report]()
-	var d apiDocs
-	var err error
-	d.document, err = apidocs.Document(apidocs.Config{
-		Version: cfg.Version, Operations: cfg.Operations, Limits: describeLimits,
+	described := apidocs.Config{
+		Version: cfg.Version, Operations: cfg.Operations, Limits: describeLimits, SocketLimits: describeSocketLimits,
 		// Routes that are not operations. An ID must not change: client generators use it to name the route's function.
 		Entries: []apidocs.Entry{
-			{Method: "GET", Path: "/api", ID: "AppController_getHello", Summary: "Hello", Type: "text/html"},
-			{Method: "GET", Path: "/api/health", ID: "HealthController_check", Summary: "Health of the parts",
-				Reply: healthReply, OtherStatuses: []int{http.StatusServiceUnavailable}},
-			{Method: "GET", Path: documentPath, ID: "AppController_getDocument", Summary: "This document",
-				Type: "application/json"},
+			{Method: "GET", Path: "/api", ID: "AppController_getHello", Summary: "Returns a greeting.", Type: "text/html"},
+			{Method: "GET", Path: "/api/health", ID: "HealthController_check", Summary: "Returns the health of the server's parts.",
+				Reply: reflect.TypeFor[report](), OtherStatuses: []int{http.StatusServiceUnavailable}},
+			{Method: "GET", Path: openAPIPath, ID: "AppController_getDocument", Type: "application/json",
+				Summary: "Returns the OpenAPI document of the REST API."},
+			{Method: "GET", Path: asyncAPIPath, ID: "AppController_getAsyncAPI", Type: "application/json",
+				Summary: "Returns the AsyncAPI document of the native WebSocket."},
 		},
-	})
-	if err == nil {
-		d.page, d.policy, err = apidocs.Page()
 	}
-	if err != nil {
+	openAPI, openErr := apidocs.OpenAPI(described)
+	asyncAPI, asyncErr := apidocs.AsyncAPI(described)
+	page, policy, pageErr := apidocs.Page()
+	if err := errors.Join(openErr, asyncErr, pageErr); err != nil {
 		panic(fmt.Sprintf("httpapi: %v", err))
 	}
-	return &d
+	return &apiDocs{openAPI: openAPI, asyncAPI: asyncAPI, page: page, policy: policy}
 }
 
 // describeLimits returns the limits of a rate class as text, for example "20 in 1s, 100 in 10s".
@@ -59,13 +60,24 @@ func describeLimits(class protocol.RateClass) string {
 	return strings.Join(parts, ", ")
 }
 
-// serveDocument serves the OpenAPI document.
-func (s *Server) serveDocument(x *exchange) error {
-	writeJSON(x.w, x.r, http.StatusOK, s.docs().document)
+func describeSocketLimits(class protocol.RateClass) string {
+	if !ratelimit.AppliesToSockets(class) {
+		return ""
+	}
+	return describeLimits(class)
+}
+
+func (s *Server) serveOpenAPI(x *exchange) error {
+	writeJSON(x.w, x.r, http.StatusOK, s.docs().openAPI)
 	return nil
 }
 
-// serveDocs serves the HTML page that shows the OpenAPI document.
+func (s *Server) serveAsyncAPI(x *exchange) error {
+	writeJSON(x.w, x.r, http.StatusOK, s.docs().asyncAPI)
+	return nil
+}
+
+// serveDocs serves the HTML page that shows the documents.
 func (s *Server) serveDocs(x *exchange) error {
 	return writePage(x, http.StatusOK, s.docs().page, s.docs().policy, "no-cache")
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	_ "embed"
 	"encoding/json"
+	"maps"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,6 +16,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -40,7 +43,7 @@ type openAPI struct {
 
 func readDocument(t *testing.T) (raw []byte, doc openAPI) {
 	t.Helper()
-	raw = apiDocument()
+	raw = testDocs().openAPI
 	if err := json.Unmarshal(raw, &doc); err != nil {
 		t.Fatal(err)
 	}
@@ -138,6 +141,7 @@ func TestDocumentHasEveryOperation(t *testing.T) {
 			t.Errorf("%s returns a %s, which is for actors: set Operation.ClientReply to the type that clients get", op.Name, name)
 		}
 	}
+	raw = regexp.MustCompile(`"description":"(\\.|[^"\\])*",|,"description":"(\\.|[^"\\])*"`).ReplaceAll(raw, nil)
 	for _, want := range []string{
 		`"lastSeen":{"format":"date-time","type":["string","null"]}`,                                                                                      // nullable, but required
 		`"username":{"maxLength":32,"minLength":2,"pattern":"^[a-zA-Z0-9_-]+$","type":"string"}`,                                                          // rules
@@ -238,12 +242,15 @@ func TestServeDocs(t *testing.T) {
 			t.Errorf("the page has %q, want no external resources or unsafe scripts", outside)
 		}
 	}
-	doc := call(t, addr, "GET", "/api/openapi.json", "")
-	if doc.status != 200 || !json.Valid([]byte(doc.body)) || doc.header.Get("Etag") == "" || doc.header.Get("X-Ratelimit-Limit-Short") != "20" {
-		t.Errorf("the document has status %d and headers %v, want 200 with a tag and rate limits", doc.status, doc.header)
+	for _, path := range []string{"/api/openapi.json", "/api/asyncapi.json"} {
+		doc := call(t, addr, "GET", path, "")
+		if doc.status != 200 || !json.Valid([]byte(doc.body)) || doc.header.Get("Etag") == "" ||
+			doc.header.Get("X-Ratelimit-Limit-Short") != "20" {
+			t.Errorf("%s has status %d and headers %v, want 200 with a tag and rate limits", path, doc.status, doc.header)
+		}
 	}
 	addr = startServer(t, Config{}, nil)
-	for _, path := range []string{"/api-docs", "/api/openapi.json"} {
+	for _, path := range []string{"/api-docs", "/api/openapi.json", "/api/asyncapi.json"} {
 		if a := call(t, addr, "GET", path, ""); a.status != 404 {
 			t.Errorf("%s without APIDocs: got %d, want 404", path, a.status)
 		}
@@ -254,12 +261,66 @@ func TestServeDocs(t *testing.T) {
 // clients start with long polling, which this server refuses.
 func TestPageNamesTheTransport(t *testing.T) {
 	t.Parallel()
-	page := newAPIDocs(Config{Version: "1.2.3", Operations: protocol.Operations()}).page
+	page := testDocs().page
 	if !bytes.Contains(page, []byte(`transports: ["websocket"]`)) {
 		t.Error("the page does not say how to connect")
 	}
 }
 
-var apiDocument = sync.OnceValue(func() []byte {
-	return newAPIDocs(Config{Version: "1.2.3", Operations: protocol.Operations()}).document
-})
+// TestAsyncAPIHasEverything checks that each operation of sockets and each event is described.
+func TestAsyncAPIHasEverything(t *testing.T) {
+	t.Parallel()
+	var doc struct {
+		Operations map[string]struct{ Action, Summary string }
+	}
+	if err := json.Unmarshal(testDocs().asyncAPI, &doc); err != nil {
+		t.Fatal(err)
+	}
+	want := map[string]string{}
+	for _, op := range protocol.Operations() {
+		if !op.RESTOnly {
+			want[op.Name] = "receive"
+		}
+	}
+	for name := range strings.FieldsSeq("hello ping ack focus typing.start typing.stop presence.online member.window") {
+		want[name] = "receive"
+	}
+	for _, name := range slices.AppendSeq([]string{"ready", "resumed", "reset", "pong"}, maps.Keys(protocol.EventPayloads())) {
+		want["on."+name] = "send"
+	}
+	for id, action := range want {
+		if got := doc.Operations[id]; got.Action != action || got.Summary == "" {
+			t.Errorf("%s is described as %+v, want the action %s and a summary", id, got, action)
+		}
+	}
+	if len(doc.Operations) != len(want) {
+		t.Errorf("the document has %d operations, want %d", len(doc.Operations), len(want))
+	}
+}
+
+// TestAsyncAPIIsValid gives the document to the official parser.
+func TestAsyncAPIIsValid(t *testing.T) {
+	t.Parallel()
+	testenv.File(t, "httpapi/testdata/asyncapi/node_modules")
+	parser := exec.CommandContext(t.Context(), testenv.Program(t, "node"), "testdata/asyncapi/parse.js")
+	parser.Stdin, parser.Stderr = bytes.NewReader(testDocs().asyncAPI), t.Output()
+	out, err := parser.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var result struct {
+		Problems   []string
+		Operations int
+	}
+	if err := json.Unmarshal(out, &result); err != nil {
+		t.Fatalf("%s: %v", out, err)
+	}
+	for _, problem := range result.Problems {
+		t.Error(problem)
+	}
+	if result.Operations < len(protocol.Operations()) {
+		t.Errorf("the parser found only %d operations and events", result.Operations)
+	}
+}
+
+var testDocs = sync.OnceValue(func() *apiDocs { return newAPIDocs(Config{Version: "1.2.3", Operations: protocol.Operations()}) })

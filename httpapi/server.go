@@ -171,8 +171,9 @@ func (s *Server) addRoutes() {
 		s.addInvitePages()
 	}
 	if s.docs != nil {
-		addPage(documentPath, defaultLimits, s.serveDocument) // the OpenAPI document
-		addPage(docsPath, noLimits, s.serveDocs)              // the HTML page that shows it
+		addPage(openAPIPath, defaultLimits, s.serveOpenAPI)
+		addPage(asyncAPIPath, defaultLimits, s.serveAsyncAPI)
+		addPage(docsPath, noLimits, s.serveDocs)
 	}
 	if s.cfg.Discord != nil {
 		s.addDiscordRoutes()

@@ -69,6 +69,7 @@ var (
 	// The HTTP server writes it, so the reply type is None.
 	AccountExport = Define[None, None](Operation{
 		Name: "account.export", Method: "GET", Path: "/api/account/export", Rate: RateExport, RESTOnly: true, Home: KindEdge,
+		Serves: "application/zip",
 	})
 	AccountResetLink = Define[MakeResetLink, ResetLink](Operation{
 		Name: "account.resetLink", Method: "POST", Path: "/api/users/admin/{id}/password-reset",

@@ -127,7 +127,7 @@ func (c *config) define(s *settings.Set) {
 	s.Text(&c.trustNetworks, "trusted-networks", "ROOKERY_TRUSTED_NETWORKS", "",
 		"comma-separated `networks` without rate limits per IP address, such as a school's")
 	s.OnOff(&c.apiDocs, "api-docs", "ROOKERY_API_DOCS", defaultDocs(),
-		"`on or off`: serve the API reference at /api-docs and /api/openapi.json; $ENABLE_SWAGGER also works")
+		"`on or off`: serve the API reference at /api-docs, with its OpenAPI and AsyncAPI documents; $ENABLE_SWAGGER also works")
 	s.Text(&c.web, "web", "ROOKERY_WEB", "",
 		"`directory` of a prebuilt web client, or off (default: built-in client)")
 	s.Text(&c.logLevel, "log-level", "ROOKERY_LOG_LEVEL", "info", "log `level`: debug, info, warn or error")

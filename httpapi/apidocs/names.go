@@ -1,6 +1,11 @@
 package apidocs
 
-import "strings"
+import (
+	"reflect"
+	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 // Generated clients take the names of functions and types from the document. The names in this file
 // are in use and must not change. All others are derived from the names of operations and Go types.
@@ -27,12 +32,18 @@ func tagOf(id string) string {
 	return tag
 }
 
-// schemaName returns the name of the schema of a Go type.
-func schemaName(typeName string) string {
-	if name, ok := schemaNames[typeName]; ok {
+// openAPIName returns the name of the schema of a Go type. Usually that is the Go name followed by "Dto".
+func openAPIName(t reflect.Type, _ direction) string {
+	if name, ok := schemaNames[typeName(t)]; ok {
 		return name
 	}
-	return typeName + "Dto"
+	return typeName(t) + "Dto"
+}
+
+// publishedAsRequests lists the types of both requests and replies whose one schema is that of a request, because
+// generated clients leave out fields that every reply has.
+var publishedAsRequests = []reflect.Type{
+	reflect.TypeFor[protocol.Choice](), reflect.TypeFor[protocol.EmbedField](), reflect.TypeFor[protocol.SubscriptionKeys](),
 }
 
 // schemaAliases maps additional schema names to the schemas that they stand for. Existing clients use several names

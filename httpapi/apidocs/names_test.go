@@ -16,7 +16,7 @@ func TestSchemaNamesAreUnique(t *testing.T) {
 			if typ = dereference(typ); typ.Kind() == reflect.Slice {
 				typ = typ.Elem()
 			}
-			name := componentName(typ)
+			name := openAPIName(typ, inReply)
 			if other := types[name]; other != nil && other != typ {
 				t.Errorf("%v and %v are both called %s", typ, other, name)
 			}

@@ -2,6 +2,7 @@ package apidocs
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -9,78 +10,166 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/swaggest/jsonschema-go"
-
+	"github.com/rookery-chat/rookery/httpapi/apidocs/description"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
-// componentPrefix begins references to the named schemas of the document.
+// componentPrefix begins references to the named schemas of a document.
 const componentPrefix = "#/components/schemas/"
+
+// direction says who writes a value.
+type direction uint8
+
+const (
+	// In a reply or an event, every field is required unless the encoder may omit it.
+	inReply direction = iota
+	// In a request, the validation rules of the fields say which fields are required and which values are valid.
+	inRequest
+)
 
 // schemas makes JSON schemas of Go types. Named structs become components of the document, to which other schemas
 // refer.
 type schemas struct {
-	reflector  jsonschema.Reflector
-	components map[string]object // by name; if both requests and replies use a type, the schema built last wins
-	err        error             // the first error that occurred
+	nameOf     func(reflect.Type, direction) string
+	wrapsRefs  bool                    // for JSON Schema draft 7, which ignores the keywords beside $ref
+	components map[string]object       // by name
+	types      map[string]reflect.Type // of the components, by name
+	isBuilt    map[form]bool
+	err        error
 }
 
-func newSchemas() *schemas { return &schemas{components: map[string]object{}} }
+// form is a type in requests or in replies.
+type form struct {
+	reflect.Type
+	direction
+}
 
-// Values for the argument isRequest of schemas.of.
-const (
-	inRequest = true
-	inReply   = false
-)
+func newSchemas(nameOf func(reflect.Type, direction) string) *schemas {
+	return &schemas{nameOf: nameOf, components: map[string]object{}, types: map[string]reflect.Type{}, isBuilt: map[form]bool{}}
+}
 
-// of returns the schema of a type. In a request, the validation rules of the fields say which fields are required and
-// which values are valid. In a reply, the rules are ignored, and every field is required unless its JSON tag has
-// omitempty or omitzero.
-func (s *schemas) of(t reflect.Type, isRequest bool) object {
+// rawJSON is the type of fields whose JSON the server does not decode.
+var rawJSON = reflect.TypeFor[json.RawMessage]()
+
+// either stands for a value that has one of two types.
+type either[A, B any] struct{}
+
+func (either[A, B]) alternatives() (a, b reflect.Type) {
+	return reflect.TypeFor[A](), reflect.TypeFor[B]()
+}
+
+// of returns the schema of a type. The caller may change it.
+func (s *schemas) of(t reflect.Type, d direction) object {
+	t = dereference(t)
 	if special := specialSchema(t); special != nil {
-		return s.toMap(*special)
+		return special
 	}
-	schema, err := s.reflector.Reflect(reflect.New(t).Elem().Interface(),
-		jsonschema.DefinitionsPrefix(componentPrefix),
-		jsonschema.RootRef, // if t is a named struct, the result is only a reference to its component
-		jsonschema.InterceptDefName(func(t reflect.Type, _ string) string { return componentName(t) }),
-		jsonschema.CollectDefinitions(s.collect), // called with the schema of each named type
-		jsonschema.InterceptProp(func(p jsonschema.InterceptPropParams) error { return completeProperty(p, isRequest) }),
-	)
-	if err != nil && s.err == nil {
-		s.err = fmt.Errorf("schema of %v: %w", t, err)
+	if e, ok := reflect.Zero(t).Interface().(interface{ alternatives() (a, b reflect.Type) }); ok {
+		a, b := e.alternatives()
+		return object{"anyOf": []object{s.of(a, d), s.of(b, d)}}
 	}
-	return s.toMap(schema)
+	switch t.Kind() {
+	case reflect.String:
+		return object{"type": "string"}
+	case reflect.Bool:
+		return object{"type": "boolean"}
+	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
+		return object{"type": "integer"}
+	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64:
+		return object{"type": "integer", "minimum": 0}
+	case reflect.Float32, reflect.Float64:
+		return object{"type": "number"}
+	case reflect.Slice, reflect.Array:
+		return arrayOf(s.of(t.Elem(), d))
+	case reflect.Map:
+		return object{"type": "object", "additionalProperties": s.of(t.Elem(), d)}
+	case reflect.Interface:
+		return object{}
+	case reflect.Struct:
+		if t.Name() == "" {
+			return s.objectOf(fieldsOf(t), d)
+		}
+		return s.component(t, fieldsOf(t), d)
+	default:
+		s.err = errors.Join(s.err, fmt.Errorf("%v has no schema", t))
+		return object{}
+	}
 }
 
-// collect adds the schema of a named type to the components. It skips protocol.Patch and the types that specialSchema
-// knows, because their schemas are inlined wherever they are used.
-func (s *schemas) collect(name string, schema jsonschema.Schema) {
-	if t := schema.ReflectType; t != nil && (specialSchema(t) != nil || isPatch(t)) {
-		return
+// component adds the schema of a named struct with these fields to the document, and returns a reference to it.
+//
+// If requests and replies share the name, the component describes replies, except for publishedAsRequests. That is the
+// stricter form: it also requires fields that a request may leave out.
+func (s *schemas) component(t reflect.Type, fields []field, d direction) object {
+	name := s.nameOf(t, d)
+	if other := s.types[name]; other != nil && other != t {
+		s.err = errors.Join(s.err, fmt.Errorf("the schemas of %v and %v are both called %s", t, other, name))
 	}
-	s.add(name, s.toMap(schema))
-}
-
-// add adds a component and returns a reference to it.
-func (s *schemas) add(name string, schema object) object {
-	s.components[name] = schema
+	s.types[name] = t
+	if !s.isBuilt[form{t, d}] {
+		s.isBuilt[form{t, d}] = true // before the fields, because a type can contain itself
+		schema := s.describe(s.objectOf(fields, d), description.Type(t))
+		isPreferred := (d == inRequest) == slices.Contains(publishedAsRequests, t)
+		if s.components[name] == nil || isPreferred {
+			s.components[name] = schema
+		}
+	}
 	return object{"$ref": componentPrefix + name}
 }
 
-// toMap converts a schema to a plain JSON object for the document.
-func (s *schemas) toMap(schema jsonschema.Schema) object {
-	m, err := schema.ToSchemaOrBool().ToSimpleMap()
-	if err != nil && s.err == nil {
-		s.err = err
+func (s *schemas) objectOf(fields []field, d direction) object {
+	properties := object{}
+	var required []string
+	for _, f := range fields {
+		schema := s.valueOf(f, d)
+		if f.isNullable(d) {
+			schema = orNull(schema)
+		}
+		properties[f.jsonName] = s.describe(schema, f.description())
+		if f.isRequired(d) {
+			required = append(required, f.jsonName)
+		}
 	}
-	return m
+	return objectWith(properties, required...)
 }
 
-// componentName returns the name of a type's schema in the components. Usually that is the Go name followed by "Dto".
-func componentName(t reflect.Type) string {
-	return schemaName(invalidInNames.ReplaceAllString(dereference(t).Name(), "_"))
+func objectWith(properties object, required ...string) object {
+	schema := object{"type": "object", "properties": properties}
+	if len(required) > 0 {
+		schema["required"] = required
+	}
+	return schema
 }
+
+// valueOf returns the schema of a field's values other than null.
+func (s *schemas) valueOf(f field, d direction) object {
+	schema := s.of(f.valueType(), d)
+	if values := f.Tag.Get("enum"); values != "" {
+		schema["enum"] = enumOf(strings.Split(values, ","))
+	}
+	if d == inRequest {
+		for _, r := range f.rules() {
+			r.applyTo(schema)
+		}
+	}
+	return schema
+}
+
+// describe adds a description to a schema, unless the text is empty.
+func (s *schemas) describe(schema object, text string) object {
+	if text == "" {
+		return schema
+	}
+	if s.wrapsRefs && schema["$ref"] != nil {
+		schema = object{"allOf": []object{schema}}
+	}
+	schema["description"] = text
+	return schema
+}
+
+// typeName returns the name of a Go type, with only the characters that the name of a component may have.
+func typeName(t reflect.Type) string { return invalidInNames.ReplaceAllString(t.Name(), "_") }
 
 var invalidInNames = regexp.MustCompile(`[^A-Za-z0-9._-]+`)
 
@@ -92,48 +181,33 @@ func dereference(t reflect.Type) reflect.Type {
 	return t
 }
 
-// isPatch reports whether a type is a protocol.Patch: a new value, null to remove the old one, or absent for no change.
-func isPatch(t reflect.Type) bool { return protocol.IsPatch(reflect.Zero(dereference(t)).Interface()) }
-
-// specialSchema returns the schema of a type that encodes itself as JSON, such as ids and times,
-// or of a slice of such a type. It returns nil for all other types.
-func specialSchema(t reflect.Type) *jsonschema.Schema {
-	t = dereference(t)
-	s := &jsonschema.Schema{}
+// specialSchema returns the schema of a type that encodes itself as JSON, such as ids and times. It returns nil for all
+// other types.
+func specialSchema(t reflect.Type) object {
 	switch {
 	case t == reflect.TypeFor[protocol.Instant]():
-		s.WithType(jsonschema.String.Type()).WithFormat("date-time")
+		return object{"type": "string", "format": "date-time"}
 	case t.Kind() == reflect.Array && t.Len() == 16 && t.Elem().Kind() == reflect.Uint8: // an id
-		s.WithType(jsonschema.String.Type()).WithFormat("uuid")
+		return object{"type": "string", "format": "uuid"}
 	case t == reflect.TypeFor[protocol.Action]():
-		s.WithType(jsonschema.String.Type()).WithEnum(actionNames...)
+		return object{"type": "string", "enum": actionNames}
 	case t == reflect.TypeFor[protocol.ActionSet]():
 		return arrayOf(specialSchema(reflect.TypeFor[protocol.Action]()))
+	case t == reflect.TypeFor[rookeryws.Position]():
+		return object{"type": "array", "items": object{"type": "integer", "minimum": 0}, "minItems": 2, "maxItems": 4}
 	case t == rawJSON:
-		s.WithType(jsonschema.Object.Type())
-	case t.Kind() == reflect.Slice && specialSchema(t.Elem()) != nil:
-		return arrayOf(specialSchema(t.Elem()))
-	default:
-		return nil
+		return object{"type": "object"}
 	}
-	return s
+	return nil
 }
 
-func arrayOf(items *jsonschema.Schema) *jsonschema.Schema {
-	s := &jsonschema.Schema{}
-	s.WithType(jsonschema.Array.Type())
-	s.WithItems(*(&jsonschema.Items{}).WithSchemaOrBool(items.ToSchemaOrBool()))
-	return s
-}
+func arrayOf(items object) object { return object{"type": "array", "items": items} }
 
-// rawJSON is the type of fields whose JSON the server does not decode. They contain an object, null, or the spans of a
-// message: the parts of its text.
-var rawJSON = reflect.TypeFor[json.RawMessage]()
-
-// spansSchema returns the schema for fields of the type rawJSON that contain the spans of a message.
-func spansSchema() jsonschema.Schema {
-	ref := componentPrefix + componentName(reflect.TypeFor[protocol.Span]())
-	return *arrayOf(&jsonschema.Schema{Ref: &ref})
+func enumOf(values []string) (enum []any) {
+	for _, v := range values {
+		enum = append(enum, v)
+	}
+	return enum
 }
 
 // actionNames are the names of all permissions, such as "KICK_USER".
@@ -144,169 +218,61 @@ var actionNames = func() (names []any) {
 	return names
 }()
 
-// basicSchema returns the schema of a string, a boolean or a number. For all other types it returns a schema that
-// allows every value.
-func basicSchema(t reflect.Type) (s jsonschema.Schema) {
-	switch dereference(t).Kind() {
-	case reflect.String:
-		s.WithType(jsonschema.String.Type())
-	case reflect.Bool:
-		s.WithType(jsonschema.Boolean.Type())
-	case reflect.Int, reflect.Int64:
-		s.WithType(jsonschema.Integer.Type())
-	case reflect.Float64:
-		s.WithType(jsonschema.Number.Type())
-	default:
+// orNull returns a schema in which null is valid too.
+func orNull(schema object) object {
+	name, hasType := schema["type"].(string)
+	if !hasType {
+		return object{"anyOf": []object{schema, {"type": "null"}}}
 	}
-	return s
+	schema["type"] = []string{name, "null"}
+	if enum, ok := schema["enum"].([]any); ok {
+		schema["enum"] = append(slices.Clone(enum), nil)
+	}
+	return schema
 }
 
-// valueType returns the type that clients see in a field: *T for a protocol.Patch[T], otherwise the field's own type.
-func valueType(field reflect.StructField) reflect.Type {
-	if !isPatch(field.Type) {
-		return field.Type
-	}
-	value, _ := field.Type.FieldByName("Value")
-	return value.Type
-}
-
-// fieldSchema returns the schema of a field's value. Usually that is p.PropertySchema, which the library has derived from
-// the Go type. The exceptions are fields whose JSON differs from their Go type.
-func fieldSchema(p jsonschema.InterceptPropParams) jsonschema.Schema {
-	t := valueType(p.Field)
-	switch special := specialSchema(t); {
-	case t == rawJSON && p.Name == "spans":
-		return spansSchema()
-	case t != rawJSON && p.Name == "actions": // a list of permissions, even where the Go type is []string
-		return *specialSchema(reflect.TypeFor[protocol.ActionSet]())
-	case special != nil:
-		return *special
-	case isPatch(p.Field.Type): // a Patch of a struct or of an ordinary slice allows every value
-		return basicSchema(t)
-	}
-	return *p.PropertySchema
-}
-
-// completeProperty sets the schema of a field, and decides whether the field is required and whether it may be null.
-func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
-	if !p.Processed || p.ParentSchema == nil { // the reflector calls twice: before and after it builds the field's schema
-		return nil
-	}
-	*p.PropertySchema = fieldSchema(p)
-	p.PropertySchema.RemoveType(jsonschema.Null) // the reflector allows null in every map and slice; we decide that below
-	t := valueType(p.Field)
-	isRawObject := t == rawJSON && p.Name != "spans"
-	isNullable := t.Kind() == reflect.Pointer || isRawObject
-	if isRequest {
-		applyRules(p, isNullable)
-	} else {
-		applyJSONTag(p, isNullable)
-	}
-	return nil
-}
-
-// applyJSONTag makes a reply's field required unless the encoder may omit it, and allows null if the encoder may write null.
-func applyJSONTag(p jsonschema.InterceptPropParams, isNullable bool) {
-	omitsEmpty := strings.Contains(p.Field.Tag.Get("json"), ",omit") // omitempty or omitzero
-	if !omitsEmpty {
-		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
-	}
-	t := valueType(p.Field)
-	isDoublePointer := t.Kind() == reflect.Pointer && t.Elem().Kind() == reflect.Pointer
-	nilBecomesNull := isNullable && !omitsEmpty
-	if nilBecomesNull || isDoublePointer { // a pointer to a nil pointer becomes null even with omitempty
-		allowNull(p.PropertySchema)
-	}
-}
-
-// applyRules adds the validation rules of a request's field to its schema. A field with rules is
-// required unless one of them says otherwise.
-func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
-	rules := p.Field.Tag.Get("rule")
-	isRequired := rules != ""
-	for _, rule := range protocol.SplitRules(rules) {
-		rule, _, _ = strings.Cut(rule, "|") // drop the error message: a rule is name[=argument][|message]
-		name, argument, _ := strings.Cut(rule, "=")
-		switch name {
-		case "optional", "optionalBlank": // the server treats null like an absent field
-			isRequired, isNullable = false, true
-		case "queryInt", "queryOffset", "queryWindow", "queryUUID": // query parameters that clients may omit
-			isRequired = false
-		}
-		applyRule(p.PropertySchema, name, argument)
-	}
-	if isRequired {
-		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
-	}
-	// Parameters of the path or the query cannot be null. This package adds the tag "parameter" to their fields.
-	isParameter := p.Field.Tag.Get("parameter") != ""
-	if isNullable && !isRequired && !isParameter {
-		allowNull(p.PropertySchema)
-	}
-}
-
-// allowNull changes a schema so that null is valid too.
-func allowNull(s *jsonschema.Schema) {
-	switch {
-	case s.Ref != nil:
-		var null, ref jsonschema.Schema
-		null.WithType(jsonschema.Null.Type())
-		ref.Ref, s.Ref = s.Ref, nil
-		s.AnyOf = []jsonschema.SchemaOrBool{ref.ToSchemaOrBool(), null.ToSchemaOrBool()}
-	case s.Type != nil && s.Type.SimpleTypes != nil: // a single type: "string" becomes ["string", "null"]
-		s.Type = (&jsonschema.Type{}).WithSliceOfSimpleTypeValues(*s.Type.SimpleTypes, jsonschema.Null)
-		if s.Enum != nil {
-			s.Enum = append(slices.Clone(s.Enum), nil)
-		}
-	}
-}
-
-// applyRule adds the keyword of JSON Schema that corresponds to a rule. Rules without such a keyword are ignored.
-func applyRule(s *jsonschema.Schema, name, argument string) {
-	number, _ := strconv.ParseInt(argument, 10, 64) // 0 for rules without a number, which do not use it
-	bound := float64(number)
-	isText := s.HasType(jsonschema.String)
-	switch name {
+// applyTo adds the keyword of JSON Schema that corresponds to a rule. Rules without such a keyword are ignored.
+func (r rule) applyTo(schema object) {
+	number, _ := strconv.ParseInt(r.argument, 10, 64) // 0 for rules without a number, which do not use it
+	isText := schema["type"] == "string"
+	switch r.name {
 	case "nonempty":
-		if isText && s.MinLength == 0 && s.Format == nil { // a text with a format is never empty
-			s.MinLength = 1
+		if isText && schema["minLength"] == nil && schema["format"] == nil { // a text with a format is never empty
+			schema["minLength"] = 1
 		}
 	case "min":
 		if isText {
-			s.MinLength = number
+			schema["minLength"] = number
 		} else {
-			s.Minimum = &bound
+			schema["minimum"] = number
 		}
 	case "max", "atMost": // they differ only in the error for a value of a wrong type
 		if isText {
-			s.MaxLength = &number
+			schema["maxLength"] = number
 		} else {
-			s.Maximum = &bound
+			schema["maximum"] = number
 		}
 	case "arrayMin":
-		s.MinItems = number
+		schema["minItems"] = number
 	case "arrayMax":
-		s.MaxItems = &number
+		schema["maxItems"] = number
 	case "enum":
-		s.Enum = nil
-		for v := range strings.SplitSeq(argument, ";") {
-			s.Enum = append(s.Enum, v)
-		}
+		schema["enum"] = enumOf(strings.Split(r.argument, ";"))
 	case "uuid", "pathUUID":
-		s.WithFormat("uuid")
-	case "eachUUID": // sets the format in the schema of the array's elements, if there is such a schema
-		if s.Items != nil && s.Items.SchemaOrBool != nil && s.Items.SchemaOrBool.TypeObject != nil {
-			s.Items.SchemaOrBool.TypeObject.WithFormat("uuid")
+		schema["format"] = "uuid"
+	case "eachUUID":
+		if items, ok := schema["items"].(object); ok {
+			items["format"] = "uuid"
 		}
 	case "email":
-		s.WithFormat("email")
+		schema["format"] = "email"
 	case "language":
-		s.WithMaxLength(protocol.MaxLanguageTag)
+		schema["maxLength"] = protocol.MaxLanguageTag
 	case "pattern":
-		s.WithPattern(argument)
+		schema["pattern"] = r.argument
 	case "queryInt": // its argument is the default
-		s.WithDefault(number)
+		schema["default"] = number
 	case "int", "whole": // integers of 32 and 64 bits; the schema does not state the size
-		s.WithType(jsonschema.Integer.Type())
+		schema["type"] = "integer"
 	}
 }

@@ -34,8 +34,19 @@ func compareAPI(t *testing.T, was, is map[string]any) {
 		d.compare(schema, is["components"].(map[string]any)["schemas"].(map[string]any)[name], name, d.requestSchemas[name])
 	}
 	for _, line := range d.losses {
-		t.Error(line)
+		if !slices.Contains(correctedSchemas, line) {
+			t.Error(line)
+		}
 	}
+}
+
+// correctedSchemas lists differences where a release has described its own answers wrongly.
+var correctedSchemas = []string{
+	"AuditChangeDto.after.type is <nil>, was object",
+	"AuditChangeDto.before.type is <nil>, was object",
+	"ImportDto.found.type is [array null], was array",
+	"StartCommunityDto.categories.type is [array null], was array",
+	"StartCommunityDto.channels.type is [array null], was array",
 }
 
 // websocketNamePattern matches the names of an operation on websockets, which are in its description.

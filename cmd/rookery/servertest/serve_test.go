@@ -77,7 +77,10 @@ func TestEmbedded(t *testing.T) {
 	t.Parallel()
 	n := startNode(t)
 	ctx := within(t)
-	for path, want := range map[string]int{"/healthz": 200, "/readyz": 200, "/api/health": 200, "/api": 200, "/": 200, "/nope": 404, "/api-docs": 200, "/api/openapi.json": 200} {
+	for path, want := range map[string]int{
+		"/healthz": 200, "/readyz": 200, "/api/health": 200, "/api": 200, "/": 200, "/nope": 404,
+		"/api-docs": 200, "/api/openapi.json": 200, "/api/asyncapi.json": 200,
+	} {
 		if got := getStatus(ctx, t, n.url()+path); got != want {
 			t.Errorf("GET %s: got %d, want %d", path, got, want)
 		}

@@ -2,11 +2,9 @@ package apidocs
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
 	"net/http"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,13 +23,15 @@ type Entry struct {
 	OtherStatuses []int        // statuses that the route returns besides 200; they have the same body
 }
 
-// Config configures Document.
+// Config configures OpenAPI and AsyncAPI.
 type Config struct {
 	Version    string // of the server
 	Operations []*protocol.Operation
 	Entries    []Entry
 	// Limits describes the rate limits of a class of operations. It returns "" if the class has none.
 	Limits func(protocol.RateClass) string
+	// SocketLimits is like Limits, for the requests of a socket.
+	SocketLimits func(protocol.RateClass) string
 }
 
 const jsonType = "application/json"
@@ -47,9 +47,9 @@ type document struct {
 	tags    map[string]bool   // set of the OpenAPI tags, such as "User", by which the page groups the routes
 }
 
-// Document returns the OpenAPI 3.1 document. It fails if a type cannot be described.
-func Document(cfg Config) ([]byte, error) {
-	d := &document{cfg: cfg, schemas: newSchemas(), paths: map[string]object{}, tags: map[string]bool{}}
+// OpenAPI returns the OpenAPI 3.1 document of the REST API. It fails if a type cannot be described.
+func OpenAPI(cfg Config) ([]byte, error) {
+	d := &document{cfg: cfg, schemas: newSchemas(openAPIName), paths: map[string]object{}, tags: map[string]bool{}}
 	for _, op := range cfg.Operations {
 		if op.Method != "" { // an operation without a method is not available over REST
 			d.add(op.Method, op.Path, operationID(op.Name), d.operation(op))
@@ -91,9 +91,8 @@ func (d *document) add(method, path, id string, description object) {
 
 // operation describes an operation of package protocol.
 func (d *document) operation(op *protocol.Operation) object {
-	_, verb, _ := strings.Cut(op.Name, ".")
-	o := object{"summary": titleOf(verb), "description": d.description(op), "security": security(op)}
-	parameterFields, bodyType := splitRequest(op.Request())
+	o := object{"summary": summaryOf(op), "description": d.description(op), "security": security(op), "x-name": op.Name}
+	parameterFields, bodyFields := splitRequest(op.Request())
 	var parameters []parameter
 	for _, f := range parameterFields {
 		parameters = append(parameters, d.parameter(f))
@@ -101,11 +100,11 @@ func (d *document) operation(op *protocol.Operation) object {
 	if len(parameters) > 0 {
 		o["parameters"] = parameters
 	}
-	if requestBody := d.requestBody(op, bodyType); requestBody != nil {
+	if requestBody := d.requestBody(op, bodyFields); requestBody != nil {
 		o["requestBody"] = requestBody
 	}
 	responses := d.successes(op)
-	for _, status := range errorStatuses(op, len(parameters) > 0, bodyType != nil) {
+	for _, status := range errorStatuses(op, len(parameters) > 0, len(bodyFields) > 0) {
 		responses[strconv.Itoa(status)] = object{"$ref": "#/components/responses/" + errorNames[status]}
 	}
 	o["responses"] = responses
@@ -141,34 +140,17 @@ func response(status int, content object) object {
 
 var fileSchema = object{"type": "string", "format": "binary"}
 
-var capital = regexp.MustCompile(`[A-Z]`)
-
-// titleOf returns "Revoke others" for the verb "revokeOthers".
-func titleOf(verb string) string {
-	words := capital.ReplaceAllStringFunc(verb, func(letter string) string { return " " + strings.ToLower(letter) })
-	return strings.ToUpper(words[:1]) + words[1:]
-}
-
 // description returns the free text about an operation. It covers what OpenAPI has no fields for: the permission, the
 // rate limits, and the operation's names in the socket protocols.
 func (d *document) description(op *protocol.Operation) string {
-	var b strings.Builder
-	b.WriteString(remarks[op.Name]) // additional text, which only some operations have
-	if op.OwnersOnly {
-		b.WriteString("Only for owners of the instance. ")
-	} else if op.Permission != protocol.ActionNone {
-		fmt.Fprintf(&b, "Needs the permission %s. ", op.Permission)
-	}
-	if limits := d.cfg.Limits(op.Rate); limits != "" {
-		fmt.Fprintf(&b, "Limits: %s. ", limits)
-	}
+	text := explain(op, d.cfg.Limits(op.Rate))
 	if !op.RESTOnly {
-		fmt.Fprintf(&b, "Native websocket: `%s`. ", op.Name)
+		text += " Native websocket: `" + op.Name + "`."
 	}
 	if op.Event != "" {
-		fmt.Fprintf(&b, "Socket.IO: `%s`.", op.Event)
+		text += " Socket.IO: `" + op.Event + "`."
 	}
-	return strings.TrimSpace(b.String())
+	return strings.TrimSpace(text)
 }
 
 // Names of the ways to authenticate.
@@ -195,28 +177,16 @@ func security(op *protocol.Operation) []object {
 	return ways
 }
 
-// splitRequest splits the fields of a request type into parameters (of the path or query) and body fields. body is a
-// struct type with only the body fields, or nil if there are none.
-func splitRequest(request reflect.Type) (parameters []reflect.StructField, body reflect.Type) {
-	var bodyFields []reflect.StructField
-	for i := range request.NumField() {
-		f := request.Field(i)
-		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		switch {
-		case name == "-" || !f.IsExported(): // clients cannot set this field
-		case f.Tag.Get("path") != "" || f.Tag.Get("query") != "":
+// splitRequest splits the fields of a request type into parameters (of the path or query) and body fields.
+func splitRequest(request reflect.Type) (parameters, body []field) {
+	for _, f := range fieldsOf(request) {
+		if f.Tag.Get("path") != "" || f.Tag.Get("query") != "" {
 			parameters = append(parameters, f)
-		default:
-			bodyFields = append(bodyFields, f)
+		} else {
+			body = append(body, f)
 		}
 	}
-	switch {
-	case len(bodyFields) == 0:
-		return parameters, nil
-	case len(parameters) == 0:
-		return nil, request // the type keeps its name, and so does its schema
-	}
-	return parameters, reflect.StructOf(bodyFields)
+	return parameters, body
 }
 
 // parsedParameterTypes has the documented types of some parameters that are strings in Go, by parameter name. The
@@ -225,49 +195,36 @@ var parsedParameterTypes = map[string]string{"durationMinutes": "integer", "unre
 
 // parameter is the description of a parameter of the path or query.
 type parameter struct {
-	Name     string `json:"name"`
-	In       string `json:"in"` // "path" or "query"
-	Required bool   `json:"required,omitempty"`
-	Schema   object `json:"schema"`
+	Name        string `json:"name"`
+	In          string `json:"in"` // "path" or "query"
+	Required    bool   `json:"required,omitempty"`
+	Schema      object `json:"schema"`
+	Description string `json:"description,omitempty"`
 }
 
-// parameter describes a field that is a parameter of the path or query. Validation rules are applied only to the fields
-// of a struct. So parameter wraps the field in a struct, builds the schema of that struct, and extracts the field's
-// schema.
-func (d *document) parameter(f reflect.StructField) parameter {
+// parameter describes a field that is a parameter of the path or query. Unlike a field of a body, it cannot be null.
+func (d *document) parameter(f field) parameter {
 	name, in := f.Tag.Get("path"), "path"
 	if name == "" {
 		name, in = f.Tag.Get("query"), "query"
 	}
-	// The tag "parameter" signals to the schema builder that the field cannot be null, unlike an optional field of a body.
-	f.Tag = reflect.StructTag(fmt.Sprintf(`json:%q rule:%q parameter:"true"`, name, f.Tag.Get("rule")))
-	f.Type = dereference(f.Type)
-	structSchema := d.schemas.of(reflect.StructOf([]reflect.StructField{f}), inRequest)
-	properties, _ := structSchema["properties"].(object)
-	schema, _ := properties[name].(object)
-	if schema == nil { // building the schema failed; Document returns the error from d.schemas.err
-		schema = object{}
-	}
+	schema := d.schemas.valueOf(f, inRequest)
 	if parsedType := parsedParameterTypes[name]; parsedType != "" {
 		schema["type"] = parsedType
 	}
-	_, isRequired := structSchema["required"] // the list of required fields; it exists only if our one field is in it
-	return parameter{Name: name, In: in, Required: isRequired || in == "path", Schema: schema}
+	return parameter{Name: name, In: in, Required: f.isRequired(inRequest), Schema: schema, Description: f.description()}
 }
 
 // requestBody describes the body of a request, or returns nil if there is none. The schema is named after the request
 // type, even if the body has only some fields of that type.
-func (d *document) requestBody(op *protocol.Operation, bodyType reflect.Type) object {
+func (d *document) requestBody(op *protocol.Operation, fields []field) object {
 	if op.Receives != "" { // the body is a file of this type
 		return object{"required": true, "content": content(op.Receives, fileSchema)}
 	}
-	if bodyType == nil {
+	if len(fields) == 0 {
 		return nil
 	}
-	schema := d.schemas.of(bodyType, inRequest)
-	if bodyType != op.Request() { // splitRequest has built a struct of only the body fields, and that type has no name
-		schema = d.schemas.add(componentName(op.Request()), schema) // names the schema and returns a reference to it
-	}
+	schema := d.schemas.component(op.Request(), fields, inRequest)
 	described := object{}
 	if fileField := op.Multipart; fileField != "" { // the body is a form with the fields of schema and a file
 		file := object{"type": "object", "required": []string{fileField}, "properties": object{fileField: fileSchema}}
@@ -275,18 +232,10 @@ func (d *document) requestBody(op *protocol.Operation, bodyType reflect.Type) ob
 	} else {
 		described["content"] = content(jsonType, schema)
 	}
-	if d.hasRequiredField(schema) {
+	if slices.ContainsFunc(fields, func(f field) bool { return f.isRequired(inRequest) }) {
 		described["required"] = true
 	}
 	return described
-}
-
-func (d *document) hasRequiredField(schema object) bool {
-	if ref, ok := schema["$ref"].(string); ok { // follow the reference to a named schema, which OpenAPI calls a component
-		schema = d.schemas.components[strings.TrimPrefix(ref, componentPrefix)]
-	}
-	_, listsRequiredFields := schema["required"]
-	return listsRequiredFields
 }
 
 // successes describes the successful responses of an operation, by status. For a file, it includes the responses to
@@ -303,20 +252,21 @@ func (d *document) successes(op *protocol.Operation) object {
 	if replyType != reflect.TypeFor[protocol.None]() && status != http.StatusNoContent {
 		body = content(jsonType, d.schemas.of(replyType, inReply))
 	}
-	return object{strconv.Itoa(status): response(status, body)}
+	success := response(status, body)
+	if replyType.Kind() == reflect.Pointer {
+		success["description"] = http.StatusText(status) + ", with an empty body if there is none"
+	}
+	return object{strconv.Itoa(status): success}
 }
 
 // errorStatuses returns the statuses of the errors that an operation may return. It derives them from the properties of
-// the operation, so some of them may never occur.
+// the operation, so some of them may never occur, and rare ones are missing.
 func errorStatuses(op *protocol.Operation, hasParameters, hasBody bool) []int {
 	all := []int{http.StatusInternalServerError, http.StatusServiceUnavailable}
 	if hasParameters || hasBody {
 		all = append(all, http.StatusBadRequest)
 	}
-	// op.Key is either the name of the request field that identifies a resource, or a placeholder that begins with "@",
-	// such as protocol.KeyCaller. Only a resource that the request identifies can be missing.
-	namesResource := op.Key != "" && !strings.HasPrefix(string(op.Key), "@")
-	if hasParameters || namesResource {
+	if hasParameters || op.Method != http.MethodGet || op.Serves != "" || op.Debug {
 		all = append(all, http.StatusNotFound)
 	}
 	// A public operation can return 401 too, if it checks a password as session.login does. Such operations have a body,
@@ -325,8 +275,7 @@ func errorStatuses(op *protocol.Operation, hasParameters, hasBody bool) []int {
 	if !op.Public || mayCheckPassword {
 		all = append(all, http.StatusUnauthorized)
 	}
-	mayAccessOthersData := !op.Public && (hasParameters || hasBody)
-	if op.Permission != protocol.ActionNone || mayAccessOthersData {
+	if !op.Public || mayCheckPassword { // even without a permission, an operation may refuse bots or old logins
 		all = append(all, http.StatusForbidden)
 	}
 	if op.Method != http.MethodGet {
@@ -365,7 +314,7 @@ func (d *document) components() object {
 			},
 			"retryable":    object{"type": "boolean", "description": "the same request may succeed later"},
 			"retryAfterMs": object{"type": "integer", "description": "how long to wait before that, if it is known"},
-			"details":      d.schemas.of(reflect.TypeFor[protocol.ErrorDetails](), false /* in a reply */),
+			"details":      d.schemas.of(reflect.TypeFor[protocol.ErrorDetails](), inReply),
 			"limit":        object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
 		},
 	}
