@@ -102,7 +102,11 @@ func (c call) rest(ctx context.Context, n *node, token string) (answer, error) {
 	}
 	defer res.Body.Close()
 	text, err := io.ReadAll(res.Body)
-	return answer{res.StatusCode, string(text)}, err
+	a := answer{res.StatusCode, string(text)}
+	if err == nil && n.schemas != nil {
+		n.schemas.checkAnswer(c.op, a)
+	}
+	return a, err
 }
 
 // multipartBody returns a form with a small picture, followed by the fields.

@@ -11,6 +11,7 @@
 //     running servers, and sharedStage returns one that many tests use at the same time.
 //   - load.API sends REST requests, a driver (harness_driver_test.go) runs stock socket.io-client clients, and
 //     dialNative (harness_native_test.go) connects a client of the native protocol.
+//   - checkSchemas (harness_schema_test.go) compares REST answers and native frames with the OpenAPI and AsyncAPI documents.
 //   - startNetwork (network_test.go) starts nodes in network namespaces with firewalls. Its recordHistory runs clients during
 //     faults, and checks what they have sent and received.
 //

@@ -59,6 +59,7 @@ type audience struct {
 	scene   *scene
 	barrier *scene // community of all viewers. When a viewer receives a message from it, all earlier events have arrived.
 	viewers []*viewer
+	natives []*nativeClient
 }
 
 // newAudience connects the users of a scene that have these names.
@@ -70,15 +71,30 @@ func newAudience(t *testing.T, scene *scene, names ...string) *audience {
 	for _, name := range names {
 		a.barrier.addMemberByID(scene.id(name), "Member")
 	}
+	if scene.botToken != "" {
+		a.barrier.addMemberByID(scene.id("bot"), "Member")
+	}
 	a.barrier.insertRows(t)
+	if scene.botToken != "" { // some events are only for bots
+		a.connectNative(t, stage.nodes[0], scene.botToken)
+	}
 	for i, name := range names {
 		token := scene.token
 		if name != "me" {
 			token = stage.token(t, scene.id(name), newID())
 		}
 		a.viewers = append(a.viewers, connectViewer(t, name, stage.nodes[i%len(stage.nodes)], scene, token))
+		a.connectNative(t, stage.nodes[i%len(stage.nodes)], token)
 	}
 	return a
+}
+
+// connectNative opens a native socket, so that checkSchemas sees its events. The viewers use Socket.IO.
+func (a *audience) connectNative(t *testing.T, n *node, token string) {
+	t.Helper()
+	c := dialNativeOffering(t, n, token, nil, bothVersions...)
+	c.awaitEvent("ready")
+	a.natives = append(a.natives, c)
 }
 
 // awaitDelivery sends a message to the barrier community and waits until all connected viewers
@@ -94,6 +110,13 @@ func (a *audience) awaitDelivery(t *testing.T, n *node) {
 			defer v.mu.Unlock()
 			return v.isDisconnected() || slices.ContainsFunc(v.events, a.isBarrier)
 		})
+	}
+	for _, c := range a.natives {
+		for {
+			if f, closeCode := c.readFrameOrClose(); closeCode != 0 || a.isBarrier(receivedEvent{f.Ev, f.D}) {
+				break
+			}
+		}
 	}
 }
 
@@ -152,6 +175,7 @@ func TestEvents(t *testing.T) {
 	stale := readStaleViews(t, rows)
 	url := pgtest.URL(t)
 	nodes := startCluster(t, url, 2)
+	schemas := checkSchemas(t, nodes...)
 	stage := newStage(t, url, nodes...)
 	outsiders := newAudience(t, stage.newCommunity(t, personaOf('n')), "me", "stranger")
 	parts := newSubtests(t)
@@ -178,6 +202,7 @@ func TestEvents(t *testing.T) {
 			t.Errorf("an outsider received %s %s", e.name, e.payload)
 		}
 	}
+	schemas.expectAtLeast(t, 80, nativeEvents)
 	eventShapes.compare(t, "events.txt")
 	expectCleanLogs(t, nodes...)
 }

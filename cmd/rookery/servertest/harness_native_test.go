@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"net"
+	"sync"
 	"testing"
 	"time"
 
@@ -24,6 +25,9 @@ type nativeClient struct {
 	t         *testing.T
 	conn      net.Conn
 	lastEvent int64 // number of the last event
+
+	schemas  *schemaCheck // of the node; may be nil
+	requests sync.Map     // the sentRequest of each id, for schemas
 }
 
 // frame has the fields of all frames that the server sends. protocol/rookeryws describes them.
@@ -68,7 +72,7 @@ func dialNativeOffering(t *testing.T, n *node, token string, options map[string]
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { conn.Close() })
-	c := &nativeClient{t: t, conn: conn}
+	c := &nativeClient{t: t, conn: conn, schemas: n.schemas}
 	hello := map[string]any{"token": token}
 	maps.Copy(hello, options)
 	c.send(map[string]any{"op": "hello", "d": hello})
@@ -80,6 +84,13 @@ func (c *nativeClient) send(v any) {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		c.t.Fatal(err)
+	}
+	if request := (sentRequest{raw: raw}); c.schemas != nil && json.Unmarshal(raw, &request) == nil {
+		if request.ID == 0 {
+			c.schemas.checkRequest(request)
+		} else {
+			c.requests.Store(request.ID, request)
+		}
 	}
 	if err := wsutil.WriteClientText(c.conn, raw); err != nil {
 		c.t.Fatal(err)
@@ -121,6 +132,11 @@ func (c *nativeClient) readFrameOrClose() (f frame, code ws.StatusCode) {
 	_, f.tail, _ = bytes.Cut(raw, []byte(","))
 	if err := json.Unmarshal(raw, &f); err != nil {
 		c.t.Fatalf("%s: %v", raw, err)
+	}
+	if c.schemas != nil {
+		sent, _ := c.requests.LoadAndDelete(f.ID)
+		request, _ := sent.(sentRequest)
+		c.schemas.checkFrame(f, raw, request)
 	}
 	if f.N != 0 {
 		if f.N != c.lastEvent+1 {

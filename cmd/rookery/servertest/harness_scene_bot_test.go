@@ -20,7 +20,7 @@ func (s *scene) addBots() {
 		s.setVar("bot", s.id("me"))
 		s.addBotUser("ownBot", "founder", false)
 	} else {
-		s.addBotUser("bot", "founder", true)
+		s.botToken = s.addBotUser("bot", "founder", true)
 		s.addMember("bot", "Member")
 		s.addBotUser("ownBot", "me", false)
 	}

@@ -125,11 +125,12 @@ func (s *stage) token(t *testing.T, user protocol.AnyID, session protocol.AnyID)
 // scene is a community with members, messages and other data, and a caller who is one of the personas. The
 // other users and all data have names, which requests use as $name.
 type scene struct {
-	stage  *stage
-	caller persona
-	token  string            // access token of the caller
-	vars   map[string]string // ids and other values by name
-	rows   []sceneRow        // that insertRows will store
+	botToken string // of "bot", unless that is the caller
+	stage    *stage
+	caller   persona
+	token    string            // access token of the caller
+	vars     map[string]string // ids and other values by name
+	rows     []sceneRow        // that insertRows will store
 }
 
 // newID returns a random id.

@@ -73,6 +73,7 @@ var sharedCluster = sync.OnceValue(func() *stage {
 	files := wholeSuite.TempDir()
 	g := newStage(&wholeSuite, database, startCluster(&wholeSuite, database, 2, "--files", files)...)
 	g.files = files
+	checkSchemas(&wholeSuite, g.nodes...)
 	return g
 })
 

@@ -149,7 +149,8 @@ type node struct {
 	exited  chan error
 	cpuTime atomic.Int64 // nanoseconds, of all its processes that have ended
 
-	user *syscall.Credential // nil: the user of the tests
+	user    *syscall.Credential // nil: the user of the tests
+	schemas *schemaCheck        // nil unless the test has called checkSchemas
 
 	mu   sync.Mutex
 	logs []string

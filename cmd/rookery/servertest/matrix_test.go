@@ -235,6 +235,7 @@ func TestMatrix(t *testing.T) {
 	checkEveryOperationListed(t, rows)
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url, "--public-url", publicOrigin)
+	schemas := checkSchemas(t, n)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	t.Run("public pages", scenes.checkPublicPages)
 	var performed []row // fewer than all if subtests are selected
@@ -254,6 +255,7 @@ func TestMatrix(t *testing.T) {
 		})
 	}
 	scenes.checkAuditLog(t, performed)
+	schemas.expectAtLeast(t, 380, restAnswers)
 	expectCleanLogs(t, n)
 }
 
@@ -265,6 +267,7 @@ func TestMatrixNative(t *testing.T) {
 	rows := readMatrix(t)
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
+	schemas := checkSchemas(t, n)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	letters := "AnBOmt"[:testenv.Size(3, 6)]
 	for i, p := range personas {
@@ -294,6 +297,7 @@ func TestMatrixNative(t *testing.T) {
 			}
 		})
 	}
+	schemas.expectAtLeast(t, 150, nativeReplies)
 	expectCleanLogs(t, n)
 }
 
@@ -310,6 +314,7 @@ func TestMatrixOnTwoNodes(t *testing.T) {
 	rows := readMatrix(t)
 	url := pgtest.URL(t)
 	nodes := startCluster(t, url, 2)
+	checkSchemas(t, nodes...)
 	scenes := newPersonaScenes(t, newStage(t, url, nodes...))
 	events := readStaleViews(t, rows)
 	for rowIndex, r := range rows {

@@ -55,6 +55,8 @@ func TestNativeMatchesREST(t *testing.T) {
 	rows := readMatrix(t)
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url, "--debug-panel")
+	schemas := checkSchemas(t, n)
+	schemas.checksRequests = true
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	for _, op := range protocol.Operations() {
 		r, p := successfulAttempt(t, rows, op)
@@ -62,6 +64,8 @@ func TestNativeMatchesREST(t *testing.T) {
 			r.compareWithREST(t, scenes, slices.Index(personas, p))
 		})
 	}
+	schemas.expectAtLeast(t, 470, nativeRequests)
+	schemas.expectAtLeast(t, 470, nativeReplies)
 	expectCleanLogs(t, n)
 }
 
