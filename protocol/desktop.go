@@ -1,7 +1,7 @@
 package protocol
 
-// Semaphore Chat's desktop app logs in through the browser, where every way to log in works. The app opens the page
-// /#/desktop-login with a PKCE challenge (RFC 7636). The page gets a code for it, and passes the code to the app.
+// Apps log in through the browser, where every way to log in works. The app opens the page /#/app-login, or Semaphore Chat's
+// /#/desktop-login, with a PKCE challenge (RFC 7636). The page gets a code for it, and passes the code to the app.
 
 // AuthorizeDesktop creates a code with which an app can log in to the caller's account once.
 type AuthorizeDesktop struct {
@@ -22,8 +22,9 @@ type RedeemDesktopCode struct {
 	CodeVerifier string `json:"codeVerifier" required:"true"`
 }
 
-// DesktopSignIn tells a user's devices that an app has logged in with a DesktopCode. The edge sends it to the user's
-// actor, which publishes it.
+// DesktopSignIn reports to the user's own devices that an app has logged in through the browser.
+//
+// The edge sends it to the user's actor, which publishes it.
 type DesktopSignIn struct {
 	IPAddress  string  `json:"ipAddress"`
 	SignedInAt Instant `json:"signedInAt"`

@@ -17,8 +17,8 @@ var (
 	aside = regexp.MustCompile(`[,;:] see [A-Z][\w.]*\w`)
 )
 
-// productNames are words of English that are also names in Go.
-var productNames = []string{"AutoMod", "LiveKit", "WebSocket", "OpenID"}
+// words look like names in Go.
+var words = []string{"AutoMod", "LiveKit", "WebSocket", "OpenID", "Discord", "Socket.IO", "ID", "URL"}
 
 // describe returns the comment of a type, field or variable without the name that it begins with: "Pins a message."
 func (s *source) describe(object types.Object, context *types.Named) string {
@@ -74,6 +74,9 @@ func (s *source) translateNames(sentence string, context *types.Named) (translat
 
 // translateName returns "" for a name that clients don't know. An ordinary word stays as it is.
 func (s *source) translateName(name string, context *types.Named) string {
+	if slices.Contains(words, name) {
+		return name
+	}
 	if typeName, field, isQualified := strings.Cut(name, "."); isQualified {
 		object := s.pkg.Scope().Lookup(typeName)
 		if object == nil || jsonName(object.Type(), field) == "" {
@@ -81,13 +84,13 @@ func (s *source) translateName(name string, context *types.Named) string {
 		}
 		return "`" + jsonName(object.Type(), field) + "` of " + s.translateName(typeName, nil)
 	}
-	if context != nil && name != "ID" && name != "URL" { // these are words, too
+	if context != nil {
 		if field := jsonName(context, name); field != "" {
 			return "`" + field + "`"
 		}
 	}
 	object := s.pkg.Scope().Lookup(name)
-	if object == nil && !s.members[name] || !camelCase.MatchString(name) || slices.Contains(productNames, name) {
+	if object == nil && !s.members[name] || !camelCase.MatchString(name) {
 		return name
 	}
 	if s.apiNames[name] != "" {
