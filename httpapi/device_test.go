@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 func refreshBody(r reply) string {
@@ -44,10 +45,18 @@ func TestAppSession(t *testing.T) {
 		server.advanceClock(time.Minute)
 		last := app.call("POST", "/api/auth/refresh", refreshBody(first))
 		check("retry", last)
+		caller, _, _ := server.auth.ReadAccess(app.bearer)
+		push := protocol.Subscribe{Endpoint: "https://push.test"}
+		if err := server.db.SubscribeToPushes(t.Context(), caller.UserID, caller.Session, push, protocol.InstantOf(time.Now())); err != nil {
+			t.Fatal(err)
+		}
 		if r := app.call("POST", "/api/auth/logout", ""); r.status != 201 || len(r.setCookies) > 0 {
 			t.Errorf("%s, logout: got %d with the cookies %q", kind, r.status, r.setCookies)
 		}
 		app.call("POST", "/api/auth/refresh", refreshBody(last)).check(kind+", after the logout", 401, "")
+		if left, err := server.db.PushSubscriptions(t.Context(), caller.UserID); len(left) > 0 || err != nil {
+			t.Errorf("%s: the logout has left the subscriptions %v: %v", kind, left, err)
+		}
 	}
 }
 

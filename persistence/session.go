@@ -307,6 +307,11 @@ func endSessionsExcept(
 	return len(ended), tx.SendBatch(ctx, b).Close()
 }
 
+// EndPushSubscriptions deletes the push subscriptions of a user's sessions.
+func (db *DB) EndPushSubscriptions(ctx context.Context, user protocol.UserID, sessions []protocol.SessionID) error {
+	return db.exec(ctx, "end push subscriptions", endSubscriptions, user, sessions)
+}
+
 // LogOut ends sessions of a user and revokes single access tokens. The push subscriptions of the sessions stay, because
 // browsers do not subscribe again after the next login.
 func (db *DB) LogOut(

@@ -49,21 +49,23 @@ var (
 // electronProduct finds the app's name, which Electron puts into the User-Agent of Chrome.
 var electronProduct = regexp.MustCompile(`like Gecko\) ([^/]+)/\S+ Chrome/`)
 
+// isApp is false for browsers, and for Semaphore Chat's apps.
+func (d Device) isApp() bool { return d.HasNoCookies && d.ID.IsZero() }
+
 // nameFor returns the name of a client in the list of sessions, for example "Firefox on Linux".
 func (d Device) nameFor(agent string) string {
 	a := strings.ToLower(agent)
-	isApp := d.HasNoCookies && d.ID.IsZero()
 	switch {
 	case d.Name != "":
 		return d.Name
 	case a == "":
 		return "Unknown Device"
-	case strings.Contains(a, "electron") && !isApp:
+	case strings.Contains(a, "electron") && !d.isApp():
 		return "Semaphore Chat Desktop" + findName(a, desktopClientSuffixes, "")
 	case !strings.HasPrefix(a, "mozilla/") && !strings.HasPrefix(a, "opera/"):
 		return appName(agent)
 	}
-	if match := electronProduct.FindStringSubmatch(agent); isApp && match != nil {
+	if match := electronProduct.FindStringSubmatch(agent); d.isApp() && match != nil {
 		return appName(match[1] + "/ " + agent)
 	}
 	return browserName(a)

@@ -108,6 +108,11 @@ func (s *Service) logout(ctx context.Context, r *Request) (*Reply, error) {
 			accessTokenIDs = append(accessTokenIDs, holder.Token)
 		}
 	}
+	if r.Device.isApp() { // unlike a browser, it subscribes again after each login
+		if err := s.cfg.DB.EndPushSubscriptions(ctx, user, sessions); err != nil {
+			return nil, err
+		}
+	}
 	now := protocol.InstantOf(s.cfg.Now())
 	if err := s.cfg.DB.LogOut(ctx, user, sessions, accessTokenIDs, now); err != nil {
 		return nil, err
