@@ -49,8 +49,12 @@ build: go ## build bin/rookery
 	go build -ldflags '-s -w' -o bin/rookery ./cmd/rookery
 
 .PHONY: release
-release: go ## build tarballs and Debian packages into dist/
+release: go $(WEB)/node_modules ## build tarballs, Debian packages and the TypeScript client into dist/
 	deploy/package/release.sh
+
+.PHONY: client-package
+client-package: $(WEB)/node_modules ## pack only the TypeScript client into dist/
+	mkdir -p dist && deploy/package/pack-client.sh "$$(deploy/package/version.sh)" dist
 
 PLATFORMS := linux/amd64,linux/arm64
 .PHONY: image push-image
@@ -126,7 +130,7 @@ check-bots: programs-check $(EXAMPLES)/tickets/node_modules $(WEB)/node_modules
 	for module in $(EXAMPLES)/starboard $(TOURS)/discordgo; do go -C $$module vet || exit 1; done
 	pyflakes3 $(EXAMPLES)/reaction-roles $(TOURS) $(PRELOAD)
 	mypy --python-executable /usr/bin/python3 --cache-dir bin/mypy-cache --disable-error-code arg-type $(EXAMPLES)/reaction-roles $(PRELOAD)
-	$(WEB)/node_modules/.bin/biome lint --error-on-warnings $(EXAMPLES)/tickets/bot.js $(TOURS) $(PRELOAD)
+	$(WEB)/node_modules/.bin/biome lint --error-on-warnings $(EXAMPLES)/tickets/bot.js $(EXAMPLES)/terminal $(TOURS) $(TOURS)/../sdk $(PRELOAD)
 	$(WEB)/node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --module nodenext --target es2022 $(EXAMPLES)/tickets/bot.js $(PRELOAD)/node.cjs
 
 .PHONY: audit

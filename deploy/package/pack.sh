@@ -17,7 +17,7 @@ cp "$binary" "$staging/$name/rookery"
 cp httpapi/license/notices.txt "$staging/$name"
 # The manual, with the files that it links to.
 git ls-files -z LICENSE README.md deploy/{compose.yaml,docs,examples,helm,monitoring,nginx,systemd} \
-	persistence/migrations/README.md | xargs -0 cp --parents --target-directory "$staging/$name"
+	persistence/migrations/README.md httpapi/web/client/sdk/README.md | xargs -0 cp --parents --target-directory "$staging/$name"
 [ "$system" != linux ] || cp deploy/systemd/rookery.service deploy/package/rookery.toml "$staging/$name"
 tar --create --directory "$staging" --sort=name --format=gnu --mtime="@$SOURCE_DATE_EPOCH" \
 	--owner=0 --group=0 --numeric-owner --mode='u=rwX,go=rX' "$name" | gzip -n "-$level" >"$out/$name.tar.gz"

@@ -35,7 +35,7 @@ var errClosed = errors.New("the connection has ended")
 // fields are the content of a request.
 type fields = map[string]any
 
-// socket is a session of the native protocol, as the client's wire/socket.ts keeps it.
+// socket is a session of the native protocol, as the client's sdk/socket.ts keeps it.
 type socket struct {
 	crowd    *Crowd
 	conn     net.Conn

@@ -85,17 +85,7 @@ func newStage(t testing.TB, databaseURL string, nodes ...*node) *stage {
 	if _, err := db.Exec(ctx, `UPDATE instance_settings SET allows_publishing = true`); err != nil { // the API needs --public-url
 		t.Fatal(err)
 	}
-	raw, err := os.ReadFile(filepath.Join(nodes[0].data, secretsFile))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var secrets struct {
-		Access string `json:"jwtSecret"`
-	}
-	if err := json.Unmarshal(raw, &secrets); err != nil {
-		t.Fatal(err)
-	}
-	stage.accessTokenKey = []byte(secrets.Access)
+	stage.accessTokenKey = accessTokenKeyOf(t, nodes[0])
 	if err := db.QueryRow(ctx, `SELECT password_hash FROM app_user WHERE username = 'owner'`).Scan(&stage.hash); err != nil {
 		t.Fatal(err)
 	}
@@ -106,6 +96,21 @@ func newStage(t testing.TB, databaseURL string, nodes ...*node) *stage {
 		t.Fatal(err)
 	}
 	return stage
+}
+
+func accessTokenKeyOf(t testing.TB, n *node) []byte {
+	t.Helper()
+	raw, err := os.ReadFile(filepath.Join(n.data, secretsFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var secrets struct {
+		Access string `json:"jwtSecret"`
+	}
+	if err := json.Unmarshal(raw, &secrets); err != nil {
+		t.Fatal(err)
+	}
+	return []byte(secrets.Access)
 }
 
 // token returns an access token of a user without a login.

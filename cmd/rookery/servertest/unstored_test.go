@@ -22,31 +22,17 @@ func TestUnstoredMessageIsWithdrawn(t *testing.T) {
 		t.Fatal(err)
 	}
 	db := connectPool(t, database)
-	ownerOf := func(kind, id string) (node string) {
-		t.Helper()
-		if err := db.QueryRow(ctx, `SELECT node FROM actor_lease WHERE kind = $1 AND id = $2`, kind, id).Scan(&node); err != nil {
-			t.Fatal(err)
-		}
-		return node
-	}
-	survivor := ownerOf("community", setup.Community)
 	second := joinCluster(t, database, []*node{first})
 	awaitMembers(t, first, 2)
 
 	bob, messages := newSocketClient(t, "bob", setup.UserID, setup.Token, first), showMessages(t, first, setup.Token)
-	var channel struct{ ID string } // owned by the second node
-	for n := 0; channel.ID == "" || ownerOf("channel", channel.ID) == survivor; n++ {
-		bob.call("POST", "/api/channels", map[string]any{
-			"name": fmt.Sprintf("c%d", n), "communityId": setup.Community, "type": "TEXT", "isPrivate": false,
-		}, &channel)
-		bob.sendText(channel.ID, "stored")
-	}
+	channelID, _ := channelOnOtherNode(t, database, bob, setup.Community)
 
 	lock := lockTable(t, db, "message", "EXCLUSIVE") // the node can't store messages
 	sent := make(chan error, 1)
 	sender := second.api().WithToken(setup.Token)
 	go func() {
-		sent <- sender.Call(ctx, "POST", "/api/messages", load.MessageBody(channel.ID, "are you there"), nil)
+		sent <- sender.Call(ctx, "POST", "/api/messages", load.MessageBody(channelID, "are you there"), nil)
 	}()
 	await(t, "a client receives the message", func() bool { return messages.count("are you there") == 1 })
 	second.crash()
@@ -61,11 +47,32 @@ func TestUnstoredMessageIsWithdrawn(t *testing.T) {
 	if err := <-sent; err == nil {
 		t.Error("the server acknowledged a message that it did not store")
 	}
-	bob.sendText(channel.ID, "after the crash")
+	bob.sendText(channelID, "after the crash")
 	await(t, "the client shows only stored messages", func() bool {
 		return messages.count("after the crash") == 1 && messages.count("are you there") == 0 && messages.count("stored") > 0
 	})
 	expectCleanLogs(t, first)
+}
+
+// channelOnOtherNode creates a channel with the message "stored", on another node than its community.
+func channelOnOtherNode(t *testing.T, database string, creator *socketClient, community string) (id, name string) {
+	t.Helper()
+	db := connectDatabase(t, database)
+	ownerOf := func(kind, id string) (node string) {
+		t.Helper()
+		if err := db.QueryRow(within(t), `SELECT node FROM actor_lease WHERE kind = $1 AND id = $2`, kind, id).Scan(&node); err != nil {
+			t.Fatal(err)
+		}
+		return node
+	}
+	var channel struct{ ID, Name string }
+	for n := 0; channel.ID == "" || ownerOf("channel", channel.ID) == ownerOf("community", community); n++ {
+		creator.call("POST", "/api/channels", map[string]any{
+			"name": fmt.Sprintf("c%d", n), "communityId": community, "type": "TEXT", "isPrivate": false,
+		}, &channel)
+		creator.sendText(channel.ID, "stored")
+	}
+	return channel.ID, channel.Name
 }
 
 // displayedMessages are the messages that a client shows. Events add and remove them.

@@ -51,7 +51,7 @@ func TestClientExpandsEveryEvent(t *testing.T) {
 		frames[i] = rookeryws.Compress(text)
 	}
 	script, err := runEsbuild(api.BuildOptions{
-		Stdin: &api.StdinOptions{Contents: expandingScript, ResolveDir: "../client/wire"}, Bundle: true, Platform: api.PlatformNode,
+		Stdin: &api.StdinOptions{Contents: expandingScript, ResolveDir: "../client/sdk"}, Bundle: true, Platform: api.PlatformNode,
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -1,5 +1,5 @@
 // Command bundle builds the web client with esbuild. It writes the types, limits and dictionary of the protocol to
-// client/wire, the types of the texts to client/text/types.ts, and the files that browsers load to dist/.
+// client/sdk, the types of the texts to client/text/types.ts, and the files that browsers load to dist/.
 // `make web` runs it.
 //
 // Its output is committed, so that `go install` can build a server with the client. The test of this

@@ -12,7 +12,8 @@ import (
 
 // layers lists the folders of the client. A folder may import only those before it, also dynamically or for a type.
 var layers = []string{
-	"wire",       // the protocol: socket, REST, generated types
+	"sdk",        // the protocol: socket, tokens, uploads, generated types; also the package for other clients
+	"wire",       // the page's connection, REST, and browser APIs that can be missing
 	"grammar",    // the parser of message text
 	"text",       // languages, formats, and the explanations of failures
 	"state",      // what the client knows, kept up to date by events

@@ -10,15 +10,17 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
 // limitsFile contains the limits of the protocol for the client.
-const limitsFile = "client/wire/limits.ts"
+const limitsFile = "client/sdk/limits.ts"
 
 // limits has the limits that the client needs, by their name in TypeScript.
 var limits = map[string]int64{
 	"savedPageSize":           protocol.SavedPageSize,
 	"maxReminderDays":         protocol.MaxReminderDays,
+	"maxFocus":                rookeryws.MaxFocus,
 	"maxUnreadInPage":         protocol.MaxUnreadInPage,
 	"ringTimeMs":              protocol.RingTime.Milliseconds(),
 	"maxAliasName":            maximumOf[protocol.CreateAlias]("Name"),

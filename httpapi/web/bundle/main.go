@@ -63,8 +63,8 @@ func generatedSources(webDir string, languages fs.FS) (map[string]string, error)
 	}
 	encoded, err := json.MarshalIndent(descriptions, "", "\t")
 	return map[string]string{
-		typesFile: clientTypes(), limitsFile: clientLimits(), dictionaryFile: clientDictionary, textTypesFile: textTypes,
-		descriptionsFile: string(encoded) + "\n",
+		typesFile: clientTypes(descriptions), operationsFile: clientOperations(), limitsFile: clientLimits(),
+		dictionaryFile: clientDictionary, textTypesFile: textTypes, descriptionsFile: string(encoded) + "\n",
 	}, err
 }
 

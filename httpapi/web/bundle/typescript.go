@@ -8,14 +8,16 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rookery-chat/rookery/httpapi/apidocs/description"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // typesFile contains the types of the protocol for the client.
-const typesFile = "client/wire/types.ts"
+const typesFile = "client/sdk/types.ts"
 
 // typeWriter translates Go types of the protocol to TypeScript.
 type typeWriter struct {
+	descriptions description.Set
 	declarations map[string]string       // TypeScript, by name of the type
 	goTypes      map[string]reflect.Type // the Go type behind each declared interface, by name
 }
@@ -29,23 +31,20 @@ var sendOperations = []string{"message.send", "dm.send", "thread.reply"}
 
 // clientTypes returns the content of typesFile: all operations with the types of their request and reply, all events
 // with the type of their payload, and the declarations of these types.
-func clientTypes() string {
-	w := &typeWriter{declarations: map[string]string{}, goTypes: map[string]reflect.Type{}}
+func clientTypes(descriptions description.Set) string {
+	w := &typeWriter{descriptions: descriptions, declarations: map[string]string{}, goTypes: map[string]reflect.Type{}}
 	var operations, events strings.Builder
-	for _, op := range protocol.Operations() {
-		if op.RESTOnly || op.Debug { // RESTOnly: not available over the websocket; Debug: only for debugging
-			continue
-		}
+	for _, op := range socketOperations() {
 		reply := op.ResponseType()
 		if slices.Contains(sendOperations, op.Name) {
 			reply = reflect.TypeFor[protocol.Sent]()
 		}
 		in, out := w.reference(op.Request(), inRequest), w.reference(reply, inReply)
-		fmt.Fprintf(&operations, "  %q: { in: %s; out: %s };\n", op.Name, in, out)
+		fmt.Fprintf(&operations, "%s  %q: { in: %s; out: %s };\n", comment("  ", descriptions.Operations[op.Name]), op.Name, in, out)
 	}
 	payloads := protocol.EventPayloads()
 	for _, name := range slices.Sorted(maps.Keys(payloads)) {
-		fmt.Fprintf(&events, "  %q: %s;\n", name, w.reference(payloads[name], inReply))
+		fmt.Fprintf(&events, "%s  %q: %s;\n", comment("  ", descriptions.Events[name]), name, w.reference(payloads[name], inReply))
 	}
 	w.declarations["AuditKind"] = "export type AuditKind = " + unionOf(protocol.AuditKinds()) + ";\n"
 	w.declarations["Reason"] = "export type Reason = " + unionOf(protocol.Reasons()) + ";\n"
@@ -55,6 +54,18 @@ func clientTypes() string {
 		declarations.WriteString("\n" + w.declarations[name])
 	}
 	return fmt.Sprintf(typesTemplate, &operations, &events, &declarations)
+}
+
+func socketOperations() []*protocol.Operation {
+	return slices.DeleteFunc(protocol.Operations(), func(op *protocol.Operation) bool { return op.RESTOnly || op.Debug })
+}
+
+// comment returns a line that editors show as the documentation of the next one, or "" if there is no text.
+func comment(indent, text string) string {
+	if text == "" {
+		return ""
+	}
+	return indent + "/** " + strings.ReplaceAll(text, "*/", `*\/`) + " */\n"
 }
 
 // typesTemplate is the format string for typesFile. Its arguments are the operations, the events and the declarations.
@@ -112,7 +123,7 @@ func (w *typeWriter) reference(t reflect.Type, isRequest bool) string {
 		return "Record<string, " + w.reference(t.Elem(), isRequest) + ">"
 	case reflect.Struct:
 		if t.Name() == "" {
-			return "{ " + strings.Join(w.fields(t, isRequest), " ") + " }"
+			return "{ " + strings.Join(strings.Fields(w.fields(t, isRequest)), " ") + " }"
 		}
 		return w.declare(t, isRequest)
 	case reflect.Interface:
@@ -134,16 +145,13 @@ func (w *typeWriter) declare(t reflect.Type, isRequest bool) string {
 	}
 	w.goTypes[name] = t
 	w.declarations[name] = "" // ends the recursion if the type contains itself
-	var lines strings.Builder
-	for _, field := range w.fields(t, isRequest) {
-		lines.WriteString("  " + field + "\n")
-	}
-	w.declarations[name] = "export interface " + name + " {\n" + lines.String() + "}\n"
+	w.declarations[name] = comment("", w.descriptions.Type(t)) + "export interface " + name + " {\n" + w.fields(t, isRequest) + "}\n"
 	return name
 }
 
-// fields returns the TypeScript for each field of a struct, such as "name?: string;".
-func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
+// fields returns a line of TypeScript for each field of a struct, such as "name?: string;".
+func (w *typeWriter) fields(t reflect.Type, isRequest bool) string {
+	var lines strings.Builder
 	for _, f := range reflect.VisibleFields(t) {
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 		if !f.IsExported() || name == "-" || name == "" { // an embedded struct has no name; its fields follow in this loop
@@ -172,9 +180,9 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 		if isOptional {
 			name += "?"
 		}
-		list = append(list, name+": "+definition+";")
+		fmt.Fprintf(&lines, "%s  %s: %s;\n", comment("  ", w.descriptions.Field(t, f.Name)), name, definition)
 	}
-	return list
+	return lines.String()
 }
 
 // fieldReference is like reference, for the field with the given JSON name. It gives a precise type to a few fields whose

@@ -5,9 +5,9 @@ import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
 import { permissions } from "../role/permissions";
+import type { BotRefusal } from "../sdk/types";
 import { text } from "../text";
 import { moment } from "../text/format";
-import type { BotRefusal } from "../wire/types";
 import * as css from "./bots.module.css";
 
 /** The requests of a bot that the Discord API has refused. */

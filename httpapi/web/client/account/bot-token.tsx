@@ -7,9 +7,9 @@ import { useDiscordId } from "../parts/copy-id";
 import { Dialog, DialogActions } from "../parts/dialog";
 import * as page from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
+import type { BotWithToken } from "../sdk/types";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import type { BotWithToken } from "../wire/types";
 import libraries from "./bot-libraries.json";
 import * as css from "./bots.module.css";
 

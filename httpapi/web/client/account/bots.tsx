@@ -11,14 +11,14 @@ import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
+import { maxBotName } from "../sdk/limits";
+import type { Bot, BotWithToken } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
-import { maxBotName } from "../wire/limits";
-import type { Bot, BotWithToken } from "../wire/types";
 import { BotEdit } from "./bot-edit";
 import { BotToken } from "./bot-token";
 

@@ -1,11 +1,11 @@
 import { useLoad } from "../parts/use-load";
+import type { Tokens } from "../sdk/types";
 import { wasLoggedInKey } from "../state/me";
 import { deleteStoredData } from "../state/stored-data";
 import { setAccessToken } from "../wire/access";
 import { connect, disconnect, read } from "../wire/connection";
 import { remember } from "../wire/memory";
 import { rest } from "../wire/rest";
-import type { Tokens } from "../wire/types";
 
 /** An account that single sign-on has created has no password, and its user reauthenticates instead. */
 export const useHasPassword = () =>

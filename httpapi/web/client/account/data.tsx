@@ -6,6 +6,7 @@ import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
+import type { Failure } from "../sdk/failure";
 import { downloadArchive } from "../settings/download";
 import { EraseMessages } from "../settings/erase";
 import { confirmed } from "../settings/reauthenticate";
@@ -14,7 +15,6 @@ import { communities } from "../state/community";
 import { me } from "../state/me";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import type { Failure } from "../wire/failure";
 import { OpenApplications } from "./applications";
 import { deleteAccount, useHasPassword } from "./credentials";
 

@@ -8,13 +8,13 @@ import { RowButtons } from "../parts/row-buttons";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { AccountEmail } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { instance } from "../state/me";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { AccountEmail } from "../wire/types";
 
 const pendingCheckMs = 3000;
 

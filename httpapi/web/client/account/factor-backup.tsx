@@ -4,13 +4,13 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { prompt } from "../parts/prompt";
 import { Row } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
+import type { BackupCodes } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
 import { text } from "../text";
 import { plain } from "../text/rich";
 import { command } from "../wire/connection";
-import type { BackupCodes } from "../wire/types";
 import type { FactorProps } from "./factor-change";
 import * as css from "./factors.module.css";
 

@@ -1,9 +1,9 @@
 import { prompt } from "../parts/prompt";
 import { toastFailure } from "../parts/toast";
+import type { Factors } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
-import type { Factors } from "../wire/types";
 
 export interface FactorProps {
   account: Factors;

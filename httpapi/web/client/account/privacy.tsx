@@ -4,9 +4,9 @@ import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { PrivacySettings } from "../sdk/types";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { PrivacySettings } from "../wire/types";
 
 const choices = ["everyone", "communities", "friends"] as const;
 const publicChoices = ["named", "anonymous", "hidden"] as const;

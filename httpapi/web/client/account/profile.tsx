@@ -7,13 +7,13 @@ import { TextArea, TextField } from "../parts/field";
 import { FileButton } from "../parts/file-button";
 import { Form, type Values } from "../parts/form";
 import { toast, toastFailure } from "../parts/toast";
+import { maxBio, maxDisplayName, maxStatus } from "../sdk/limits";
+import type { PublicUser } from "../sdk/types";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { me, updateProfile } from "../state/me";
 import { uploadPicture } from "../state/picture";
 import { text } from "../text";
-import { maxBio, maxDisplayName, maxStatus } from "../wire/limits";
-import type { PublicUser } from "../wire/types";
 import * as css from "./profile.module.css";
 
 /** The page on which the user edits his profile. */

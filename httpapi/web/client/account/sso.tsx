@@ -4,6 +4,7 @@ import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { SSOIdentity } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
@@ -11,7 +12,6 @@ import { useIdentities } from "../settings/sso";
 import { startAttempt } from "../state/sso";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { SSOIdentity } from "../wire/types";
 
 /** The user's accounts at identity providers. It's empty on a server without single sign-on. */
 export function LinkedAccounts() {

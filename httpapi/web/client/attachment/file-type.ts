@@ -1,6 +1,6 @@
 import { File, FileArchive, FileMusic, FileSpreadsheet, FileText, Film, type IconNode, Image } from "lucide";
+import type { Memo } from "../sdk/types";
 import { text } from "../text";
-import type { Memo } from "../wire/types";
 
 const icons: [RegExp, IconNode][] = [
   [/^image\//, Image],

@@ -1,11 +1,11 @@
 import { Pause, Play } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
+import type { Memo } from "../sdk/types";
 import { onKeys } from "../state/key";
 import { onReconnect } from "../state/reconnect";
 import { text } from "../text";
 import { formatSeconds, number } from "../text/format";
-import type { Memo } from "../wire/types";
 import { isMemo } from "./file-type";
 import * as css from "./player.module.css";
 import { Unplayable } from "./unplayable";

@@ -1,4 +1,4 @@
-import type { Attachment } from "../wire/types";
+import type { Attachment } from "../sdk/types";
 
 /** A file of a message. Pictures and videos may have a width and height in pixels. */
 export type ShownFile = Attachment & {

@@ -7,10 +7,10 @@ import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { direction } from "../parts/direction";
 import { Icon } from "../parts/icon";
+import type { Attachment } from "../sdk/types";
 import { onKeys } from "../state/key";
 import { text } from "../text";
 import { bytes } from "../text/format";
-import type { Attachment } from "../wire/types";
 import { useSwipe } from "./swipe";
 import * as css from "./viewer.module.css";
 

@@ -1,5 +1,5 @@
-import { maxWaveformLevels } from "../wire/limits";
-import type { Memo } from "../wire/types";
+import { maxWaveformLevels } from "../sdk/limits";
+import type { Memo } from "../sdk/types";
 
 /** The client doesn't decode larger files, in bytes. */
 const maxSize = 4_000_000;

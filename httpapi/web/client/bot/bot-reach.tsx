@@ -4,6 +4,7 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { roleName } from "../role/role-name";
+import type { Channel, CommunityBot } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { isRestricted, may, mayInCommunity } from "../state/permission";
@@ -12,7 +13,6 @@ import { isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command, read } from "../wire/connection";
-import type { Channel, CommunityBot } from "../wire/types";
 import * as css from "./add-bot.module.css";
 
 /** What a new bot gets besides permissions. On Discord, Administrator would cover the channels. */

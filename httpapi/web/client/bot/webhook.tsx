@@ -15,14 +15,14 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { maxWebhookName, maxWebhookSecret } from "../sdk/limits";
+import type { Webhook, WebhookDelivery } from "../sdk/types";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
-import { maxWebhookName, maxWebhookSecret } from "../wire/limits";
-import type { Webhook, WebhookDelivery } from "../wire/types";
 import { type UrlFormat, urlFormats, webhookUrl } from "./webhook-url";
 
 interface Props {

@@ -9,13 +9,13 @@ import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { useLoad } from "../parts/use-load";
+import { maxWebhookName } from "../sdk/limits";
+import type { Channel, Webhook } from "../sdk/types";
 import { nameHere } from "../state/nickname";
 import { isDeleted, userOf } from "../state/user";
 import { text } from "../text";
 import { date } from "../text/format";
 import { command, on, read } from "../wire/connection";
-import { maxWebhookName } from "../wire/limits";
-import type { Channel, Webhook } from "../wire/types";
 import { WebhookSettings } from "./webhook";
 
 const changeCount = signal(0);

@@ -1,11 +1,11 @@
 import { computed, effect, signal } from "@preact/signals";
+import { ringTimeMs } from "../sdk/limits";
 import { call, callers, unansweredReason } from "../state/call";
 import { groupOf, othersIn } from "../state/group";
 import { nameOf, userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import { on } from "../wire/connection";
-import { ringTimeMs } from "../wire/limits";
 
 /** A member of a DM who hasn't joined its call. */
 export interface Callee {

@@ -1,6 +1,6 @@
 import { isBrowserSupported, type Room, type RoomConnectOptions, RoomEvent, setLogLevel } from "livekit-client";
+import type { MediaAddressCheck } from "../sdk/types";
 import { checkMediaAddress } from "../state/media-address";
-import type { MediaAddressCheck } from "../wire/types";
 import { ConnectFailure, diagnoseMedia, diagnoseSignaling, type Endpoint, endpointOfCandidate } from "./diagnosis";
 
 setLogLevel("silent"); // the client shows errors itself, and the library would log URLs that contain tokens

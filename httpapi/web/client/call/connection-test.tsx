@@ -6,13 +6,13 @@ import { loadCode } from "../parts/code";
 import { Icon } from "../parts/icon";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
+import { type Failure, offline } from "../sdk/failure";
+import type { ConsoleNode } from "../sdk/types";
 import { Heading } from "../settings/heading";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { plain } from "../text/rich";
 import { connectionState } from "../wire/connection";
-import { type Failure, offline } from "../wire/failure";
-import type { ConsoleNode } from "../wire/types";
 import * as css from "./connection-test.module.css";
 import { type Finding, formatReport, reportOf, type TestResult } from "./test-report";
 

@@ -1,5 +1,5 @@
 import { isLocalLink } from "../parts/local-link";
-import type { MediaAddressCheck } from "../wire/types";
+import type { MediaAddressCheck } from "../sdk/types";
 
 /** Why signaling, the WebSocket over which a call is set up, doesn't connect. */
 export type SignalingProblem = "mediaServerDown" | "webSocketBlocked" | "refused" | "unreachable";

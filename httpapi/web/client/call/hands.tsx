@@ -2,13 +2,13 @@ import { Hand, X } from "lucide";
 import { Avatar } from "../parts/avatar";
 import { Button, IconButton } from "../parts/button";
 import { toastFailure } from "../parts/toast";
+import type { VoiceUser } from "../sdk/types";
 import { silenced } from "../state/call";
 import { nameIn } from "../state/nickname";
 import { type ChannelRef, may } from "../state/permission";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { VoiceUser } from "../wire/types";
 import * as css from "./hands.module.css";
 import { channelOfCall, ownStanding } from "./moderated";
 

@@ -1,11 +1,11 @@
 import { signal } from "@preact/signals";
+import { ringTimeMs } from "../sdk/limits";
+import type { Starter } from "../sdk/types";
 import { blocked, isBlocked } from "../state/block";
 import { call } from "../state/call";
 import { onInitialData } from "../state/initial-data";
 import { me } from "../state/me";
 import { command, on, onResync } from "../wire/connection";
-import { ringTimeMs } from "../wire/limits";
-import type { Starter } from "../wire/types";
 
 export interface Ring {
   dmGroupId: string;

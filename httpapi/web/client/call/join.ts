@@ -1,13 +1,13 @@
 import { computed, effect } from "@preact/signals";
 import { loadCode } from "../parts/code";
 import { toastFailure, toastUntilSeen } from "../parts/toast";
+import { systemClock } from "../sdk/clock";
 import { type Call, call, cameraOn, deafened, joinFailure, muted, mutedBeforeDeafening } from "../state/call";
 import type { Conversation } from "../state/conversation";
 import { onInitialData } from "../state/initial-data";
 import { isLoggingOut, loginEnded, phase } from "../state/me";
 import { go } from "../state/route";
 import { text } from "../text";
-import { systemClock } from "../wire/clock";
 import { notify } from "../wire/connection";
 import { type InterruptedCall, takeInterruptedCall } from "./resume";
 

@@ -1,9 +1,9 @@
 import { Phone, PhoneCall, PhoneMissed } from "lucide";
 import { Icon } from "../parts/icon";
+import type { CallSummary, Message } from "../sdk/types";
 import { call } from "../state/call";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import type { CallSummary, Message } from "../wire/types";
 import { joinAndOpen } from "./join";
 import * as css from "./message.module.css";
 import { describeCall } from "./summary";

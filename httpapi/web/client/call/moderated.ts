@@ -1,5 +1,6 @@
 import { computed, effect, untracked } from "@preact/signals";
 import { toast, toastFailure, toastUntilSeen } from "../parts/toast";
+import type { VoiceUser } from "../sdk/types";
 import { call, muted, silenced } from "../state/call";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
@@ -10,7 +11,6 @@ import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import { command, on } from "../wire/connection";
-import type { VoiceUser } from "../wire/types";
 import { join, leave } from "./join";
 import { callSignal } from "./resume";
 import { playCue } from "./tone";

@@ -1,13 +1,13 @@
 import { PhoneCall } from "lucide";
 import { useEffect, useRef } from "preact/hooks";
 import { Button } from "../parts/button";
+import type { Channel } from "../sdk/types";
 import { call } from "../state/call";
 import { panel, wide } from "../state/panel";
 import { lacks } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import type { Channel } from "../wire/types";
 import { enterChannel } from "./channel";
 import { StageBesideChat } from "./current";
 import * as css from "./pane.module.css";

@@ -4,6 +4,7 @@ import { Avatar } from "../parts/avatar";
 import { anchorAt, contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { TimeoutMark } from "../parts/timeout-mark";
+import type { Channel, VoiceUser } from "../sdk/types";
 import { call, callers, speaking } from "../state/call";
 import { nameIn } from "../state/nickname";
 import { drawer } from "../state/panel";
@@ -11,7 +12,6 @@ import { showProfile } from "../state/profile";
 import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import type { Channel, VoiceUser } from "../wire/types";
 import * as css from "./people.module.css";
 import { PersonMenu } from "./person";
 

@@ -1,5 +1,5 @@
 import { ConnectionState, type ReconnectPolicy, type Room } from "livekit-client";
-import { elapsed } from "../wire/clock";
+import { elapsed } from "../sdk/clock";
 import { connectionState, ping, retryNow } from "../wire/connection";
 import { type PathStats, silenceCounter } from "./silence";
 

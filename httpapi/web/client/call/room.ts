@@ -1,6 +1,7 @@
 import { effect } from "@preact/signals";
 import { DisconnectReason, type LocalParticipant, Room, RoomEvent, Track } from "livekit-client";
 import { toast, toastUntilSeen } from "../parts/toast";
+import { Failure } from "../sdk/failure";
 import {
   call,
   callers,
@@ -15,7 +16,6 @@ import {
 import type { Conversation } from "../state/conversation";
 import { text } from "../text";
 import { notify, read } from "../wire/connection";
-import { Failure } from "../wire/failure";
 import "./answer";
 import { changePreference, preference } from "../state/call-preference";
 import { explainDevice } from "../state/capture";

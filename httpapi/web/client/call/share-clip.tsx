@@ -4,10 +4,10 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { TextArea } from "../parts/field";
 import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
+import { maxCaption } from "../sdk/limits";
+import type { Clip } from "../sdk/types";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxCaption } from "../wire/limits";
-import type { Clip } from "../wire/types";
 import { destinationOf, useTargets } from "./target";
 
 /** The dialog that posts a clip from the library in a channel or in direct messages. */

@@ -1,9 +1,9 @@
 import { computed, signal } from "@preact/signals";
 import type { Room } from "livekit-client";
+import type { Sound } from "../sdk/types";
 import { call, deafened, lacksInCall, silenced } from "../state/call";
 import { preference } from "../state/call-preference";
 import { audioOf, playAudio } from "../state/sound";
-import type { Sound } from "../wire/types";
 import { SoundboardTrack } from "./soundboard-track";
 import { playOnSpeaker } from "./speaker";
 

@@ -1,6 +1,6 @@
+import type { CallSummary, Message } from "../sdk/types";
 import { me } from "../state/me";
 import { text } from "../text";
-import type { CallSummary, Message } from "../wire/types";
 import { formatDuration } from "./duration";
 
 /** The sentence about the call that a message announces. */

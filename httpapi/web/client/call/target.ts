@@ -1,4 +1,5 @@
 import { useRead } from "../parts/use-load";
+import type { DirectGroup } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { communities } from "../state/community";
@@ -7,7 +8,6 @@ import { me } from "../state/me";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { list } from "../text/format";
-import type { DirectGroup } from "../wire/types";
 
 /**
  * A conversation in which a clip can be posted, as an option of a select field. `value` is "channel:<id>" or

@@ -1,5 +1,5 @@
+import type { ConnectionTest } from "../sdk/types";
 import { text } from "../text";
-import type { ConnectionTest } from "../wire/types";
 import { type ConnectFailure, type Endpoint, formatEndpoint } from "./diagnosis";
 
 /** The ways for audio and video to reach the media server, the best first. */

@@ -1,10 +1,10 @@
+import type { Category, Channel, ChannelOverrides } from "../sdk/types";
 import { channelMemberPages, channelMembers } from "../state/channel-member";
 import { me } from "../state/me";
 import { memberRoleIds } from "../state/member-role";
 import { may } from "../state/permission";
 import { command, read } from "../wire/connection";
 import { patiently } from "../wire/patiently";
-import type { Category, Channel, ChannelOverrides } from "../wire/types";
 import { audienceOf, limitedTo } from "./audience-draft";
 import type { Override } from "./override-draft";
 import { countChanges, emptyOverride, isDenied } from "./override-draft";

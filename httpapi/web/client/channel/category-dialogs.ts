@@ -1,10 +1,10 @@
 import { openConfirm } from "../parts/confirm";
 import { openDialogOnDemand } from "../parts/open";
+import type { Category } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Category } from "../wire/types";
 
 const loadSettings = async () => (await import("./category-edit")).EditCategory;
 

@@ -1,14 +1,14 @@
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { maxCategoryName } from "../sdk/limits";
+import type { Category } from "../sdk/types";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { categoriesIn } from "../state/category";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxCategoryName } from "../wire/limits";
-import type { Category } from "../wire/types";
 import { DialogWithPermissions } from "./permission-tabs";
 
 interface Props {

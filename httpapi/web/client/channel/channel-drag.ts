@@ -1,8 +1,8 @@
 import { followDrags, type Slot } from "../parts/drag";
 import { toastFailure } from "../parts/toast";
+import type { Category, Channel } from "../sdk/types";
 import { categoriesIn, channelGroupsIn } from "../state/category";
 import { channelOf } from "../state/channel";
-import type { Category, Channel } from "../wire/types";
 import { move } from "./move";
 import { isAt, isChannel, type Place } from "./place";
 

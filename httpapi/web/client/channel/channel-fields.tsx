@@ -1,9 +1,9 @@
 import { TextArea } from "../parts/field";
 import { SelectField } from "../parts/select";
+import { maxTopic, maxUserLimit } from "../sdk/limits";
 import { categoriesIn } from "../state/category";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
-import { maxTopic, maxUserLimit } from "../wire/limits";
 
 /** The options for slow mode, in seconds. The server allows up to 6 hours. */
 const delays = [0, 5, 10, 30, 60, 300, 900, 3600, 21600];

@@ -3,13 +3,13 @@ import { openConfirm } from "../parts/confirm";
 import { MenuItem } from "../parts/menu";
 import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { Channel } from "../sdk/types";
 import { warningForClosing } from "../settings/offline-warning";
 import { UndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Channel } from "../wire/types";
 import { MoveItems } from "./move-items";
 
 export const openChannelSettings = (channel: Channel, firstTab?: string) =>

@@ -5,6 +5,7 @@ import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { paged } from "../parts/use-pages";
+import type { Channel } from "../sdk/types";
 import { PersonPicker, PersonRow } from "../settings/person";
 import { channelMemberPages, channelMembers } from "../state/channel-member";
 import { me } from "../state/me";
@@ -12,7 +13,6 @@ import { nameHere } from "../state/nickname";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Channel } from "../wire/types";
 
 /** The members of a private channel. Users with the permission can add and remove people. */
 export function ChannelPeople({ channel }: { channel: Channel }) {

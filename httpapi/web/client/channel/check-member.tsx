@@ -3,12 +3,12 @@ import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
+import type { Channel, PermissionDecision, RoleSummary } from "../sdk/types";
 import { PersonPicker, PersonRow } from "../settings/person";
 import { me } from "../state/me";
 import { roleName, roleSummaries } from "../state/member-role";
 import { text } from "../text";
 import { list } from "../text/format";
-import type { Channel, PermissionDecision, RoleSummary } from "../wire/types";
 import { overridableIn } from "./override-action";
 
 /** The tab that shows what a member may do in a channel, and which rule decides. It starts with the user. */

@@ -7,13 +7,13 @@ import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
+import { maxForumTags, maxGuidelines, maxTagName } from "../sdk/limits";
+import type { Forum, ForumTag } from "../sdk/types";
+import { newUuid } from "../sdk/uuid";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxForumTags, maxGuidelines, maxTagName } from "../wire/limits";
-import type { Forum, ForumTag } from "../wire/types";
-import { newUuid } from "../wire/uuid";
 import * as css from "./forum-settings.module.css";
 
 /** The form with the guidelines, the tags and the order of a forum. */

@@ -1,11 +1,11 @@
 import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { Channel } from "../sdk/types";
 import { categoriesIn, channelGroupsIn } from "../state/category";
 import { channelOf, channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Channel } from "../wire/types";
 import { isChannel, locate, type Movable, nextPlace, type Place } from "./place";
 import { SyncOffer } from "./sync-offer";
 

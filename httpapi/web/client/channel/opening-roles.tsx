@@ -1,12 +1,12 @@
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { assignersOf } from "../role/role-assigner";
+import type { RoleSummary } from "../sdk/types";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mayInCommunity } from "../state/permission";
 import { isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
 import { list } from "../text/format";
-import type { RoleSummary } from "../wire/types";
 import type { Override } from "./override-draft";
 
 /** Lists the roles that overrides let view a channel, and who can hand them out. */

@@ -1,5 +1,5 @@
+import type { Channel } from "../sdk/types";
 import type { Texts } from "../text";
-import type { Channel } from "../wire/types";
 import type { Override } from "./override-draft";
 
 type Overridable = keyof Texts["override"]["actions"];

@@ -1,4 +1,4 @@
-import type { Action, Override as WireOverride } from "../wire/types";
+import type { Action, Override as WireOverride } from "../sdk/types";
 
 // The overrides of a channel or category while the user edits them.
 

@@ -1,5 +1,5 @@
+import type { Category, Channel } from "../sdk/types";
 import type { ChannelGroup } from "../state/category";
-import type { Category, Channel } from "../wire/types";
 
 export type Movable = Channel | Category;
 

@@ -1,7 +1,7 @@
 import { BookOpen, Hand, type IconNode, Megaphone, Users } from "lucide";
 import { Icon } from "../parts/icon";
+import type { Channel } from "../sdk/types";
 import { text } from "../text";
-import type { Channel } from "../wire/types";
 import { withoutAudience } from "./audience-draft";
 import type { Override } from "./override-draft";
 import * as css from "./presets.module.css";

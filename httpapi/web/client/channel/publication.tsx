@@ -7,6 +7,7 @@ import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { useLoad, useRead } from "../parts/use-load";
+import type { Channel, PublicationStatus, PublishChannel } from "../sdk/types";
 import { languageOptions } from "../settings/language-options";
 import { communityOf } from "../state/community";
 import { isPublished } from "../state/permission";
@@ -14,7 +15,6 @@ import { pathOf } from "../state/route";
 import { language, text } from "../text";
 import { explain } from "../text/failure";
 import { command, read } from "../wire/connection";
-import type { Channel, PublicationStatus, PublishChannel } from "../wire/types";
 
 /** The tab that publishes a channel on the web. A change applies at once. */
 export function PublicationSettings({ channel }: { channel: Channel }) {

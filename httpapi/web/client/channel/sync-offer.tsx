@@ -2,9 +2,9 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import * as css from "../parts/page.module.css";
 import { toastFailure } from "../parts/toast";
+import type { Category, Channel } from "../sdk/types";
 import { afterWarning, warningForSync } from "../settings/offline-warning";
 import { text } from "../text";
-import type { Category, Channel } from "../wire/types";
 
 interface Props {
   channel: Channel;

@@ -1,9 +1,9 @@
 import { isMemo } from "../attachment/file-type";
 import { excerpt } from "../markdown/excerpt";
+import type { Attachment, Message } from "../sdk/types";
 import { ownAttachments, shownSpans } from "../state/extra";
 import { isSpoiler } from "../state/spoiler";
 import { text } from "../text";
-import type { Attachment, Message } from "../wire/types";
 
 function describeFile({ filename, fileType, memo, description }: Attachment): string {
   if (isSpoiler(filename)) return text.message.spoilerFile;

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ExcerptBoundary } from "../parts/boundary";
+import type { Message } from "../sdk/types";
 import { nameHere } from "../state/nickname";
 import { userOf } from "../state/user";
 import { beforeAll, type MessageWindow, type Place, rowsAfter } from "../state/window";
 import { text } from "../text";
-import type { Message } from "../wire/types";
 import { describeMessage } from "./announcement";
 import { needsNoReading } from "./use-reading";
 

@@ -3,13 +3,13 @@ import { Markdown } from "../markdown/markdown";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { toastFailure } from "../parts/toast";
+import type { Message } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Message } from "../wire/types";
 import * as css from "./message.module.css";
 
 /** The message that the user may want to delete. */

@@ -4,6 +4,7 @@ import { explainOversize } from "../composer/message-limit";
 import { asMarkdown } from "../grammar/as-markdown";
 import { Button } from "../parts/button";
 import { toastFailure } from "../parts/toast";
+import type { Message } from "../sdk/types";
 import { conversationOf } from "../state/conversation";
 import { draftOf, keepDraft, plainText } from "../state/draft";
 import { type DraftSpan, draftFrom } from "../state/draft-span";
@@ -13,7 +14,6 @@ import { mentionText } from "../state/mention";
 import { resolveMentions } from "../state/mention-lookup";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 import * as css from "./message.module.css";
 

@@ -1,4 +1,4 @@
-import type { EmbedField } from "../wire/types";
+import type { EmbedField } from "../sdk/types";
 
 /** For each field of an embed, how many fields its row has. Bots build tables on Discord's rule, which this is. */
 export function fieldsPerRow(fields: readonly EmbedField[], columns: number): number[] {

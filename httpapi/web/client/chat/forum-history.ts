@@ -1,6 +1,6 @@
+import type { Channel } from "../sdk/types";
 import { panel } from "../state/panel";
 import { go, historyEntry, pathOf } from "../state/route";
-import type { Channel } from "../wire/types";
 
 // A post or the form for a new one gets an entry in the browser's history, so that Back returns to the forum's list.
 // There is at most one such entry after that of the list, and one for each jump in it. Its state says what it shows.

@@ -2,12 +2,12 @@ import type { Candidate } from "../find/candidate";
 import { DestinationDialog } from "../find/destination";
 import { excerpt } from "../markdown/excerpt";
 import { toast } from "../parts/toast";
+import type { Message } from "../sdk/types";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { sendOnce } from "../state/send-once";
 import { shownNameOf } from "../state/spoiler";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Message } from "../wire/types";
 
 /** The dialog that sends a copy of a message to a channel or DM. */
 export function Forward({ message, onClose }: { message: Message; onClose: () => void }) {

@@ -27,6 +27,7 @@ import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
 import { openDialog, openDialogOnDemand } from "../parts/open";
 import { toast, toastFailure } from "../parts/toast";
+import type { Action, Message } from "../sdk/types";
 import { conversationOf } from "../state/conversation";
 import { startEdit } from "../state/editing";
 import { me } from "../state/me";
@@ -43,7 +44,6 @@ import { changeThread, channelAround, mayChangeThread } from "../state/thread-na
 import { markUnreadFrom } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import type { Action, Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 
 /** An action that the user can do with a message. */

@@ -9,6 +9,7 @@ import { IconButton } from "../parts/button";
 import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
+import type { Message } from "../sdk/types";
 import { isPrivate } from "../state/bot-answer";
 import { editing } from "../state/editing";
 import { toggleReaction } from "../state/reaction";
@@ -16,7 +17,6 @@ import { shownMessage } from "../state/thread";
 import { isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import type { Message } from "../wire/types";
 import { actionsFor } from "./message-action";
 import * as css from "./message-tools.module.css";
 

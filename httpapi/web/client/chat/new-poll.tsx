@@ -11,13 +11,13 @@ import { useKeptFocus } from "../parts/kept-focus";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
+import { maxPollAnswer, maxPollAnswers, maxPollQuestion } from "../sdk/limits";
+import { newUuid } from "../sdk/uuid";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { sendOnce } from "../state/send-once";
 import { text } from "../text";
 import { quantity } from "../text/format";
 import { command } from "../wire/connection";
-import { maxPollAnswer, maxPollAnswers, maxPollQuestion } from "../wire/limits";
-import { newUuid } from "../wire/uuid";
 import * as css from "./new-poll.module.css";
 
 /** The form asks for this many answers. Further ones may stay empty. */

@@ -9,6 +9,7 @@ import { Button } from "../parts/button";
 import { copyAndConfirm } from "../parts/clipboard";
 import { Icon } from "../parts/icon";
 import { StaffMark } from "../parts/staff-mark";
+import type { FailureFacts } from "../sdk/failure";
 import { plainText } from "../state/draft";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
@@ -20,7 +21,6 @@ import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload"
 import { text } from "../text";
 import { explainFacts } from "../text/failure";
 import { clock } from "../text/format";
-import type { FailureFacts } from "../wire/failure";
 import * as css from "./message.module.css";
 import * as own from "./outgoing.module.css";
 import { OutgoingQuote } from "./reply";

@@ -4,9 +4,9 @@ import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { openMenu } from "../parts/open";
+import type { Channel } from "../sdk/types";
 import { narrow, panel, togglePanel } from "../state/panel";
 import { text } from "../text";
-import type { Channel } from "../wire/types";
 
 const icons = { threads: MessagesSquare, pins: Pin, members: Users, search: Search };
 type Name = keyof typeof icons;

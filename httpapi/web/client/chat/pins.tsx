@@ -8,6 +8,7 @@ import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { StaffMark } from "../parts/staff-mark";
 import { toastFailure } from "../parts/toast";
+import type { PinnedMessage } from "../sdk/types";
 import { onKeys } from "../state/key";
 import { nameHere } from "../state/nickname";
 import { panel } from "../state/panel";
@@ -20,7 +21,6 @@ import { staffAuthorOf } from "../state/staff";
 import { deletedUser, isDeleted } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
-import type { PinnedMessage } from "../wire/types";
 import * as css from "./pins.module.css";
 
 const close = () => {

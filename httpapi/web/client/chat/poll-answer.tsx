@@ -1,5 +1,5 @@
 import { AnyEmoji } from "../emoji/image";
-import type { PollAnswer } from "../wire/types";
+import type { PollAnswer } from "../sdk/types";
 
 /** An answer of a poll with its emoji. */
 export const AnswerText = ({ answer: { emoji, text } }: { answer: PollAnswer }) => (

@@ -5,12 +5,12 @@ import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { usePages } from "../parts/use-pages";
+import type { Message, Poll } from "../sdk/types";
 import { PersonRow } from "../settings/person";
 import { isCustomReaction } from "../state/emoji";
 import { pollOf } from "../state/poll";
 import { text } from "../text";
 import { read } from "../wire/connection";
-import type { Message, Poll } from "../wire/types";
 
 interface Props {
   message: Message;

@@ -6,6 +6,7 @@ import { Icon } from "../parts/icon";
 import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useId } from "../parts/use-id";
+import type { EndedPoll, Message, Poll } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { holdIn } from "../state/community-permission";
 import { conversationOf } from "../state/conversation";
@@ -18,7 +19,6 @@ import { timeoutIn } from "../state/timeout";
 import { text } from "../text";
 import { ago, list, moment, number, percent } from "../text/format";
 import { rich } from "../text/rich";
-import type { EndedPoll, Message, Poll } from "../wire/types";
 import * as css from "./poll.module.css";
 import { AnswerText } from "./poll-answer";
 

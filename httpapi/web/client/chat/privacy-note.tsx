@@ -1,7 +1,7 @@
+import type { Reason } from "../sdk/types";
 import { resource } from "../state/loader";
 import { textOfReason } from "../text/reasons";
 import { on, read } from "../wire/connection";
-import type { Reason } from "../wire/types";
 import * as css from "./dock.module.css";
 
 /** By DM: why privacy settings refuse the user's messages there; null if they don't. */

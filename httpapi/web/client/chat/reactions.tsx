@@ -4,6 +4,7 @@ import { AnyEmoji, emojiLabel } from "../emoji/image";
 import { alignedLeft } from "../parts/direction";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
+import type { Action, Message, Reaction } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { nameHere } from "../state/nickname";
 import { lacks } from "../state/permission";
@@ -12,7 +13,6 @@ import { timeoutIn } from "../state/timeout";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { list, number } from "../text/format";
-import type { Action, Message, Reaction } from "../wire/types";
 import { react } from "./message-action";
 import * as css from "./reactions.module.css";
 

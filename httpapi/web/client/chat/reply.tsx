@@ -7,6 +7,7 @@ import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { StaffMark } from "../parts/staff-mark";
 import { toastFailure } from "../parts/toast";
+import type { Message, Span } from "../sdk/types";
 import { isBlocked } from "../state/block";
 import { channelOf } from "../state/channel";
 import { type Conversation, conversationOf } from "../state/conversation";
@@ -23,7 +24,6 @@ import { loadedRows } from "../state/timeline";
 import { authorOf, isDeleted } from "../state/user";
 import { text } from "../text";
 import { on } from "../wire/connection";
-import type { Message, Span } from "../wire/types";
 import * as css from "./reply.module.css";
 
 const nameOfAuthor = (original: ReplyTarget) => original.name || nameHere(authorOf(original));

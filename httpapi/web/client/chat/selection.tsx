@@ -4,13 +4,13 @@ import { useEffect } from "preact/hooks";
 import { RemoveMessages } from "../moderation/remove-messages";
 import { Button } from "../parts/button";
 import { openDialog } from "../parts/open";
+import { maxSelected } from "../sdk/limits";
+import type { Message } from "../sdk/types";
 import { onPageKeys, textFields } from "../state/key";
 import { endSelection, listOf, select, selected, selectingIn, toggleSelected } from "../state/selection";
 import { authorOf, nameOf } from "../state/user";
 import { text } from "../text";
 import { clock } from "../text/format";
-import { maxSelected } from "../wire/limits";
-import type { Message } from "../wire/types";
 import * as css from "./selection.module.css";
 
 /** The checkbox of a message. It covers the whole message. Shift+click selects all since the last selected one. */

@@ -1,10 +1,10 @@
+import type { Message } from "../sdk/types";
 import { relationTo } from "../state/friend";
 import { groupOf, othersIn } from "../state/group";
 import { me } from "../state/me";
 import { userOf } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import type { Message } from "../wire/types";
 
 /**
  * Whether a message has images or previews, in a DM without friends that the user hasn't answered. It doesn't ask

@@ -1,10 +1,10 @@
 import { Check, CircleCheck, Lock, Pin } from "lucide";
 import { hues } from "../parts/bird";
 import { Icon } from "../parts/icon";
+import { maxPostTags } from "../sdk/limits";
+import type { Forum, ForumTag, Message } from "../sdk/types";
 import { channelAround } from "../state/thread-name";
 import { text } from "../text";
-import { maxPostTags } from "../wire/limits";
-import type { Forum, ForumTag, Message } from "../wire/types";
 import * as css from "./tags.module.css";
 
 /** The color of a tag. Neighbors in the forum's list get hues that are far apart. */

@@ -3,10 +3,10 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { maxThreadName } from "../sdk/limits";
+import type { Message } from "../sdk/types";
 import { changeThread, channelAround, moderatesThread } from "../state/thread-name";
 import { text } from "../text";
-import { maxThreadName } from "../wire/limits";
-import type { Message } from "../wire/types";
 import { existingTags, TagField } from "./tags";
 
 /** The dialog that names a thread, or changes the title and the tags of a post. */

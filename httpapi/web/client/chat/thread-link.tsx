@@ -1,11 +1,11 @@
 import { ChevronRight } from "lucide";
 import { Badge } from "../parts/badge";
 import { Icon } from "../parts/icon";
+import type { Message } from "../sdk/types";
 import { unseenRepliesTo } from "../state/notification";
 import { panel } from "../state/panel";
 import { text } from "../text";
 import { ago } from "../text/format";
-import type { Message } from "../wire/types";
 import * as css from "./message.module.css";
 
 export function UnseenReplies({ parentId }: { parentId: string }) {

@@ -18,6 +18,7 @@ import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { Message } from "../sdk/types";
 import { offerUndo } from "../settings/undo-offer";
 import { me } from "../state/me";
 import { isPublished, may } from "../state/permission";
@@ -33,7 +34,6 @@ import {
   threadNamer,
 } from "../state/thread-name";
 import { text } from "../text";
-import type { Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 import { EditThread } from "./thread-edit";
 import { RemoveThread } from "./thread-remove";

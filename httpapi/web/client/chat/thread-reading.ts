@@ -1,10 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import { toastFailure } from "../parts/toast";
+import type { Failure } from "../sdk/failure";
 import { unseenRepliesTo } from "../state/notification";
 import type { Thread } from "../state/thread";
 import { throttled } from "../state/throttle";
 import { read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { isLookingAt } from "./looking";
 
 /** The last message that the user has read in each post since the last requests. */

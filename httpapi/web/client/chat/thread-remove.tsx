@@ -3,13 +3,13 @@ import { ReasonField } from "../moderation/reason";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Form } from "../parts/form";
+import type { Message } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { panel } from "../state/panel";
 import { channelAround } from "../state/thread-name";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Message } from "../wire/types";
 
 /** The dialog in which a moderator deletes a post, or the name and the replies of a thread. */
 export function RemoveThread({ first, onClose }: { first: Message; onClose: () => void }) {

@@ -9,7 +9,7 @@ import { outbox } from "../state/outbox";
 import { text } from "../text";
 import { connectionState, retryAt, retryNow } from "../wire/connection";
 import { proxyFault } from "../wire/handshake";
-import { refusals } from "../wire/refusal";
+import { latestRefusal } from "../wire/refusal";
 import * as css from "./trouble.module.css";
 
 /** The bar appears only after this time without a connection, in ms. */
@@ -17,7 +17,7 @@ const barDelay = 1500;
 
 /** Says that there is no connection or that the server refuses requests, and when the client tries again. */
 export function ConnectionBar({ floating }: { floating?: boolean }) {
-  const refusal = refusals.current.value;
+  const refusal = latestRefusal.value;
   const isBroken = !!refusal || connectionState.value === "waiting" || connectionState.value === "connecting";
   const [shown, setShown] = useState(false);
   useEffect(() => {
@@ -78,7 +78,7 @@ function NextTry({ at, afterward }: { at: number; afterward?: string }) {
  * Replaces the whole page if the server has not answered since the page was opened. The client tries again by itself.
  */
 export function Unreachable() {
-  const refusal = refusals.current.value;
+  const refusal = latestRefusal.value;
   if (refusal)
     return (
       <main class={css.page}>

@@ -1,5 +1,6 @@
 import { effect, untracked } from "@preact/signals";
 import { useLayoutEffect, useMemo } from "preact/hooks";
+import type { Message } from "../sdk/types";
 import { isFolded } from "../state/block";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
@@ -7,7 +8,6 @@ import { unseenRepliesTo } from "../state/notification";
 import { Reading } from "../state/reading";
 import { endInView, isMarkedUnread, markRead, markThreadRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
-import type { Message } from "../wire/types";
 import { isLookingAt } from "./looking";
 import { markPostRead } from "./thread-reading";
 

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { type Cancel, type Clock, systemClock } from "../wire/clock";
+import { type Cancel, type Clock, systemClock } from "../sdk/clock";
 import { interact, type Outcome, type Send } from "./interaction";
 
 /** A question is sent when the user has paused for this long, in ms. */

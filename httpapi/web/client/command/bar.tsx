@@ -1,7 +1,7 @@
 import { Check } from "lucide";
 import { Icon } from "../parts/icon";
+import type { CommandOption } from "../sdk/types";
 import { text } from "../text";
-import type { CommandOption } from "../wire/types";
 import { descriptionOf, labelOf } from "./catalog";
 import * as css from "./input.module.css";
 import { BotAvatar } from "./offer";

@@ -1,5 +1,5 @@
+import type { BotCommand, CommandOption } from "../sdk/types";
 import { fold } from "../state/match";
-import type { BotCommand, CommandOption } from "../wire/types";
 import { botLocales } from "./locale";
 
 type Translations = Record<string, string> | undefined;

@@ -1,6 +1,7 @@
 import { Folder, type IconNode, Shield } from "lucide";
 import { channelIcon } from "../parts/channel-icon";
 import { useLoad } from "../parts/use-load";
+import { maxSelectOptions } from "../sdk/limits";
 import { categoriesIn } from "../state/category";
 import { channelOf, channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
@@ -10,7 +11,6 @@ import { roleName, roleSummaries } from "../state/member-role";
 import { keepMembers, nameIn } from "../state/nickname";
 import { nameOf, type User } from "../state/user";
 import { read } from "../wire/connection";
-import { maxSelectOptions } from "../wire/limits";
 import { hasWords } from "./catalog";
 
 /** A user, role, channel or category that an option or a select menu can take. */

@@ -1,8 +1,8 @@
-import { type Cancel, type Clock, systemClock } from "../wire/clock";
+import { type Cancel, type Clock, systemClock } from "../sdk/clock";
+import type { Failure } from "../sdk/failure";
+import type { InteractionAnswered } from "../sdk/types";
+import { newUuid } from "../sdk/uuid";
 import { on } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { InteractionAnswered } from "../wire/types";
-import { newUuid } from "../wire/uuid";
 import { botLocales } from "./locale";
 
 /** What has become of an interaction. Without `answer` and `failure`, the bot hasn't answered in time. */

@@ -1,11 +1,11 @@
 import { MenuItem } from "../parts/menu";
+import type { BotCommand } from "../sdk/types";
 import { hasBots } from "../state/bot-answer";
 import { channelOf } from "../state/channel";
 import type { Conversation } from "../state/conversation";
 import { narrow, panel } from "../state/panel";
 import { lacks } from "../state/permission";
 import { text } from "../text";
-import type { BotCommand } from "../wire/types";
 import { labelOf } from "./catalog";
 import * as css from "./menu.module.css";
 import { BotAvatar } from "./offer";

@@ -4,6 +4,7 @@ import { choicesFor, findPrefix, useLoadedChoices } from "../composer/completion
 import { AnyEmoji } from "../emoji/image";
 import { Avatar } from "../parts/avatar";
 import { Icon } from "../parts/icon";
+import type { Choice, CommandOption } from "../sdk/types";
 import { type Conversation, conversationFields } from "../state/conversation";
 import type { DraftSpan } from "../state/draft-span";
 import { uploadsOf } from "../state/upload";
@@ -11,7 +12,6 @@ import { userOf } from "../state/user";
 import { text as words } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
-import type { Choice, CommandOption } from "../wire/types";
 import { Autocomplete } from "./autocomplete";
 import { descriptionOf, findCommands, hasWords, labelOf, rankOf, type SlashCommand } from "./catalog";
 import { useEntities } from "./entity";

@@ -1,6 +1,6 @@
+import type { CommandOption } from "../sdk/types";
 import { plainText } from "../state/draft";
 import type { DraftSpan } from "../state/draft-span";
-import type { CommandOption } from "../wire/types";
 import { isCalled, labelOf, type SlashCommand } from "./catalog";
 
 // A command is the text of the draft: "/role add member:@Mara reason:helps a lot". So it can be pasted, edited and undone

@@ -1,5 +1,7 @@
 import { signal } from "@preact/signals";
 import { openDialog } from "../parts/open";
+import type { Failure } from "../sdk/failure";
+import { newUuid } from "../sdk/uuid";
 import { type CommandRun, commandRuns } from "../state/bot-answer";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { draftOf, plainText, returnDraft } from "../state/draft";
@@ -7,8 +9,6 @@ import { addFiles } from "../state/upload";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import { newUuid } from "../wire/uuid";
 import { interact, type Outcome, type Send } from "./interaction";
 import { BotModal } from "./modal";
 import { botName } from "./usable";

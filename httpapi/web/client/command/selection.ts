@@ -1,4 +1,4 @@
-import type { Component } from "../wire/types";
+import type { Component } from "../sdk/types";
 
 /** How many values a select menu needs, and how many it takes. */
 export const countOf = ({ minValues = 1, maxValues = 1, optional, options }: Component) => ({

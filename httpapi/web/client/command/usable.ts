@@ -1,3 +1,4 @@
+import type { BotCommand } from "../sdk/types";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { resource } from "../state/loader";
 import { me } from "../state/me";
@@ -5,7 +6,6 @@ import { nameHere } from "../state/nickname";
 import { authorOf } from "../state/user";
 import { text } from "../text";
 import { on, read } from "../wire/connection";
-import type { BotCommand } from "../wire/types";
 
 const lists = resource<readonly BotCommand[]>({
   subject: "commands",

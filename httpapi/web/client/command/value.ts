@@ -1,11 +1,11 @@
+import { maxOptionText } from "../sdk/limits";
+import type { Choice, CommandOption, OptionValue } from "../sdk/types";
 import type { DraftSpan } from "../state/draft-span";
 import { bareName, fold } from "../state/match";
 import type { Upload } from "../state/upload";
 import { text } from "../text";
 import { asciiDigits } from "../text/digits";
 import { decimalSeparator } from "../text/format";
-import { maxOptionText } from "../wire/limits";
-import type { Choice, CommandOption, OptionValue } from "../wire/types";
 import { isCalled } from "./catalog";
 import type { Entity } from "./entity";
 import { chosenValue, type TypedCommand, type TypedOption, typedOption } from "./parse";

@@ -4,9 +4,9 @@ import { TextField } from "../parts/field";
 import { FormActions } from "../parts/form";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import { maxApplicationQuestion, maxApplicationQuestions } from "../sdk/limits";
+import type { ApprovalSettings } from "../sdk/types";
 import { text } from "../text";
-import { maxApplicationQuestion, maxApplicationQuestions } from "../wire/limits";
-import type { ApprovalSettings } from "../wire/types";
 
 interface Props {
   value: ApprovalSettings;

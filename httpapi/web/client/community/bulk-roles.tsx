@@ -5,14 +5,14 @@ import { Choice } from "../parts/choice";
 import * as page from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
 import { inBatches } from "../safety/raid-selection";
+import { maxAssigned } from "../sdk/limits";
+import type { BrowseMembers } from "../sdk/types";
 import { reloadMemberRoles, roleName, roleSummaries } from "../state/member-role";
 import { mayManageRole } from "../state/rank";
 import { isMemberRole } from "../state/role";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
-import { maxAssigned } from "../wire/limits";
 import { patiently } from "../wire/patiently";
-import type { BrowseMembers } from "../wire/types";
 
 /** All members who pass the filters except for the toggled ones, or else only the toggled ones. */
 export interface MemberSelection {

@@ -2,8 +2,8 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { FileButton } from "../parts/file-button";
+import { maxDiscordTemplate } from "../sdk/limits";
 import { text } from "../text";
-import { maxDiscordTemplate } from "../wire/limits";
 
 /** The part of a template file that the server reads, as short JSON. It is undefined for other files. */
 async function templateIn(file: File) {

@@ -8,6 +8,7 @@ import { LocalLinkWarning } from "../parts/local-link-warning";
 import { openDialog } from "../parts/open";
 import { Qr } from "../parts/qr";
 import { LockdownBar } from "../safety/lockdown-bar";
+import type { Invite } from "../sdk/types";
 import { communityOf } from "../state/community";
 import { findOrCreateInvite, type InviteTerms, linkOf } from "../state/invite";
 import { instance } from "../state/me";
@@ -16,7 +17,6 @@ import { pathOf } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
-import type { Invite } from "../wire/types";
 import * as css from "./invite.module.css";
 
 // The options for the number of people and of days. 0: without a limit.

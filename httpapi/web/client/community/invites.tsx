@@ -10,12 +10,12 @@ import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
+import type { Invite } from "../sdk/types";
 import { deleteInvite, invitesFor, isValid, lastCreatedInvite, linkOf } from "../state/invite";
 import { mayInCommunity, mayInvite, mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command, read } from "../wire/connection";
-import type { Invite } from "../wire/types";
 import { openInvite } from "./invite";
 
 /** The page with the invites into a community. */

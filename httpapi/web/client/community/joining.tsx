@@ -3,6 +3,7 @@ import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
 import { useRead } from "../parts/use-load";
+import { maxCommunityRules } from "../sdk/limits";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { channelsIn } from "../state/channel";
@@ -11,7 +12,6 @@ import { joiningOf } from "../state/joining";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxCommunityRules } from "../wire/limits";
 import { ApprovalFields } from "./approval";
 
 type Settings = Record<"rules" | "joinChannelId", string>;

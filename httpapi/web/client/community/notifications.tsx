@@ -9,6 +9,7 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { Category, Channel, UpdatePreferences } from "../sdk/types";
 import { categoriesIn } from "../state/category";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
@@ -19,7 +20,6 @@ import { allLevels } from "../state/level";
 import { muteOf, unmute } from "../state/mute";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Category, Channel, UpdatePreferences } from "../wire/types";
 
 /** The dialog in which a member chooses what notifies them in a community. Every change applies at once. */
 export function CommunityNotifications({ communityId, onClose }: { communityId: string; onClose: () => void }) {

@@ -7,6 +7,8 @@ import { Period } from "../parts/period";
 import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { SelectField } from "../parts/select";
 import { Tile } from "../parts/tile";
+import { maxCommunityDescription, maxCommunityName } from "../sdk/limits";
+import type { Community } from "../sdk/types";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { languageOptions } from "../settings/language-options";
 import { warningForClosing } from "../settings/offline-warning";
@@ -19,8 +21,6 @@ import { me } from "../state/me";
 import { isServerOwner, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxCommunityDescription, maxCommunityName } from "../wire/limits";
-import type { Community } from "../wire/types";
 import * as css from "./overview.module.css";
 import { OwnerSection } from "./owner";
 

@@ -4,6 +4,7 @@ import { Dialog } from "../parts/dialog";
 import { openDialog } from "../parts/open";
 import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
+import type { Community } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { PersonPicker, PersonRow } from "../settings/person";
 import { confirmed } from "../settings/reauthenticate";
@@ -11,7 +12,6 @@ import { actsAsOwner } from "../state/rank";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Community } from "../wire/types";
 
 /** The part of a community's overview that shows its owner. */
 export const OwnerSection = ({ community }: { community: Community }) => (

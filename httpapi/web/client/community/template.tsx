@@ -1,7 +1,7 @@
 import { Globe, Hash, Smile, Users } from "lucide";
 import { Cards } from "../parts/cards";
+import type { CreateCommunity } from "../sdk/types";
 import { language, text } from "../text";
-import type { CreateCommunity } from "../wire/types";
 
 const templates = [
   { value: "FRIENDS", icon: Smile },

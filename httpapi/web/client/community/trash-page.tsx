@@ -8,6 +8,7 @@ import { Row, Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { toastFailure, toastUntilSeen } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
+import type { CommunityTrashItem as Item } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
 import { isSanction, purgeItem, restoreItem, summaryOf } from "../settings/trash-item";
@@ -18,7 +19,6 @@ import { actsAsOwner } from "../state/rank";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { read } from "../wire/connection";
-import type { CommunityTrashItem as Item } from "../wire/types";
 import { detailsOf, useReloadWith } from "./trash";
 import * as css from "./trash-page.module.css";
 

@@ -5,13 +5,13 @@ import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
+import type { TrashItem, TrashPage } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
 import { communities } from "../state/community";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command, read } from "../wire/connection";
-import type { TrashItem, TrashPage } from "../wire/types";
 
 const asPage = ({ items, continuationToken }: TrashPage) => ({ rows: items, next: continuationToken });
 

@@ -10,13 +10,13 @@ import { channelIcon } from "../parts/channel-icon";
 import { direction } from "../parts/direction";
 import { Icon } from "../parts/icon";
 import { useLoadEffect } from "../parts/use-load";
+import type { SpanInput } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { distinctionOf } from "../state/channel-name";
 import type { Conversation } from "../state/conversation";
 import { isCustomReaction, reactionOf, typedAs } from "../state/emoji";
 import { findPeople, type Mentionable, mentionables } from "../state/suggestion";
 import { text } from "../text";
-import type { SpanInput } from "../wire/types";
 import * as css from "./completion.module.css";
 
 /** The beginning of a name that stands before the cursor: "@ma", "#gen" or ":smi". */

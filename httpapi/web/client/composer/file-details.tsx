@@ -4,10 +4,10 @@ import { TextArea } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import { maxFileDescription } from "../sdk/limits";
 import { isSpoiler, withSpoiler } from "../state/spoiler";
 import { describeFile, previewUrl, type Upload } from "../state/upload";
 import { text } from "../text";
-import { maxFileDescription } from "../wire/limits";
 import * as css from "./files.module.css";
 
 /** Lets the user give a file alt text and mark it as a spoiler. */

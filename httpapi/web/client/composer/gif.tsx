@@ -6,10 +6,10 @@ import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
+import { maxGIFQuery } from "../sdk/limits";
 import { onKeys } from "../state/key";
 import { text } from "../text";
 import { read } from "../wire/connection";
-import { maxGIFQuery } from "../wire/limits";
 import * as css from "./gif.module.css";
 
 const pageSize = 24;

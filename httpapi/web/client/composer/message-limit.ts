@@ -1,7 +1,7 @@
+import { maxMessageText, maxSpans } from "../sdk/limits";
+import type { SpanInput } from "../sdk/types";
 import { plainText } from "../state/draft";
 import { text } from "../text";
-import { maxMessageText, maxSpans } from "../wire/limits";
-import type { SpanInput } from "../wire/types";
 
 /** Says why the server would refuse a message for its size; undefined if the message fits. */
 export function explainOversize(spans: SpanInput[]): string | undefined {

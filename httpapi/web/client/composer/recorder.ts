@@ -2,11 +2,11 @@ import { nameWithTime } from "../attachment/file-type";
 import { createMp3Encoder, mp3Type } from "../attachment/mp3";
 import { describeSound, peaksOf } from "../attachment/wave";
 import { toast } from "../parts/toast";
+import type { Memo } from "../sdk/types";
 import { preference } from "../state/call-preference";
 import { capture, explainDevice, recordings } from "../state/capture";
 import { text } from "../text";
 import { addWorklet } from "../wire/secure";
-import type { Memo } from "../wire/types";
 import captureUrl from "./capture.worklet.js";
 
 // MP3, because every browser plays it. MediaRecorder offers only Opus in Firefox and on Linux, and whether an iPhone

@@ -1,6 +1,6 @@
+import type { ConsoleChannel } from "../sdk/types";
 import { channelName } from "../state/console";
 import { text } from "../text";
-import type { ConsoleChannel } from "../wire/types";
 import * as css from "./side.module.css";
 
 const shown = 5;

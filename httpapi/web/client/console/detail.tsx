@@ -1,8 +1,8 @@
 import { X } from "lucide";
 import { IconButton } from "../parts/button";
+import type { ConsoleFigures, ConsoleNode } from "../sdk/types";
 import { text } from "../text";
 import { bytes, number, percent, when } from "../text/format";
-import type { ConsoleFigures, ConsoleNode } from "../wire/types";
 import * as css from "./detail.module.css";
 
 /** All that is known of one node. */

@@ -1,4 +1,4 @@
-import type { ConsoleNode } from "../wire/types";
+import type { ConsoleNode } from "../sdk/types";
 
 /** Dots of the same kind and size, as a path whose round line ends are the dots. */
 export interface Dots {

@@ -1,9 +1,9 @@
 import { ArrowRight, CircleX, type IconNode, Play, Square } from "lucide";
 import { Icon } from "../parts/icon";
+import type { Console, ConsoleEvent } from "../sdk/types";
 import { channelName, isFresh } from "../state/console";
 import { text } from "../text";
 import { clock, list } from "../text/format";
-import type { Console, ConsoleEvent } from "../wire/types";
 import * as css from "./side.module.css";
 import { duration } from "./time";
 

@@ -1,8 +1,8 @@
 import { useMemo } from "preact/hooks";
+import type { Console, ConsoleEvent } from "../sdk/types";
 import { messageRate } from "../state/console";
 import { text } from "../text";
 import { decimal } from "../text/format";
-import type { Console, ConsoleEvent } from "../wire/types";
 import * as css from "./rate.module.css";
 
 const height = 40;

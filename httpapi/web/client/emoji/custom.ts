@@ -1,5 +1,5 @@
+import type { CustomEmoji } from "../sdk/types";
 import { customEmojiIn } from "../state/emoji";
-import type { CustomEmoji } from "../wire/types";
 
 /**
  * The custom emoji of a community whose name contains a text. Those in which it begins the name come first, then those in

@@ -1,8 +1,8 @@
 import { freezeForLessMotion } from "../parts/freeze";
 import { retryOnce } from "../parts/retry-image";
+import type { CustomEmoji } from "../sdk/types";
 import { customEmoji, isCustomReaction, typedAs } from "../state/emoji";
 import { text } from "../text";
-import type { CustomEmoji } from "../wire/types";
 import * as css from "./image.module.css";
 
 /** The picture of a custom emoji, as large as the emoji of the text around it. */

@@ -1,5 +1,5 @@
 import type { Picture } from "../parts/picture";
-import type { ScheduledEvent } from "../wire/types";
+import type { ScheduledEvent } from "../sdk/types";
 import { choiceOf, repeatChoices } from "./repeat";
 import { localTimeOf, ownTimeZone, type Period, startingAt } from "./time";
 

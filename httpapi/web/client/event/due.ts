@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
+import type { ScheduledEvent } from "../sdk/types";
 import { longestTimer } from "../state/timeout";
-import type { ScheduledEvent } from "../wire/types";
 
 /** As early as the server's reminder, which leads members to the event. */
 const leadMs = 15 * 60_000;

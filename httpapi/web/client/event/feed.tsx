@@ -9,10 +9,10 @@ import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { CalendarFeed } from "../sdk/types";
 import { text } from "../text";
 import { date } from "../text/format";
 import { command } from "../wire/connection";
-import type { CalendarFeed } from "../wire/types";
 
 /** The dialog that creates and revokes the link of the user's calendar feed. */
 export function FeedDialog({ onClose }: { onClose: () => void }) {

@@ -3,11 +3,11 @@ import { Dialog } from "../parts/dialog";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { usePages } from "../parts/use-pages";
+import type { ScheduledEvent } from "../sdk/types";
 import { PersonRow } from "../settings/person";
 import { eventFields } from "../state/event-detail";
 import { text } from "../text";
 import { read } from "../wire/connection";
-import type { ScheduledEvent } from "../wire/types";
 
 export function InterestedDialog({ event, onClose }: { event: ScheduledEvent; onClose: () => void }) {
   const { source, rows, more } = usePages("members", event.id, async (continuationToken) => {

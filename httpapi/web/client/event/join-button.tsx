@@ -1,9 +1,9 @@
 import { enterChannel } from "../call/channel";
 import { Button } from "../parts/button";
+import type { EventSummary } from "../sdk/types";
 import { call } from "../state/call";
 import { channelOf } from "../state/channel";
 import { text } from "../text";
-import type { EventSummary } from "../wire/types";
 
 /** Joins the call of an event in a voice channel, or opens it if the user has joined. */
 export function JoinButton({ event, size }: { event: Pick<EventSummary, "name" | "channelId">; size?: "small" }) {

@@ -1,10 +1,10 @@
 import { useMemo } from "preact/hooks";
 import { loadCode } from "../parts/code";
+import type { Message } from "../sdk/types";
 import { communityOf } from "../state/community";
 import { eventsIn } from "../state/event";
 import { ownSpans } from "../state/extra";
 import { loadable } from "../state/loader";
-import type { Message } from "../wire/types";
 import { linkedEvents } from "./linked";
 
 const card = loadable({ subject: "events", load: async () => (await loadCode(() => import("./card"))).LinkedCard });

@@ -4,6 +4,7 @@ import { openConfirm } from "../parts/confirm";
 import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog, openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { ScheduledEvent } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { isOpenEvent } from "../state/event";
@@ -11,7 +12,6 @@ import { eventFields, setStatus } from "../state/event-detail";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { ScheduledEvent } from "../wire/types";
 import { EditEvent } from "./edit";
 import { mayManageEvent } from "./permission";
 

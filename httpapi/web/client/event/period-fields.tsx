@@ -1,8 +1,8 @@
 import { TextField } from "../parts/field";
 import type { Values } from "../parts/form";
+import type { Failure } from "../sdk/failure";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import type { Failure } from "../wire/failure";
 import * as css from "./event.module.css";
 import { type Period, startingAt } from "./time";
 

@@ -1,6 +1,6 @@
+import type { Channel, ScheduledEvent } from "../sdk/types";
 import { me } from "../state/me";
 import { may, mayInCommunity } from "../state/permission";
-import type { Channel, ScheduledEvent } from "../wire/types";
 
 export const mayCreateEvents = (communityId: string) =>
   mayInCommunity("CREATE_EVENTS", communityId) || mayInCommunity("MANAGE_EVENTS", communityId);

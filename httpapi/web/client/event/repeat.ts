@@ -1,6 +1,6 @@
+import type { Repeat } from "../sdk/types";
 import { text } from "../text";
 import { dateTime, list, weekdayName } from "../text/format";
-import type { Repeat } from "../wire/types";
 import { asUtc } from "./time";
 
 const workdays = [0, 1, 2, 3, 4];

@@ -1,5 +1,5 @@
+import type { Occurrence } from "../sdk/types";
 import { timeRange } from "../text/format";
-import type { Occurrence } from "../wire/types";
 
 // A local time, such as "2027-03-28T20:00", is what the clocks of a time zone show. Only the server turns one into an
 // instant.

@@ -1,4 +1,4 @@
-import { maxEmojiSide } from "../wire/limits";
+import { maxEmojiSide } from "../sdk/limits";
 
 /** The limit of the resource type FileEmoji in package protocol. */
 const maxBytes = 256 * 1024;

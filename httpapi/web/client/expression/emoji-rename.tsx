@@ -2,11 +2,11 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { maxEmojiName } from "../sdk/limits";
+import type { CustomEmoji } from "../sdk/types";
 import { typedAs } from "../state/emoji";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxEmojiName } from "../wire/limits";
-import type { CustomEmoji } from "../wire/types";
 
 /** The dialog that renames a custom emoji. */
 export function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; onClose: () => void }) {

@@ -1,11 +1,11 @@
 import { signal } from "@preact/signals";
+import { maxEmoji } from "../sdk/limits";
+import type { CustomEmoji } from "../sdk/types";
 import { customEmojiIn, keepEmoji } from "../state/emoji";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
-import { maxEmoji } from "../wire/limits";
 import { rest } from "../wire/rest";
-import type { CustomEmoji } from "../wire/types";
 import { createWithFile } from "./community-file";
 import { freeName, nameFromFile } from "./emoji-name";
 import { emojiPicture } from "./emoji-picture";

@@ -1,4 +1,4 @@
-import { maxSoundName } from "../wire/limits";
+import { maxSoundName } from "../sdk/limits";
 import { withoutCopySuffix } from "./emoji-name";
 
 /** Suggests a name for the sound in a file: "sad_trombone (1).mp3" becomes "sad trombone". */

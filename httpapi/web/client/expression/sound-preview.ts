@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import { toast, toastFailure } from "../parts/toast";
+import { Failure } from "../sdk/failure";
 import { playAudio } from "../state/sound";
 import { text } from "../text";
-import { Failure } from "../wire/failure";
 
 export function toastNotPlayed(reason: Error) {
   if (reason instanceof Failure) toastFailure(reason);

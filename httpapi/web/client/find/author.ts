@@ -1,8 +1,8 @@
+import { Failure } from "../sdk/failure";
 import { keepMembers } from "../state/nickname";
 import { isRefusal } from "../state/resource";
 import type { User } from "../state/user";
 import { read } from "../wire/connection";
-import { Failure } from "../wire/failure";
 
 /** Finds people by a part of their name: the members of a community, or anyone if no member has such a name. */
 export async function findAuthors(part: string, communityId: string | undefined, limit: number): Promise<User[]> {

@@ -1,4 +1,5 @@
 import { followedIn } from "../notice/followed";
+import type { Channel, Community } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { communities } from "../state/community";
@@ -14,7 +15,6 @@ import { strangerIn, strangers } from "../state/stranger";
 import { peekUnread } from "../state/unread";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
-import type { Channel, Community } from "../wire/types";
 import { recent } from "./recent";
 
 /** An entry of the quick switcher: a channel, community, conversation, person or action. */

@@ -1,5 +1,5 @@
-import { maxSearchIds } from "../wire/limits";
-import type { SearchMessages } from "../wire/types";
+import { maxSearchIds } from "../sdk/limits";
+import type { SearchMessages } from "../sdk/types";
 
 function either(list: string, id: string) {
   const ids = new Set([...list.split(","), id]);

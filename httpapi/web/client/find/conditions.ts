@@ -1,10 +1,10 @@
+import type { SearchMessages } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { channelsNear, distinctName, namesakesOf } from "../state/channel-name";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { route } from "../state/route";
 import { nameOf } from "../state/user";
-import type { SearchMessages } from "../wire/types";
 import { findAuthors } from "./author";
 import { type Conditions, combine } from "./combine";
 import { type FilterName, findNamed, periodOf, type TypedSearch } from "./typed-filters";

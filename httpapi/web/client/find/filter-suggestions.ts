@@ -1,11 +1,11 @@
 import { useDebounced, useLoad } from "../parts/use-load";
+import type { Channel } from "../sdk/types";
 import { channelsNear, distinctName } from "../state/channel-name";
 import { groupOf } from "../state/group";
 import { rankByName } from "../state/match";
 import { nameIn } from "../state/nickname";
 import { lacks } from "../state/permission";
 import type { User } from "../state/user";
-import type { Channel } from "../wire/types";
 import { findAuthors } from "./author";
 import type { Scope } from "./query";
 import type { FilterName } from "./typed-filters";

@@ -1,10 +1,10 @@
 import { batch, computed, signal } from "@preact/signals";
+import type { Failure } from "../sdk/failure";
+import type { Channel, Message, SearchPage } from "../sdk/types";
 import type { Conversation } from "../state/conversation";
 import type { User } from "../state/user";
 import { startOfDay } from "../text/format";
 import { read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { Channel, Message, SearchPage } from "../wire/types";
 import type { Conditions } from "./combine";
 import { type Files, filesCondition, type RefusedFilter, resolveFilters } from "./conditions";
 import { parseSearch } from "./typed-filters";

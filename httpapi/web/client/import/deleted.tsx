@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { TrashedCommunityList, useTrashedCommunities } from "../community/trash";
+import type { DeletedCommunity } from "../sdk/types";
 import { text } from "../text";
-import type { DeletedCommunity } from "../wire/types";
 import * as css from "./entry.module.css";
 
 /** Offers to restore or purge the communities of an import that are in the trash. Then it shows its children. */

@@ -7,6 +7,7 @@ import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { useLoad } from "../parts/use-load";
+import type { SSOCheck, SSOSettings } from "../sdk/types";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { explainCheck } from "../settings/sso-check";
@@ -16,7 +17,6 @@ import { text } from "../text";
 import { number } from "../text/format";
 import { command, read } from "../wire/connection";
 import { rest } from "../wire/rest";
-import type { SSOCheck, SSOSettings } from "../wire/types";
 import * as css from "./new-import.module.css";
 
 const issuer = "discord";

@@ -5,6 +5,7 @@ import { TextField } from "../parts/field";
 import { FileDrop } from "../parts/file-drop";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import { maxExportSize, maxImportName, maxImports } from "../sdk/limits";
 import { imports } from "../state/import";
 import {
   continueUpload,
@@ -16,7 +17,6 @@ import {
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { bytes } from "../text/format";
-import { maxExportSize, maxImportName, maxImports } from "../wire/limits";
 import * as css from "./new-import.module.css";
 import { noServer, OldServerFields } from "./old-server-fields";
 import { commands, type Platform } from "./platform";

@@ -1,7 +1,7 @@
 import { TextField } from "../parts/field";
+import { maxImportSecret } from "../sdk/limits";
+import type { CreateSemaphoreImport } from "../sdk/types";
 import { text } from "../text";
-import { maxImportSecret } from "../wire/limits";
-import type { CreateSemaphoreImport } from "../wire/types";
 
 /** What the server needs to read an old Semaphore server. */
 export type OldServer = Required<Pick<CreateSemaphoreImport, "databaseUrl" | "refreshSecret">>;

@@ -1,9 +1,9 @@
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { permissionNameOf } from "../role/permissions";
+import type { PermissionChange, PermissionReview, StartImport } from "../sdk/types";
 import { text } from "../text";
 import { list, number } from "../text/format";
-import type { PermissionChange, PermissionReview, StartImport } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import * as css from "./result.module.css";
 

@@ -1,4 +1,4 @@
-import type { Import } from "../wire/types";
+import type { Import } from "../sdk/types";
 
 export type Platform = Import["source"];
 

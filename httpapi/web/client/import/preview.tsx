@@ -1,6 +1,6 @@
+import type { ImportPreview } from "../sdk/types";
 import { text } from "../text";
 import { list } from "../text/format";
-import type { ImportPreview } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import { isLeftOut, isMisplaced, isRepaired } from "./reason";
 import { ExpiryWarning, Reasons } from "./result";

@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
+import type { Import, StartImport } from "../sdk/types";
 import { withFreshLogin } from "../settings/reauthenticate";
 import { imports, isRunning, startImport } from "../state/import";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { number, percent } from "../text/format";
-import type { Import, StartImport } from "../wire/types";
 import { AfterTrash } from "./deleted";
 import * as css from "./entry.module.css";
 import { isContent, kindName } from "./kind";

@@ -1,4 +1,4 @@
-import type { ImportReason } from "../wire/types";
+import type { ImportReason } from "../sdk/types";
 
 export const isLeftOut = ({ leftOut }: ImportReason) => leftOut;
 

@@ -1,7 +1,7 @@
+import type { Import, ImportExpiry, ImportReason, ImportResult } from "../sdk/types";
 import { text } from "../text";
 import { number } from "../text/format";
 import { rich } from "../text/rich";
-import type { Import, ImportExpiry, ImportReason, ImportResult } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import { kindName } from "./kind";
 import { isLeftOut, isMisplaced, isRepaired } from "./reason";

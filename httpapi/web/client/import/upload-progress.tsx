@@ -1,13 +1,13 @@
 import { useState } from "preact/hooks";
 import { secondsLeft } from "../composer/files";
 import { FileButton } from "../parts/file-button";
+import { Failure } from "../sdk/failure";
+import { maxPartSize } from "../sdk/limits";
+import type { Import } from "../sdk/types";
 import { continueUpload, type ExportUpload, isExportOf, receivedOf } from "../state/import-upload";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { bytes, moment, percent } from "../text/format";
-import { Failure } from "../wire/failure";
-import { maxPartSize } from "../wire/limits";
-import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
 import { roughly } from "./time";
 

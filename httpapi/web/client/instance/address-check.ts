@@ -1,8 +1,8 @@
 import { computed, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { MediaAddressCheck } from "../sdk/types";
 import { checkMediaAddress } from "../state/media-address";
 import { recall, remember } from "../wire/memory";
-import type { MediaAddressCheck } from "../wire/types";
 
 const checkInterval = 60_000;
 const storageKey = "ignoredAddressWarning";

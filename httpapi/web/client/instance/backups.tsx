@@ -9,6 +9,7 @@ import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { Backup, BackupStatus, FormerBackups } from "../sdk/types";
 import { downloadArchive } from "../settings/download";
 import { Heading } from "../settings/heading";
 import { confirmed, withFreshLogin } from "../settings/reauthenticate";
@@ -17,7 +18,6 @@ import { text } from "../text";
 import { ago, moment } from "../text/format";
 import { command, read } from "../wire/connection";
 import { rest } from "../wire/rest";
-import type { Backup, BackupStatus, FormerBackups } from "../wire/types";
 import { backupHealth, backupWarning } from "./storage-bar";
 import { Warning } from "./storage-warnings";
 

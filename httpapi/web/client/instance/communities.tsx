@@ -7,6 +7,7 @@ import { openDialog } from "../parts/open";
 import { Tile } from "../parts/tile";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
+import type { CommunityStats } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
@@ -16,7 +17,6 @@ import { isServerOwner, mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { date, number } from "../text/format";
 import { command, read } from "../wire/connection";
-import type { CommunityStats } from "../wire/types";
 
 /** The page with all communities on the server, also those without the user. */
 export function Communities() {

@@ -5,6 +5,7 @@ import { Form } from "../parts/form";
 import { formatDays } from "../parts/period";
 import { toast, toastFailure, toastWithUndo } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { AdminUser } from "../sdk/types";
 import { EraseMessages } from "../settings/erase";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
@@ -12,7 +13,6 @@ import { isServerOwner } from "../state/permission";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
-import type { AdminUser } from "../wire/types";
 import { restoreUser } from "./trashed-users";
 
 interface Props {

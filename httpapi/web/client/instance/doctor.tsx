@@ -5,12 +5,12 @@ import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { useLoad } from "../parts/use-load";
+import type { DoctorReport, Finding } from "../sdk/types";
 import { Heading } from "../settings/heading";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { rich } from "../text/rich";
 import { rest } from "../wire/rest";
-import type { DoctorReport, Finding } from "../wire/types";
 import * as css from "./doctor.module.css";
 
 /** Shows server owners the findings of `rookery doctor`, and the address that the server sees. */

@@ -4,11 +4,11 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { LocalLinkWarning } from "../parts/local-link-warning";
 import { SelectField } from "../parts/select";
+import type { Failure } from "../sdk/failure";
+import type { EmailStatus } from "../sdk/types";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { EmailStatus } from "../wire/types";
 import { verbatim } from "./sso-roles";
 
 const tlsModes = ["starttls", "tls", "none"] as const;

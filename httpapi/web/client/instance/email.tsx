@@ -7,13 +7,13 @@ import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
 import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
+import type { EmailStatus, TestEmailResult } from "../sdk/types";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { PageHead } from "../settings/table";
 import { instance } from "../state/me";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { EmailStatus, TestEmailResult } from "../wire/types";
 import { EmailSettingsDialog } from "./email-settings";
 
 /** The page on which owners set up email, and see whether it goes out. */

@@ -2,9 +2,9 @@ import { Button } from "../parts/button";
 import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { defaultFirstContacts, newAccountDivisor } from "../sdk/limits";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { defaultFirstContacts, newAccountDivisor } from "../wire/limits";
 import { Warning } from "./storage-warnings";
 
 /** With the last of these, a new account can write to a whole class. */

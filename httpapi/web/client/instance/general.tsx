@@ -7,6 +7,14 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import {
+  maxInstanceDescription,
+  maxInstanceName,
+  maxInvitedPerDay,
+  maxPublicContact,
+  maxVisitorsPerDay,
+} from "../sdk/limits";
+import type { InstanceSettings } from "../sdk/types";
 import { useDraft } from "../settings/draft";
 import { afterWarning } from "../settings/offline-warning";
 import { afterRetentionWarning } from "../settings/retention-warning";
@@ -17,14 +25,6 @@ import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { gigabyte, megabyte } from "../text/format";
 import { command } from "../wire/connection";
-import {
-  maxInstanceDescription,
-  maxInstanceName,
-  maxInvitedPerDay,
-  maxPublicContact,
-  maxVisitorsPerDay,
-} from "../wire/limits";
-import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
 import { FirstContactsField } from "./first-contacts";
 import { ServerIcon } from "./server-icon";

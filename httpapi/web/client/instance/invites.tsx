@@ -5,6 +5,7 @@ import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
+import type { Invite } from "../sdk/types";
 import { PageHead } from "../settings/table";
 import { communityOf } from "../state/community";
 import { readServerInvites } from "../state/invite";
@@ -12,7 +13,6 @@ import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { list, moment } from "../text/format";
 import { command } from "../wire/connection";
-import type { Invite } from "../wire/types";
 import { InviteButton } from "./invite-button";
 
 /** The page with the invites to the server. */

@@ -8,13 +8,13 @@ import { openDialog } from "../parts/open";
 import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
+import type { AdminUser, Probation } from "../sdk/types";
 import * as css from "../settings/bar.module.css";
 import { confirmed } from "../settings/reauthenticate";
 import { hasProbations, retentionStatus } from "../state/retention";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command, read } from "../wire/connection";
-import type { AdminUser, Probation } from "../wire/types";
 import { UserDialog } from "./user";
 
 /** Tells the server's owners about accounts on probation. A closed bar returns with any change, and with the next page load. */

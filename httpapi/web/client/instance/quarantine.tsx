@@ -9,6 +9,7 @@ import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { usePages } from "../parts/use-pages";
+import type { Quarantine, QuarantinedCopy } from "../sdk/types";
 import { confirmed } from "../settings/reauthenticate";
 import { PageHead } from "../settings/table";
 import { me } from "../state/me";
@@ -16,7 +17,6 @@ import { isServerOwner } from "../state/permission";
 import { text } from "../text";
 import { bytes, moment } from "../text/format";
 import { command, read } from "../wire/connection";
-import type { Quarantine, QuarantinedCopy } from "../wire/types";
 
 /** Lists the quarantined files. It never requests one. */
 export function QuarantinePage() {

@@ -3,9 +3,9 @@ import { Crop } from "../parts/crop";
 import * as page from "../parts/page.module.css";
 import { PictureField } from "../parts/picture";
 import { toast, toastFailure } from "../parts/toast";
+import { iconSize } from "../sdk/limits";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { iconSize } from "../wire/limits";
 
 /** The picture as a JPEG in base64. Home screens would show transparent parts in black. */
 async function encodeIcon(picture: Blob): Promise<string> {

@@ -1,6 +1,6 @@
+import type { TypeStorage } from "../sdk/types";
 import { text } from "../text";
 import { bytes } from "../text/format";
-import type { TypeStorage } from "../wire/types";
 import * as css from "./shares.module.css";
 
 const shades = [css.first, css.second, css.third, css.rest];

@@ -5,13 +5,13 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import type { Failure } from "../sdk/failure";
+import { maxProviderName } from "../sdk/limits";
+import type { SSOProvider, SSOSettings } from "../sdk/types";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import { maxProviderName } from "../wire/limits";
-import type { SSOProvider, SSOSettings } from "../wire/types";
 import * as css from "./sso.module.css";
 import { RoleMappings, verbatim } from "./sso-roles";
 

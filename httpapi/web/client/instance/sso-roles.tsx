@@ -6,12 +6,12 @@ import { LoadError } from "../parts/load-error";
 import { SelectField } from "../parts/select";
 import { useLoad } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
+import { maxClaimLength, maxRoleMappings } from "../sdk/limits";
+import type { RoleMapping } from "../sdk/types";
 import { serverRoleText } from "../settings/user-roles";
 import { roleName } from "../state/member-role";
 import { text } from "../text";
 import { read } from "../wire/connection";
-import { maxClaimLength, maxRoleMappings } from "../wire/limits";
-import type { RoleMapping } from "../wire/types";
 import * as css from "./sso.module.css";
 
 /** The attributes of a field whose text must match the provider's exactly. */

@@ -7,6 +7,7 @@ import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import type { SSOCheck, SSOProvider, SSOSettings } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
@@ -16,7 +17,6 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import { rest } from "../wire/rest";
-import type { SSOCheck, SSOProvider, SSOSettings } from "../wire/types";
 import * as css from "./sso.module.css";
 import { ProviderDialog } from "./sso-provider";
 

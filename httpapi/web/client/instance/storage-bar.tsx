@@ -4,10 +4,10 @@ import { useEffect } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { useRead } from "../parts/use-load";
+import type { LowDisk, StorageHealth } from "../sdk/types";
 import * as css from "../settings/bar.module.css";
 import { go } from "../state/route";
 import { text } from "../text";
-import type { LowDisk, StorageHealth } from "../wire/types";
 import { useAddressCheck } from "./address-check";
 
 const checkInterval = 60_000;

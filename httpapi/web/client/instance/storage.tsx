@@ -7,6 +7,7 @@ import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { useRead } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
+import type { UserStorage } from "../sdk/types";
 import { Heading } from "../settings/heading";
 import { PageHead, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
@@ -14,7 +15,6 @@ import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { bytes, gigabyte, percent } from "../text/format";
 import { command, read } from "../wire/connection";
-import type { UserStorage } from "../wire/types";
 import { Shares } from "./shares";
 
 /** The page that shows the used storage by file type and by user. */

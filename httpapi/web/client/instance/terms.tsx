@@ -4,6 +4,7 @@ import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { toast } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { maxTerms } from "../sdk/limits";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { PageHead } from "../settings/table";
@@ -12,7 +13,6 @@ import { mayOnServer } from "../state/permission";
 import { termsPath } from "../state/terms";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxTerms } from "../wire/limits";
 
 /** The page on which admins write the server's terms. */
 export function Terms() {

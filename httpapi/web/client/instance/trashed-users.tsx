@@ -9,11 +9,11 @@ import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
+import type { TrashItem } from "../sdk/types";
 import { EraseMessages } from "../settings/erase";
 import { confirmed, withFreshLogin } from "../settings/reauthenticate";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
-import type { TrashItem } from "../wire/types";
 
 export async function restoreUser(id: string, name: string) {
   await withFreshLogin(() => command("user.restore", { id }));

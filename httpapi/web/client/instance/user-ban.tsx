@@ -7,12 +7,12 @@ import { openDialog } from "../parts/open";
 import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
+import type { AdminUser } from "../sdk/types";
 import { withFreshLogin } from "../settings/reauthenticate";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command, read } from "../wire/connection";
-import type { AdminUser } from "../wire/types";
 
 interface Props {
   user: AdminUser;

@@ -1,13 +1,13 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
+import type { DesktopCode } from "../sdk/types";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { rest } from "../wire/rest";
-import type { DesktopCode } from "../wire/types";
 import { type Answer, type AppRequest, callbackUrl, readAppRequest } from "./app-request";
 import { Alternative, Card } from "./card";
 import * as css from "./card.module.css";

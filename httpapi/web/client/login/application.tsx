@@ -5,11 +5,11 @@ import { TextArea } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import * as page from "../parts/page.module.css";
 import { useRead } from "../parts/use-load";
+import { maxApplicationAnswer } from "../sdk/limits";
+import type { ApplicationForm, OwnApplication } from "../sdk/types";
 import { text } from "../text";
 import { date, moment } from "../text/format";
 import { command, on } from "../wire/connection";
-import { maxApplicationAnswer } from "../wire/limits";
-import type { ApplicationForm, OwnApplication } from "../wire/types";
 import * as css from "./application.module.css";
 
 /** The user's applications, and the forms of an invite. Without a code, it's the invite of an applicant's registration. */

@@ -1,13 +1,13 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Tile } from "../parts/tile";
+import type { Failure } from "../sdk/failure";
+import type { ArrivalInvite } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { ProviderButton } from "../settings/sso";
 import { type Attempt, startAttempt } from "../state/sso";
 import { text } from "../text";
-import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
-import type { ArrivalInvite } from "../wire/types";
 import { Alternative, Card } from "./card";
 import { InvalidInvite } from "./invite";
 import * as css from "./invite.module.css";

@@ -1,10 +1,10 @@
 import { toast, toastFailure } from "../parts/toast";
+import type { Failure } from "../sdk/failure";
+import type { CreateCommunity, OnboardingStatus, SetupInstance } from "../sdk/types";
 import { postponeDisplayName } from "../state/application";
 import { text } from "../text";
-import type { Failure } from "../wire/failure";
 import { recall, remember } from "../wire/memory";
 import { rest } from "../wire/rest";
-import type { CreateCommunity, OnboardingStatus, SetupInstance } from "../wire/types";
 import { logInWithPassword } from "./finish";
 
 /** The localStorage entry with the name of an account that this browser may have created, until it has logged in. */

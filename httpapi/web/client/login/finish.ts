@@ -1,7 +1,7 @@
+import type { Failure } from "../sdk/failure";
+import type { Tokens } from "../sdk/types";
 import { enter } from "../state/me";
-import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
-import type { Tokens } from "../wire/types";
 import { askForSecondFactor } from "./second-step";
 
 /**

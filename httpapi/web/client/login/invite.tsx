@@ -2,14 +2,14 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Tile } from "../parts/tile";
+import type { Failure } from "../sdk/failure";
+import type { Invite } from "../sdk/types";
 import { instance } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
-import type { Invite } from "../wire/types";
 import { Alternative, Card } from "./card";
 import * as css from "./invite.module.css";
 

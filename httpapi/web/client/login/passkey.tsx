@@ -1,8 +1,8 @@
+import type { Tokens } from "../sdk/types";
 import { answerLoginChallenge } from "../settings/passkey";
 import { PasskeyButton } from "../settings/passkey-button";
 import { text } from "../text";
 import { rest } from "../wire/rest";
-import type { Tokens } from "../wire/types";
 import { logInBy } from "./finish";
 
 const logIn = () =>

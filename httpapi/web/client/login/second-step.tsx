@@ -2,13 +2,13 @@ import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form } from "../parts/form";
 import { type PromptProps, prompt } from "../parts/prompt";
+import type { ProveSecondFactor, SecondStep, Tokens } from "../sdk/types";
 import { CodeField, explainCode } from "../settings/code-field";
 import { answerLoginChallenge } from "../settings/passkey";
 import { PasskeyButton } from "../settings/passkey-button";
 import { text } from "../text";
 import { asciiDigits } from "../text/digits";
 import { rest } from "../wire/rest";
-import type { ProveSecondFactor, SecondStep, Tokens } from "../wire/types";
 import { Alternative } from "./card";
 import * as css from "./card.module.css";
 

@@ -2,6 +2,8 @@ import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { Button } from "../parts/button";
 import { toast } from "../parts/toast";
+import { Failure } from "../sdk/failure";
+import type { FinishSSO, Tokens } from "../sdk/types";
 import { hasJustJoined } from "../state/joining";
 import { instance } from "../state/me";
 import { go, parse } from "../state/route";
@@ -9,9 +11,7 @@ import { type Attempt, reauthenticationChannel, takeAttempt } from "../state/sso
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { accessTokenReady } from "../wire/access";
-import { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
-import type { FinishSSO, Tokens } from "../wire/types";
 import { Card } from "./card";
 import * as css from "./card.module.css";
 import { destinationOf } from "./destination";

@@ -1,6 +1,6 @@
+import type { SpanInput } from "../sdk/types";
 import { plainSpan } from "../state/draft-span";
 import { text } from "../text";
-import type { SpanInput } from "../wire/types";
 
 const reference = /<(@!?|@&|#|a?:\w{1,32}:)([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{15,20})>/g;
 

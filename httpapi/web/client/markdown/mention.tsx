@@ -1,3 +1,4 @@
+import type { Span, SpanInput } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
 import { hasRole, roleName, roleSummaries } from "../state/member-role";
@@ -6,7 +7,6 @@ import { showProfile } from "../state/profile";
 import { readableColor } from "../state/role-color";
 import { pathOf, route } from "../state/route";
 import { isDeleted } from "../state/user";
-import type { Span, SpanInput } from "../wire/types";
 import * as css from "./mention.module.css";
 
 /** A mention in a message: a person, a role, a group, a channel or a community. */

@@ -1,11 +1,11 @@
 import { Button } from "../parts/button";
 import { toastFailure } from "../parts/toast";
+import type { Appeal, Report } from "../sdk/types";
 import { mayInCommunity } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
-import type { Appeal, Report } from "../wire/types";
 import { reportModerated } from "./moderated";
 import * as css from "./reports.module.css";
 

@@ -8,11 +8,11 @@ import { openDialog } from "../parts/open";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
+import { maxDecisionReason, maxReportsPerRequest } from "../sdk/limits";
+import type { Application, Report } from "../sdk/types";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxDecisionReason, maxReportsPerRequest } from "../wire/limits";
-import type { Application, Report } from "../wire/types";
 import { reportModerated } from "./moderated";
 import * as css from "./reports.module.css";
 

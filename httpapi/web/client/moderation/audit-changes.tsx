@@ -1,9 +1,9 @@
 import { direction } from "../parts/direction";
 import { permissionNameOf } from "../role/permissions";
+import type { AuditChange, AuditEntry } from "../sdk/types";
 import { language, languages, text } from "../text";
 import { formatDuration } from "../text/duration";
 import { bytes, moment, number, weekdayName } from "../text/format";
-import type { AuditChange, AuditEntry } from "../wire/types";
 import * as css from "./audit.module.css";
 
 /** Returns the name of a user, role, channel, category or community, if it is known. */

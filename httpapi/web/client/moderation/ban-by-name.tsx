@@ -3,11 +3,11 @@ import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { openDialog } from "../parts/open";
 import * as css from "../parts/page.module.css";
+import type { Failure } from "../sdk/failure";
 import { keepUsers } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { SanctionDialog } from "./sanction";
 
 /** The dialog that finds any user by username, and then opens the dialog for the ban. */

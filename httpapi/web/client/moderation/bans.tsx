@@ -8,6 +8,8 @@ import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
+import { maxBanQuery } from "../sdk/limits";
+import type { Ban, MemberMute, Timeout } from "../sdk/types";
 import { PersonRow } from "../settings/person";
 import { pageOf } from "../state/pages";
 import { mayInCommunity } from "../state/permission";
@@ -15,8 +17,6 @@ import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command, read } from "../wire/connection";
-import { maxBanQuery } from "../wire/limits";
-import type { Ban, MemberMute, Timeout } from "../wire/types";
 import { BanByName } from "./ban-by-name";
 import { useReloadWhenModerated } from "./moderated";
 

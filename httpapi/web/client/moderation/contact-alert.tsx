@@ -1,6 +1,6 @@
+import type { ContactAlert } from "../sdk/types";
 import { text } from "../text";
 import { moment } from "../text/format";
-import type { ContactAlert } from "../wire/types";
 
 /** Says why the budget for first contacts has raised an alert. */
 export const ContactFacts = ({ unanswered, accountCreatedAt }: ContactAlert) => (

@@ -1,13 +1,13 @@
 import { Network } from "lucide";
 import { Icon } from "../parts/icon";
+import { systemClock } from "../sdk/clock";
+import type { EvasionHint as Hint } from "../sdk/types";
 import { inBatches } from "../state/batch";
 import { resource } from "../state/loader";
 import { mayOnServer } from "../state/permission";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { systemClock } from "../wire/clock";
 import { on, read } from "../wire/connection";
-import type { EvasionHint as Hint } from "../wire/types";
 import * as css from "./evasion-hint.module.css";
 
 const batches = new Map<string, (userId: string) => Promise<Hint | null>>();

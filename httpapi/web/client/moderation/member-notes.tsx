@@ -5,6 +5,8 @@ import { openConfirm } from "../parts/confirm";
 import { TextArea } from "../parts/field";
 import { Form, FormActions } from "../parts/form";
 import { useKeptFocus } from "../parts/kept-focus";
+import { maxMemberNote } from "../sdk/limits";
+import type { MemberRecord } from "../sdk/types";
 import { UndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { me } from "../state/me";
@@ -14,8 +16,6 @@ import { authorOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
-import { maxMemberNote } from "../wire/limits";
-import type { MemberRecord } from "../wire/types";
 import { PlainText } from "./report-entry";
 import * as css from "./reports.module.css";
 

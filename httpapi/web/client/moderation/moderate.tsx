@@ -2,6 +2,7 @@ import { Ban, DoorOpen, Info, Pencil, Tags, Timer, Trash2, TriangleAlert } from 
 import { MenuItem } from "../parts/menu";
 import { openDialog, openDialogOnDemand } from "../parts/open";
 import { MemberRoles } from "../role/member-roles";
+import type { Action, Message } from "../sdk/types";
 import { me } from "../state/me";
 import type { ChannelRef } from "../state/permission";
 import { may, mayInCommunity, maySanction } from "../state/permission";
@@ -9,7 +10,6 @@ import { mayChangeRolesOf, outranks } from "../state/rank";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import type { Action, Message } from "../wire/types";
 import { ChangeNickname } from "./nickname";
 import { RemoveMessage } from "./remove-message";
 import type { Sanction } from "./sanction";

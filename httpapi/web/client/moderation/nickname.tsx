@@ -1,6 +1,7 @@
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { maxNickname } from "../sdk/limits";
 import { communityOf } from "../state/community";
 import { me } from "../state/me";
 import { nicknameIn } from "../state/nickname";
@@ -8,7 +9,6 @@ import { mayInCommunity } from "../state/permission";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxNickname } from "../wire/limits";
 
 interface Props {
   communityId: string;

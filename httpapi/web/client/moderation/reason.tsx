@@ -1,6 +1,6 @@
 import { TextArea } from "../parts/field";
+import { maxReason } from "../sdk/limits";
 import { text } from "../text";
-import { maxReason } from "../wire/limits";
 import * as css from "./reason.module.css";
 
 interface Props {

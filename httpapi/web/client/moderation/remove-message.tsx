@@ -3,6 +3,7 @@ import { Dialog, SubmitActions } from "../parts/dialog";
 import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import type { Message } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { channelOf } from "../state/channel";
@@ -11,7 +12,6 @@ import { userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
-import type { Message } from "../wire/types";
 import { ReasonField } from "./reason";
 
 /** The dialog in which a moderator deletes a message, with a reason for the log. */

@@ -8,6 +8,7 @@ import * as css from "../parts/page.module.css";
 import { reveal } from "../parts/reveal";
 import { Row, Rows } from "../parts/rows";
 import { useLoad } from "../parts/use-load";
+import type { Message, Reaction } from "../sdk/types";
 import { PersonRow } from "../settings/person";
 import { offerUndo } from "../settings/undo-offer";
 import { channelOf } from "../state/channel";
@@ -17,7 +18,6 @@ import { explain } from "../text/failure";
 import { number } from "../text/format";
 import { command } from "../wire/connection";
 import { rest } from "../wire/rest";
-import type { Message, Reaction } from "../wire/types";
 
 /** Which reactions to remove. An absent field matches all. */
 type Filter = { emoji?: string; userId?: string };

@@ -8,14 +8,14 @@ import * as page from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
 import { toast } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import { maxReportComment } from "../sdk/limits";
+import type { Complaint, Message } from "../sdk/types";
 import { ownSpans } from "../state/extra";
 import { nameIn } from "../state/nickname";
 import { threadNamer } from "../state/thread-name";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
-import { maxReportComment } from "../wire/limits";
-import type { Complaint, Message } from "../wire/types";
 import * as css from "./reports.module.css";
 
 type Category = Complaint["category"];

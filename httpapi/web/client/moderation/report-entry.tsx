@@ -2,6 +2,7 @@ import { Bot, Flag, Mail, Scale, Send, Siren, Trash2, UserPlus, UserRound } from
 import { Markdown } from "../markdown/markdown";
 import { Icon } from "../parts/icon";
 import { TimeoutMark } from "../parts/timeout-mark";
+import type { AutoModAlert, Evidence, RemovalAlert } from "../sdk/types";
 import { MemberLink } from "../settings/member-link";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
@@ -10,7 +11,6 @@ import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { ago, moment } from "../text/format";
 import { rich } from "../text/rich";
-import type { AutoModAlert, Evidence, RemovalAlert } from "../wire/types";
 import { WrittenEntry } from "./appeal";
 import { ApplicationActions, ApplicationAnswers } from "./application";
 import { ContactFacts } from "./contact-alert";

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { Choice } from "../parts/choice";
+import type { Report } from "../sdk/types";
 import { text } from "../text";
-import type { Report } from "../wire/types";
 import { TextDialog } from "./text-dialog";
 
 export type Decision = Exclude<Report["status"], "open">;

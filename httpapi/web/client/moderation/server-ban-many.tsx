@@ -4,13 +4,13 @@ import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
 import * as page from "../parts/page.module.css";
 import { useLoad } from "../parts/use-load";
+import type { Report } from "../sdk/types";
 import { isServerOwner, mayOnServer } from "../state/permission";
 import { reportCounts } from "../state/report";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { list } from "../text/format";
 import { read } from "../wire/connection";
-import type { Report } from "../wire/types";
 import { banReported, ServerBanDialog } from "./server-ban";
 import * as css from "./server-ban.module.css";
 

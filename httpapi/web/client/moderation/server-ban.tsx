@@ -7,10 +7,10 @@ import * as page from "../parts/page.module.css";
 import { formatDays } from "../parts/period";
 import { toast } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { maxBannedAtOnce } from "../sdk/limits";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { command } from "../wire/connection";
-import { maxBannedAtOnce } from "../wire/limits";
 import { reportModerated } from "./moderated";
 import { ReasonField } from "./reason";
 

@@ -4,9 +4,9 @@ import { TextArea } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import * as page from "../parts/page.module.css";
 import { toast } from "../parts/toast";
+import type { Failure } from "../sdk/failure";
+import { maxReportComment } from "../sdk/limits";
 import { text } from "../text";
-import type { Failure } from "../wire/failure";
-import { maxReportComment } from "../wire/limits";
 
 interface Props {
   title: string;

@@ -1,4 +1,6 @@
 import { excerpt } from "../markdown/excerpt";
+import type { NewNotification } from "../sdk/types";
+import { newUuid } from "../sdk/uuid";
 import { channelOf } from "../state/channel";
 import { conversationOf } from "../state/conversation";
 import { unreadItems } from "../state/notification";
@@ -8,8 +10,6 @@ import { nameOf } from "../state/user";
 import { text } from "../text";
 import { recall, remember } from "../wire/memory";
 import { desktopNotifications, locks, serviceWorker } from "../wire/secure";
-import type { NewNotification } from "../wire/types";
-import { newUuid } from "../wire/uuid";
 import { pathOfNotification } from "./place";
 import { isQuiet, preference, timeOfDay } from "./preference";
 import { playSound } from "./sound";

@@ -1,11 +1,11 @@
 import { isRinging, onRing, type Ring } from "../call/incoming";
 import { playRing } from "../call/tone";
+import { ringTimeMs } from "../sdk/limits";
 import { onInitialData } from "../state/initial-data";
 import { pathOf } from "../state/route";
 import { isSilenced } from "../state/silence";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import { ringTimeMs } from "../wire/limits";
 import { desktopNotifications, locks, serviceWorker } from "../wire/secure";
 import { isQuiet, preference, timeOfDay } from "./preference";
 

@@ -1,12 +1,12 @@
 import { effect, untracked } from "@preact/signals";
 import { excerpt } from "../markdown/excerpt";
+import type { FollowedThread, Message } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { crowdDelay } from "../state/community-permission";
 import { hasInitialData, onInitialData } from "../state/initial-data";
 import { loadable } from "../state/loader";
 import { subscribed, thread } from "../state/thread";
 import { command, on, read } from "../wire/connection";
-import type { FollowedThread, Message } from "../wire/types";
 
 const followed = loadable<readonly FollowedThread[]>({
   subject: "threads",

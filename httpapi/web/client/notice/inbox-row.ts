@@ -1,4 +1,4 @@
-import type { ShownNotification } from "../wire/types";
+import type { ShownNotification } from "../sdk/types";
 
 export interface InboxRow {
   /** The one to show: the newest unread mention, else the newest unread one, else the newest. */

@@ -5,11 +5,11 @@ import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { Channel } from "../sdk/types";
 import { preferencesIn } from "../state/community-preference";
 import { allLevels, type Level, levelOf, setLevel } from "../state/level";
 import { isMuted } from "../state/mute";
 import { text } from "../text";
-import type { Channel } from "../wire/types";
 import { preference } from "./preference";
 
 const icons = { all: BellRing, mentions: Bell, none: BellOff };

@@ -1,4 +1,6 @@
 import { batch, signal } from "@preact/signals";
+import type { Failure } from "../sdk/failure";
+import type { NewNotification, ShownNotification } from "../sdk/types";
 import { me } from "../state/me";
 import { removeUnread } from "../state/notification";
 import { unreadReminders } from "../state/saved";
@@ -6,8 +8,6 @@ import { unreadStaffMessages } from "../state/staff-message";
 import { throttled } from "../state/throttle";
 import { keepUsers } from "../state/user";
 import { command, on, onResync, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { NewNotification, ShownNotification } from "../wire/types";
 
 /** The loaded notifications, the newest first; undefined before the first page is loaded. */
 export const notifications = signal<readonly ShownNotification[] | undefined>(undefined);

@@ -1,6 +1,6 @@
+import type { NotificationSettings, UpdateNotificationSettings } from "../sdk/types";
 import { loadable } from "../state/loader";
 import { command, on, read } from "../wire/connection";
-import type { NotificationSettings, UpdateNotificationSettings } from "../wire/types";
 
 /** The user's notification settings. */
 export const preference = loadable({ subject: "settings", load: () => read("notification.settings", {}) });

@@ -1,9 +1,9 @@
 import { excerpt } from "../markdown/excerpt";
 import { toastUntilSeen } from "../parts/toast";
+import type { Reminder } from "../sdk/types";
 import { pathOf } from "../state/route";
 import { isSilenced } from "../state/silence";
 import { text } from "../text";
-import type { Reminder } from "../wire/types";
 import { showOnDesktop, soundAlert } from "./alert";
 import { pathOfNotification } from "./place";
 

@@ -1,5 +1,5 @@
+import { maxReminderDays } from "../sdk/limits";
 import { inputValueOf } from "../text/format";
-import { maxReminderDays } from "../wire/limits";
 
 const minute = 60_000;
 const later = (now: Date, minutes: number) => new Date(now.getTime() + minutes * minute);

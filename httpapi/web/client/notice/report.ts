@@ -1,7 +1,7 @@
 import { pathOfQueue } from "../moderation/report-link";
+import type { ReportsChanged } from "../sdk/types";
 import { communityOf } from "../state/community";
 import { text } from "../text";
-import type { ReportsChanged } from "../wire/types";
 import { showOnDesktop, soundAlert } from "./alert";
 
 /** The time between two alerts about one kind of entry in one queue, in ms. */

@@ -1,3 +1,5 @@
+import { savedPageSize } from "../sdk/limits";
+import type { Reminder, SavedMessage } from "../sdk/types";
 import { loadable } from "../state/loader";
 import { me } from "../state/me";
 import { type Page, pageOf, readPages } from "../state/pages";
@@ -5,8 +7,6 @@ import type { Loadable } from "../state/resource";
 import { savedIds } from "../state/saved";
 import { throttled } from "../state/throttle";
 import { on, read } from "../wire/connection";
-import { savedPageSize } from "../wire/limits";
-import type { Reminder, SavedMessage } from "../wire/types";
 
 // Clear both lists after use: edits and deletions arrive only for the channels in focus.
 

@@ -1,7 +1,7 @@
 import { toastUntilSeen } from "../parts/toast";
+import type { StaffMessage } from "../sdk/types";
 import { isSilenced } from "../state/silence";
 import { text } from "../text";
-import type { StaffMessage } from "../wire/types";
 import { showOnDesktop, soundAlert } from "./alert";
 
 export const titleOf = ({ kind }: StaffMessage) => text.staffMessage.titles[kind];

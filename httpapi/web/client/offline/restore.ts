@@ -1,11 +1,11 @@
 import { batch, computed, effect, signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
+import type { Message } from "../sdk/types";
 import type { Conversation } from "../state/conversation";
 import { loader } from "../state/loader";
 import { me, phase } from "../state/me";
 import { MessageWindow } from "../state/window";
 import { connectionState } from "../wire/connection";
-import type { Message } from "../wire/types";
 import { readPage, readValues } from "./store";
 
 // The offline copy appears only without a connection, so a client that is online never shows what was deleted.

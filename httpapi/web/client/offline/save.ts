@@ -1,5 +1,7 @@
 import { effect } from "@preact/signals";
 import { recent } from "../find/recent";
+import type { Failure } from "../sdk/failure";
+import type { Message } from "../sdk/types";
 import { channelOf, channelsIn } from "../state/channel";
 import { communities } from "../state/community";
 import { crowdDelay } from "../state/community-permission";
@@ -17,8 +19,6 @@ import { throttled } from "../state/throttle";
 import { currentRows, isTimelineLoading, onTimelineChange } from "../state/timeline";
 import { userOf } from "../state/user";
 import { on, onResync } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { Message } from "../wire/types";
 import { userIdsIn, writeCopy } from "./store";
 
 // The offline copy has the loadables with `storeAs`, and the last page of the conversations that were open last. Events

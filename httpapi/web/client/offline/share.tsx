@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Candidate } from "../find/candidate";
 import { DestinationDialog } from "../find/destination";
 import { toast } from "../parts/toast";
+import { maxAttachments, maxMessageText } from "../sdk/limits";
 import type { Conversation } from "../state/conversation";
 import { returnDraft } from "../state/draft";
 import { me } from "../state/me";
@@ -9,7 +10,6 @@ import { lacks } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { addFiles } from "../state/upload";
 import { text } from "../text";
-import { maxAttachments, maxMessageText } from "../wire/limits";
 import { cacheStorage } from "../wire/secure";
 
 // worker.ts stores what another app has shared. It waits there, also during a login, until the user has chosen.

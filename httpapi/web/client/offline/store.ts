@@ -1,8 +1,8 @@
+import type { Message, PublicUser } from "../sdk/types";
 import { inTransaction, offlineKeys, offlinePrefix, resultOf } from "../state/file-store";
 import { wasLoggedInKey } from "../state/me";
 import { ownsStorage } from "../state/storage-owner";
 import { recall } from "../wire/memory";
-import type { Message, PublicUser } from "../wire/types";
 import { build } from "./client-cache";
 
 // The offline copy in the browser's database, which all tabs share. The key of an entry is a name and the IDs of what it

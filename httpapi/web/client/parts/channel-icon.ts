@@ -1,6 +1,6 @@
 import { Archive, Globe, Hash, type IconNode, Lock, MessagesSquare, Volume2 } from "lucide";
+import type { Channel } from "../sdk/types";
 import { isPublished, isRestricted } from "../state/permission";
-import type { Channel } from "../wire/types";
 
 /** The icon of a channel. */
 export function channelIcon(channel: Channel | undefined): IconNode {

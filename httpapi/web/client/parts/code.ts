@@ -1,5 +1,5 @@
+import { Failure, offline } from "../sdk/failure";
 import { isInCall } from "../state/call";
-import { Failure, offline } from "../wire/failure";
 import { pendingWork } from "../wire/pending-work";
 
 /** A page that is younger than this has the newest code, in ms. */

@@ -1,8 +1,8 @@
 import { Fingerprint } from "lucide";
+import type { GetDiscordID } from "../sdk/types";
 import { hasBotsIn } from "../state/bot-answer";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { GetDiscordID } from "../wire/types";
 import type { Button } from "./button";
 import { copyAndConfirm } from "./clipboard";
 import { MenuItem } from "./menu";

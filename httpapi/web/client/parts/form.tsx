@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Failure, isCanceled } from "../sdk/failure";
 import { explain } from "../text/failure";
-import { Failure, isCanceled } from "../wire/failure";
 import * as css from "./form.module.css";
 import { invalidFieldsOf, refusedFieldsOf } from "./validity";
 

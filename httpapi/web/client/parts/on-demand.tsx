@@ -1,9 +1,9 @@
 import { signal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { Failure } from "../sdk/failure";
 import { isInCall } from "../state/call";
 import { text } from "../text";
-import type { Failure } from "../wire/failure";
 import { Boundary } from "./boundary";
 import { Button } from "./button";
 import { Centered } from "./centered";

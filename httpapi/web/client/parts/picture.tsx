@@ -1,7 +1,7 @@
 import { ImageUp } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { text } from "../text";
-import { upload } from "../wire/upload";
+import { upload } from "../wire/transfer";
 import { Button } from "./button";
 import { FileButton } from "./file-button";
 import * as css from "./picture.module.css";

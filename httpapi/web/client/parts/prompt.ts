@@ -1,8 +1,8 @@
 import { effect } from "@preact/signals";
 import { render, type VNode } from "preact";
+import { Failure } from "../sdk/failure";
 import { phase } from "../state/me";
 import { route } from "../state/route";
-import { Failure } from "../wire/failure";
 
 export interface PromptProps<T> {
   onDone: (result: T) => void;

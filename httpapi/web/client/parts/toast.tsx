@@ -2,11 +2,11 @@ import { signal } from "@preact/signals";
 import { X } from "lucide";
 import { createPortal } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { isCanceled } from "../sdk/failure";
 import { combinationOf } from "../state/key";
 import { keyNamesOf } from "../state/shortcut";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { isCanceled } from "../wire/failure";
 import { Button, IconButton } from "./button";
 import * as css from "./toast.module.css";
 

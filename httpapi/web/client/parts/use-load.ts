@@ -1,9 +1,9 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import type { Operations } from "../sdk/types";
 import { loadable } from "../state/loader";
 import type { Loadable, Subject } from "../state/resource";
 import { read } from "../wire/connection";
 import { pendingWork } from "../wire/pending-work";
-import type { Operations } from "../wire/types";
 
 /**
  * A Loadable that only one component needs. It loads again when the key changes, and keeps the value of the previous

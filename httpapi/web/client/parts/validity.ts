@@ -1,6 +1,6 @@
+import type { Failure } from "../sdk/failure";
 import { text } from "../text";
 import { explainRule } from "../text/failure";
-import type { Failure } from "../wire/failure";
 
 type MessagesByField = Record<string, string>;
 

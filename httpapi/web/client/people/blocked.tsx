@@ -1,6 +1,6 @@
+import type { Message } from "../sdk/types";
 import { foldedGroupAt, unfold } from "../state/block";
 import { text } from "../text";
-import type { Message } from "../wire/types";
 import * as css from "./blocked.module.css";
 
 /** One line in the place of several messages of blocked people, with a button that shows them. */

@@ -1,11 +1,11 @@
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { paged } from "../parts/use-pages";
+import type { Channel } from "../sdk/types";
 import { channelMemberPages, channelMembers } from "../state/channel-member";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { number } from "../text/format";
-import type { Channel } from "../wire/types";
 import * as css from "./member-list.module.css";
 import { Loading, MemberRow } from "./member-row";
 import { SidePanel } from "./panel";

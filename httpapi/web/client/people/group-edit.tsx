@@ -5,10 +5,10 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
+import { maxGroupName } from "../sdk/limits";
 import { groupOf } from "../state/group";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxGroupName } from "../wire/limits";
 
 /** The dialog that changes the name and the picture of a direct message group. */
 export function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () => void }) {

@@ -3,9 +3,9 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { toastFailure } from "../parts/toast";
+import { maxGroupMembers, maxGroupName } from "../sdk/limits";
 import { addToGroup, groupOf, writeTo } from "../state/group";
 import { text } from "../text";
-import { maxGroupMembers, maxGroupName } from "../wire/limits";
 import * as css from "./new-message.module.css";
 import { PeoplePicker } from "./picker";
 

@@ -2,13 +2,13 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
 import { toastFailure } from "../parts/toast";
+import type { ClaimLink } from "../sdk/types";
 import { withFreshLogin } from "../settings/reauthenticate";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
-import type { ClaimLink } from "../wire/types";
 import * as css from "./placeholder.module.css";
 
 interface Props {

@@ -1,10 +1,10 @@
 import { describeCall } from "../call/summary";
 import { excerpt } from "../markdown/excerpt";
+import type { DirectGroup } from "../sdk/types";
 import { isBlocked } from "../state/block";
 import { me } from "../state/me";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import type { DirectGroup } from "../wire/types";
 
 /** The last message of a direct message group, with its author if there are several people. */
 export function Preview({ group: { lastMessage, isGroup } }: { group: DirectGroup }): string {

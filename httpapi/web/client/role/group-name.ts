@@ -1,6 +1,6 @@
+import type { Failure } from "../sdk/failure";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import type { Failure } from "../wire/failure";
 
 /** Explains why the server has refused the name of a group. */
 export function explainGroupName(reason: unknown): string {

@@ -9,6 +9,7 @@ import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import { maxAliasName } from "../sdk/limits";
 import { PersonPicker, PersonRow } from "../settings/person";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
@@ -17,7 +18,6 @@ import { mayInCommunity } from "../state/permission";
 import { keepUsers } from "../state/user";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
-import { maxAliasName } from "../wire/limits";
 import { explainGroupName } from "./group-name";
 
 interface Props {

@@ -7,11 +7,11 @@ import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
+import { maxAliasName } from "../sdk/limits";
 import { mentionGroups } from "../state/mention-group";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { maxAliasName } from "../wire/limits";
 import { Group } from "./group";
 import { explainGroupName } from "./group-name";
 

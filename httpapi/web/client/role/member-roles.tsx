@@ -5,6 +5,7 @@ import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import type { Role } from "../sdk/types";
 import { UserRoles } from "../settings/user-roles";
 import { nameHere } from "../state/nickname";
 import { isServerOwner, mayGrant, mayOnServer } from "../state/permission";
@@ -13,7 +14,6 @@ import { isMemberRole, rolesIn } from "../state/role";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
-import type { Role } from "../wire/types";
 import { roleName } from "./role-name";
 
 /** The dialog that gives roles to a member and takes them away. */

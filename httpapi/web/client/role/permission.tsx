@@ -2,8 +2,8 @@ import * as page from "../parts/page.module.css";
 import { Row } from "../parts/rows";
 import { Switch } from "../parts/switch";
 import { useId } from "../parts/use-id";
+import type { Action } from "../sdk/types";
 import { text } from "../text";
-import type { Action } from "../wire/types";
 import type { PermissionEntry } from "./permissions";
 import * as css from "./roles.module.css";
 

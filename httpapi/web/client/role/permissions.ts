@@ -1,5 +1,5 @@
+import type { Action } from "../sdk/types";
 import { text } from "../text";
-import type { Action } from "../wire/types";
 
 /**
  * The permissions that the settings of a role show, in groups. A permission may consist of several actions of the

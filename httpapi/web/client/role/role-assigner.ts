@@ -1,4 +1,4 @@
-import type { Role } from "../wire/types";
+import type { Role } from "../sdk/types";
 
 type RoleFacts = Pick<Role, "kind" | "position" | "selfAssignable" | "actions">;
 

@@ -6,11 +6,11 @@ import * as page from "../parts/page.module.css";
 import { reveal } from "../parts/reveal";
 import { Row, Rows } from "../parts/rows";
 import { Sortable } from "../parts/sortable";
+import type { Role } from "../sdk/types";
 import { isAboveRole } from "../state/rank";
 import { isMemberRole, reorderRoles, rolesIn } from "../state/role";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import type { Role } from "../wire/types";
 import { RoleDot } from "./role-dot";
 import { roleName } from "./role-name";
 

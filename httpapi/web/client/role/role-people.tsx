@@ -4,13 +4,13 @@ import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { paged } from "../parts/use-pages";
+import type { Role } from "../sdk/types";
 import { PersonPicker, PersonRow } from "../settings/person";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { mayChangeRolesOf, mayManageRole } from "../state/rank";
 import { holderCounts, holderPages, holdersOf } from "../state/role";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Role } from "../wire/types";
 import * as css from "./roles.module.css";
 
 /** The members with a role. Users with the permission can give and take the role. */

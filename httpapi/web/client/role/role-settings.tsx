@@ -2,10 +2,10 @@ import { TextField } from "../parts/field";
 import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import { maxRoleGroup } from "../sdk/limits";
+import type { Role } from "../sdk/types";
 import { readableColor } from "../state/role-color";
 import { text } from "../text";
-import { maxRoleGroup } from "../wire/limits";
-import type { Role } from "../wire/types";
 import * as css from "./role-color.module.css";
 
 export type Settings = Required<Pick<Role, "color" | "hoist" | "mentionable" | "selfAssignable" | "group" | "pickOne">>;

@@ -6,10 +6,10 @@ import { Row, Rows } from "../parts/rows";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import type { RoleSummary } from "../sdk/types";
 import { roleSummaries, selfAssignableRoles } from "../state/member-role";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
-import type { RoleSummary } from "../wire/types";
 import { RoleDot } from "./role-dot";
 
 /** A switch for each role that the user can choose. A change is saved at once. */

@@ -8,12 +8,12 @@ import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
 import { onNextFrame } from "../parts/settled";
+import type { RoleSummary } from "../sdk/types";
 import * as bar from "../settings/bar.module.css";
 import { viewedRole } from "../state/community-permission";
 import { roleName, roleSummaries } from "../state/member-role";
 import { go, pathOf, route } from "../state/route";
 import { text } from "../text";
-import type { RoleSummary } from "../wire/types";
 
 /** Shows a community as a role sees it, until the user exits the view or leaves the community's channels. */
 export function viewAsRole(communityId: string, role: RoleSummary) {

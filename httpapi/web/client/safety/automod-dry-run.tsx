@@ -3,12 +3,12 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
+import type { AutoModRule, DryRun, DryRunHit } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
-import type { AutoModRule, DryRun, DryRunHit } from "../wire/types";
 
 interface Progress {
   busy?: boolean;

@@ -8,14 +8,14 @@ import { Row, Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { openInsteadOfChoosing } from "../parts/select-keys";
 import { SwitchRow } from "../parts/switch";
+import { maxAutoModExplanation } from "../sdk/limits";
+import type { AutoModRule } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
-import { maxAutoModExplanation } from "../wire/limits";
-import type { AutoModRule } from "../wire/types";
 import { formatList, parseList } from "./word-list";
 import * as listCss from "./word-list.module.css";
 

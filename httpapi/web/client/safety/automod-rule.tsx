@@ -8,15 +8,15 @@ import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
+import { Failure } from "../sdk/failure";
+import { maxAutoModRuleName } from "../sdk/limits";
+import type { AutoModRule } from "../sdk/types";
 import { SaveBar } from "../settings/save-bar";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { explainRule } from "../text/failure";
 import { command } from "../wire/connection";
-import { Failure } from "../wire/failure";
-import { maxAutoModRuleName } from "../wire/limits";
-import type { AutoModRule } from "../wire/types";
 import { DryRunSection } from "./automod-dry-run";
 import { Actions, type FieldsProps, Scope, Trigger } from "./automod-fields";
 

@@ -10,10 +10,10 @@ import { Row, Rows } from "../parts/rows";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { AutoModRule } from "../sdk/types";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { command } from "../wire/connection";
-import type { AutoModRule } from "../wire/types";
 import { RuleEditor } from "./automod-rule";
 import { GuardOffer } from "./guard-offer";
 

@@ -3,10 +3,10 @@ import { ReasonField } from "../moderation/reason";
 import type { BulkWork } from "../parts/bulk";
 import { BulkDialog } from "../parts/bulk";
 import * as page from "../parts/page.module.css";
+import type { Failure } from "../sdk/failure";
 import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { patiently } from "../wire/patiently";
 import { inBatches } from "./raid-selection";
 

@@ -1,4 +1,4 @@
-import type { Newcomer, Raid, RaidProtection } from "../wire/types";
+import type { Newcomer, Raid, RaidProtection } from "../sdk/types";
 
 /** After this time, in ms, a raid that no one has undone was probably a false alarm. */
 const raidLifetime = 3 * 86_400_000;

@@ -4,11 +4,11 @@ import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
+import type { RaidSettings } from "../sdk/types";
 import { SaveBar } from "../settings/save-bar";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { command } from "../wire/connection";
-import type { RaidSettings } from "../wire/types";
 import type { ProtectionProps } from "./raids";
 
 const [minute, hour, day] = [60, 3600, 86_400];

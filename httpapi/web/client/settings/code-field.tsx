@@ -1,8 +1,8 @@
 import { TextField } from "../parts/field";
 import type { Values } from "../parts/form";
+import type { Failure } from "../sdk/failure";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import type { Failure } from "../wire/failure";
 
 /** The field "code", for a code of an authenticator app or a backup code. */
 export const CodeField = ({ isBackup, error }: { isBackup?: boolean; error?: string }) => (

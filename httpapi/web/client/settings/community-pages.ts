@@ -1,8 +1,8 @@
+import type { Action } from "../sdk/types";
 import { permissionsIn } from "../state/community-permission";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { hasTopRole } from "../state/rank";
 import { text } from "../text";
-import type { Action } from "../wire/types";
 
 const restoringInChannels: Action[] = ["DELETE_ANY_MESSAGE", "DELETE_MESSAGE", "MANAGE_THREADS"];
 

@@ -4,12 +4,12 @@ import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
+import type { LinkEvent } from "../sdk/types";
 import { dismissLinkNews, linkEventsSeenUntil } from "../state/link-event";
 import type { Loadable } from "../state/resource";
 import { go } from "../state/route";
 import { text } from "../text";
 import { moment } from "../text/format";
-import type { LinkEvent } from "../wire/types";
 import * as css from "./bar.module.css";
 import { Heading } from "./heading";
 

@@ -1,4 +1,4 @@
-import type { Override, Role } from "../wire/types";
+import type { Override, Role } from "../sdk/types";
 
 /** Whether a published channel's pages are online with these permissions. The server's rule is `open_to_members`. */
 export function isOpenToMembers(overrides: readonly Override[], member: Pick<Role, "id" | "actions">): boolean {

@@ -1,11 +1,11 @@
 import { openConfirm } from "../parts/confirm";
+import type { Category, Channel, Override, Role } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { isPublished, mayInCommunity } from "../state/permission";
 import { isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
 import { list } from "../text/format";
 import { read } from "../wire/connection";
-import type { Category, Channel, Override, Role } from "../wire/types";
 import { isOpenToMembers } from "./offline-rule";
 
 // Which changes take public pages offline. A warning is a sentence, or empty if the change takes none.

@@ -1,9 +1,9 @@
 import { canceled } from "../parts/prompt";
 import { toast } from "../parts/toast";
+import type { PasskeyChallenge } from "../sdk/types";
 import { text } from "../text";
 import { rest } from "../wire/rest";
 import { credentials, type PasskeyCredential } from "../wire/secure";
-import type { PasskeyChallenge } from "../wire/types";
 
 // Converts between WebAuthn and its JSON forms, which the oldest supported browsers can't do by themselves.
 

@@ -9,13 +9,13 @@ import * as page from "../parts/page.module.css";
 import { formatDays } from "../parts/period";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
+import type { PendingRetention } from "../sdk/types";
 import { communities } from "../state/community";
 import { me } from "../state/me";
 import { isServerOwner } from "../state/permission";
 import { cancelRetention, retentionStatus } from "../state/retention";
 import { text } from "../text";
 import { moment } from "../text/format";
-import type { PendingRetention } from "../wire/types";
 import * as css from "./bar.module.css";
 
 const checkInterval = 60_000;

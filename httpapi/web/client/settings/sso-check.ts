@@ -1,5 +1,5 @@
+import type { SSOCheck } from "../sdk/types";
 import { text } from "../text";
-import type { SSOCheck } from "../wire/types";
 
 /** Explains the result of testing the identity provider at `issuer`. */
 export function explainCheck({ result, detail }: SSOCheck, issuer: string): string {

@@ -3,10 +3,10 @@ import { Button } from "../parts/button";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { useLoad } from "../parts/use-load";
+import type { SSOIdentity } from "../sdk/types";
 import { reauthenticationChannel, startAttempt } from "../state/sso";
 import { text } from "../text";
 import { rest } from "../wire/rest";
-import type { SSOIdentity } from "../wire/types";
 import * as css from "./sso.module.css";
 
 // Sent by REST, because the socket is closed while the password changes.

@@ -1,6 +1,6 @@
+import type { CommunityTrashItem } from "../sdk/types";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { CommunityTrashItem } from "../wire/types";
 
 export const isSanction = ({ kind }: CommunityTrashItem) => kind === "KICK" || kind === "BAN";
 

@@ -1,10 +1,10 @@
 import { toast, toastFailure, toastUntilSeen, toastWithUndo } from "../parts/toast";
+import type { Failure } from "../sdk/failure";
+import type { CommunityTrashItem } from "../sdk/types";
 import { isRefusal } from "../state/resource";
 import { text } from "../text";
 import { read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { patiently } from "../wire/patiently";
-import type { CommunityTrashItem } from "../wire/types";
 import { isSanction, restoreItem, summaryOf } from "./trash-item";
 import type { UndoOptions } from "./undo-offer";
 

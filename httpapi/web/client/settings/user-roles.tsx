@@ -2,9 +2,9 @@ import { LoadError } from "../parts/load-error";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import type { Role } from "../sdk/types";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Role } from "../wire/types";
 import { withFreshLogin } from "./reauthenticate";
 
 type DefaultRole = keyof typeof text.instance.roles;

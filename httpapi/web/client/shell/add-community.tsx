@@ -9,13 +9,13 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import type { Failure } from "../sdk/failure";
+import { maxCommunityName } from "../sdk/limits";
 import { createCommunity } from "../state/community";
 import { inviteIn } from "../state/invite-link";
 import { mayOnServer } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
-import type { Failure } from "../wire/failure";
-import { maxCommunityName } from "../wire/limits";
 import { rest } from "../wire/rest";
 
 /** The server gets only the code in an invite link, so it has no limit for the link. */

@@ -7,11 +7,11 @@ import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { Category } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
 import { markConversationRead, peekUnread } from "../state/unread";
 import { text } from "../text";
-import type { Category } from "../wire/types";
 
 /** The menu of a category in the sidebar. */
 export function CategoryMenu({ category, ...menu }: MenuProps & { category: Category }) {

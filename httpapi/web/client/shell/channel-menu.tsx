@@ -6,10 +6,10 @@ import { copyAndConfirm } from "../parts/clipboard";
 import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
+import type { Channel } from "../sdk/types";
 import { pathOf } from "../state/route";
 import { markConversationRead } from "../state/unread";
 import { text } from "../text";
-import type { Channel } from "../wire/types";
 
 /** The menu of a channel in the sidebar. */
 export function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel }) {

@@ -5,10 +5,10 @@ import { TextField } from "../parts/field";
 import { Form } from "../parts/form";
 import { refocus } from "../parts/kept-focus";
 import { toastFailure } from "../parts/toast";
+import { maxFolderName } from "../sdk/limits";
 import type { Listed } from "../state/community-order";
 import { arrange, communityOrder, movedTo } from "../state/community-order";
 import { text } from "../text";
-import { maxFolderName } from "../wire/limits";
 
 /** Puts a community into a folder. For all communities of a folder, that renames it. */
 export function FolderDialog({ of, isFolder, onClose }: { of: Listed; isFolder: boolean; onClose: () => void }) {

@@ -7,12 +7,12 @@ import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { Channel } from "../sdk/types";
 import { communityHere } from "../state/community";
 import { unseenRepliesTo } from "../state/notification";
 import { panel } from "../state/panel";
 import { pathOf } from "../state/route";
 import { text } from "../text";
-import type { Channel } from "../wire/types";
 import * as css from "./channels.module.css";
 
 /** So many threads without new replies are listed under a channel. */

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
+import type { Operations } from "../sdk/types";
 import { command, read } from "../wire/connection";
 import { recall, remember } from "../wire/memory";
-import type { Operations } from "../wire/types";
 import { fromScreen, loadWithScreen } from "./initial-data";
 import { loadable } from "./loader";
 

@@ -1,4 +1,4 @@
-import { type Clock, elapsed } from "../wire/clock";
+import { type Clock, elapsed } from "../sdk/clock";
 import { pendingWork } from "../wire/pending-work";
 
 /** The shortest time between two requests, in ms. */

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import type { Message } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { Message } from "../wire/types";
 import { fromScreen, loadWithScreen } from "./initial-data";
 import { loadable } from "./loader";
 import { keepUsers } from "./user";

@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
+import type { Failure } from "../sdk/failure";
+import { maxListedPrivateAnswers } from "../sdk/limits";
+import type { Message, UseCommand } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import { maxListedPrivateAnswers } from "../wire/limits";
-import type { Message, UseCommand } from "../wire/types";
 import { channelOf } from "./channel";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import type { DraftSpan } from "./draft-span";

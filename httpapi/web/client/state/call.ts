@@ -1,7 +1,7 @@
 import { computed, signal } from "@preact/signals";
 import type { LocalVideoTrack, RemoteVideoTrack } from "livekit-client";
+import type { Action } from "../sdk/types";
 import { mediaDevices } from "../wire/secure";
-import type { Action } from "../wire/types";
 import type { Conversation } from "./conversation";
 import { lacks } from "./permission";
 

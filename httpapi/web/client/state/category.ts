@@ -1,5 +1,5 @@
+import type { Category, Channel } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { Category, Channel } from "../wire/types";
 import { channelsIn } from "./channel";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { resource } from "./loader";

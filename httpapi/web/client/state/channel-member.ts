@@ -1,5 +1,5 @@
+import type { ChannelMembership } from "../sdk/types";
 import { read } from "../wire/connection";
-import type { ChannelMembership } from "../wire/types";
 import { resource } from "./loader";
 import { type Page, pageOf, readPages } from "./pages";
 import type { Resource } from "./resource";

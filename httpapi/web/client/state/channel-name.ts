@@ -1,5 +1,5 @@
+import type { Channel } from "../sdk/types";
 import { text } from "../text";
-import type { Channel } from "../wire/types";
 import { categoriesIn } from "./category";
 import { channelOf, channelsIn } from "./channel";
 

@@ -1,5 +1,5 @@
+import type { Channel } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { Channel } from "../wire/types";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { resource } from "./loader";
 

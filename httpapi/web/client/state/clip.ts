@@ -1,5 +1,5 @@
+import type { Clip } from "../sdk/types";
 import { command, read } from "../wire/connection";
-import type { Clip } from "../wire/types";
 import { loadable } from "./loader";
 import { pageOf, readPages } from "./pages";
 

@@ -1,6 +1,6 @@
 import { computed } from "@preact/signals";
+import type { Community, ListedCommunity } from "../sdk/types";
 import { command } from "../wire/connection";
-import type { Community, ListedCommunity } from "../wire/types";
 import { communities } from "./community";
 import { preferencesIn } from "./community-preference";
 

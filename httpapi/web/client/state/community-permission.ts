@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import type { ChannelPermissions, CommunityPermissions, RoleSummary } from "../sdk/types";
 import { connectedUserId, on, read } from "../wire/connection";
-import type { ChannelPermissions, CommunityPermissions, RoleSummary } from "../wire/types";
 import { fromScreen, loadWithScreen } from "./initial-data";
 import { resource } from "./loader";
 import { rememberSize } from "./locality";

@@ -1,5 +1,5 @@
+import type { CommunityPreferences } from "../sdk/types";
 import { on } from "../wire/connection";
-import type { CommunityPreferences } from "../wire/types";
 import { partOfInitialData } from "./initial-data";
 
 /** The user's own settings for their communities. A community without any is missing. */

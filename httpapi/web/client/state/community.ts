@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
+import type { Community, CreateCommunity } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { Community, CreateCommunity } from "../wire/types";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";

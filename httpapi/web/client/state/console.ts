@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
-import { systemClock } from "../wire/clock";
+import { systemClock } from "../sdk/clock";
+import type { Failure } from "../sdk/failure";
+import type { Console, ConsoleEvent, ConsoleNode, ConsoleTimes } from "../sdk/types";
 import { read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { Console, ConsoleEvent, ConsoleNode, ConsoleTimes } from "../wire/types";
 import { inBatches } from "./batch";
 import { communityOf } from "./community";
 import { resource } from "./loader";

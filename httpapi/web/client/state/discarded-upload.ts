@@ -1,5 +1,5 @@
+import type { Failure } from "../sdk/failure";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { SharedList } from "./shared-list";
 import { canSend, canSendNow } from "./storage-owner";
 

@@ -1,5 +1,5 @@
 import { isWord } from "../grammar/tree";
-import type { Span, SpanInput } from "../wire/types";
+import type { Span, SpanInput } from "../sdk/types";
 import { plainText } from "./draft";
 
 /**

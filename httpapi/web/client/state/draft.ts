@@ -1,5 +1,5 @@
+import type { Span, SpanInput } from "../sdk/types";
 import { recall, remember } from "../wire/memory";
-import type { Span, SpanInput } from "../wire/types";
 import type { Conversation } from "./conversation";
 
 // Drafts with their mentions are stored in localStorage, so that they survive a reload.

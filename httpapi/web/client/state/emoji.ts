@@ -1,5 +1,5 @@
+import type { CustomEmoji, EmojiChanged } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { CustomEmoji, EmojiChanged } from "../wire/types";
 import { resource } from "./loader";
 import { openCommunity } from "./nickname";
 

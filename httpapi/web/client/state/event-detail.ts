@@ -1,5 +1,5 @@
+import type { Interest, ScheduledEvent, ShownEvent } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { Interest, ScheduledEvent, ShownEvent } from "../wire/types";
 import { isOpenEvent, onEventsRevealed } from "./event";
 import { resource } from "./loader";
 import { pathOf } from "./route";

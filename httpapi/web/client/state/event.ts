@@ -1,6 +1,6 @@
+import { maxStartEvents } from "../sdk/limits";
+import type { Channel, EventSummary, ScheduledEvent } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import { maxStartEvents } from "../wire/limits";
-import type { Channel, EventSummary, ScheduledEvent } from "../wire/types";
 import { crowdDelay, permissionsIn } from "./community-permission";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { resource } from "./loader";

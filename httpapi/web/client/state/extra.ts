@@ -1,5 +1,5 @@
+import type { Message } from "../sdk/types";
 import { text } from "../text";
-import type { Message } from "../wire/types";
 import type { User } from "./user";
 
 // Messages of programs, announcements and imported messages have a field "extra" besides their text.

@@ -1,5 +1,5 @@
+import type { Friend, FriendRequests, PublicUser } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { Friend, FriendRequests, PublicUser } from "../wire/types";
 import { loadable } from "./loader";
 import { keepUsers } from "./user";
 

@@ -1,10 +1,10 @@
 import { computed } from "@preact/signals";
+import type { Failure } from "../sdk/failure";
+import { maxStartGroups } from "../sdk/limits";
+import type { DirectGroup, Message } from "../sdk/types";
 import { text } from "../text";
 import { list } from "../text/format";
 import { command, on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import { maxStartGroups } from "../wire/limits";
-import type { DirectGroup, Message } from "../wire/types";
 import { hasInitialData, onInitialData, partOfInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";

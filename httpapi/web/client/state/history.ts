@@ -1,5 +1,5 @@
+import type { ListMessages, MessagePage, Unread } from "../sdk/types";
 import { read } from "../wire/connection";
-import type { ListMessages, MessagePage, Unread } from "../wire/types";
 import type { Conversation } from "./conversation";
 import { withPeople } from "./page-people";
 import type { Page, Source } from "./window";

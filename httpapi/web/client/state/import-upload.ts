@@ -1,10 +1,10 @@
 import { signal } from "@preact/signals";
+import { Failure } from "../sdk/failure";
+import { maxExportFileName } from "../sdk/limits";
+import type { CreateImport, CreateSemaphoreImport, Import } from "../sdk/types";
 import { command, connectionState } from "../wire/connection";
-import { Failure } from "../wire/failure";
-import { maxExportFileName } from "../wire/limits";
 import { refusals } from "../wire/refusal";
-import type { CreateImport, CreateSemaphoreImport, Import } from "../wire/types";
-import { sendParts } from "../wire/upload-part";
+import { sendParts } from "../wire/transfer";
 import { imports, showImport } from "./import";
 
 /**

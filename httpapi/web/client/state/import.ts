@@ -1,5 +1,5 @@
+import type { CreateDiscordImport, Import, StartImport } from "../sdk/types";
 import { command, read } from "../wire/connection";
-import type { CreateDiscordImport, Import, StartImport } from "../wire/types";
 import { loadable } from "./loader";
 import { periodically } from "./periodically";
 

@@ -1,5 +1,5 @@
+import type { Start, StartChannel } from "../sdk/types";
 import { connectionState, read } from "../wire/connection";
-import type { Start, StartChannel } from "../wire/types";
 import { readStart } from "./known-lists";
 import { loadable, loader } from "./loader";
 import type { Loadable, Resource, Subject } from "./resource";

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import type { Invite } from "../sdk/types";
 import { command, read } from "../wire/connection";
-import type { Invite } from "../wire/types";
 import { resource } from "./loader";
 import { me } from "./me";
 import { pageOf, readPages } from "./pages";

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import type { Joining } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { Joining } from "../wire/types";
 import { partOfInitialData } from "./initial-data";
 import { resource } from "./loader";
 

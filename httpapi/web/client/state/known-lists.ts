@@ -1,6 +1,6 @@
+import type { ChannelPermissions, Start, StartChannel } from "../sdk/types";
 import { read } from "../wire/connection";
 import { recall, remember } from "../wire/memory";
-import type { ChannelPermissions, Start, StartChannel } from "../wire/types";
 
 // The lists of channels and of their permissions are most of the initial data, and rarely change. The browser stores them,
 // and the server leaves out those whose digests are still the same.

@@ -1,5 +1,5 @@
+import type { SetChannelOverride } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { SetChannelOverride } from "../wire/types";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { resource } from "./loader";
 

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { systemClock } from "../wire/clock";
+import { systemClock } from "../sdk/clock";
 import { connectionState, onResync } from "../wire/connection";
 import { Loadable, Loader, Resource, type Source } from "./resource";
 

@@ -1,6 +1,6 @@
+import type { CommunityPermissions } from "../sdk/types";
 import { connectionState, routeSocketsBy } from "../wire/connection";
 import { recall, remember } from "../wire/memory";
-import type { CommunityPermissions } from "../wire/types";
 import { lastCommunity, route } from "./route";
 
 // A load balancer sends the sockets that name the same community to one node. That saves traffic between nodes, but a

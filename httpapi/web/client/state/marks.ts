@@ -1,4 +1,4 @@
-import type { Channel, DirectGroup } from "../wire/types";
+import type { Channel, DirectGroup } from "../sdk/types";
 import { channelsIn } from "./channel";
 import { openRequestCount } from "./friend-request";
 import { groups, isClosed } from "./group";

@@ -1,13 +1,13 @@
 import { effect, signal } from "@preact/signals";
+import type { Failure } from "../sdk/failure";
+import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../sdk/types";
 import { clearAccessToken, renewAccessToken, setAccessToken } from "../wire/access";
 import { command, connect, connectionState, disconnect, on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { recall, remember } from "../wire/memory";
 import { refusals } from "../wire/refusal";
 import { rest } from "../wire/rest";
 import { forgetRetryKey } from "../wire/retry-key";
 import { cacheStorage } from "../wire/secure";
-import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
 import { deleteOfflineCopy } from "./file-store";
 import { fromScreen, loadWithScreen, onInitialData, requestInitialData } from "./initial-data";
 import { forgetKnownLists } from "./known-lists";

@@ -1,7 +1,7 @@
+import { systemClock } from "../sdk/clock";
+import type { MemberRoleIDs, RoleSummary } from "../sdk/types";
 import { text } from "../text";
-import { systemClock } from "../wire/clock";
 import { on, read } from "../wire/connection";
-import type { MemberRoleIDs, RoleSummary } from "../wire/types";
 import { inBatches } from "./batch";
 import { crowdDelay } from "./community-permission";
 import { fromScreen, loadWithScreen } from "./initial-data";

@@ -1,20 +1,11 @@
 import { signal } from "@preact/signals";
+import type { Failure } from "../sdk/failure";
+import type { MemberWindow, Roster as Reply, RosterGroup, RosterRow } from "../sdk/types";
 import { command, connectionState, notify, on } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { refusals } from "../wire/refusal";
-import type { MemberWindow, Roster as Reply, RosterGroup, RosterRow } from "../wire/types";
 import { keepMembers } from "./nickname";
 import { setOnline } from "./presence";
 import { isRefusal } from "./resource";
-
-declare module "../wire/types" {
-  interface Operations {
-    "member.window": {
-      in: { communityId: string; channelId?: string; offset: number; count: number; compact: true };
-      out: Reply;
-    };
-  }
-}
 
 /** The first window fills a screen. After scrolling, it has the most rows that the server allows. */
 const firstCount = 50;

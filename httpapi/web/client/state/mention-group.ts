@@ -1,5 +1,5 @@
+import type { AliasSummary } from "../sdk/types";
 import { read } from "../wire/connection";
-import type { AliasSummary } from "../wire/types";
 import { resource } from "./loader";
 
 const lists = resource<readonly AliasSummary[]>({

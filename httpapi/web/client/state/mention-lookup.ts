@@ -1,6 +1,6 @@
+import { offline } from "../sdk/failure";
+import type { SpanInput } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import { offline } from "../wire/failure";
-import type { SpanInput } from "../wire/types";
 import { channelOf, channelsIn } from "./channel";
 import type { Conversation } from "./conversation";
 import { type DraftSpan, isTyped, plainSpan } from "./draft-span";

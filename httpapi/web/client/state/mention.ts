@@ -1,5 +1,5 @@
+import type { Span, SpanInput } from "../sdk/types";
 import { textOfSpan } from "../text/mention";
-import type { Span, SpanInput } from "../wire/types";
 import { channelOf } from "./channel";
 import { communityOf } from "./community";
 import { nameIn, openCommunity } from "./nickname";

@@ -1,6 +1,6 @@
 import { computed } from "@preact/signals";
+import type { Mute } from "../sdk/types";
 import { command, on } from "../wire/connection";
-import type { Mute } from "../wire/types";
 import { communityPreferences } from "./community-preference";
 import { partOfInitialData } from "./initial-data";
 import { neverNotifies } from "./level";

@@ -1,5 +1,5 @@
 import { computed } from "@preact/signals";
-import { systemClock } from "../wire/clock";
+import { systemClock } from "../sdk/clock";
 import { on, read } from "../wire/connection";
 import { inBatches } from "./batch";
 import { fromScreen, loadWithScreen } from "./initial-data";

@@ -1,7 +1,7 @@
 import { computed, signal } from "@preact/signals";
+import { maxNotifications } from "../sdk/limits";
+import type { NewNotification, UnreadNotification } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import { maxNotifications } from "../wire/limits";
-import type { NewNotification, UnreadNotification } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";

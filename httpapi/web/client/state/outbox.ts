@@ -1,11 +1,11 @@
 import { computed, signal } from "@preact/signals";
-import { elapsed } from "../wire/clock";
+import { elapsed } from "../sdk/clock";
+import { type Failure, type FailureFacts, offline } from "../sdk/failure";
+import type { Message, SendMessage } from "../sdk/types";
+import { newUuid } from "../sdk/uuid";
 import { command, on, onResync, read } from "../wire/connection";
-import { type Failure, type FailureFacts, offline } from "../wire/failure";
 import { hasUnstored } from "../wire/memory";
 import { refusals } from "../wire/refusal";
-import type { Message, SendMessage } from "../wire/types";
-import { newUuid } from "../wire/uuid";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { plainText, returnDraft } from "./draft";
 import { type DraftSpan, plainSpan } from "./draft-span";

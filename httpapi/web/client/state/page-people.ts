@@ -1,6 +1,6 @@
 import { batch } from "@preact/signals";
+import type { PageDetails } from "../sdk/types";
 import { on } from "../wire/connection";
-import type { PageDetails } from "../wire/types";
 import { memberRoleIds } from "./member-role";
 import { offerNickname } from "./nickname";
 import { offerUser } from "./user";

@@ -1,5 +1,5 @@
+import type { Action, Channel } from "../sdk/types";
 import { connectionState, read } from "../wire/connection";
-import type { Action, Channel } from "../wire/types";
 import { isViewedAsRole, permissionsIn } from "./community-permission";
 import { fromScreen, loadWithScreen } from "./initial-data";
 import { loadable } from "./loader";

@@ -1,5 +1,5 @@
-import type { File as StoredFile } from "../wire/types";
-import { upload } from "../wire/upload";
+import type { File as StoredFile } from "../sdk/types";
+import { upload } from "../wire/transfer";
 
 type Purpose = StoredFile["resourceType"];
 

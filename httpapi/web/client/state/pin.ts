@@ -1,5 +1,5 @@
+import type { Message, PinnedMessage } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { Message, PinnedMessage } from "../wire/types";
 import { conversationOf } from "./conversation";
 import { groupOf } from "./group";
 import { resource } from "./loader";

@@ -1,7 +1,7 @@
-import { systemClock } from "../wire/clock";
+import { systemClock } from "../sdk/clock";
+import { maxPollsPerRequest } from "../sdk/limits";
+import type { Message, PollState } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import { maxPollsPerRequest } from "../wire/limits";
-import type { Message, PollState } from "../wire/types";
 import { inBatches } from "./batch";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { resource } from "./loader";

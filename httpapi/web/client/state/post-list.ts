@@ -1,5 +1,5 @@
-import { maxPostUnread } from "../wire/limits";
-import type { Forum, Message, Post, PostPage, PostRead } from "../wire/types";
+import { maxPostUnread } from "../sdk/limits";
+import type { Forum, Message, Post, PostPage, PostRead } from "../sdk/types";
 
 // What events do to a list of posts. Each change can be applied twice, as Loadable.change requires.
 

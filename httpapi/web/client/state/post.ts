@@ -1,6 +1,6 @@
+import type { Failure } from "../sdk/failure";
+import type { Message, Post } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { Message, Post } from "../wire/types";
 import { me } from "./me";
 import {
   asRead,

@@ -1,6 +1,6 @@
-import { systemClock } from "../wire/clock";
+import { systemClock } from "../sdk/clock";
+import type { SetAvailability } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { SetAvailability } from "../wire/types";
 import { inBatches } from "./batch";
 import { partOfInitialData } from "./initial-data";
 import { resource } from "./loader";

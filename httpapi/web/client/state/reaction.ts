@@ -1,5 +1,5 @@
+import type { Message, Reaction, ReactionAdded, ReactionRemoved, ReactionsCounted } from "../sdk/types";
 import { command, on } from "../wire/connection";
-import type { Message, Reaction, ReactionAdded, ReactionRemoved, ReactionsCounted } from "../wire/types";
 import { me } from "./me";
 
 // A reaction lists only the first people who chose the emoji. Replies also say whether the user is one of them (`me`),

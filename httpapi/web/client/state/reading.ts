@@ -1,5 +1,5 @@
 import { computed, effect, signal } from "@preact/signals";
-import type { Message } from "../wire/types";
+import type { Message } from "../sdk/types";
 import { beforeAll, type MessageWindow } from "./window";
 
 export interface Reader {

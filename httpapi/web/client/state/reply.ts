@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import type { Message } from "../sdk/types";
 import { recall, remember } from "../wire/memory";
-import type { Message } from "../wire/types";
 
 /** The message that a draft replies to. It has no text, which would stay in the browser after the message is deleted. */
 export interface ReplyTarget {

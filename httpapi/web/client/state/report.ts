@@ -1,5 +1,5 @@
+import type { ReportCount } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { ReportCount } from "../wire/types";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";

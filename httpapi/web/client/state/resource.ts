@@ -1,7 +1,7 @@
 import { batch, computed, signal, untracked } from "@preact/signals";
+import type { Cancel, Clock } from "../sdk/clock";
+import type { Failure } from "../sdk/failure";
 import type { Texts } from "../text";
-import type { Cancel, Clock } from "../wire/clock";
-import type { Failure } from "../wire/failure";
 
 // Everything that the client loads and keeps is a Loadable: a value that loads when it is read, stays up to date while
 // the page shows it, and retries after temporary failures. A Resource has one Loadable for each key.

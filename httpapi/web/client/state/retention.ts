@@ -1,6 +1,6 @@
 import { computed } from "@preact/signals";
+import type { PendingRetention, RetentionStatus } from "../sdk/types";
 import { command, read } from "../wire/connection";
-import type { PendingRetention, RetentionStatus } from "../wire/types";
 import { loadable } from "./loader";
 import { instance, me } from "./me";
 import { isServerOwner } from "./permission";

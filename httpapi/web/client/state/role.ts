@@ -1,5 +1,5 @@
+import type { CreateRole, Role, RoleHolder } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
-import type { CreateRole, Role, RoleHolder } from "../wire/types";
 import { resource } from "./loader";
 import { onRolesChanged } from "./member-role";
 import { type Page, pageOf, readPages } from "./pages";

@@ -1,6 +1,6 @@
 import { batch, signal } from "@preact/signals";
-import { maxSelected } from "../wire/limits";
-import type { Message } from "../wire/types";
+import { maxSelected } from "../sdk/limits";
+import type { Message } from "../sdk/types";
 
 // A moderator selects messages of one list, a channel or a thread, to delete them at once.
 

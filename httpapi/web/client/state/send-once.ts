@@ -1,6 +1,6 @@
-import type { Failure } from "../wire/failure";
+import type { Failure } from "../sdk/failure";
+import { newUuid } from "../sdk/uuid";
 import { recall, remember } from "../wire/memory";
-import { newUuid } from "../wire/uuid";
 
 /**
  * Submits a form that creates a message. If the answer is lost and the user submits the same content again, even after a

@@ -1,5 +1,5 @@
+import type { Sender } from "../sdk/types";
 import { on } from "../wire/connection";
-import type { Sender } from "../wire/types";
 
 /**
  * Calls the handler with the description of each user who writes or types in a channel. Without it, all who watch the

@@ -1,8 +1,8 @@
+import { failureFrom, offline } from "../sdk/failure";
+import { maxSoundSeconds } from "../sdk/limits";
+import type { Sound } from "../sdk/types";
 import { withAccessToken } from "../wire/access";
 import { on, read } from "../wire/connection";
-import { failureFrom, offline } from "../wire/failure";
-import { maxSoundSeconds } from "../wire/limits";
-import type { Sound } from "../wire/types";
 import { resource } from "./loader";
 
 const lists = resource<readonly Sound[]>({

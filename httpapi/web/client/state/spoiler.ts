@@ -1,5 +1,5 @@
+import type { Attachment } from "../sdk/types";
 import { text } from "../text";
-import type { Attachment } from "../wire/types";
 
 const prefix = "SPOILER_";
 

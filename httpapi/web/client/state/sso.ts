@@ -1,6 +1,6 @@
+import type { SSOAttempt, StartOwnSSO } from "../sdk/types";
 import { recall, remember } from "../wire/memory";
 import { rest } from "../wire/rest";
-import type { SSOAttempt, StartOwnSSO } from "../wire/types";
 
 /** A visit to an identity provider that this browser has started. */
 export interface Attempt {

@@ -1,6 +1,6 @@
 import { computed } from "@preact/signals";
+import type { StaffMessage } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { StaffMessage } from "../wire/types";
 import { communities, communityOf } from "./community";
 import { hasInitialData, partOfInitialData } from "./initial-data";
 import { loadable } from "./loader";

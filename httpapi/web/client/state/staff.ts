@@ -1,8 +1,8 @@
+import { systemClock } from "../sdk/clock";
+import type { Message, StaffUser } from "../sdk/types";
 import { text } from "../text";
 import { list } from "../text/format";
-import { systemClock } from "../wire/clock";
 import { on, read } from "../wire/connection";
-import type { Message, StaffUser } from "../wire/types";
 import { inBatches } from "./batch";
 import { channelOf } from "./channel";
 import { communityOf } from "./community";

@@ -1,5 +1,5 @@
+import type { Stranger } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { Stranger } from "../wire/types";
 import { loadable } from "./loader";
 
 /** The users who have begun a DM that the user hasn't answered, except for friends. */

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import type { AliasSummary, Channel, SpanInput } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { AliasSummary, Channel, SpanInput } from "../wire/types";
 import { channelOf } from "./channel";
 import { channelsNear } from "./channel-name";
 import type { Conversation } from "./conversation";

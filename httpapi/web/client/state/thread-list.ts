@@ -1,5 +1,5 @@
+import type { ChannelThreads, Message, ThreadReplyCount } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { ChannelThreads, Message, ThreadReplyCount } from "../wire/types";
 import { resource } from "./loader";
 
 const lists = resource<ChannelThreads>({

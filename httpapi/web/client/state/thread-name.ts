@@ -1,5 +1,5 @@
+import type { Message, UpdateThread } from "../sdk/types";
 import { command } from "../wire/connection";
-import type { Message, UpdateThread } from "../wire/types";
 import { channelOf } from "./channel";
 import { me } from "./me";
 import { may } from "./permission";

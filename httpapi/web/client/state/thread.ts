@@ -1,6 +1,6 @@
 import { batch, computed, signal } from "@preact/signals";
+import type { Message } from "../sdk/types";
 import { command, on, onResync, read } from "../wire/connection";
-import type { Message } from "../wire/types";
 import { conversationOf } from "./conversation";
 import { me } from "./me";
 import { onReactions, replaceBy } from "./reaction";

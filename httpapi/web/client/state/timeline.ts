@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
+import { maxUnreadInPage } from "../sdk/limits";
+import type { Message } from "../sdk/types";
 import { focus, on, onResync, read, reportGap } from "../wire/connection";
-import { maxUnreadInPage } from "../wire/limits";
-import type { Message } from "../wire/types";
 import { blocked } from "./block";
 import { crowdDelay } from "./community-permission";
 import { type Conversation, conversationOf } from "./conversation";

@@ -1,6 +1,6 @@
 import { isWord } from "../grammar/tree";
-import { maxSpans } from "../wire/limits";
-import type { SpanInput } from "../wire/types";
+import { maxSpans } from "../sdk/limits";
+import type { SpanInput } from "../sdk/types";
 import { isTyped } from "./draft-span";
 import { withoutHidden } from "./typed-mention";
 

@@ -1,6 +1,6 @@
 import { parse } from "../grammar/parse";
 import { allNodes, isWord } from "../grammar/tree";
-import type { SpanInput } from "../wire/types";
+import type { SpanInput } from "../sdk/types";
 import { type DraftSpan, isTyped, mergeSpans, plainSpan } from "./draft-span";
 import { bareName } from "./match";
 import type { Mentionable } from "./suggestion";

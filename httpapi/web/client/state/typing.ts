@@ -1,7 +1,7 @@
 import { type Signal, signal } from "@preact/signals";
-import { elapsed } from "../wire/clock";
+import { elapsed } from "../sdk/clock";
+import type { Message } from "../sdk/types";
 import { notify, on } from "../wire/connection";
-import type { Message } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 
 /** Who is typing, by conversation, and until when the client believes it if the event of the end is lost. */

@@ -1,6 +1,6 @@
 import { effect, type Signal, signal, untracked } from "@preact/signals";
+import type { Unread as Counted, Message, StartChannel, StartGroup } from "../sdk/types";
 import { command, isInFocus, on, onResync, read, repeatUnread } from "../wire/connection";
-import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
 import { crowdDelay } from "./community-permission";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";

@@ -1,11 +1,11 @@
-import { elapsed } from "../wire/clock";
+import { elapsed } from "../sdk/clock";
+import type { Failure, FailureFacts } from "../sdk/failure";
+import { maxAttachments } from "../sdk/limits";
+import type { Memo } from "../sdk/types";
+import { newUuid } from "../sdk/uuid";
 import { read } from "../wire/connection";
-import type { Failure, FailureFacts } from "../wire/failure";
-import { maxAttachments } from "../wire/limits";
 import { refusals } from "../wire/refusal";
-import type { Memo } from "../wire/types";
-import { upload } from "../wire/upload";
-import { newUuid } from "../wire/uuid";
+import { upload } from "../wire/transfer";
 import { discardOnServer } from "./discarded-upload";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";

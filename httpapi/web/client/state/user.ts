@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
+import { systemClock } from "../sdk/clock";
+import type { PublicUser } from "../sdk/types";
 import { text } from "../text";
-import { systemClock } from "../wire/clock";
 import { on, read } from "../wire/connection";
-import type { PublicUser } from "../wire/types";
 import { inBatches } from "./batch";
 import { resource } from "./loader";
 import { onSender } from "./sender";

@@ -1,5 +1,5 @@
+import type { VoiceUser } from "../sdk/types";
 import { on, read } from "../wire/connection";
-import type { VoiceUser } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { resource } from "./loader";

@@ -1,6 +1,6 @@
 import { batch, signal } from "@preact/signals";
-import type { Failure } from "../wire/failure";
-import type { Message } from "../wire/types";
+import type { Failure } from "../sdk/failure";
+import type { Message } from "../sdk/types";
 import type { Conversation } from "./conversation";
 
 /** Some messages that follow each other, oldest first, and whether the conversation has older and newer ones. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { describeMessage } from "../chat/announcement";
-import type { Message } from "../wire/types";
+import type { Message } from "../sdk/types";
 
 const photo = { filename: "boat.png", fileType: "IMAGE" };
 const cases: Record<string, object> = {

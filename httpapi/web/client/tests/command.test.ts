@@ -5,12 +5,12 @@ import { findCommands, labelOfUsed, slashCommandsOf } from "../command/catalog";
 import { chosenSpan, looksLikeCommand, parseCommand, placeOfCursor } from "../command/parse";
 import { countOf, defaultsOf, toggled } from "../command/selection";
 import { type FindEntities, partialValues, readValues } from "../command/value";
+import type { BotCommand, CommandOption, Component, Message } from "../sdk/types";
 import { withAnswers } from "../state/bot-answer";
 import { plainText } from "../state/draft";
 import { type DraftSpan, plainSpan, withText } from "../state/draft-span";
 import type { Upload } from "../state/upload";
 import { loadTexts, text } from "../text";
-import type { BotCommand, CommandOption, Component, Message } from "../wire/types";
 
 const option = (name: string, type: CommandOption["type"], more?: Partial<CommandOption>): CommandOption => ({
   name,

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { computed } from "@preact/signals";
+import type { PublicUser, RoleSummary } from "../sdk/types";
 import { viewedRole } from "../state/community-permission";
 import { me } from "../state/me";
 import { isShown, may, mayInCommunity } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
-import type { PublicUser, RoleSummary } from "../wire/types";
 import { FakeSocket } from "./server";
 
 declare const setImmediate: (run: (value: unknown) => void) => void;

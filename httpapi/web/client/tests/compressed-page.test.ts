@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { expandingPages } from "../wire/compressed-page";
+import { expandingPages } from "../sdk/compressed-page";
 
 /** Returns what the listener gets for these frames, until the websocket closes. */
 function receive(...frames: (string | ArrayBuffer)[]) {

@@ -3,10 +3,10 @@ import { mock, test } from "node:test";
 import "./browser";
 import { dotsOf, scaleOf } from "../console/dots";
 import { layOut } from "../console/layout";
+import type { Console, ConsoleEvent, ConsoleFigures, ConsoleNode } from "../sdk/types";
 import { follow, messageRate, quantile, snapshot, watch } from "../state/console";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
-import type { Console, ConsoleEvent, ConsoleFigures, ConsoleNode } from "../wire/types";
 import { FakeSocket } from "./server";
 
 const figures = (channels: number, calls = 0): ConsoleFigures => ({

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseFrame } from "../wire/ditto";
+import { parseFrame } from "../sdk/ditto";
 
 test("a ditto gets the fields of the object before it", () => {
   const inner = [

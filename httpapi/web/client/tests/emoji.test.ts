@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maxSpans } from "../wire/limits";
+import { maxSpans } from "../sdk/limits";
 import "./browser";
 import { freeName, nameFromFile } from "../expression/emoji-name";
 import { inspect } from "../expression/emoji-picture";
+import type { Span, SpanInput } from "../sdk/types";
 import { draftFrom, plainSpan, withText } from "../state/draft-span";
 import { withEmoji } from "../state/typed-emoji";
-import type { Span, SpanInput } from "../wire/types";
 
 const find = (typed: string) => ([":party:", ":100:", ":_a_:"].includes(typed) ? typed.slice(1, -1) : undefined);
 const show = (spans: readonly SpanInput[]) =>

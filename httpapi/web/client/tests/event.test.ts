@@ -5,8 +5,8 @@ import { changesOf, draftOf } from "../event/draft";
 import { linkedEvents } from "../event/linked";
 import { choiceOf, describeRepeat } from "../event/repeat";
 import { localTimeOf, startingAt } from "../event/time";
+import type { Repeat, ScheduledEvent } from "../sdk/types";
 import { text } from "../text";
-import type { Repeat, ScheduledEvent } from "../wire/types";
 
 test("a rule has words, and a choice in the form unless only bots can set it", () => {
   const fifthFriday = "2027-01-29T23:30";

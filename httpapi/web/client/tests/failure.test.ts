@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { refusedFieldsOf } from "../parts/validity";
+import { failureFrom, offline } from "../sdk/failure";
 import { loadTexts } from "../text";
 import { explain, explainFacts } from "../text/failure";
-import { failureFrom, offline } from "../wire/failure";
 
 async function setLanguage(name: string) {
   Object.defineProperty(globalThis, "navigator", { value: { languages: [name] }, configurable: true });

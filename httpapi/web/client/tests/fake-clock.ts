@@ -1,4 +1,4 @@
-import type { Cancel, Clock } from "../wire/clock";
+import type { Cancel, Clock } from "../sdk/clock";
 
 interface Timer {
   at: number;

@@ -8,8 +8,8 @@ import { endsInOpenFence, parse } from "../grammar/parse";
 import { allNodes, type Node } from "../grammar/tree";
 import { emojiByName } from "../markdown/emoji";
 import { excerpt } from "../markdown/excerpt";
+import type { SpanInput } from "../sdk/types";
 import { loader } from "../state/loader";
-import type { SpanInput } from "../wire/types";
 
 /** In the cases, a mention is in braces. */
 const spansOf = (source: string) =>

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import "./browser";
+import type { Import } from "../sdk/types";
 import { imports, showImport, watchImports } from "../state/import";
 import {
   continueUpload,
@@ -11,7 +12,6 @@ import {
 } from "../state/import-upload";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
-import type { Import } from "../wire/types";
 import { FakeRequest, until } from "./fake-request";
 import { FakeSocket } from "./server";
 

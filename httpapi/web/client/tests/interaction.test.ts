@@ -3,7 +3,7 @@ import { test } from "node:test";
 import "./browser";
 import { Autocomplete } from "../command/autocomplete";
 import { handleAnswer, interact, type Send } from "../command/interaction";
-import { offline } from "../wire/failure";
+import { offline } from "../sdk/failure";
 import { FakeClock } from "./fake-clock";
 
 /** A request whose reply and answer the test gives. */

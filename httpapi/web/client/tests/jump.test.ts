@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
+import type { Message } from "../sdk/types";
 import { prepareJumpToEnd } from "../state/jump";
 import { MessageWindow } from "../state/window";
 import { connectionState } from "../wire/connection";
-import type { Message } from "../wire/types";
 
 for (const [before, meanwhile, want] of [
   ["online", "online", [true, "newest"]],

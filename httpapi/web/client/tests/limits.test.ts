@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { explainOversize } from "../composer/message-limit";
+import type { SpanInput } from "../sdk/types";
 import { loadTexts } from "../text";
 import { bytes } from "../text/format";
-import type { SpanInput } from "../wire/types";
 
 function setLanguage(name: string) {
   Object.defineProperty(globalThis, "navigator", { value: { languages: [name] }, configurable: true });

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { register } from "../login/entry";
+import type { Failure } from "../sdk/failure";
 import { setupTokenIn } from "../state/setup-token";
-import type { Failure } from "../wire/failure";
 
 Object.assign(globalThis, { WebSocket: class {} });
 

@@ -2,6 +2,7 @@
 
 import "./browser";
 import { computed, signal } from "@preact/signals";
+import type { Operations, Start } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { closeGroup, isClosed } from "../state/group";
@@ -14,7 +15,6 @@ import * as unread from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { setAccessToken } from "../wire/access";
 import { connect, disconnect } from "../wire/connection";
-import type { Operations, Start } from "../wire/types";
 
 declare const process: { argv: string[]; exit(code: number): never };
 

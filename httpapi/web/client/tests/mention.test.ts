@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 import "./browser";
+import type { Span, SpanInput } from "../sdk/types";
 import { plainText } from "../state/draft";
 import { type DraftSpan, draftFrom, plainSpan, replaceRange, trimmed, withText } from "../state/draft-span";
 import { sendMessage } from "../state/outbox";
@@ -9,7 +10,6 @@ import { mentionablesWith } from "../state/suggestion";
 import { typedNames, withMentions } from "../state/typed-mention";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
-import type { Span, SpanInput } from "../wire/types";
 import { FakeSocket } from "./server";
 
 const user = (username: string, displayName: string | null = null) => ({

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
+import type { Community } from "../sdk/types";
 import { originCommunity, originPath } from "../settings/origin";
 import { communities } from "../state/community";
-import type { Community } from "../wire/types";
 
 const setOrigin = (state: string | null) => Object.assign(globalThis, { history: { state } });
 

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
+import type { PublicUser } from "../sdk/types";
 import { me } from "../state/me";
 import { may, mayGrant, mayInCommunity, mayOnServer, maySanction, permissionsKnown } from "../state/permission";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
-import type { PublicUser } from "../wire/types";
 import { FakeSocket } from "./server";
 
 declare const setImmediate: (run: (value: unknown) => void) => void;

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { isAt, type Movable, nextPlace, type Place } from "../channel/place";
+import type { Category, Channel } from "../sdk/types";
 import { groupChannels } from "../state/category";
-import type { Category, Channel } from "../wire/types";
 
 const categories = ["dock", "empty", "mill"].map((id) => ({ id }) as Category);
 const channel = (id: string, categoryId: string | null, more = {}) =>

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Message, NamedThread, Post } from "../sdk/types";
 import { isReadThrough, type PostQuery, shownPosts, withPage, withReply } from "../state/post-list";
-import type { Message, NamedThread, Post } from "../wire/types";
 
 const at = (minute: number) => `2026-01-01T10:0${minute}:00.000Z`;
 

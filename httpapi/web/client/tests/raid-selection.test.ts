@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { inBatches, suspectsOf } from "../safety/raid-selection";
-import type { Newcomer } from "../wire/types";
+import type { Newcomer } from "../sdk/types";
 
 const at = (minute: number) => new Date(minute * 60_000).toISOString();
 const joined = (id: string, minute: number, isTrusted = false) =>

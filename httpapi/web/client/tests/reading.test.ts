@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { signal } from "@preact/signals";
+import type { Message } from "../sdk/types";
 import { Reading } from "../state/reading";
 import { MessageWindow, type Page } from "../state/window";
-import type { Message } from "../wire/types";
 
 const rowsInView = 10;
 

@@ -1,9 +1,9 @@
 import "./browser";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Pacer } from "../sdk/pacer";
+import { Refusals } from "../sdk/refusal";
 import { setAccessToken } from "../wire/access";
-import { Pacer } from "../wire/pacer";
-import { Refusals } from "../wire/refusal";
 import { rest } from "../wire/rest";
 import { FakeClock } from "./fake-clock";
 
@@ -15,12 +15,17 @@ test("a retry is never early, and the page knows the reason until then", () => {
     ["unavailable", 0, 1, 0, undefined],
   ] as const) {
     const clock = new FakeClock();
-    const refusals = new Refusals(clock, () => random);
+    const shown: (string | undefined)[] = [];
+    const refusals = new Refusals(
+      clock,
+      () => random,
+      (latest) => shown.push(latest?.reason),
+    );
     assert.equal(refusals.waitAfter({ code, retryAfterMs }), wait);
     clock.advance(wait);
-    assert.equal(refusals.current.value?.reason, reason);
+    assert.equal(shown.at(-1), reason);
     clock.advance(1000);
-    assert.equal(refusals.current.value, undefined);
+    assert.equal(shown.at(-1), undefined);
   }
 });
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Message } from "../wire/types";
+import type { Message } from "../sdk/types";
 import "./browser";
 
 const { withoutQuoteOf, withQuoteOf } = await import("../state/reply");

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { effect } from "@preact/signals";
+import { Failure } from "../sdk/failure";
 import { inBatches } from "../state/batch";
 import { type Loadable, Loader, Resource, type Source } from "../state/resource";
-import { Failure } from "../wire/failure";
 import { FakeClock } from "./fake-clock";
 
 declare const setImmediate: (run: (value: unknown) => void) => void;

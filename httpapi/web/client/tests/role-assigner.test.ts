@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assignersOf } from "../role/role-assigner";
-import type { Action } from "../wire/types";
+import type { Action } from "../sdk/types";
 
 const role = (position: number, ...actions: Action[]) => ({ position, actions, selfAssignable: false });
 

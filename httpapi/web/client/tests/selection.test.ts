@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { maxSelected } from "../sdk/limits";
 import { endSelection, select, selected, selectingIn, toggleSelected } from "../state/selection";
-import { maxSelected } from "../wire/limits";
 
 test("a selection belongs to one list", () => {
   endSelection();

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Failure } from "../wire/failure";
-import { EventHandlers } from "../wire/handlers";
-import { Refusals } from "../wire/refusal";
-import { Socket, type TransportListener } from "../wire/socket";
+import { batch, signal } from "@preact/signals";
+import { Failure } from "../sdk/failure";
+import { EventHandlers } from "../sdk/handlers";
+import { Refusals } from "../sdk/refusal";
+import { type ConnectionState, Socket, type TransportListener } from "../sdk/socket";
 import { FakeClock } from "./fake-clock";
 
 // This file does not import ./browser: a Socket needs nothing of a browser.
@@ -64,6 +65,12 @@ class World {
     return this.token;
   };
 
+  readonly status = {
+    state: signal<ConnectionState>("closed"),
+    retryAt: signal(0),
+    userId: signal(""),
+    isReplaying: signal(false),
+  };
   readonly socket = new Socket({
     clock: this.clock,
     open: (listener) => {
@@ -72,11 +79,16 @@ class World {
     },
     token: { current: () => this.token, ready: () => this.renewal, renew: () => this.renew() },
     handlers: this.handlers,
-    beginWork: () => {
-      this.pendingWork++;
-      return () => this.pendingWork--;
+    status: this.status,
+    hello: { mode: "focused", client: { name: "test" } },
+    page: {
+      beginWork: () => {
+        this.pendingWork++;
+        return () => this.pendingWork--;
+      },
+      isHidden: () => this.hidden,
+      batch,
     },
-    isHidden: () => this.hidden,
     random: () => this.random,
     refusals: new Refusals(this.clock, () => 0),
   });
@@ -90,11 +102,11 @@ class World {
     return this.peers.at(-1) as Peer;
   }
   get state() {
-    return this.socket.state.value;
+    return this.status.state.value;
   }
   /** Lets the time pass until the client connects again. Returns that time in ms. */
   awaitRetry() {
-    const delay = this.socket.retryAt.value - this.clock.now();
+    const delay = this.status.retryAt.value - this.clock.now();
     const before = this.peers.length;
     this.clock.advance(delay - 1);
     assert.equal(this.peers.length, before, "the client connects too early");
@@ -127,11 +139,11 @@ test("a socket has timers only while it has a session", async () => {
   const unused = new World();
   assert.deepEqual([unused.clock.timers.size, unused.peers.length, unused.state], [0, 0, "closed"]);
 
-  const { socket, clock, peer } = await online();
+  const { socket, status, clock, peer } = await online();
   const list = outcomeOf(socket.read("community.mine", {}));
   socket.ping();
   socket.disconnect();
-  assert.deepEqual([clock.timers.size, peer.closedWith, socket.state.value], [0, 1000, "closed"]);
+  assert.deepEqual([clock.timers.size, peer.closedWith, status.state.value], [0, 1000, "closed"]);
   assert.equal(await list, "offline");
 });
 
@@ -188,7 +200,7 @@ test("a resumed session is replaying until it has handled the missed events", as
   const world = await online({ ev: "resumed", d: { session: "s2", replayed: 2 } });
   world.hidden = true; // events are handled immediately
   const states: boolean[] = [];
-  world.handlers.on("deleteMessage", () => states.push(world.socket.isReplaying.value));
+  world.handlers.on("deleteMessage", () => states.push(world.status.isReplaying.value));
   for (const n of [1, 2, 3]) world.peer.emit(event(n));
   assert.deepEqual(states, [true, true, false]);
 });
@@ -327,14 +339,14 @@ test("a client that disconnects during a renewal stays disconnected", async () =
 });
 
 test("the client pings after a silence, and stays if the server answers", async () => {
-  const { clock, peer, socket } = await online();
+  const { clock, peer, status } = await online();
   clock.advance(40_000);
   assert.equal(peer.requests("ping").length, 0);
   clock.advance(5000);
   assert.equal(peer.requests("ping").length, 1);
   peer.emit({ ev: "pong" });
   clock.advance(30_000);
-  assert.deepEqual([peer.requests("ping").length, socket.state.value], [1, "online"]);
+  assert.deepEqual([peer.requests("ping").length, status.state.value], [1, "online"]);
 });
 
 test("the client leaves a connection that is silent, sooner if it expects a frame, and ignores it afterwards", async () => {
@@ -367,7 +379,7 @@ test("without a connection a read waits, and a command fails", async () => {
   world.socket.notify("typing.start", {});
   assert.equal(await outcomeOf(world.socket.command("community.delete", { id: "c" })), "offline");
   // What a subscriber asks for at this moment must be sent only once.
-  world.socket.state.subscribe((state) => state === "online" && void world.socket.read("instance.public", {}));
+  world.status.state.subscribe((state) => state === "online" && void world.socket.read("instance.public", {}));
   await world.peer.open();
   world.peer.emit(ready);
   const sent = world.peer.sent.map(({ op }) => op);

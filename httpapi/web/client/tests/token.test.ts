@@ -1,10 +1,10 @@
 import "./browser";
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Failure, offline } from "../sdk/failure";
+import { AccessToken } from "../sdk/token";
 import { setAccessToken } from "../wire/access";
-import { Failure, offline } from "../wire/failure";
 import { rest } from "../wire/rest";
-import { AccessToken } from "../wire/token";
 import { transfer } from "../wire/transfer";
 import { FakeClock } from "./fake-clock";
 
@@ -91,6 +91,6 @@ test("a refused request is repeated with a new token, unless it is a login or no
 
 test("an upload that was canceled while it waited doesn't start", () =>
   assert.rejects(
-    transfer("PUT", "/", new Blob(), { signal: AbortSignal.abort() }),
+    transfer({ method: "PUT", path: "/", body: new Blob(), signal: AbortSignal.abort() }),
     ({ code }: Failure) => code === "aborted",
   ));

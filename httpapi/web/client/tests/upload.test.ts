@@ -1,22 +1,15 @@
 import "./browser";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Failure } from "../wire/failure";
-import { maxPartSize, minPartSize } from "../wire/limits";
-import { upload } from "../wire/upload";
+import type { Failure } from "../sdk/failure";
+import { maxPartSize, minPartSize } from "../sdk/limits";
+import { upload } from "../wire/transfer";
 import { FakeClock } from "./fake-clock";
 import { FakeRequest, until } from "./fake-request";
 
 const clock = new FakeClock();
 const fileOf = (size: number) => new File([new Uint8Array(size)], "clip.mp4");
 const stored = { id: "stored" };
-
-const discarded: string[] = [];
-const fetch = async (path: string) => {
-  discarded.push(path);
-  return new Response(null, { status: 204 });
-};
-Object.assign(globalThis, { fetch });
 
 /** Resolves to the file's ID, "retry" or the reason of a refusal. */
 const start = (file: File, more: Partial<Parameters<typeof upload>[1]> = {}) =>
@@ -69,7 +62,7 @@ test("after any fault, an upload continues with a small part where the server sa
     assert.equal(await result, stored.id);
     assert.deepEqual(events, [0, 300_000, 300_005, "stored"]);
   }
-  assert.deepEqual([discarded, clock.timers.size], [[], 0]);
+  assert.deepEqual([FakeRequest.sent, clock.timers.size], [[], 0]);
 });
 
 test("a small photo is sent in one part", async () => {
@@ -142,5 +135,5 @@ test("a refused file frees its parts", async () => {
   (await creation()).answer(200, { receivedBytes: 10 });
   (await finishing()).answer(422, { errorCode: "IMAGE_DAMAGED" });
   assert.equal(await result, "IMAGE_DAMAGED");
-  assert.equal(await until(() => discarded.pop()), "/api/uploads/key");
+  (await next("DELETE /api/uploads/key")).answer(204, undefined);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Message } from "../sdk/types";
 import { MessageWindow, type Page, type Source } from "../state/window";
-import type { Message } from "../wire/types";
 
 const message = (n: number) => ({ id: `m${n}`, sentAt: new Date(n).toISOString() }) as Message;
 const range = (from: number, to: number) => Array.from({ length: Math.max(0, to - from) }, (_, i) => message(from + i));

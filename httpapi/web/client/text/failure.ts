@@ -1,6 +1,6 @@
-import { Failure, type FailureFacts } from "../wire/failure";
+import { Failure, type FailureFacts } from "../sdk/failure";
+import type { BrokenRule } from "../sdk/types";
 import { proxyFault } from "../wire/handshake";
-import type { BrokenRule } from "../wire/types";
 import { text } from ".";
 import { textOfReason } from "./reasons";
 

@@ -1,4 +1,4 @@
-import type { Span, SpanInput } from "../wire/types";
+import type { Span, SpanInput } from "../sdk/types";
 import { text } from ".";
 
 /** What the server writes into the mentions of a user who was deleted. */

@@ -1,4 +1,4 @@
-import type { ErrorDetails, Reason } from "../wire/types";
+import type { ErrorDetails, Reason } from "../sdk/types";
 import { text } from ".";
 import { bytes, list } from "./format";
 

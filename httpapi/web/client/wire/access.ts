@@ -1,8 +1,8 @@
-import { systemClock } from "./clock";
-import { failureFrom, offline } from "./failure";
+import { systemClock } from "../sdk/clock";
+import { failureFrom, offline } from "../sdk/failure";
+import { AccessToken } from "../sdk/token";
 import { pendingWork } from "./pending-work";
 import { withRetryKey } from "./retry-key";
-import { AccessToken } from "./token";
 
 // The access token exists only in memory. The refresh token is a cookie that scripts can't read.
 const token = new AccessToken(systemClock, (timeout) =>
@@ -10,29 +10,16 @@ const token = new AccessToken(systemClock, (timeout) =>
 );
 
 export const { current: accessToken, set: setAccessToken, renew: renewAccessToken, ready: accessTokenReady } = token;
+export const withAccessToken = token.authorize;
 export const clearAccessToken = () => token.set("");
 
 const checkIntervalMs = 10_000;
 
-/** A failure needs no report: the token may still be valid, and it stays due. */
-const tryRenewing = () => token.renew().catch(() => undefined);
-
 /** Renews the access token before it expires, or when the device wakes up, while a user is logged in. */
 export function keepAccessTokenFresh() {
-  const check = () => token.isDue() && tryRenewing();
-  systemClock.every(checkIntervalMs, check);
-  addEventListener("online", check);
-  document.addEventListener("visibilitychange", check);
-}
-
-/** Sends a request, and again with a new token if the server refuses the current one. */
-export async function withAccessToken(send: () => Promise<Response>): Promise<Response> {
-  if (token.isDue()) await tryRenewing(); // a large upload that is refused can look like a broken connection
-  const sentToken = token.current();
-  const response = await send();
-  if (response.status !== 401 || token.isLoggedOut()) return response;
-  if (token.current() === sentToken) await token.renew();
-  return send();
+  systemClock.every(checkIntervalMs, token.renewIfDue);
+  addEventListener("online", token.renewIfDue);
+  document.addEventListener("visibilitychange", token.renewIfDue);
 }
 
 /** The server also renews the cookie that lets the browser load images. */

@@ -1,13 +1,19 @@
+import { batch, signal } from "@preact/signals";
+import { systemClock } from "../sdk/clock";
+import { EventHandlers } from "../sdk/handlers";
+import { type ConnectionState, Socket, type Transport, type TransportListener } from "../sdk/socket";
+import { subprotocols, transportOf } from "../sdk/websocket";
 import { accessToken, accessTokenReady, renewAccessToken } from "./access";
-import { systemClock } from "./clock";
-import { expandingPages } from "./compressed-page";
-import { EventHandlers } from "./handlers";
 import { handshakeFailed, handshakeSucceeded, socketPath } from "./handshake";
 import { pendingWork } from "./pending-work";
-import { refusals } from "./refusal";
-import { Socket, type Transport, type TransportListener } from "./socket";
+import { latestRefusal, refusals } from "./refusal";
 
 // The page's connection to the server: one Socket, with the browser as its environment.
+
+export const connectionState = signal<ConnectionState>("closed");
+export const retryAt = signal(0);
+export const connectedUserId = signal("");
+export const isReplaying = signal(false);
 
 const handlers = new EventHandlers((error) => reportError(error));
 const socket = new Socket({
@@ -16,15 +22,14 @@ const socket = new Socket({
   token: { current: accessToken, ready: accessTokenReady, renew: renewAccessToken },
   handlers,
   refusals,
-  beginWork: () => pendingWork.begin(),
-  isHidden: () => document.hidden,
+  status: { state: connectionState, retryAt, userId: connectedUserId, isReplaying },
+  hello: { mode: "focused", client: { name: "rookery-web", version: "1" } },
   random: Math.random,
+  page: { beginWork: () => pendingWork.begin(), isHidden: () => document.hidden, batch },
 });
 
 export const { on, onResync } = handlers;
-export const { read, command, notify, focus, repeatUnread, connect, disconnect, ping, retryNow, retryAt } = socket;
-export const { state: connectionState, isReplaying, isInFocus } = socket;
-export const connectedUserId = socket.userId;
+export const { read, command, notify, focus, repeatUnread, connect, disconnect, ping, retryNow, isInFocus } = socket;
 
 /** Makes all parts of the client fetch a channel again, because it has missed events while it was out of focus. */
 export const reportGap = (channelId: string) =>
@@ -40,31 +45,21 @@ export function routeSocketsBy(choose: typeof chooseCommunity) {
 function openWebSocket(listener: TransportListener): Transport {
   const scheme = location.protocol === "https:" ? "wss" : "ws";
   const path = socketPath(chooseCommunity?.());
-  const webSocket = new WebSocket(`${scheme}://${location.host}${path}`, ["rookery.v2.json", "rookery.v1.json"]);
+  const webSocket = new WebSocket(`${scheme}://${location.host}${path}`, subprotocols);
   let hasOpened = false;
-  webSocket.onopen = () => {
+  const opened = () => {
     hasOpened = true;
     handshakeSucceeded();
     listener.opened();
   };
   webSocket.onerror = () => hasOpened || handshakeFailed(path).then((refusal) => refusal && socket.postpone(refusal));
-  const expanding = expandingPages(listener, (error) => {
-    reportError(error);
-    webSocket.close(); // the next connection repeats the request
-  });
-  webSocket.binaryType = "arraybuffer";
-  webSocket.onmessage = ({ data }) => expanding.received(data);
-  webSocket.onclose = ({ code, reason }) => expanding.closed(code, reason);
-  return {
-    send: (text) => webSocket.readyState === WebSocket.OPEN && webSocket.send(text),
-    close: (code) => webSocket.close(code),
-  };
+  return transportOf(webSocket, { ...listener, opened }, (error) => reportError(error));
 }
 
 /** Checks the connection whenever the network changes or the user returns to the page. */
 export function watchNetwork() {
   const check = () => {
-    if (!refusals.remainingMs) retryNow();
+    if ((latestRefusal.peek()?.retryAt ?? 0) <= Date.now()) retryNow();
     socket.ping();
   };
   addEventListener("offline", socket.ping);

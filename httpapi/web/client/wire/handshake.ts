@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
-import type { FailureFacts } from "./failure";
-import { newUuid } from "./uuid";
+import type { FailureFacts } from "../sdk/failure";
+import { newUuid } from "../sdk/uuid";
 
 /**
  * How a proxy breaks this page's WebSockets. Only the server's word sets it, because an outage or a rate limit looks

@@ -1,5 +1,6 @@
-import { Failure } from "./failure";
-import { refusalOf, refusals } from "./refusal";
+import { Failure } from "../sdk/failure";
+import { refusalOf } from "../sdk/refusal";
+import { refusals } from "./refusal";
 
 /** Sends one of many requests, and waits whenever the server is busy or its rate limit refuses it. */
 export async function patiently<T>(request: () => Promise<T>): Promise<T> {

@@ -1,4 +1,4 @@
-import { type Cancel, type Clock, systemClock } from "./clock";
+import { type Cancel, type Clock, systemClock } from "../sdk/clock";
 
 /** Counts the work that is about to change the page: code that loads, requests, and effects that have yet to run. */
 export class PendingWork {

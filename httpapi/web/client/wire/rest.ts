@@ -1,7 +1,8 @@
+import { Failure, failureFrom, offline } from "../sdk/failure";
+import { refusalOf } from "../sdk/refusal";
 import { accessToken, withAccessToken } from "./access";
-import { Failure, failureFrom, offline } from "./failure";
 import { pendingWork } from "./pending-work";
-import { refusalOf, refusals } from "./refusal";
+import { refusals } from "./refusal";
 
 /**
  * Sends a request to the REST API. The client uses it only for what the websocket can't do, such as setting cookies.

@@ -1,6 +1,6 @@
+import { newUuid } from "../sdk/uuid";
 import { recall, remember } from "./memory";
 import { cacheStorage } from "./secure";
-import { newUuid } from "./uuid";
 
 // If the answer to a refresh is lost, the browser keeps a token that the server has consumed. Using it again would end
 // the session as stolen, unless the request has the same key as the first. The key exists only until an answer arrives,

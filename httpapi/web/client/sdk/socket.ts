@@ -1,21 +1,31 @@
-import { batch, signal } from "@preact/signals";
-import { type Cancel, type Clock, elapsed } from "./clock";
-import { parseFrame } from "./ditto";
-import { Failure, type FailureFacts, offline } from "./failure";
-import type { Frame } from "./frame";
-import type { EventHandlers } from "./handlers";
-import { NewestAnswers } from "./newest-answers";
-import { Pacer } from "./pacer";
-import { StreamPositions } from "./positions";
-import type { Refusals } from "./refusal";
-import { PendingRequests } from "./requests";
-import type { Operations } from "./types";
+import { type Cancel, type Clock, elapsed } from "./clock.js";
+import { parseFrame } from "./ditto.js";
+import { Failure, type FailureFacts, offline } from "./failure.js";
+import type { Frame } from "./frame.js";
+import type { EventHandlers } from "./handlers.js";
+import { NewestAnswers } from "./newest-answers.js";
+import { Pacer } from "./pacer.js";
+import { StreamPositions } from "./positions.js";
+import type { Refusals } from "./refusal.js";
+import { PendingRequests } from "./requests.js";
+import type { Operations } from "./types.js";
 
 /**
  * "waiting": the connection broke, and the client connects again at `retryAt`;
  * "ended": the login has ended, so the client does not connect again.
  */
 export type ConnectionState = "closed" | "connecting" | "online" | "waiting" | "ended";
+
+/** What a Socket reports. It assigns each `value`, so these can be the signals of any UI library. */
+export interface Status {
+  state: { value: ConnectionState };
+  /** When the client connects again, in ms since 1970. */
+  retryAt: { value: number };
+  /** Whose session it is. A login in another tab replaces the cookie, and so the user of the next session. */
+  userId: { value: string };
+  /** Whether the events that a resumed session has missed are still arriving. */
+  isReplaying: { value: boolean };
+}
 
 /** One websocket. `send` drops the text unless the websocket is open. */
 export interface Transport {
@@ -43,12 +53,18 @@ export interface Environment {
   };
   handlers: EventHandlers;
   refusals: Refusals;
-  /** Called when the socket starts to wait for the server. Returns a function to call when the wait is over. */
-  beginWork(): () => void;
-  /** Whether nobody sees the page. */
-  isHidden(): boolean;
+  status: Status;
+  hello: { mode: "all" | "focused"; client: { name: string; version?: string } };
   /** A number from 0 to 1. */
   random(): number;
+  /** Without a page, each event is handled at once. */
+  page?: {
+    /** Called when the socket starts to wait for the server. Returns a function to call when the wait is over. */
+    beginWork(): () => void;
+    isHidden(): boolean;
+    /** Runs the handlers of several events, and renders the page once. */
+    batch(run: () => void): void;
+  };
 }
 
 type Limits = { frameBytes: number; frames: number; frameWindowMs: number };
@@ -78,21 +94,16 @@ const replyTimeout = 5000;
  * functions are bound to the instance. Timers run only between `connect` and the end of the session.
  */
 export class Socket {
-  readonly state = signal<ConnectionState>("closed");
-  /** When the client connects again, in ms since 1970. */
-  readonly retryAt = signal(0);
-  /** Whose session it is. A login in another tab replaces the cookie, and so the user of the next session. */
-  readonly userId = signal("");
-  /** Whether the events that a resumed session has missed are still arriving. */
-  readonly isReplaying = signal(false);
-
   readonly #env: Environment;
   readonly #clock: Clock;
+  readonly #status: Status;
   readonly #requests: PendingRequests;
   readonly #pacer: Pacer;
   readonly #answers = new NewestAnswers();
   readonly #positions = new StreamPositions();
 
+  /** A copy of the status, because an effect that reads a signal subscribes to it. */
+  #state: ConnectionState = "closed";
   #transport?: Transport;
   #session = "";
   /** Whether requests follow the hello of a new session. The server holds them until it has sent "ready". */
@@ -121,6 +132,7 @@ export class Socket {
   constructor(env: Environment) {
     this.#env = env;
     this.#clock = env.clock;
+    this.#status = env.status;
     this.#pacer = new Pacer(env.clock, (text) => this.#transport?.send(text));
     this.#requests = new PendingRequests(
       env.clock,
@@ -128,7 +140,6 @@ export class Socket {
       (frame) => this.#sendAfterHello(frame),
       () => this.#reportWork(),
     );
-    this.state.subscribe(() => this.#reportWork());
   }
 
   /**
@@ -173,7 +184,7 @@ export class Socket {
       this.#clock.every(replyTimeout, () => this.#pingAfterSilence()),
       this.#clock.every(acknowledgeInterval, () => this.#acknowledge()),
     ];
-    this.state.value = "connecting";
+    this.#setState("connecting");
     this.#lastFrameAt = this.#clock.now();
     const isCurrent = () => this.#transport === transport;
     const transport: Transport = this.#env.open({
@@ -196,14 +207,14 @@ export class Socket {
 
   /** Moves the next attempt to connect, because the server has refused the last one. */
   postpone = (refusal: FailureFacts) => {
-    if (this.state.value !== "waiting") return;
+    if (this.#status.state.value !== "waiting") return;
     this.#cancelReconnect?.();
     this.#reconnectLater(this.#env.refusals.waitAfter(refusal));
   };
 
   /** Connects at once instead of at `retryAt`. */
   retryNow = () => {
-    if (this.state.value === "waiting") this.connect();
+    if (this.#status.state.value === "waiting") this.connect();
   };
 
   /**
@@ -223,12 +234,18 @@ export class Socket {
     });
   };
 
+  #setState(state: ConnectionState) {
+    this.#state = state;
+    this.#reportWork();
+    this.#status.state.value = state;
+  }
+
   /** Waiting for a lost connection is no work, because it may never end. */
   #reportWork() {
-    const state = this.state.peek();
+    const state = this.#state;
     const isWaiting =
       state === "online" ? this.#requests.size > 0 : state === "connecting" && this.#failedAttempts === 0;
-    if (isWaiting) this.#endWork ??= this.#env.beginWork();
+    if (isWaiting) this.#endWork ??= this.#env.page?.beginWork();
     else {
       this.#endWork?.();
       this.#endWork = undefined;
@@ -236,12 +253,12 @@ export class Socket {
   }
 
   #pingAfterSilence() {
-    const expectsReply = this.#requests.size > 0 || this.state.value === "connecting";
+    const expectsReply = this.#requests.size > 0 || this.#status.state.value === "connecting";
     if (elapsed(this.#lastFrameAt, this.#clock) > (expectsReply ? replyTimeout : longestSilence)) this.ping();
   }
 
   #request<T>(op: string, payload: unknown, attempts: number): Promise<T> {
-    const state = this.state.value;
+    const state = this.#status.state.value;
     if (state === "ended" || (attempts === 0 && state !== "online")) return Promise.reject(offline());
     // The server would close the connection because of such a frame.
     if (isLarger(JSON.stringify(payload), this.#maxFrameBytes - envelopeBytes))
@@ -250,11 +267,11 @@ export class Socket {
   }
 
   #sendIfOnline(frame: object) {
-    if (this.state.value === "online") this.#pacer.send(JSON.stringify(frame));
+    if (this.#status.state.value === "online") this.#pacer.send(JSON.stringify(frame));
   }
 
   #sendAfterHello(frame: object) {
-    if (this.#isPipelining || this.state.value === "online") this.#pacer.send(JSON.stringify(frame));
+    if (this.#isPipelining || this.#status.state.value === "online") this.#pacer.send(JSON.stringify(frame));
   }
 
   /** Sends the first frame of a connection. It resumes the session, if there is one. */
@@ -264,7 +281,7 @@ export class Socket {
     const d = {
       token: this.#env.token.current(),
       resume: session ? { session, n: this.#lastEvent, at: this.#positions.all() } : undefined,
-      mode: "focused",
+      ...this.#env.hello,
       focus: this.#inFocus.channels,
       // Version 2 implies the next six. A node of release 1.0 has only version 1.
       passive: true,
@@ -273,7 +290,6 @@ export class Socket {
       compressedPages: true,
       messageEndsTyping: true,
       figures: false, // omits the unread counts, which start.get returns
-      client: { name: "rookery-web", version: "1" },
     };
     this.#transport?.send(JSON.stringify({ op: "hello", d }));
     this.#isPipelining = !session;
@@ -306,8 +322,8 @@ export class Socket {
   /** Called when the server has accepted the connection. Sends the requests that are still waiting for a reply. */
   #goOnline({ session, user, limits, replayed = 0 }: Greeting) {
     this.#lastReplayed = this.#lastEvent + replayed;
-    this.isReplaying.value = replayed > 0;
-    if (user) this.userId.value = user.id;
+    this.#status.isReplaying.value = replayed > 0;
+    if (user) this.#status.userId.value = user.id;
     this.#session = session;
     this.#maxFrameBytes = limits?.frameBytes ?? this.#maxFrameBytes;
     if (limits?.frames) this.#pacer.setLimit(limits.frames, limits.frameWindowMs);
@@ -316,14 +332,14 @@ export class Socket {
     // Subscribers of the state send their own requests at once, and those must not be sent twice.
     const unanswered = this.#isPipelining ? [] : this.#requests.frames();
     this.#isPipelining = false;
-    this.state.value = "online";
+    this.#setState("online");
     this.notify("focus", this.#inFocus);
     for (const frame of unanswered) this.#sendIfOnline(frame);
   }
 
   #queueEvent(event: Frame) {
     this.#queuedEvents.push(event);
-    if (this.#env.isHidden()) return this.#handleQueuedEvents();
+    if (this.#env.page?.isHidden() ?? true) return this.#handleQueuedEvents();
     if (this.#queuedEvents.length > 1) return;
     const delay = Math.max(0, renderInterval - elapsed(this.#lastHandledAt, this.#clock));
     this.#clock.after(delay, () => this.#handleQueuedEvents());
@@ -335,14 +351,16 @@ export class Socket {
     if (events.length === 0) return;
     this.#queuedEvents = [];
     this.#lastHandledAt = this.#clock.now();
-    batch(() => {
+    const handleAll = () => {
       for (const event of events) {
         if (event.n) this.#lastEvent = event.n;
         this.#positions.advance(event);
         this.#env.handlers.handle(event);
       }
-    });
-    this.isReplaying.value = this.#lastEvent < this.#lastReplayed;
+    };
+    if (this.#env.page) this.#env.page.batch(handleAll);
+    else handleAll();
+    this.#status.isReplaying.value = this.#lastEvent < this.#lastReplayed;
     if (this.#lastEvent - this.#lastAcknowledged >= acknowledgeCount) this.#acknowledge();
   }
 
@@ -373,7 +391,7 @@ export class Socket {
 
   #reconnectWithNewToken() {
     this.#failedAttempts++;
-    this.state.value = "connecting";
+    this.#setState("connecting");
     let isCanceled = false;
     this.#cancelReconnect = () => {
       isCanceled = true;
@@ -395,14 +413,14 @@ export class Socket {
 
   #reconnectLater(delay = this.#nextDelay()) {
     this.#failedAttempts++;
-    this.state.value = "waiting";
-    this.retryAt.value = this.#clock.now() + delay;
+    this.#setState("waiting");
+    this.#status.retryAt.value = this.#clock.now() + delay;
     this.#cancelReconnect = this.#clock.after(delay, this.connect);
   }
 
   /** The delay doubles with each failed attempt, and is random so that clients do not reconnect at the same moment. */
   #nextDelay(): number {
-    const longest = this.#env.isHidden() ? 15_000 : 5000;
+    const longest = this.#env.page?.isHidden() ? 15_000 : 5000;
     return Math.min(longest, 250 * 2 ** this.#failedAttempts) * (0.5 + this.#env.random());
   }
 
@@ -415,7 +433,7 @@ export class Socket {
     this.#isPipelining = false;
     this.#pacer.reset();
     this.#requests.fail("all");
-    this.state.value = state;
+    this.#setState(state);
   }
 }
 

@@ -1,8 +1,8 @@
-import type { Frame } from "./frame";
+import type { Frame } from "./frame.js";
 
 /**
  * How far a stream was received. `epoch` and `seq` are those of the last message; `rev` is the number of the last
- * change of a message, and `revEpoch` its epoch. wire/frame.ts describes these numbers.
+ * change of a message, and `revEpoch` its epoch. sdk/frame.ts describes these numbers.
  */
 type Position = [epoch: number, seq: number, rev: number, revEpoch: number];
 

@@ -1,5 +1,5 @@
-import { type Clock, elapsed } from "./clock";
-import { Failure } from "./failure";
+import { type Clock, elapsed } from "./clock.js";
+import { Failure } from "./failure.js";
 
 /** The access token and the cookie for loading images expire after one hour. */
 const renewAfterMs = 45 * 60_000;
@@ -12,6 +12,7 @@ export class AccessToken {
   readonly #clock: Clock;
   readonly #fetchToken: (timeout: AbortSignal) => Promise<string>;
   #value = "";
+  /** A token is also missing while the first renewal hasn't succeeded. */
   #isLoggedOut = false;
   /** A date and not a timer, because timers stand still while a device sleeps. */
   #receivedAt?: number;
@@ -26,16 +27,13 @@ export class AccessToken {
 
   current = () => this.#value;
 
-  /** A token is also missing while the first renewal hasn't succeeded. */
-  isLoggedOut = () => this.#isLoggedOut;
-
   isDue = () => this.#receivedAt !== undefined && elapsed(this.#receivedAt, this.#clock) >= renewAfterMs;
 
   /** An empty token says that no one is logged in. */
-  set = (value: string) => {
+  set = (value: string, lifetime?: "never expires") => {
     this.#value = value;
     this.#isLoggedOut = !value;
-    this.#receivedAt = value ? this.#clock.now() : undefined;
+    this.#receivedAt = value && !lifetime ? this.#clock.now() : undefined;
     this.#pause = undefined;
   };
 
@@ -48,6 +46,21 @@ export class AccessToken {
       this.#renewal = undefined;
     });
     return this.#renewal;
+  };
+
+  /** A failure needs no report: the token may still be valid, and it stays due. */
+  renewIfDue = async () => {
+    if (this.isDue()) await this.renew().catch(() => undefined);
+  };
+
+  /** Sends a request, and again with a new token if the server refuses the current one. */
+  authorize = async (send: () => Promise<Response>): Promise<Response> => {
+    if (this.isDue()) await this.renewIfDue(); // a large upload that is refused can look like a broken connection
+    const sentToken = this.#value;
+    const response = await send();
+    if (response.status !== 401 || this.#isLoggedOut) return response;
+    if (this.#value === sentToken) await this.renew();
+    return send();
   };
 
   async #renew() {

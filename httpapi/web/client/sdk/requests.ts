@@ -1,7 +1,7 @@
-import type { Cancel, Clock } from "./clock";
-import { Failure, offline } from "./failure";
-import type { Frame } from "./frame";
-import { type Refusals, refusalOf } from "./refusal";
+import type { Cancel, Clock } from "./clock.js";
+import { Failure, offline } from "./failure.js";
+import type { Frame } from "./frame.js";
+import { type Refusals, refusalOf } from "./refusal.js";
 
 /** A read waits out this many refusals by a busy server before they count as failed attempts. */
 const maxRefusals = 20;

@@ -1,4 +1,4 @@
-import type { FailureFacts } from "./failure";
+import type { FailureFacts } from "./failure.js";
 
 /** A frame from the server: an event, or the reply to a request. The protocol defines the short names. */
 export interface Frame {

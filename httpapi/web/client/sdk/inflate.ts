@@ -1,4 +1,4 @@
-import { dictionary } from "./dictionary";
+import { dictionary } from "./dictionary.js";
 
 // Browsers take no preset dictionary. An uncompressed block with its text, before the data, has the same effect.
 const size = dictionary.length;

@@ -1,6 +1,6 @@
-import { inflate } from "./inflate";
-import type { TransportListener } from "./socket";
-import type { MessagePage } from "./types";
+import { inflate } from "./inflate.js";
+import type { TransportListener } from "./socket.js";
+import type { MessagePage } from "./types.js";
 
 /** Turns a binary frame into the text of an ordinary one. See "Compressed frames" in native-protocol.md. */
 async function expandFrame(frame: Uint8Array): Promise<string> {

@@ -1,4 +1,4 @@
-import type { Frame } from "./frame";
+import type { Frame } from "./frame.js";
 
 export function parseFrame(text: string): Frame {
   const frame = JSON.parse(text);

@@ -1,4 +1,4 @@
-import { type Cancel, type Clock, elapsed } from "./clock";
+import { type Cancel, type Clock, elapsed } from "./clock.js";
 
 /** The share of the limit that the client uses. The rest is for frames that the network delays and delivers together. */
 const share = 0.85;

@@ -35,6 +35,7 @@ export const maxExportFileName = 200;
 export const maxExportSize = 107374182400;
 export const maxFileDescription = 1024;
 export const maxFirstContactsPerDay = 1000;
+export const maxFocus = 20;
 export const maxFolderName = 50;
 export const maxForumTags = 20;
 export const maxGIFQuery = 100;

@@ -1,4 +1,4 @@
-import type { ErrorDetails, Reason } from "./types";
+import type { ErrorDetails, Reason } from "./types.js";
 
 /** What the client needs to explain a failure. It can be stored as JSON. */
 export interface FailureFacts {

@@ -1,0 +1,115 @@
+// Uses the package as its README describes it, against a real server. It prints "passed".
+import assert from "node:assert/strict";
+import { Client, type ClientOptions, type FeedMessage, type SavedLogin, textOf } from "rookery-client";
+
+const [url = "", password = "", invite = ""] = process.argv.slice(2);
+const next = async (feed: AsyncIterator<FeedMessage>) => (await feed.next()).value as FeedMessage;
+
+/** Loses the connection right after the next request for this operation, so that its answer is lost. */
+let cutAfter = "";
+class UnsteadySocket extends WebSocket {
+  override send(text: string) {
+    super.send(text);
+    if (JSON.parse(text).op !== cutAfter) return;
+    cutAfter = "";
+    this.onmessage = null;
+    this.close(4999);
+  }
+}
+
+let saved: SavedLogin | undefined;
+const saveLogin: ClientOptions["saveLogin"] = (login) => {
+  saved = login;
+};
+const owner = new Client({ url, name: "Tour für Übende", saveLogin, WebSocket: UnsteadySocket });
+
+// Logging in
+await assert.rejects(owner.call("user.profile"), /logIn first/);
+await assert.rejects(owner.logIn({ username: "owner", password: "wrong" }), { errorCode: "UNAUTHENTICATED" });
+await assert.rejects(owner.logIn({ botToken: "wrong" }), { status: 401 });
+const me = await owner.logIn({ username: "owner", password });
+const firstLogin = saved;
+assert.ok(firstLogin);
+await owner.logIn(firstLogin);
+assert.notEqual(saved?.refreshToken, firstLogin.refreshToken);
+assert.equal((await owner.call("session.list")).find(({ isCurrent }) => isCurrent)?.deviceName, "Tour für Übende");
+const [community] = (await owner.call("start.get")).communities;
+assert.ok(community?.channels[0]);
+const communityId = community.id;
+const general = { channelId: community.channels[0].id };
+
+// Lost answers
+const feed = owner.messages(general, { last: 1 });
+assert.match(textOf(await next(feed)), /^Welcome/);
+cutAfter = "message.send";
+const sent = await owner.send(general, "**once**");
+cutAfter = "user.profile";
+assert.equal((await owner.call("user.profile")).id, me.id);
+cutAfter = "reaction.add";
+await assert.rejects(owner.call("reaction.add", { messageId: sent.id, emoji: "👍" }), { code: "offline" });
+await owner.call("thread.reply", { parentMessageId: sent.id, spans: [{ type: "PLAINTEXT", text: "in a thread" }] });
+await assert.rejects(owner.send(general, ""), { status: 400 });
+
+// Files
+const content = "x".repeat(700_000);
+const file = await owner.upload(new File([content], "notes.txt", { type: "text/plain" }));
+await owner.send(general, { text: "notes", attachments: [file.id] });
+assert.equal(await (await owner.fetch(`/api/file/${file.id}`)).text(), content);
+await assert.rejects(owner.fetch("//127.0.0.1:1/"), /must not get the token/);
+assert.deepEqual([textOf(await next(feed)), textOf(await next(feed))], ["**once**", "notes"]);
+assert.equal(textOf(await next(owner.messages(general, { after: sent.seq }))), "notes");
+
+// A bot, in mode "focused"
+const { bot: account, token } = await owner.call("bot.create", { name: "Tour" });
+await owner.call("bot.add", { communityId, botId: account.user.id, actions: ["READ_CHANNEL", "READ_MESSAGE"] });
+const bot = new Client({ url, mode: "focused" });
+await bot.logIn({ botToken: token });
+const botFeed = bot.messages(general, { last: 1 });
+assert.equal(textOf(await next(botFeed)), "notes");
+await owner.send(general, "live");
+assert.equal(textOf(await next(botFeed)), "live");
+await owner.call("bot.remove", { communityId, botId: account.user.id });
+await assert.rejects(botFeed.next(), { status: 403 });
+bot.close();
+
+// DMs and pages
+const registration = { username: "ada", password, code: invite };
+await owner.call("user.register", registration);
+const ada = new Client({ url });
+const { id: adaId } = await ada.logIn(registration);
+const dm = { directMessageGroupId: (await owner.call("dm.create", { userIds: [adaId] })).id };
+const dmFeed = ada.messages(dm, { last: 5 });
+await owner.send(dm, "hello");
+const hello = await next(dmFeed);
+await ada.send(hello, "hello yourself");
+assert.equal(textOf(await next(dmFeed)), "hello yourself");
+await owner.call("message.pin", { messageId: sent.id });
+
+async function count<Page>(pages: AsyncIterable<Page>, entriesOf: (page: Page) => unknown[]) {
+  let entries = 0;
+  for await (const page of pages) entries += entriesOf(page).length;
+  return entries;
+}
+const all = <T>(page: T) => page;
+const limit = 1;
+assert.equal(await count(ada.pages("message.listGroup", { groupId: dm.directMessageGroupId, limit }), (p) => p.messages), 2);
+assert.equal(await count(owner.pages("search.messages", { groupId: dm.directMessageGroupId, limit }), (p) => p.messages), 2);
+assert.equal(await count(owner.pages("member.list", { communityId, limit }), all), 2);
+assert.equal(await count(owner.pages("pin.list", general), all), 1);
+await owner.call("moderation.ban", { communityId, userId: adaId });
+assert.equal(await count(owner.pages("moderation.bans", { communityId, limit }), all), 1);
+
+// The end of a login
+const ended = assert.rejects(dmFeed.next(), { status: 401 });
+await owner.call("session.revokeAll", { id: adaId });
+await ended;
+assert.equal(ada.state, "ended");
+await owner.call("account.password", { currentPassword: password, newPassword: `${password} too` });
+assert.equal((await owner.call("user.profile")).id, me.id);
+const lastLogin = saved;
+assert.ok(lastLogin);
+await owner.logOut();
+assert.equal(saved, undefined);
+assert.deepEqual(await feed.next(), { done: true, value: undefined });
+await assert.rejects(owner.logIn(lastLogin), { errorCode: "REFRESH_TOKEN_INVALID" });
+console.log("passed");

@@ -1,0 +1,58 @@
+package main
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// operationsFile says which requests the client may repeat after a lost answer.
+const operationsFile = "client/sdk/operations.ts"
+
+// readsByPost have no effect, but their requests don't fit into a URL.
+var readsByPost = []*protocol.Operation{
+	&protocol.CommandList.Operation, &protocol.MemberDescribe.Operation, &protocol.MessageFind.Operation,
+	&protocol.MessageRange.Operation, &protocol.PollList.Operation, &protocol.PrivateAnswerList.Operation,
+	&protocol.RoleOfMembers.Operation, &protocol.ThreadsInCommunity.Operation, &protocol.UserStaff.Operation,
+}
+
+func clientOperations() string {
+	var reads, nonces strings.Builder
+	for _, op := range socketOperations() {
+		if op.Method == http.MethodGet || slices.Contains(readsByPost, op) {
+			fmt.Fprintf(&reads, "  %q,\n", op.Name)
+		}
+		if fields := nonceFields(op); fields != nil {
+			fmt.Fprintf(&nonces, "  %q: [\"%s\"],\n", op.Name, strings.Join(fields, `", "`))
+		}
+	}
+	return fmt.Sprintf(operationsTemplate, &reads, &nonces)
+}
+
+// nonceFields returns nil for interactions: their nonce only names the answer.
+func nonceFields(op *protocol.Operation) []string {
+	_, hasClientNonce := op.Request().FieldByName("ClientNonce")
+	_, hasDelayed := op.Request().FieldByName("Delayed")
+	switch {
+	case hasClientNonce && hasDelayed:
+		return []string{"clientNonce", "delayed"}
+	case hasDelayed:
+		return []string{"nonce", "delayed"}
+	case op == &protocol.ScheduledEventCreate.Operation:
+		return []string{"nonce"}
+	}
+	return nil
+}
+
+const operationsTemplate = "// Written by `make web` from the operations table. Do not edit.\n" + `
+/** The operations without an effect. */
+export const reads: ReadonlySet<string> = new Set([
+%s]);
+
+/** The operations that the server executes once for each nonce: the field for that, and the one that marks a retry. */
+export const nonceFields: Readonly<Record<string, string[] | undefined>> = {
+%s};
+`

@@ -1,0 +1,189 @@
+import type { Frame } from "./frame.js";
+import type { EventHandlers } from "./handlers.js";
+import { waitFor } from "./retry.js";
+import type { Conversation } from "./session.js";
+import type { ListMessageRange, Message, NumberedMessage, NumberedMessages, Sender } from "./types.js";
+
+export interface FeedOptions {
+  /** Begins with this many of the newest messages, up to 100. Without it or `after`, only new messages arrive. */
+  last?: number;
+  /** Begins after the message with this `seq`, such as the last one that an earlier run has handled. */
+  after?: number;
+  /** Ends the loop. */
+  signal?: AbortSignal;
+}
+
+export interface FeedMessage extends Message {
+  /** Its number in the conversation. */
+  seq: number;
+  /** Its author's name and roles. Only some messages in channels have it. */
+  sender?: Sender;
+}
+
+type Entry = NumberedMessage & { sender?: Sender };
+
+export interface FeedSource {
+  handlers: EventHandlers;
+  userId: string;
+  /** Calls message.range, for as long as it fails temporarily. */
+  range(request: ListMessageRange): Promise<NumberedMessages>;
+}
+
+const pageSize = 100;
+/** A reader that is slower than this many events reads on from the server. */
+const maxWaiting = 100;
+/** How many delivered messages are remembered. */
+const maxRecent = 1000;
+
+/**
+ * The messages of one conversation, each once and in order. Events deliver them while their seqs are consecutive. After
+ * anything else, the feed is stale, and catches up from the server.
+ */
+export class Feed {
+  readonly #source: FeedSource;
+  readonly #where: Conversation;
+  /** Events that are not delivered yet. That of a thread reply only takes up a seq. */
+  #waiting: (Entry | { seq: number })[] = [];
+  #wake?: () => void;
+  #isStale = true;
+  #epoch?: number;
+  /** The seq up to which all is delivered. */
+  #position = 0;
+  /** The last delivered messages, the oldest first. */
+  readonly #recent = new Map<string, { seq: number; sentAt: string }>();
+  /** The messages up to here count as delivered, although they aren't in `#recent`. */
+  #floor = { seq: 0, sentAt: "" };
+
+  constructor(source: FeedSource, where: Conversation) {
+    this.#source = source;
+    this.#where = where;
+  }
+
+  /** Finds the place where the feed begins. */
+  async begin({ last = 0, after }: FeedOptions) {
+    const { messages, lastSeq } = await this.#range({ seq: Number.MAX_SAFE_INTEGER, older: last || 1 });
+    const oldest = last ? messages.at(-1) : undefined;
+    this.#position = Math.min(lastSeq, after ?? (oldest ? oldest.seq - 1 : lastSeq));
+    this.#floor = { seq: this.#position, sentAt: messages[0]?.message.sentAt ?? "" };
+  }
+
+  /** Fails with the signal's reason when that aborts. */
+  async *read(signal: AbortSignal): AsyncGenerator<FeedMessage, never> {
+    const cancels = this.#listen();
+    try {
+      for (;;) {
+        for await (const { seq, message, sender } of this.#next(signal)) {
+          signal.throwIfAborted();
+          if (this.#remember(seq, message)) yield { ...message, seq, sender };
+        }
+      }
+    } finally {
+      for (const cancel of cancels) cancel();
+    }
+  }
+
+  async *#next(signal: AbortSignal): AsyncGenerator<Entry> {
+    if (this.#isStale) {
+      this.#isStale = false;
+      return yield* this.#catchUp();
+    }
+    const event = this.#waiting.shift();
+    if (!event) await waitFor((done) => this.#wakeWith(done), signal);
+    else if (event.seq > this.#position + 1) this.#isStale = true;
+    else if (event.seq > this.#position) {
+      this.#position = event.seq;
+      if ("message" in event) yield event;
+    }
+  }
+
+  /**
+   * A node that crashes loses the messages that it hasn't stored, and the next one gives their seqs to others. So each page
+   * must continue from a delivered message, and the feed goes back until one does.
+   */
+  async *#catchUp(): AsyncGenerator<Entry> {
+    for (let older = 1; ; ) {
+      const start = this.#position;
+      const { messages, lastSeq } = await this.#range({ seq: start + 1, older, newer: pageSize });
+      const delivered = messages.find(({ seq, message }) => seq <= start && this.#isDelivered(seq, message));
+      const oldest = messages.at(-1);
+      if (!delivered && oldest && oldest.seq <= start) {
+        this.#position = oldest.seq - 1;
+        older = pageSize;
+        continue;
+      }
+      const fresh = messages.filter(({ seq }) => seq > (delivered?.seq ?? 0)).reverse();
+      const isFull = (messages[0]?.seq ?? 0) > start && fresh.length >= pageSize;
+      this.#position = Math.max(messages[0]?.seq ?? 0, isFull ? 0 : lastSeq);
+      yield* fresh;
+      if (!isFull) return;
+      older = 1;
+    }
+  }
+
+  #isDelivered(seq: number, message: Message): boolean {
+    const known = this.#recent.get(keyOf(message));
+    return (known?.seq === seq && known.sentAt === message.sentAt) || this.#isBelowFloor(seq, message);
+  }
+
+  #isBelowFloor = (seq: number, { sentAt }: Message) => seq <= this.#floor.seq && sentAt <= this.#floor.sentAt;
+
+  /** Returns whether the message is new. */
+  #remember(seq: number, message: Message): boolean {
+    if (this.#isBelowFloor(seq, message)) return false;
+    const isNew = !this.#recent.delete(keyOf(message));
+    this.#recent.set(keyOf(message), { seq, sentAt: message.sentAt });
+    for (const [key, oldest] of this.#recent) {
+      if (this.#recent.size <= maxRecent) break;
+      this.#recent.delete(key);
+      this.#floor = oldest;
+    }
+    return isNew;
+  }
+
+  #listen() {
+    const { on, onResync } = this.#source.handlers;
+    const id = this.#where.channelId ?? this.#where.directMessageGroupId;
+    const stream = `${this.#where.channelId ? "channel" : "dm"}:${id}`;
+    const add = ({ ch, ep, seq }: Frame, content?: Omit<Entry, "seq">) => {
+      if (ch !== stream || seq === undefined) return;
+      if (ep !== this.#epoch || this.#waiting.length >= maxWaiting) this.#invalidate();
+      this.#epoch = ep;
+      this.#waiting.push({ seq, ...content });
+      this.#wake?.();
+    };
+    // If the user has lost access, catching up fails and ends the feed.
+    const checkMember = ({ userId }: { userId: string }) => userId === this.#source.userId && this.#invalidate();
+    return [
+      on("newMessage", (content, frame) => add(frame, content)),
+      on("newDirectMessage", (content, frame) => add(frame, content)),
+      on("newThreadReply", (_, frame) => add(frame)),
+      on("gap", ({ messages }) => messages.includes(stream) && this.#invalidate()),
+      onResync(() => this.#invalidate()),
+      on("channelDeleted", ({ channelId }) => channelId === id && this.#invalidate()),
+      on("dmGroupUpdated", ({ directMessageGroupId }) => directMessageGroupId === id && this.#invalidate()),
+      on("communityDeleted", () => this.#invalidate()),
+      on("userKicked", checkMember),
+      on("userBanned", checkMember),
+    ];
+  }
+
+  #invalidate() {
+    this.#isStale = true;
+    this.#waiting = [];
+    this.#wake?.();
+  }
+
+  #wakeWith(done: () => void) {
+    this.#wake = done;
+    return () => {
+      this.#wake = undefined;
+    };
+  }
+
+  #range(request: ListMessageRange) {
+    return this.#source.range({ ...this.#where, ...request });
+  }
+}
+
+/** A message that a crash has lost gets another ID when its author sends it again, but keeps its clientNonce. */
+const keyOf = ({ id, authorId, clientNonce }: Message) => (clientNonce ? `${authorId} ${clientNonce}` : id);

@@ -1,0 +1,30 @@
+import { systemClock } from "./clock.js";
+import { Failure, failureFrom } from "./failure.js";
+
+/** How long the server may take to begin its answer, in ms. A stalled connection reports no error. */
+const timeoutMs = 30_000;
+/** The same for a request whose body may be slow to send. */
+export const longTimeoutMs = 120_000;
+
+/** Like fetch, but it fails with a Failure that names the server. */
+export async function fetchFrom(url: URL, init: RequestInit, ms = timeoutMs): Promise<Response> {
+  const timeout = new AbortController();
+  const cancelTimeout = systemClock.after(ms, () => timeout.abort(new Error("no answer in time")));
+  const signal = init.signal ? AbortSignal.any([init.signal, timeout.signal]) : timeout.signal;
+  try {
+    return await fetch(url, { credentials: "omit", redirect: "error", ...init, signal });
+  } catch (error) {
+    init.signal?.throwIfAborted();
+    const { cause = error } = error as Error; // in Node.js, the cause says more than "fetch failed"
+    throw new Failure("offline", 0, `Can't reach ${url.origin}: ${(cause as Error).message || "no connection"}`);
+  } finally {
+    cancelTimeout();
+  }
+}
+
+/** Returns the JSON of an answer, or throws the failure that it reports. */
+export async function replyOf<T>(response: Response): Promise<T> {
+  if (!response.ok) throw await failureFrom(response);
+  const noJson = () => new Failure("offline", 0, `The answer of ${response.url} is no JSON. Is it a Rookery server?`);
+  return response.json().catch(() => Promise.reject(noJson()));
+}
