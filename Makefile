@@ -93,7 +93,8 @@ test-manifests:
 	go -C deploy/testdata/manifests test -count=1 -vet=off -ldflags=-s .
 
 .PHONY: web
-web: $(WEB)/node_modules ## build the web client into the files that the server includes
+web: $(WEB)/node_modules ## build the web client and the API's descriptions into the files that the server includes
+	go test -count=1 -vet=off ./httpapi/apidocs/description/extract -run TestDescriptionsAreCurrent -update-descriptions
 	go run ./httpapi/web/bundle
 
 .PHONY: pictures

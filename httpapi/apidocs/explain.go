@@ -32,6 +32,14 @@ func explain(op *protocol.Operation, limits string) string {
 	} else if op.Permission != protocol.ActionNone {
 		text += fmt.Sprintf(" Needs the permission %s.", op.Permission)
 	}
+	if op.Reauth {
+		text += " Needs a recent `session.reauthenticate`."
+	}
+	if op.BotsOnly {
+		text += " Only for bots."
+	} else if !op.AllowsBots() && !op.Public {
+		text += " Not for bots."
+	}
 	if limits != "" {
 		text += " Limits: " + limits + "."
 	}

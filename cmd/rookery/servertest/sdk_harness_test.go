@@ -73,7 +73,7 @@ func (p sdkProject) run(t *testing.T, command ...string) {
 func (p sdkProject) compile(t *testing.T, arguments ...string) {
 	t.Helper()
 	tsc := inRepository(t, "httpapi/web/client/node_modules/.bin/tsc")
-	p.run(t, append([]string{tsc, "--strict", "--module", "nodenext", "--target", "es2022"}, arguments...)...)
+	p.run(t, append([]string{tsc, "--strict", "--noUncheckedIndexedAccess", "--module", "nodenext", "--target", "es2022"}, arguments...)...)
 }
 
 // start runs a script. Its errors are among its lines.

@@ -68,8 +68,8 @@ async function run(line) {
   }
   const { communities } = await client.call("start.get");
   const channels = communities.flatMap((community) =>
-    community.channels.filter(({ type }) => type === "TEXT").map(({ id, name }) => ({ id, name: `${community.name} #${name}` })),
-  );
+    (community.channels ?? []).map(({ id, type, name }) => ({ id, type, name: `${community.name} #${name}` })),
+  ).filter(({ type }) => type === "TEXT");
   const chosen = channels[Number(number) - 1];
   if (!chosen) return channels.forEach(({ name }, i) => void print(`${i + 1}. ${name}`));
   print(`You are in ${chosen.name}.`);

@@ -18,32 +18,6 @@ type Set struct {
 	Types      map[string]string `json:"types"` // by the name in Go: "Message", or "Message.AuthorID" for a field
 }
 
-var protocolPath = reflect.TypeFor[protocol.Message]().PkgPath()
-
-// Type returns the description of a type, or "".
-func (s Set) Type(t reflect.Type) string {
-	if t.PkgPath() != protocolPath {
-		return ""
-	}
-	return s.Types[t.Name()]
-}
-
-// Field returns the description of a field that owner declares or embeds, or "".
-func (s Set) Field(owner reflect.Type, name string) string {
-	field, found := owner.FieldByName(name)
-	if !found || owner.PkgPath() != protocolPath {
-		return ""
-	}
-	if len(field.Index) > 1 {
-		embedded := owner.Field(field.Index[0]).Type
-		if embedded.Kind() == reflect.Pointer {
-			embedded = embedded.Elem()
-		}
-		return s.Field(embedded, name)
-	}
-	return s.Types[owner.Name()+"."+name]
-}
-
 //go:embed descriptions.json
 var encoded []byte
 
@@ -61,7 +35,14 @@ func Operation(name string) string { return all().Operations[name] }
 func Event(name string) string { return all().Events[name] }
 
 // Type returns the description of a type, or "".
-func Type(t reflect.Type) string { return all().Type(t) }
+func Type(t reflect.Type) string { return inProtocol(t, "") }
 
-// Field returns the description of a field that owner declares or embeds, or "".
-func Field(owner reflect.Type, name string) string { return all().Field(owner, name) }
+// Field returns the description of a field that owner declares, or "".
+func Field(owner reflect.Type, name string) string { return inProtocol(owner, "."+name) }
+
+func inProtocol(t reflect.Type, suffix string) string {
+	if t.PkgPath() != reflect.TypeFor[protocol.Message]().PkgPath() {
+		return ""
+	}
+	return all().Types[t.Name()+suffix]
+}

@@ -18,7 +18,7 @@ var builtClient = sync.OnceValues(func() (map[string][]byte, error) { return bui
 
 func TestGeneratedSourcesMatchTheProtocol(t *testing.T) {
 	t.Parallel()
-	sources, err := generatedSources("..", languageFolders)
+	sources, err := generatedSources(languageFolders)
 	if err != nil {
 		t.Fatal(err)
 	}

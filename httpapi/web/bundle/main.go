@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -13,14 +12,10 @@ import (
 	"strings"
 	"testing/fstest"
 
-	"github.com/rookery-chat/rookery/httpapi/apidocs/description/extract"
 	"github.com/rookery-chat/rookery/httpapi/web/linker"
 )
 
-const (
-	textTypesFile    = "client/text/types.ts"
-	descriptionsFile = "../apidocs/description/descriptions.json"
-)
+const textTypesFile = "client/text/types.ts"
 
 func main() {
 	webDir := flag.String("dir", "httpapi/web", "folder of the web client")
@@ -51,26 +46,22 @@ func main() {
 	}
 }
 
-// generatedSources returns the files that are derived from package protocol and the English texts, by path.
-func generatedSources(webDir string, languages fs.FS) (map[string]string, error) {
+// generatedSources returns the files of the client that are derived from package protocol and the English texts, by path.
+func generatedSources(languages fs.FS) (map[string]string, error) {
 	textTypes, err := linker.TextTypes(languages)
 	if err != nil {
 		return nil, err
 	}
-	descriptions, err := extract.Descriptions(filepath.Join(webDir, "..", "..", "protocol"))
-	if err != nil {
-		return nil, err
-	}
-	encoded, err := json.MarshalIndent(descriptions, "", "\t")
+	types, err := clientTypes()
 	return map[string]string{
-		typesFile: clientTypes(descriptions), operationsFile: clientOperations(), limitsFile: clientLimits(),
-		dictionaryFile: clientDictionary, textTypesFile: textTypes, descriptionsFile: string(encoded) + "\n",
+		typesFile: types, operationsFile: clientOperations(), limitsFile: clientLimits(), dictionaryFile: clientDictionary,
+		textTypesFile: textTypes,
 	}, err
 }
 
 // buildDist updates the generated sources, and returns the files that the server includes.
 func buildDist(webDir string, languages fs.FS) (map[string][]byte, error) {
-	sources, err := generatedSources(webDir, languages)
+	sources, err := generatedSources(languages)
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,8 @@
 package extract
 
 import (
+	"encoding/json"
+	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -76,12 +78,29 @@ func TestWhatClientsSeeOfComments(t *testing.T) {
 	}
 }
 
-func TestEveryOperationAndEventHasASentence(t *testing.T) {
+var update = flag.Bool("update-descriptions", false, "write descriptions.json")
+
+func TestDescriptionsAreCurrent(t *testing.T) {
 	t.Parallel()
+	const file = "../descriptions.json"
 	set, err := Descriptions("../../../../protocol")
 	if err != nil {
 		t.Fatal(err)
 	}
+	want, err := json.MarshalIndent(set, "", "\t")
+	if err == nil && *update {
+		err = os.WriteFile(file, append(want, '\n'), 0o600)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, err := os.ReadFile(file); err != nil || string(got) != string(want)+"\n" {
+		t.Errorf("descriptions.json is not what the comments say: run make web (%v)", err)
+	}
+}
+
+func TestEveryOperationAndEventHasASentence(t *testing.T) {
+	t.Parallel()
 	internal := regexp.MustCompile(`\b(actors?|edges?|payload|Postgres|nil|handler)\b`)
 	check := func(name, text string) {
 		if len(strings.Fields(text)) < 3 || !strings.HasSuffix(text, ".") || internal.MatchString(text) {
@@ -89,9 +108,9 @@ func TestEveryOperationAndEventHasASentence(t *testing.T) {
 		}
 	}
 	for _, op := range protocol.Operations() {
-		check(op.Name, set.Operations[op.Name])
+		check(op.Name, description.Operation(op.Name))
 	}
 	for name := range protocol.EventPayloads() {
-		check(name, set.Events[name])
+		check(name, description.Event(name))
 	}
 }

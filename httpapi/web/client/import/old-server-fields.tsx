@@ -36,7 +36,7 @@ export const OldServerFields = ({ value, error, onChange }: Props) => (
       name="refreshSecret"
       label={text.imports.refreshSecret}
       hint={text.imports.refreshSecretHint}
-      value={value.refreshSecret}
+      value={value.refreshSecret ?? ""}
       onInput={(event) => onChange({ ...value, refreshSecret: event.currentTarget.value })}
     />
   </>

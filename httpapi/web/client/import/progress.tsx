@@ -41,7 +41,7 @@ export function Running({ entry }: { entry: Import }) {
 /** What the export has, and the button that imports it. */
 export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
   const [consent, setConsent] = useState<Consent>({});
-  const present = found.filter(({ count }) => count > 0);
+  const present = found?.filter(({ count }) => count > 0) ?? [];
   if (present.length === 0) return <p>{text.imports.empty}</p>;
   const start = (
     <Start id={id} request={consent} note={text.imports.backUp}>

@@ -1,8 +1,13 @@
 import type { Frame } from "./frame.js";
 import type { EventHandlers } from "./handlers.js";
 import { waitFor } from "./retry.js";
-import type { Conversation } from "./session.js";
 import type { ListMessageRange, Message, NumberedMessage, NumberedMessages, Sender } from "./types.js";
+
+/** A channel or a DM. A message will do, too. */
+export interface Conversation {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+}
 
 export interface FeedOptions {
   /** Begins with this many of the newest messages, up to 100. Without it or `after`, only new messages arrive. */

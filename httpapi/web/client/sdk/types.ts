@@ -2,117 +2,117 @@
 
 /** What each operation is given, and what it answers. */
 export interface Operations {
-  /** Adds an authenticator app to the caller's account, replacing the previous one. The code must fit the session's latest secret from `account.beginAuthenticator`. */
+  /** Adds an authenticator app to the caller's account, replacing the previous one. The code must fit the session's latest secret from `account.beginAuthenticator`. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.addAuthenticator": { in: AddAuthenticator; out: BackupCodes };
-  /** Adds a passkey to the caller's account, by answering the challenge of `account.beginPasskey`. */
+  /** Adds a passkey to the caller's account, by answering the challenge of `account.beginPasskey`. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.addPasskey": { in: AddPasskey; out: BackupCodes };
-  /** Returns a new secret for an authenticator app. It takes effect with `account.addAuthenticator`. */
+  /** Returns a new secret for an authenticator app. It takes effect with `account.addAuthenticator`. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.beginAuthenticator": { in: Record<string, never>; out: AuthenticatorSetup };
-  /** Returns the challenge with which a device creates a passkey. */
-  "account.beginPasskey": { in: BeginPasskey; out: PasskeyChallenge };
-  /** Deletes the caller's account. Its messages stay; `account.erase` deletes them too. */
+  /** Returns the challenge with which a device creates a passkey. Needs a recent `session.reauthenticate`. Not for bots. */
+  "account.beginPasskey": { in: Record<string, never>; out: PasskeyChallenge };
+  /** Deletes the caller's account. Its messages stay; `account.erase` deletes them too. Not for bots. The socket may close with 4004 before the reply. */
   "account.delete": { in: DeleteOwnAccount; out: Success };
-  /** Deletes the caller's account with all its messages, their files and the replies to them. Its sessions end immediately. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then, administrators see deletingSince. */
+  /** Deletes the caller's account with all its messages, their files and the replies to them. Its sessions end immediately. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then, administrators see deletingSince. Not for bots. The socket may close with 4004 before the reply. */
   "account.erase": { in: EraseOwnAccount; out: Success };
-  /** Returns how the caller can log in: password, authenticator app, passkeys and backup codes. */
+  /** Returns how the caller can log in: password, authenticator app, passkeys and backup codes. Not for bots. */
   "account.factors": { in: Record<string, never>; out: Factors };
-  /** Returns whether a given user has a second factor. */
+  /** Returns whether a given user has a second factor. Needs the permission READ_USER. Not for bots. */
   "account.factorsOf": { in: GetUserFactors; out: UserFactors };
-  /** Lists when reset and claim links for the caller's account were created or used. It returns at most 100 entries, newest first. */
+  /** Lists when reset and claim links for the caller's account were created or used. It returns at most 100 entries, newest first. Not for bots. */
   "account.linkEvents": { in: Record<string, never>; out: LinkEvent[] };
-  /** Lists when reset and claim links for any user's account were created or used. It returns at most 100 entries, newest first. */
+  /** Lists when reset and claim links for any user's account were created or used. It returns at most 100 entries, newest first. Only for owners of the instance. Not for bots. */
   "account.linkEventsOf": { in: ListLinkEvents; out: LinkEvent[] };
-  /** Replaces the caller's password and ends all logins of the caller. The reply has the tokens of a new login. */
+  /** Replaces the caller's password and ends all logins of the caller. The reply has the tokens of a new login. Not for bots. The reply has the tokens of a new login. After it, the socket closes with 4003. */
   "account.password": { in: ChangePassword; out: Tokens };
-  /** Removes the authenticator app from the caller's account. */
+  /** Removes the authenticator app from the caller's account. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.removeAuthenticator": { in: Record<string, never>; out: Success };
-  /** Removes another user's second factors and backup codes, and ends their sessions. */
+  /** Removes another user's second factors and backup codes, and ends their sessions. Needs the permission UPDATE_USER. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.removeFactors": { in: RemoveUserFactors; out: Success };
-  /** Removes one of the caller's passkeys, unless it is the only way to log in. */
+  /** Removes one of the caller's passkeys, unless it is the only way to log in. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.removePasskey": { in: RemovePasskey; out: Success };
-  /** Renames one of the caller's passkeys. */
+  /** Renames one of the caller's passkeys. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.renamePasskey": { in: RenamePasskey; out: Success };
-  /** Replaces the caller's backup codes, and returns the new ones. */
+  /** Replaces the caller's backup codes, and returns the new ones. Needs a recent `session.reauthenticate`. Not for bots. */
   "account.replaceBackupCodes": { in: Record<string, never>; out: BackupCodes };
   /** Sets a new password with the token of a reset link. It ends all sessions of the account. */
   "account.reset": { in: ResetPassword; out: Success };
-  /** Creates a single-use link that sets the password of an account. Unless the caller is an instance owner, the account must have no channel, direct message or permission that the caller lacks. */
+  /** Creates a single-use link that sets the password of an account. Unless the caller is an instance owner, the account must have no channel, direct message or permission that the caller lacks. Needs the permission UPDATE_USER. Not for bots. `url` is a path: add the address of the server. */
   "account.resetLink": { in: MakeResetLink; out: ResetLink };
-  /** Sets the password of another account and ends its logins. It creates and uses a reset link, so the rules of `account.resetLink` apply, and the user learns of it in the same way. */
+  /** Sets the password of another account and ends its logins. It creates and uses a reset link, so the rules of `account.resetLink` apply, and the user learns of it in the same way. Needs the permission UPDATE_USER. Not for bots. */
   "account.setPassword": { in: SetPassword; out: AdminUser };
-  /** Adds a community member to an alias group. */
-  "alias.addMember": { in: AddAliasMember; out: unknown };
-  /** Creates an alias group, which lets a message mention several members at once. */
+  /** Adds a community member to an alias group. Needs the permission CREATE_ALIAS_GROUP_MEMBER. */
+  "alias.addMember": { in: AddAliasMember; out: null };
+  /** Creates an alias group, which lets a message mention several members at once. Needs the permission CREATE_ALIAS_GROUP. */
   "alias.create": { in: CreateAlias; out: AliasGroup };
-  /** Deletes an alias group. */
-  "alias.delete": { in: DeleteAlias; out: unknown };
-  /** Returns an alias group with its members. */
+  /** Deletes an alias group. Needs the permission DELETE_ALIAS_GROUP. */
+  "alias.delete": { in: DeleteAlias; out: null };
+  /** Returns an alias group with its members. Needs the permission READ_ALIAS_GROUP. */
   "alias.get": { in: GetAlias; out: AliasGroup };
-  /** Returns the alias groups of a community. */
+  /** Returns the alias groups of a community. Needs the permission READ_ALIAS_GROUP. */
   "alias.list": { in: ListAliases; out: AliasSummary[] };
-  /** Removes a member from an alias group. */
-  "alias.removeMember": { in: RemoveAliasMember; out: unknown };
-  /** Changes the name of an alias group. */
+  /** Removes a member from an alias group. Needs the permission DELETE_ALIAS_GROUP_MEMBER. */
+  "alias.removeMember": { in: RemoveAliasMember; out: null };
+  /** Changes the name of an alias group. Needs the permission UPDATE_ALIAS_GROUP. */
   "alias.rename": { in: RenameAlias; out: AliasGroup };
-  /** Replaces all members of an alias group. */
-  "alias.setMembers": { in: SetAliasMembers; out: unknown };
-  /** Returns the caller's theme and colors. */
+  /** Replaces all members of an alias group. Needs the permission UPDATE_ALIAS_GROUP_MEMBER. */
+  "alias.setMembers": { in: SetAliasMembers; out: null };
+  /** Returns the caller's theme and colors. Not for bots. */
   "appearance.get": { in: Record<string, never>; out: Appearance };
-  /** Changes the caller's theme and colors. Absent fields keep their value. */
+  /** Changes the caller's theme and colors. Absent fields keep their value. Not for bots. */
   "appearance.update": { in: UpdateAppearance; out: Appearance };
-  /** Approves applications, which adds the applicants to the community. It fails if none of them is open. */
+  /** Approves applications, which adds the applicants to the community. It fails if none of them is open. Needs the permission CREATE_MEMBER. Not for bots. */
   "application.approve": { in: ApproveApplications; out: ApplicationDecisions };
-  /** Sets whether users must apply to join a community, and its questions. Open applications stay open, and keep their questions. */
+  /** Sets whether users must apply to join a community, and its questions. Open applications stay open, and keep their questions. Needs the permission UPDATE_COMMUNITY. */
   "application.configure": { in: SetApprovalSettings; out: ApprovalSettings };
-  /** Declines applications to join a community. It fails if none of them is open. */
+  /** Declines applications to join a community. It fails if none of them is open. Needs the permission CREATE_MEMBER. Not for bots. */
   "application.decline": { in: DeclineApplications; out: ApplicationDecisions };
-  /** Returns the caller's applications, and the forms of an invite. */
+  /** Returns the caller's applications, and the forms of an invite. Not for bots. */
   "application.mine": { in: ListOwnApplications; out: OwnApplications };
-  /** Returns whether users must apply to join a community, and its questions. */
+  /** Returns whether users must apply to join a community, and its questions. Needs the permission UPDATE_COMMUNITY. */
   "application.settings": { in: GetApprovalSettings; out: ApprovalSettings };
-  /** Applies to join a community that an invite leads to. It must answer each current question, in their order. */
-  "application.submit": { in: SubmitApplication; out: unknown };
-  /** Closes the caller's open application, and deletes its answers. */
-  "application.withdraw": { in: WithdrawApplication; out: unknown };
+  /** Applies to join a community that an invite leads to. It must answer each current question, in their order. Not for bots. */
+  "application.submit": { in: SubmitApplication; out: null };
+  /** Closes the caller's open application, and deletes its answers. Not for bots. */
+  "application.withdraw": { in: WithdrawApplication; out: null };
   /** Finishes an attempt from `arrival.startErasure`, and begins the erasure. */
   "arrival.erase": { in: FinishSSO; out: Success };
   /** Describes a community that was imported from Discord. Anyone can call it while Discord is an enabled provider. */
   "arrival.invite": { in: GetArrivalInvite; out: ArrivalInvite };
-  /** Returns the communities imported from Discord, and how many members have arrived. */
+  /** Returns the communities imported from Discord, and how many members have arrived. Only for owners of the instance. Not for bots. */
   "arrival.list": { in: Record<string, never>; out: MovedCommunity[] };
   /** Starts a login with Discord that erases what was imported about the person. After `arrival.erase`, the server erases the placeholder of the Discord account, with its messages. Later imports leave the person out. */
   "arrival.startErasure": { in: StartImportErasure; out: SSOAttempt };
-  /** Adds an uploaded file to a message of the caller. A client can send a message first and upload its files afterward; `pendingAttachments` of Message counts the outstanding uploads. */
+  /** Adds an uploaded file to a message of the caller. A client can send a message first and upload its files afterward; `pendingAttachments` of Message counts the outstanding uploads. Needs the permission READ_MESSAGE. */
   "attachment.add": { in: AddAttachment; out: Message };
-  /** Returns a page of a community's audit log, newest first. */
+  /** Returns a page of a community's audit log, newest first. Needs the permission VIEW_MODERATION_LOGS. */
   "audit.list": { in: ListAudit; out: AuditLog };
-  /** Returns a page of the server's audit log, newest first. */
+  /** Returns a page of the server's audit log, newest first. Only for owners of the instance. Not for bots. */
   "audit.listOfServer": { in: ListServerAudit; out: AuditLog };
-  /** Returns what `audit.undo` would undo, without changing anything. */
+  /** Returns what `audit.undo` would undo, without changing anything. Needs the permission VIEW_MODERATION_LOGS. Not for bots. */
   "audit.previewUndo": { in: PreviewUndo; out: UndoPreview };
-  /** Undoes what a person or bot has done in a community since a time. It begins with the newest action, and uses the caller's permissions. Each request does a part: repeat it while the reply has a token. A UUID of all zeros as `actorId` stands for all deleted accounts, which the audit log doesn't tell apart. */
+  /** Undoes what a person or bot has done in a community since a time. It begins with the newest action, and uses the caller's permissions. Each request does a part: repeat it while the reply has a token. A UUID of all zeros as `actorId` stands for all deleted accounts, which the audit log doesn't tell apart. Needs the permission VIEW_MODERATION_LOGS. Not for bots. */
   "audit.undo": { in: UndoActions; out: UndoProgress };
-  /** Adds an AutoMod rule to a community. All channels apply it by the time of the reply. */
+  /** Adds an AutoMod rule to a community. All channels apply it by the time of the reply. Needs the permission UPDATE_COMMUNITY. */
   "automod.create": { in: CreateAutoModRule; out: AutoModRule };
-  /** Deletes an AutoMod rule. */
-  "automod.delete": { in: DeleteAutoModRule; out: unknown };
-  /** Returns what an AutoMod rule would have caught, without changing anything. It checks the newest messages of the channels that the caller can read. */
+  /** Deletes an AutoMod rule. Needs the permission UPDATE_COMMUNITY. */
+  "automod.delete": { in: DeleteAutoModRule; out: null };
+  /** Returns what an AutoMod rule would have caught, without changing anything. It checks the newest messages of the channels that the caller can read. Needs the permission UPDATE_COMMUNITY. */
   "automod.dryRun": { in: TryAutoModRule; out: DryRun };
-  /** Returns the AutoMod rules of a community, oldest first. */
+  /** Returns the AutoMod rules of a community, oldest first. Needs the permission UPDATE_COMMUNITY. */
   "automod.list": { in: ListAutoModRules; out: AutoModRule[] };
-  /** Replaces all settings of an AutoMod rule. */
+  /** Replaces all settings of an AutoMod rule. Needs the permission UPDATE_COMMUNITY. */
   "automod.update": { in: UpdateAutoModRule; out: AutoModRule };
-  /** Checks whether `backup.download` would be refused, and fails if so. Call it first, because a page can't see the errors of a download. */
+  /** Checks whether `backup.download` would be refused, and fails if so. Call it first, because a page can't see the errors of a download. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "backup.checkDownload": { in: Record<string, never>; out: Success };
-  /** Deletes the backups in the data folder, even if it is no longer the destination. These backups keep deleted uploads on the disk. */
+  /** Deletes the backups in the data folder, even if it is no longer the destination. These backups keep deleted uploads on the disk. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "backup.deleteAll": { in: Record<string, never>; out: BackupStatus };
-  /** Replaces the server's keys, so that those in existing backups are useless. It ends all access tokens and closes all sockets, including the caller's. */
+  /** Replaces the server's keys, so that those in existing backups are useless. It ends all access tokens and closes all sockets, including the caller's. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "backup.replaceKeys": { in: ReplaceKeys; out: BackupStatus };
-  /** Turns the scheduled backups into the data folder on or off. */
+  /** Turns the scheduled backups into the data folder on or off. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "backup.schedule": { in: ScheduleBackups; out: BackupStatus };
-  /** Starts a backup. It replies once the backup is running; `backup.status` shows how it ends. */
+  /** Starts a backup. It replies once the backup is running; `backup.status` shows how it ends. Only for owners of the instance. Not for bots. */
   "backup.start": { in: Record<string, never>; out: BackupStatus };
-  /** Returns the state of the server's backups. */
+  /** Returns the state of the server's backups. Only for owners of the instance. Not for bots. */
   "backup.status": { in: Record<string, never>; out: BackupStatus };
   /** Blocks another user. The two users can then no longer send each other friend requests or direct messages. In a group of three or more members the block has no effect. */
   "block.add": { in: BlockUser; out: Success };
@@ -122,693 +122,697 @@ export interface Operations {
   "block.list": { in: Record<string, never>; out: PublicUser[] };
   /** Unblocks a user. */
   "block.remove": { in: UnblockUser; out: Success };
-  /** Adds a bot to a community, with a role of its own that has `actions`. The caller must have all of them. Like every member, the bot also gets the role Member. */
+  /** Adds a bot to a community, with a role of its own that has `actions`. The caller must have all of them. Like every member, the bot also gets the role Member. Needs the permission UPDATE_COMMUNITY. Not for bots. */
   "bot.add": { in: AddBot; out: CommunityBot };
-  /** Creates a bot that belongs to the caller. The server derives a username from the name. */
+  /** Creates a bot that belongs to the caller. The server derives a username from the name. Not for bots. */
   "bot.create": { in: CreateBot; out: BotWithToken };
-  /** Returns the calling bot. */
+  /** Returns the calling bot. Only for bots. */
   "bot.current": { in: Record<string, never>; out: Bot };
-  /** Deletes a bot of the caller. Its messages stay. */
+  /** Deletes a bot of the caller. Its messages stay. Not for bots. */
   "bot.delete": { in: DeleteBot; out: Success };
-  /** Returns the caller's bots, oldest first. */
+  /** Returns the caller's bots, oldest first. Not for bots. */
   "bot.list": { in: Record<string, never>; out: Bot[] };
-  /** Returns the bots of a community, in the order in which they were added. */
+  /** Returns the bots of a community, in the order in which they were added. Needs the permission UPDATE_COMMUNITY. */
   "bot.listInCommunity": { in: ListCommunityBots; out: CommunityBot[] };
-  /** Returns the bot and the permissions behind a link that adds a bot to a community. */
+  /** Returns the bot and the permissions behind a link that adds a bot to a community. Not for bots. */
   "bot.offer": { in: GetBotOffer; out: BotOffer };
-  /** Returns the refused Discord API requests of a bot of the caller, newest first. The server keeps up to 50 for 7 days. */
+  /** Returns the refused Discord API requests of a bot of the caller, newest first. The server keeps up to 50 for 7 days. Not for bots. */
   "bot.refusals": { in: ListBotRefusals; out: BotRefusal[] };
-  /** Removes a bot and its role from a community. */
-  "bot.remove": { in: RemoveBot; out: unknown };
-  /** Replaces the token of a bot of the caller, and closes the sockets that used the old one. */
+  /** Removes a bot and its role from a community. Needs the permission UPDATE_COMMUNITY. Not for bots. */
+  "bot.remove": { in: RemoveBot; out: null };
+  /** Replaces the token of a bot of the caller, and closes the sockets that used the old one. Not for bots. */
   "bot.resetToken": { in: ResetBotToken; out: BotWithToken };
-  /** Changes a bot of the caller. */
+  /** Changes a bot of the caller. Not for bots. */
   "bot.update": { in: UpdateBot; out: Bot };
-  /** Creates a secret URL at which calendar apps read the caller's scheduled events. The feed has those that the caller is interested in. The previous URL stops working. */
+  /** Creates a secret URL at which calendar apps read the caller's scheduled events. The feed has those that the caller is interested in. The previous URL stops working. Not for bots. */
   "calendarFeed.create": { in: Record<string, never>; out: CalendarFeed };
-  /** Returns whether the caller has a calendar feed, but not its URL. */
+  /** Returns whether the caller has a calendar feed, but not its URL. Not for bots. */
   "calendarFeed.get": { in: Record<string, never>; out: CalendarFeed };
-  /** Revokes the URL of the caller's calendar feed. */
-  "calendarFeed.revoke": { in: Record<string, never>; out: unknown };
-  /** Adds an empty category after all others. */
+  /** Revokes the URL of the caller's calendar feed. Not for bots. */
+  "calendarFeed.revoke": { in: Record<string, never>; out: null };
+  /** Adds an empty category after all others. Needs the permission UPDATE_CHANNEL. */
   "category.create": { in: CreateCategory; out: Category };
-  /** Deletes a category. Its channels keep their permissions, and follow those without a category. */
-  "category.delete": { in: DeleteCategory; out: unknown };
-  /** Returns the categories of a community, in order. Callers who may manage channels get all, and others those that have a channel in their list. */
+  /** Deletes a category. Its channels keep their permissions, and follow those without a category. Needs the permission UPDATE_CHANNEL. */
+  "category.delete": { in: DeleteCategory; out: null };
+  /** Returns the categories of a community, in order. Callers who may manage channels get all, and others those that have a channel in their list. Needs the permission READ_CHANNEL. */
   "category.list": { in: ListCategories; out: Category[] };
-  /** Moves a category with its channels. */
+  /** Moves a category with its channels. Needs the permission UPDATE_CHANNEL. */
   "category.move": { in: MoveCategory; out: Category[] };
-  /** Changes the name of a category. */
+  /** Changes the name of a category. Needs the permission UPDATE_CHANNEL. */
   "category.rename": { in: RenameCategory; out: Category };
-  /** Adds a channel to a community. */
+  /** Adds a channel to a community. Needs the permission CREATE_CHANNEL. */
   "channel.create": { in: CreateChannel; out: Channel };
-  /** Deletes a channel with its messages. */
-  "channel.delete": { in: DeleteChannel; out: unknown };
-  /** Returns one channel. */
+  /** Deletes a channel with its messages. Needs the permission DELETE_CHANNEL. */
+  "channel.delete": { in: DeleteChannel; out: null };
+  /** Returns one channel. Needs the permission READ_CHANNEL. */
   "channel.get": { in: GetChannel; out: Channel };
-  /** Returns the channels of a community that the caller can read. Callers who may manage channels get all. */
+  /** Returns the channels of a community that the caller can read. Callers who may manage channels get all. Needs the permission READ_CHANNEL. */
   "channel.list": { in: ListChannels; out: Channel[] };
-  /** Returns the channels that the caller can read, and so mention in a message. */
+  /** Returns the channels that the caller can read, and so mention in a message. Needs the permission READ_CHANNEL. */
   "channel.mentionable": { in: ListMentionable; out: Channel[] };
-  /** Moves a channel to a place among the channels of its type in a category. The place is named by a neighbor, so it stays right if the caller's list lacks channels or is out of date. */
+  /** Moves a channel to a place among the channels of its type in a category. The place is named by a neighbor, so it stays right if the caller's list lacks channels or is out of date. Needs the permission UPDATE_CHANNEL. */
   "channel.move": { in: MoveChannel; out: Channel[] };
-  /** Swaps a channel with the next one of the same type, whose category it enters. */
+  /** Swaps a channel with the next one of the same type, whose category it enters. Needs the permission UPDATE_CHANNEL. */
   "channel.moveDown": { in: MoveChannelDown; out: Channel[] };
-  /** Swaps a channel with the previous one of the same type, whose category it enters. */
+  /** Swaps a channel with the previous one of the same type, whose category it enters. Needs the permission UPDATE_CHANNEL. */
   "channel.moveUp": { in: MoveChannelUp; out: Channel[] };
-  /** Deletes a channel in the trash permanently. Only the community's owner and instance owners may do that. */
-  "channel.purge": { in: PurgeChannel; out: unknown };
-  /** Restores a deleted channel, unpublished. If its name is taken, it gets a number. */
+  /** Deletes a channel in the trash permanently. Only the community's owner and instance owners may do that. Needs the permission DELETE_CHANNEL. Needs a recent `session.reauthenticate`. Not for bots. */
+  "channel.purge": { in: PurgeChannel; out: null };
+  /** Restores a deleted channel, unpublished. If its name is taken, it gets a number. Needs the permission DELETE_CHANNEL. Not for bots. */
   "channel.restore": { in: RestoreChannel; out: RestoredChannel };
-  /** Changes a channel. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_CHANNEL. */
+  /** Changes a channel. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_CHANNEL. Needs the permission UPDATE_CHANNEL. */
   "channel.update": { in: UpdateChannel; out: Channel };
-  /** Gives a member of the community access to a private channel. */
+  /** Gives a member of the community access to a private channel. Needs the permission CREATE_MEMBER. */
   "channelmember.add": { in: AddChannelMember; out: ChannelMembership };
-  /** Returns one membership of a private channel. */
+  /** Returns one membership of a private channel. Needs the permission READ_MEMBER. */
   "channelmember.get": { in: GetChannelMember; out: ChannelMembership };
   /** Removes the caller from a private channel. */
-  "channelmember.leave": { in: LeaveChannel; out: unknown };
-  /** Returns the members of a private channel, page by page as `member.list` does. */
+  "channelmember.leave": { in: LeaveChannel; out: null };
+  /** Returns the members of a private channel, page by page as `member.list` does. Needs the permission READ_MEMBER. */
   "channelmember.list": { in: ListChannelMembers; out: ChannelMembership[] };
   /** Returns the caller's memberships of private channels. */
   "channelmember.mine": { in: Record<string, never>; out: ChannelMembership[] };
   /** Returns a user's memberships of private channels. `userId` must be the caller's own ID. */
   "channelmember.of": { in: ListChannelMemberships; out: ChannelMembership[] };
-  /** Removes a user from a private channel. */
-  "channelmember.remove": { in: RemoveChannelMember; out: unknown };
-  /** Deletes a clip of the caller, and removes it from the messages that show it. */
+  /** Removes a user from a private channel. Needs the permission DELETE_MEMBER. */
+  "channelmember.remove": { in: RemoveChannelMember; out: null };
+  /** Deletes a clip of the caller, and removes it from the messages that show it. Not for bots. */
   "clip.delete": { in: DeleteClip; out: Success };
-  /** Returns the caller's clips, the newest first, in pages of 500. */
+  /** Returns the caller's clips, the newest first, in pages of 500. Not for bots. */
   "clip.list": { in: ListClips; out: Clip[] };
-  /** Returns the public clips of a user. */
+  /** Returns the public clips of a user. Not for bots. */
   "clip.ofUser": { in: ListUserClips; out: Clip[] };
-  /** Sends a message that shows a clip of the caller. */
+  /** Sends a message that shows a clip of the caller. Not for bots. */
   "clip.share": { in: ShareClip; out: ClipShared };
-  /** Makes a clip of the caller public or private. */
+  /** Makes a clip of the caller public or private. Not for bots. */
   "clip.update": { in: UpdateClip; out: Clip };
-  /** Asks a bot for autocomplete choices for the option `focused` of a command. They arrive in interactionAnswered. The value of that option may be any text. Required options may be missing, and invalid values are left out. */
+  /** Asks a bot for autocomplete choices for the option `focused` of a command. They arrive in interactionAnswered. The value of that option may be any text. Required options may be missing, and invalid values are left out. Needs the permission CREATE_MESSAGE. Not for bots. */
   "command.complete": { in: CompleteCommand; out: InteractionStarted };
-  /** Deletes a command of the calling bot. */
-  "command.delete": { in: DeleteCommand; out: unknown };
-  /** Returns the bot commands that the caller may use in a channel or DM. Only bots that can read the conversation offer commands there. */
+  /** Deletes a command of the calling bot. Only for bots. */
+  "command.delete": { in: DeleteCommand; out: null };
+  /** Returns the bot commands that the caller may use in a channel or DM. Only bots that can read the conversation offer commands there. Needs the permission READ_MESSAGE. */
   "command.list": { in: ListCommands; out: UsableCommands };
-  /** Returns the commands of the calling bot. */
+  /** Returns the commands of the calling bot. Only for bots. */
   "command.mine": { in: ListOwnCommands; out: BotCommand[] };
-  /** Adds or replaces one command of the calling bot. Without an ID, it replaces the command with the same type and name, if there is one. */
+  /** Adds or replaces one command of the calling bot. Without an ID, it replaces the command with the same type and name, if there is one. Only for bots. */
   "command.save": { in: SaveCommand; out: BotCommand };
-  /** Replaces the commands of the calling bot. A command whose type and name are known keeps its ID. */
+  /** Replaces the commands of the calling bot. A command whose type and name are known keeps its ID. Only for bots. */
   "command.set": { in: SetCommands; out: BotCommand[] };
-  /** Runs a bot's command in a channel or DM. When the bot answers, the caller gets interactionAnswered, which can arrive before the reply. An error about a value names its option as the field. */
+  /** Runs a bot's command in a channel or DM. When the bot answers, the caller gets interactionAnswered, which can arrive before the reply. An error about a value names its option as the field. Needs the permission CREATE_MESSAGE. Not for bots. */
   "command.use": { in: UseCommand; out: InteractionStarted };
-  /** Creates a community. The caller becomes its admin. */
+  /** Creates a community. The caller becomes its admin. Needs the permission CREATE_COMMUNITY. Not for bots. */
   "community.create": { in: CreateCommunity; out: Community };
-  /** Deletes a community with its channels and messages. */
-  "community.delete": { in: DeleteCommunity; out: unknown };
-  /** Returns one community. */
+  /** Deletes a community with its channels and messages. Needs the permission DELETE_COMMUNITY. Not for bots. */
+  "community.delete": { in: DeleteCommunity; out: null };
+  /** Returns one community. Needs the permission READ_COMMUNITY. */
   "community.get": { in: GetCommunity; out: Community };
-  /** Returns any community with its counts, for server administrators. They need not be members. */
+  /** Returns any community with its counts, for server administrators. They need not be members. Needs the permission READ_ALL_COMMUNITIES. Not for bots. */
   "community.inspect": { in: InspectCommunity; out: CommunityDetail };
-  /** Returns the server's oldest communities, at most 100. Use `community.pages` to get all. */
+  /** Returns the server's oldest communities, at most 100. Use `community.pages` to get all. Needs the permission READ_ALL_COMMUNITIES. Not for bots. */
   "community.list": { in: Record<string, never>; out: Community[] };
   /** Returns the caller's communities, in the order in which the caller joined them. */
   "community.mine": { in: Record<string, never>; out: Community[] };
   /** Mutes the notifications of a community for the caller. It replaces an earlier mute, and ends when the caller leaves. */
   "community.mute": { in: MuteCommunity; out: MuteUpdated };
-  /** Returns a community with its roles, categories, channels, overrides and emoji. Only bots that are members may ask. */
+  /** Returns a community with its roles, categories, channels, overrides and emoji. Only bots that are members may ask. Only for bots. */
   "community.outline": { in: GetOutline; out: Outline };
-  /** Returns a page of all communities on the server, newest first and with counts. */
+  /** Returns a page of all communities on the server, newest first and with counts. Needs the permission READ_ALL_COMMUNITIES. Not for bots. */
   "community.pages": { in: ListCommunities; out: CommunityPage };
-  /** Deletes a community in the trash permanently. */
-  "community.purge": { in: PurgeCommunity; out: unknown };
-  /** Deletes any community with its channels and messages, for server administrators. */
-  "community.remove": { in: RemoveCommunity; out: unknown };
-  /** Restores a deleted community, with its channels unpublished. If its name is taken, it gets a number. */
+  /** Deletes a community in the trash permanently. Needs a recent `session.reauthenticate`. Not for bots. */
+  "community.purge": { in: PurgeCommunity; out: null };
+  /** Deletes any community with its channels and messages, for server administrators. Needs the permission DELETE_COMMUNITY. Not for bots. */
+  "community.remove": { in: RemoveCommunity; out: null };
+  /** Restores a deleted community, with its channels unpublished. If its name is taken, it gets a number. Not for bots. */
   "community.restore": { in: RestoreCommunity; out: Community };
-  /** Makes a member the community's owner, and a Community Admin. Only the present owner and instance owners may do that. */
-  "community.setOwner": { in: SetCommunityOwner; out: unknown };
+  /** Makes a member the community's owner, and a Community Admin. Only the present owner and instance owners may do that. Needs a recent `session.reauthenticate`. Not for bots. */
+  "community.setOwner": { in: SetCommunityOwner; out: null };
   /** Ends the caller's mute of a community. */
   "community.unmute": { in: UnmuteCommunity; out: MuteUpdated };
-  /** Changes a community. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_COMMUNITY. */
+  /** Changes a community. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_COMMUNITY. Needs the permission UPDATE_COMMUNITY. */
   "community.update": { in: UpdateCommunity; out: Community };
-  /** Creates an invite to one community. New users can register with it only if registration is open, if `memberInvites` of InstanceSettings is on, or if the creator may also create invites to the instance. */
+  /** Creates an invite to one community. New users can register with it only if registration is open, if `memberInvites` of InstanceSettings is on, or if the creator may also create invites to the instance. Needs the permission CREATE_INVITE. */
   "communityInvite.create": { in: CreateCommunityInvite; out: Invite };
-  /** Deletes one of the caller's own invites to a community. For managers, it is like `communityInvite.revoke`. */
-  "communityInvite.delete": { in: DeleteCommunityInvite; out: unknown };
-  /** Returns the caller's own invites to a community. */
+  /** Deletes one of the caller's own invites to a community. For managers, it is like `communityInvite.revoke`. Needs the permission CREATE_INVITE. */
+  "communityInvite.delete": { in: DeleteCommunityInvite; out: null };
+  /** Returns the caller's own invites to a community. Needs the permission CREATE_INVITE. */
   "communityInvite.list": { in: ListCommunityInvites; out: Invite[] };
-  /** Returns a page of everyone's invites to a community, newest first. It leaves out their usages and other communities. If someone else's invite also leads to another community, or has the privilege to invite to the server, only instance owners get its whole code. Others get its first 3 characters and "…". */
+  /** Returns a page of everyone's invites to a community, newest first. It leaves out their usages and other communities. If someone else's invite also leads to another community, or has the privilege to invite to the server, only instance owners get its whole code. Others get its first 3 characters and "…". Needs the permission UPDATE_COMMUNITY. */
   "communityInvite.listAll": { in: ListAllInvites; out: InvitePage };
-  /** Deletes anyone's invite to a community. If it is someone else's and has other communities, it still leads to those. */
-  "communityInvite.revoke": { in: RevokeInvite; out: unknown };
-  /** Presses a bot's button or selects values, in a message or a private answer. */
+  /** Deletes anyone's invite to a community. If it is someone else's and has other communities, it still leads to those. Needs the permission UPDATE_COMMUNITY. */
+  "communityInvite.revoke": { in: RevokeInvite; out: null };
+  /** Presses a bot's button or selects values, in a message or a private answer. Needs the permission READ_MESSAGE. Not for bots. */
   "component.use": { in: UseComponent; out: InteractionStarted };
-  /** Returns live statistics of the server and its nodes, for the admin dashboard. */
+  /** Returns live statistics of the server and its nodes, for the admin dashboard. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
   "console.get": { in: Record<string, never>; out: Console };
   /** Returns the ID that a user, channel, message or the like has in the Discord API. The caller needs the permission to read the thing itself. A bot's application has the ID of its user. */
   "discordId.get": { in: GetDiscordID; out: DiscordID };
-  /** Adds users to a group DM of the caller. A group has at most 50 members. */
+  /** Adds users to a group DM of the caller. A group has at most 50 members. Needs the permission CREATE_MESSAGE. Not for bots. */
   "dm.addMembers": { in: AddDirectMembers; out: DirectGroup };
   /** Hides a DM from the caller's list until someone writes there. The caller stays a member, and `dm.list` still returns the DM: clients hide those in `closedDirectMessages` of Start. */
-  "dm.close": { in: CloseDirect; out: unknown };
+  "dm.close": { in: CloseDirect; out: null };
   /** Creates a DM or group DM with other users. If `userIds` names one other user and `isGroup` is not true, it returns the existing DM of the two users, if they have one. */
   "dm.create": { in: CreateDirect; out: DirectGroup };
-  /** Returns one DM or group DM. */
+  /** Returns one DM or group DM. Needs the permission READ_MESSAGE. */
   "dm.get": { in: GetDirect; out: DirectGroup };
-  /** Removes the caller from a DM or group DM. */
-  "dm.leave": { in: LeaveDirect; out: unknown };
+  /** Removes the caller from a DM or group DM. Needs the permission DELETE_MESSAGE. */
+  "dm.leave": { in: LeaveDirect; out: null };
   /** Returns the caller's DMs and group DMs, the most recently active first. It includes closed ones. */
   "dm.list": { in: Record<string, never>; out: DirectGroup[] };
-  /** Returns a page of the messages of a DM or group DM, newest first. `message.listGroup` does the same under another path. */
+  /** Returns a page of the messages of a DM or group DM, newest first. `message.listGroup` does the same under another path. Needs the permission READ_MESSAGE. */
   "dm.messages": { in: GetDirectMessages; out: MessagePage };
   /** Mutes the notifications of a DM for the caller. It replaces an earlier mute, and ends when the caller leaves. */
   "dm.mute": { in: MuteDirect; out: MuteUpdated };
-  /** Pins or unpins a message in a DM. Any member who may write there can. It causes the event updateMessage. */
-  "dm.pin": { in: PinDirect; out: unknown };
-  /** Returns the pinned messages of a DM, in the order in which they were pinned. */
+  /** Pins or unpins a message in a DM. Any member who may write there can. It causes the event updateMessage. Needs the permission CREATE_MESSAGE. Not for bots. */
+  "dm.pin": { in: PinDirect; out: null };
+  /** Returns the pinned messages of a DM, in the order in which they were pinned. Needs the permission READ_MESSAGE. Not for bots. */
   "dm.pins": { in: ListDirectPins; out: PinnedMessage[] };
-  /** Returns whether privacy settings would refuse the caller's messages in a DM. */
+  /** Returns whether privacy settings would refuse the caller's messages in a DM. Needs the permission READ_MESSAGE. */
   "dm.refusal": { in: GetDirectRefusal; out: DirectRefusal };
   /** Shows a closed DM in the caller's list again. */
-  "dm.reopen": { in: ReopenDirect; out: unknown };
-  /** Sends a message to a DM or group DM. */
+  "dm.reopen": { in: ReopenDirect; out: null };
+  /** Sends a message to a DM or group DM. Needs the permission CREATE_MESSAGE. The message itself arrives as an event. */
   "dm.send": { in: SendMessage; out: Sent };
-  /** Returns the users who aren't friends and have begun a DM that the caller hasn't answered. It looks at the caller's 100 newest DMs. */
+  /** Returns the users who aren't friends and have begun a DM that the caller hasn't answered. It looks at the caller's 100 newest DMs. Not for bots. */
   "dm.strangers": { in: Record<string, never>; out: Stranger[] };
   /** Ends the caller's mute of a DM. */
   "dm.unmute": { in: UnmuteDirect; out: MuteUpdated };
-  /** Changes the name and icon of a group DM. Only a conversation that was created as a group (`isGroup` of DirectGroup) can have them. */
+  /** Changes the name and icon of a group DM. Only a conversation that was created as a group (`isGroup` of DirectGroup) can have them. Needs the permission CREATE_MESSAGE. */
   "dm.update": { in: UpdateDirect; out: DirectGroup };
-  /** Checks the server's setup as the command rookery doctor does, and returns the findings. */
+  /** Checks the server's setup as the command rookery doctor does, and returns the findings. Only for owners of the instance. Not for bots. */
   "doctor.run": { in: Record<string, never>; out: DoctorReport };
-  /** Cancels a change of the caller's email address that isn't confirmed yet. */
+  /** Cancels a change of the caller's email address that isn't confirmed yet. Not for bots. */
   "email.cancel": { in: Record<string, never>; out: AccountEmail };
-  /** Confirms the caller's email address with the token of a confirmation link. The link alone isn't enough, because a stranger at a mistyped address could then confirm it and reset the password. */
+  /** Confirms the caller's email address with the token of a confirmation link. The link alone isn't enough, because a stranger at a mistyped address could then confirm it and reset the password. Not for bots. */
   "email.confirm": { in: ConfirmEmail; out: Success };
-  /** Deletes the SMTP settings that an owner has saved. */
+  /** Deletes the SMTP settings that an owner has saved. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "email.deleteSettings": { in: Record<string, never>; out: Success };
   /** Emails a password reset link, if the address is the confirmed one of an account. The reply is always the same. */
   "email.forgotPassword": { in: ForgotPassword; out: Text };
-  /** Returns the caller's email address and email settings. */
+  /** Returns the caller's email address and email settings. Not for bots. */
   "email.get": { in: Record<string, never>; out: AccountEmail };
-  /** Removes the caller's email address. */
+  /** Removes the caller's email address. Needs a recent `session.reauthenticate`. Not for bots. */
   "email.remove": { in: Record<string, never>; out: AccountEmail };
   /** Sets a new password with the token of a reset link. It is `account.reset` with the route and the reply of Semaphore Chat. */
   "email.resetPassword": { in: ResetPassword; out: Text };
-  /** Sets the SMTP server of all nodes that have no --smtp-host. */
+  /** Sets the SMTP server of all nodes that have no --smtp-host. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "email.saveSettings": { in: SaveEmailSettings; out: Success };
-  /** Starts changing the caller's email address by sending a confirmation link to it. The address changes when the link is used, and the caller's language immediately. */
+  /** Starts changing the caller's email address by sending a confirmation link to it. The address changes when the link is used, and the caller's language immediately. Needs a recent `session.reauthenticate`. Not for bots. */
   "email.set": { in: SetEmail; out: AccountEmail };
-  /** Sets the language of the caller's account. It is the older form of `language.set`. */
+  /** Sets the language of the caller's account. It is the older form of `language.set`. Not for bots. */
   "email.setLanguage": { in: SetEmailLanguage; out: AccountEmail };
-  /** Turns the caller's email summary of missed mentions and DMs on or off. Only a confirmed address gets it. */
+  /** Turns the caller's email summary of missed mentions and DMs on or off. Only a confirmed address gets it. Not for bots. */
   "email.setSummary": { in: SetEmailSummary; out: AccountEmail };
-  /** Returns how the server sends email, and counts the emails of the last 24 hours. */
+  /** Returns how the server sends email, and counts the emails of the last 24 hours. Only for owners of the instance. Not for bots. */
   "email.status": { in: Record<string, never>; out: EmailStatus };
-  /** Sends a test email immediately, without retries, and returns the SMTP server's answer. */
+  /** Sends a test email immediately, without retries, and returns the SMTP server's answer. Only for owners of the instance. Not for bots. */
   "email.test": { in: SendTestEmail; out: TestEmailResult };
-  /** Adds a custom emoji. Upload its file first, with the resource type CUSTOM_EMOJI and the community's ID. */
+  /** Adds a custom emoji. Upload its file first, with the resource type CUSTOM_EMOJI and the community's ID. Needs the permission MANAGE_EMOJIS. */
   "emoji.create": { in: CreateEmoji; out: CustomEmoji };
-  /** Deletes a custom emoji with its file. */
-  "emoji.delete": { in: DeleteEmoji; out: unknown };
+  /** Deletes a custom emoji with its file. Needs the permission MANAGE_EMOJIS. */
+  "emoji.delete": { in: DeleteEmoji; out: null };
   /** Returns the custom emoji of a community, ordered by name. Every member may list them. */
   "emoji.list": { in: ListEmoji; out: CustomEmoji[] };
-  /** Changes the name of a custom emoji. Earlier messages keep showing it. */
+  /** Changes the name of a custom emoji. Earlier messages keep showing it. Needs the permission MANAGE_EMOJIS. */
   "emoji.rename": { in: RenameEmoji; out: CustomEmoji };
   /** Marks a file of the caller as deleted. */
   "file.delete": { in: DeleteFile; out: File };
-  /** Checks whether the caller may upload a community's icon or banner, and fails if not. */
-  "file.forCommunity": { in: UploadForCommunity; out: unknown };
-  /** Checks whether the caller may upload the file of a custom emoji, and fails if not. */
-  "file.forEmoji": { in: UploadForEmoji; out: unknown };
+  /** Checks whether the caller may upload a community's icon or banner, and fails if not. Needs the permission UPDATE_COMMUNITY. */
+  "file.forCommunity": { in: UploadForCommunity; out: null };
+  /** Checks whether the caller may upload the file of a custom emoji, and fails if not. Needs the permission MANAGE_EMOJIS. */
+  "file.forEmoji": { in: UploadForEmoji; out: null };
   /** Asks whether the caller may upload the cover of an event. */
-  "file.forEvent": { in: UploadForEvent; out: unknown };
-  /** Checks whether the caller may upload a file for a message, and fails if not. Only the message's author may. */
-  "file.forMessage": { in: UploadForMessage; out: unknown };
-  /** Asks whether the caller may upload the file of a sound. */
-  "file.forSound": { in: UploadForSound; out: unknown };
+  "file.forEvent": { in: UploadForEvent; out: null };
+  /** Checks whether the caller may upload a file for a message, and fails if not. Only the message's author may. Needs the permission CREATE_MESSAGE. */
+  "file.forMessage": { in: UploadForMessage; out: null };
+  /** Asks whether the caller may upload the file of a sound. Needs the permission CREATE_SOUNDBOARD_SOUND. */
+  "file.forSound": { in: UploadForSound; out: null };
   /** Returns a file's name, type and size. A signed link can replace the token. */
   "file.metadata": { in: GetFile; out: FileMetadata };
   /** Returns a link to a file that works for an hour without a token. Anyone who has the link can read the file with the caller's permissions. */
   "file.signedUrl": { in: GetFile; out: SignedURL };
-  /** Adds a forum to a community. Its type must be TEXT. Other channels can't become forums. */
+  /** Adds a forum to a community. Its type must be TEXT. Other channels can't become forums. Needs the permission CREATE_CHANNEL. */
   "forum.create": { in: CreateForum; out: Channel };
-  /** Changes the settings of a forum. Absent fields keep their value. */
+  /** Changes the settings of a forum. Absent fields keep their value. Needs the permission UPDATE_CHANNEL. */
   "forum.update": { in: UpdateForum; out: Channel };
-  /** Accepts a friend request that the caller received. */
+  /** Accepts a friend request that the caller received. Not for bots. */
   "friend.accept": { in: AcceptFriend; out: Friendship };
-  /** Withdraws a friend request that the caller sent. */
+  /** Withdraws a friend request that the caller sent. Not for bots. */
   "friend.cancel": { in: CancelFriend; out: Success };
-  /** Declines a friend request that the caller received. */
+  /** Declines a friend request that the caller received. Not for bots. */
   "friend.decline": { in: DeclineFriend; out: Success };
-  /** Returns the caller's friends, ordered by username. */
+  /** Returns the caller's friends, ordered by username. Not for bots. */
   "friend.list": { in: Record<string, never>; out: Friend[] };
-  /** Ends a friendship of the caller. */
+  /** Ends a friendship of the caller. Not for bots. */
   "friend.remove": { in: RemoveFriend; out: Success };
-  /** Sends a friend request to another user. */
+  /** Sends a friend request to another user. Not for bots. */
   "friend.request": { in: RequestFriend; out: Friendship };
-  /** Returns the unanswered friend requests from and to the caller, newest first. */
+  /** Returns the unanswered friend requests from and to the caller, newest first. Not for bots. */
   "friend.requests": { in: Record<string, never>; out: FriendRequests };
-  /** Returns whether the caller and another user are friends or have an open request. */
+  /** Returns whether the caller and another user are friends or have an open request. Not for bots. */
   "friend.status": { in: GetFriendStatus; out: FriendStatus };
-  /** Returns a page of the GIFs that are popular at the provider. It fails with 503 unless `gifSearchEnabled` of PublicSettings is true. */
+  /** Returns a page of the GIFs that are popular at the provider. It fails with 503 unless `gifSearchEnabled` of PublicSettings is true. Not for bots. */
   "gif.featured": { in: ListFeaturedGIFs; out: GIFPage };
-  /** Returns a page of the GIFs that the provider finds for a text. It fails with 503 unless `gifSearchEnabled` of PublicSettings is true. */
+  /** Returns a page of the GIFs that the provider finds for a text. It fails with 503 unless `gifSearchEnabled` of PublicSettings is true. Not for bots. */
   "gif.search": { in: SearchGIFs; out: GIFPage };
-  /** Adds the guards against spam and raids that a community lacks, and returns them. They are the AutoMod rules and raid settings of the template PUBLIC. It leaves out those for which the community has a rule or a setting of its own, even one that is turned off. */
+  /** Adds the guards against spam and raids that a community lacks, and returns them. They are the AutoMod rules and raid settings of the template PUBLIC. It leaves out those for which the community has a rule or a setting of its own, even one that is turned off. Needs the permission UPDATE_COMMUNITY. */
   "guard.add": { in: AddGuards; out: GuardList };
-  /** Returns the guards against spam and raids that `guard.add` would add to a community. */
+  /** Returns the guards against spam and raids that `guard.add` would add to a community. Needs the permission UPDATE_COMMUNITY. */
   "guard.listMissing": { in: ListMissingGuards; out: GuardList };
-  /** Creates an import from a Slack, Mattermost or Discord export, which is uploaded next. A client that resumes an upload compares `fileName`, `fileSize` and `fileModifiedAt` with the user's file, to verify that it is the same file. */
+  /** Creates an import from a Slack, Mattermost or Discord export, which is uploaded next. A client that resumes an upload compares `fileName`, `fileSize` and `fileModifiedAt` with the user's file, to verify that it is the same file. Only for owners of the instance. Not for bots. */
   "import.create": { in: CreateImport; out: Import };
-  /** Deletes an import with the uploaded export. What was imported stays. */
+  /** Deletes an import with the uploaded export. What was imported stays. Only for owners of the instance. Not for bots. */
   "import.delete": { in: DeleteImport; out: Success };
-  /** Creates an import that reads a template, or else a guild, from Discord's API. The server checks the source, and deletes the token when the import ends. */
+  /** Creates an import that reads a template, or else a guild, from Discord's API. The server checks the source, and deletes the token when the import ends. Only for owners of the instance. Not for bots. */
   "import.discord": { in: CreateDiscordImport; out: Import };
-  /** Asks Discord what a bot can read, to prepare an import. The token isn't stored. */
+  /** Asks Discord what a bot can read, to prepare an import. The token isn't stored. Only for owners of the instance. Not for bots. */
   "import.discordBot": { in: CheckDiscordBot; out: DiscordBot };
-  /** Returns the server's imports with their state and progress. */
+  /** Returns the server's imports with their state and progress. Only for owners of the instance. Not for bots. */
   "import.list": { in: Record<string, never>; out: Import[] };
-  /** Creates an import from the database of a Semaphore server. It connects to the database, and announces the upload of a ZIP file with that server's files. Without a `fileSize`, nothing is uploaded, and the import has no files. */
+  /** Creates an import from the database of a Semaphore server. It connects to the database, and announces the upload of a ZIP file with that server's files. Without a `fileSize`, nothing is uploaded, and the import has no files. Only for owners of the instance. Not for bots. */
   "import.semaphore": { in: CreateSemaphoreImport; out: Import };
-  /** Starts an import whose export was checked, or one that has failed. */
+  /** Starts an import whose export was checked, or one that has failed. Only for owners of the instance. Not for bots. */
   "import.start": { in: StartImport; out: Import };
-  /** Returns whether moderation and administration require a second factor. */
+  /** Returns whether moderation and administration require a second factor. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
   "instance.factorPolicy": { in: Record<string, never>; out: FactorPolicy };
   /** Returns the settings that clients need before the login. */
-  "instance.public": { in: GetPublicSettings; out: PublicSettings };
-  /** Sets whether moderation and administration require a second factor. To turn it on, the caller must have one. */
-  "instance.requireFactor": { in: FactorPolicy; out: FactorPolicy };
-  /** Changes the server's icon. Other nodes serve it a few seconds later. */
-  "instance.setIcon": { in: SetIcon; out: unknown };
-  /** Replaces the text of the server's terms page. An empty text removes the page. */
-  "instance.setTerms": { in: Terms; out: Terms };
-  /** Returns the server's settings. */
-  "instance.settings": { in: GetInstanceSettings; out: InstanceSettings };
-  /** Returns the server's counts of users, communities, channels, messages and invites. */
+  "instance.public": { in: Record<string, never>; out: PublicSettings };
+  /** Sets whether moderation and administration require a second factor. To turn it on, the caller must have one. Needs the permission UPDATE_INSTANCE_SETTINGS. Needs a recent `session.reauthenticate`. Not for bots. */
+  "instance.requireFactor": { in: FactorPolicyInput; out: FactorPolicy };
+  /** Changes the server's icon. Other nodes serve it a few seconds later. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
+  "instance.setIcon": { in: SetIcon; out: null };
+  /** Replaces the text of the server's terms page. An empty text removes the page. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
+  "instance.setTerms": { in: TermsInput; out: Terms };
+  /** Returns the server's settings. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
+  "instance.settings": { in: Record<string, never>; out: InstanceSettings };
+  /** Returns the server's counts of users, communities, channels, messages and invites. Needs the permission READ_INSTANCE_STATS. Not for bots. */
   "instance.stats": { in: Record<string, never>; out: InstanceStats };
-  /** Returns the text of the server's terms page. */
+  /** Returns the text of the server's terms page. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
   "instance.terms": { in: Record<string, never>; out: Terms };
-  /** Changes the server's settings. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. The period for logs also shortens how long data about earlier logins is kept. */
+  /** Changes the server's settings. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. The period for logs also shortens how long data about earlier logins is kept. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
   "instance.update": { in: UpdateInstanceSettings; out: InstanceSettings };
-  /** Gives a role of the instance to a user. */
-  "instanceRole.assign": { in: AssignInstanceRole; out: unknown };
-  /** Creates a role of the instance. */
+  /** Gives a role of the instance to a user. Needs the permission UPDATE_USER. Not for bots. */
+  "instanceRole.assign": { in: AssignInstanceRole; out: null };
+  /** Creates a role of the instance. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
   "instanceRole.create": { in: CreateInstanceRole; out: Role };
-  /** Deletes a role of the instance. */
-  "instanceRole.delete": { in: DeleteInstanceRole; out: unknown };
-  /** Returns all instance roles, the oldest first. */
+  /** Deletes a role of the instance. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
+  "instanceRole.delete": { in: DeleteInstanceRole; out: null };
+  /** Returns all instance roles, the oldest first. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
   "instanceRole.list": { in: Record<string, never>; out: Role[] };
-  /** Takes a role of the instance from a user. */
-  "instanceRole.unassign": { in: UnassignInstanceRole; out: unknown };
-  /** Changes a role of the instance. Absent fields keep their value. */
+  /** Takes a role of the instance from a user. Needs the permission UPDATE_USER. Not for bots. */
+  "instanceRole.unassign": { in: UnassignInstanceRole; out: null };
+  /** Changes a role of the instance. Absent fields keep their value. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
   "instanceRole.update": { in: UpdateInstanceRole; out: Role };
-  /** Returns a page of the users who have an instance role. A page has up to 1000 users, ordered by their IDs. */
+  /** Returns a page of the users who have an instance role. A page has up to 1000 users, ordered by their IDs. Needs the permission READ_USER. Not for bots. */
   "instanceRole.users": { in: ListInstanceRoleUsers; out: RoleHolder[] };
-  /** Gives the calling bot's first answer to an interaction. The bot has 10 seconds for it. */
+  /** Gives the calling bot's first answer to an interaction. The bot has 10 seconds for it. Only for bots. */
   "interaction.answer": { in: AnswerInteraction; out: AnswerResult };
-  /** Deletes one of the calling bot's answers to an interaction. */
-  "interaction.deleteAnswer": { in: DeleteAnswer; out: unknown };
-  /** Edits one of the calling bot's answers to an interaction. */
+  /** Deletes one of the calling bot's answers to an interaction. Only for bots. */
+  "interaction.deleteAnswer": { in: DeleteAnswer; out: null };
+  /** Edits one of the calling bot's answers to an interaction. Only for bots. */
   "interaction.editAnswer": { in: EditAnswer; out: Message };
-  /** Sends another answer to an interaction, up to 50 within 15 minutes. While the first answer is THINKING, it replaces that instead, and ignores `private`. */
+  /** Sends another answer to an interaction, up to 50 within 15 minutes. While the first answer is THINKING, it replaces that instead, and ignores `private`. Only for bots. */
   "interaction.followUp": { in: FollowUp; out: Message };
-  /** Returns one of the calling bot's answers to an interaction. */
+  /** Returns one of the calling bot's answers to an interaction. Only for bots. */
   "interaction.getAnswer": { in: GetAnswer; out: Message };
-  /** Adds the caller to the communities of an invite. People without an account pass the invite's code to `user.register` instead. */
+  /** Adds the caller to the communities of an invite. People without an account pass the invite's code to `user.register` instead. Not for bots. */
   "invite.accept": { in: AcceptInvite; out: AcceptedInvite };
-  /** Creates an invite to register on the server and join communities. */
+  /** Creates an invite to register on the server and join communities. Needs the permission CREATE_INSTANCE_INVITE. Not for bots. */
   "invite.create": { in: CreateInvite; out: Invite };
-  /** Deletes an invite and the list of its uses. */
-  "invite.delete": { in: DeleteInvite; out: unknown };
-  /** Returns the invite that has a code. */
+  /** Deletes an invite and the list of its uses. Needs the permission DELETE_INSTANCE_INVITE. Not for bots. */
+  "invite.delete": { in: DeleteInvite; out: null };
+  /** Returns the invite that has a code. Needs the permission READ_INSTANCE_INVITE. Not for bots. */
   "invite.get": { in: GetInvite; out: Invite };
-  /** Returns the caller's invites, or all invites to an instance owner. */
+  /** Returns the caller's invites, or all invites to an instance owner. Needs the permission READ_INSTANCE_INVITE. Not for bots. */
   "invite.list": { in: ListInvites; out: Invite[] };
   /** Returns an invite to anyone who has its code. While the invite is usable, the reply also describes its communities. */
   "invite.public": { in: GetInvite; out: Invite };
   /** Accepts a community's rules, so that the caller is no longer pending. For other members it changes nothing. */
-  "joining.accept": { in: AcceptRules; out: unknown };
-  /** Lets a pending member take part without accepting the rules. Use it for a member whose client can't show them. */
-  "joining.approve": { in: ApproveMember; out: unknown };
+  "joining.accept": { in: AcceptRules; out: null };
+  /** Lets a pending member take part without accepting the rules. Use it for a member whose client can't show them. Needs the permission CREATE_MEMBER. */
+  "joining.approve": { in: ApproveMember; out: null };
   /** Returns the rules of a community, and whether the caller has accepted them. */
   "joining.get": { in: GetJoining; out: Joining };
-  /** Changes a community's rules and the channel that announces new members. New or changed rules don't make a member pending. Null or an empty text removes the rules, and then nobody is pending. */
+  /** Changes a community's rules and the channel that announces new members. New or changed rules don't make a member pending. Null or an empty text removes the rules, and then nobody is pending. Needs the permission UPDATE_COMMUNITY. */
   "joining.update": { in: UpdateJoining; out: Joining };
-  /** Sets the language of the caller's emails and push notifications. The server stores the tag as it is given, so that a translation applies as soon as a release has it. */
+  /** Sets the language of the caller's emails and push notifications. The server stores the tag as it is given, so that a translation applies as soon as a release has it. Not for bots. */
   "language.set": { in: SetLanguage; out: AccountLanguage };
-  /** Adds a user to a community. */
+  /** Adds a user to a community. Needs the permission CREATE_MEMBER. */
   "member.add": { in: AddMember; out: Membership };
-  /** Returns a filtered and sorted page of a community's members, for moderators. The caller also needs one of CREATE_MEMBER, UPDATE_MEMBER, MANAGE_NICKNAMES, KICK_USER, BAN_USER and TIMEOUT_USER. The default and maximum of `limit` is 250. */
+  /** Returns a filtered and sorted page of a community's members, for moderators. The caller also needs one of CREATE_MEMBER, UPDATE_MEMBER, MANAGE_NICKNAMES, KICK_USER, BAN_USER and TIMEOUT_USER. The default and maximum of `limit` is 250. Needs the permission READ_MEMBER. */
   "member.browse": { in: BrowseMembers; out: FoundMembers };
-  /** Returns the membership details of up to 1000 users in a community. It leaves out those who aren't members. Only bots that are members may ask. */
+  /** Returns the membership details of up to 1000 users in a community. It leaves out those who aren't members. Only bots that are members may ask. Only for bots. */
   "member.describe": { in: DescribeMembers; out: MemberDetails[] };
-  /** Returns a user's membership of a community. */
+  /** Returns a user's membership of a community. Needs the permission READ_MEMBER. */
   "member.get": { in: GetMember; out: Membership };
-  /** Returns the IDs of all members of a community. Only bots that are members may ask. */
+  /** Returns the IDs of all members of a community. Only bots that are members may ask. Only for bots. */
   "member.ids": { in: ListMemberIDs; out: string[] };
   /** Removes the caller from a community. Its owner and its last admin can't leave. */
-  "member.leave": { in: LeaveCommunity; out: unknown };
-  /** Returns up to 1000 members of a community, in the order in which they joined. */
+  "member.leave": { in: LeaveCommunity; out: null };
+  /** Returns up to 1000 members of a community, in the order in which they joined. Needs the permission READ_MEMBER. */
   "member.list": { in: ListMembers; out: Membership[] };
   /** Returns the caller's memberships, each with its community. */
   "member.mine": { in: Record<string, never>; out: Membership[] };
   /** Returns the memberships of a user, who must be the caller. The reply is the same as that of `member.mine`. */
   "member.of": { in: ListMemberships; out: Membership[] };
-  /** Removes a member of a lower rank from a community. It causes userKicked. Callers may also remove themselves. */
-  "member.remove": { in: RemoveMember; out: unknown };
-  /** Returns a part of a community's member list in the order in which clients show it. First come the members who are online, grouped by their highest role with `hoist`, then all others in one group. Within a group, members are sorted by the name that clients show: the nickname, the display name or the username. The part begins at row `offset`, counted from 0, and has up to `limit` rows, at most 100. */
+  /** Removes a member of a lower rank from a community. It causes userKicked. Callers may also remove themselves. Needs the permission DELETE_MEMBER. */
+  "member.remove": { in: RemoveMember; out: null };
+  /** Returns a part of a community's member list in the order in which clients show it. First come the members who are online, grouped by their highest role with `hoist`, then all others in one group. Within a group, members are sorted by the name that clients show: the nickname, the display name or the username. The part begins at row `offset`, counted from 0, and has up to `limit` rows, at most 100. Needs the permission READ_MEMBER. */
   "member.roster": { in: GetRoster; out: Roster };
-  /** Searches a community's members by username, display name or nickname. It finds any part of a name, and all members for an empty text. */
+  /** Searches a community's members by username, display name or nickname. It finds any part of a name, and all members for an empty text. Needs the permission READ_MEMBER. */
   "member.search": { in: SearchMembers; out: Membership[] };
-  /** Returns the messages around a message of a channel. */
+  /** Opens, moves or closes a window on a member list, which `memberWindow` keeps up to date. The reply is that of `member.list`, or with `offset` that of `member.roster`, or null when the window closes. A socket can have eight windows, one for each community. */
+  "member.window": { in: Window; out: Membership[] | Roster | null };
+  /** Returns the messages around a message of a channel. Needs the permission READ_MESSAGE. */
   "message.around": { in: AroundMessage; out: AroundPage };
-  /** Returns the messages around a message of a direct message group. */
+  /** Returns the messages around a message of a direct message group. Needs the permission READ_MESSAGE. */
   "message.aroundInGroup": { in: AroundGroupMessage; out: AroundPage };
-  /** Deletes a message with its reactions and attachments. Authors may delete their own messages, and moderators those of others. If its replies stay, so does the message, without content: see `emptied` of NamedThread. */
-  "message.delete": { in: DeleteMessage; out: unknown };
-  /** Replaces the spans or attachments of one of the caller's messages. Absent fields keep their value. Polls and forwarded messages can't be edited. It causes updateMessage. */
+  /** Deletes a message with its reactions and attachments. Authors may delete their own messages, and moderators those of others. If its replies stay, so does the message, without content: see `emptied` of NamedThread. Needs the permission READ_MESSAGE. */
+  "message.delete": { in: DeleteMessage; out: null };
+  /** Replaces the spans or attachments of one of the caller's messages. Absent fields keep their value. Polls and forwarded messages can't be edited. It causes updateMessage. Needs the permission READ_MESSAGE. */
   "message.edit": { in: EditMessage; out: Message };
-  /** Returns messages and thread replies of a conversation by their IDs or seqs. */
+  /** Returns messages and thread replies of a conversation by their IDs or seqs. Needs the permission READ_MESSAGE. */
   "message.find": { in: FindMessages; out: NumberedMessages };
-  /** Forwards a message that the caller can read to a channel or DM. The copy has the text, files, embeds and stickers, but not the author. It can't be edited, its mentions notify no one, and it loses its content when the original is deleted. Polls and announcements can't be forwarded. */
+  /** Forwards a message that the caller can read to a channel or DM. The copy has the text, files, embeds and stickers, but not the author. It can't be edited, its mentions notify no one, and it loses its content when the original is deleted. Polls and announcements can't be forwarded. Needs the permission CREATE_MESSAGE. */
   "message.forward": { in: ForwardMessage; out: Message };
-  /** Returns a message by its ID. */
+  /** Returns a message by its ID. Needs the permission READ_MESSAGE. */
   "message.get": { in: GetMessage; out: Message };
-  /** Returns a page of a channel's messages, the newest first. */
+  /** Returns a page of a channel's messages, the newest first. Needs the permission READ_MESSAGE. */
   "message.list": { in: ListMessages; out: MessagePage };
-  /** Returns a page of the messages of a DM or group DM, newest first. */
+  /** Returns a page of the messages of a DM or group DM, newest first. Needs the permission READ_MESSAGE. */
   "message.listGroup": { in: ListGroupMessages; out: MessagePage };
-  /** Pins a message to its channel. In a DM, use `dm.pin`. */
+  /** Pins a message to its channel. In a DM, use `dm.pin`. Needs the permission PIN_MESSAGE. */
   "message.pin": { in: PinMessage; out: Moderated };
-  /** Returns the messages before and after a position in a conversation or thread. */
+  /** Returns the messages before and after a position in a conversation or thread. Needs the permission READ_MESSAGE. */
   "message.range": { in: ListMessageRange; out: NumberedMessages };
-  /** Deletes a message as a moderator, and records that in the moderation log. It works even on messages of users with a higher role, but not in DMs. */
+  /** Deletes a message as a moderator, and records that in the moderation log. It works even on messages of users with a higher role, but not in DMs. Needs the permission DELETE_ANY_MESSAGE. */
   "message.remove": { in: RemoveMessage; out: Moderated };
-  /** Deletes up to 100 messages and thread replies of one channel as a moderator. It makes one entry in the moderation log. It skips those that do not exist there, and fails if none does. Other replies stay. */
+  /** Deletes up to 100 messages and thread replies of one channel as a moderator. It makes one entry in the moderation log. It skips those that do not exist there, and fails if none does. Other replies stay. Needs the permission DELETE_ANY_MESSAGE. */
   "message.removeMany": { in: RemoveMessages; out: Moderated };
-  /** Sends a message to a channel or a DM. It causes newMessage or newDirectMessage. On the native WebSocket, the reply has only the message's ID, seq and sentAt. */
+  /** Sends a message to a channel or a DM. It causes newMessage or newDirectMessage. On the native WebSocket, the reply has only the message's ID, seq and sentAt. Needs the permission CREATE_MESSAGE. The message itself arrives as an event. */
   "message.send": { in: SendMessage; out: Sent };
-  /** Unpins a message from its channel. */
+  /** Unpins a message from its channel. Needs the permission UNPIN_MESSAGE. */
   "message.unpin": { in: UnpinMessage; out: Moderated };
-  /** Sends the values of the modal with which a bot has answered an interaction. */
+  /** Sends the values of the modal with which a bot has answered an interaction. Needs the permission READ_MESSAGE. Not for bots. */
   "modal.submit": { in: SubmitModal; out: InteractionStarted };
-  /** Adds a moderator's note about another user, for the community's moderators. */
+  /** Adds a moderator's note about another user, for the community's moderators. Needs the permission VIEW_BAN_LIST. Not for bots. */
   "moderation.addNote": { in: CreateMemberNote; out: MemberNote };
-  /** Bans a user from a community, and removes them if they are a member. A current ban keeps its reason and gets the new end. An earlier end needs the permission UNBAN_USER. */
+  /** Bans a user from a community, and removes them if they are a member. A current ban keeps its reason and gets the new end. An earlier end needs the permission UNBAN_USER. Needs the permission BAN_USER. */
   "moderation.ban": { in: BanMember; out: Moderated };
-  /** Returns a page of a community's current bans, the newest first. */
+  /** Returns a page of a community's current bans, the newest first. Needs the permission VIEW_BAN_LIST. */
   "moderation.bans": { in: ListBans; out: Ban[] };
-  /** Keeps a member from hearing and seeing the others in a community's calls. That lasts until it is lifted, even if the member leaves and joins again. */
+  /** Keeps a member from hearing and seeing the others in a community's calls. That lasts until it is lifted, even if the member leaves and joins again. Needs the permission MUTE_PARTICIPANT. */
   "moderation.deafen": { in: DeafenMember; out: Moderated };
-  /** Returns a page of the members who are deafened in calls, the newest first. */
+  /** Returns a page of the members who are deafened in calls, the newest first. Needs the permission VIEW_BAN_LIST. */
   "moderation.deafened": { in: ListDeafenedMembers; out: MemberMute[] };
-  /** Deletes one of the caller's notes. Those who manage the community can delete any note that they see. */
-  "moderation.deleteNote": { in: DeleteMemberNote; out: unknown };
-  /** Returns a user's current ban from a community. */
+  /** Deletes one of the caller's notes. Those who manage the community can delete any note that they see. Needs the permission VIEW_BAN_LIST. Not for bots. */
+  "moderation.deleteNote": { in: DeleteMemberNote; out: null };
+  /** Returns a user's current ban from a community. Needs the permission VIEW_BAN_LIST. */
   "moderation.getBan": { in: GetBan; out: Ban };
-  /** Removes a member from a community. They may join again. */
+  /** Removes a member from a community. They may join again. Needs the permission KICK_USER. */
   "moderation.kick": { in: KickMember; out: Moderated };
-  /** Returns a part of the moderation log, the newest entries first. By default it skips no entries and returns 50. An empty `action` selects all actions. */
+  /** Returns a part of the moderation log, the newest entries first. By default it skips no entries and returns 50. An empty `action` selects all actions. Needs the permission VIEW_MODERATION_LOGS. */
   "moderation.logs": { in: ListModerationLog; out: ModerationLog };
-  /** Returns a user's history in a community: joining, sanctions, warnings and notes. */
+  /** Returns a user's history in a community: joining, sanctions, warnings and notes. Needs the permission VIEW_BAN_LIST. Not for bots. */
   "moderation.member": { in: GetMemberRecord; out: MemberRecord };
-  /** Mutes a member in all calls of a community, whether or not they are in one. The mute lasts until it is lifted, even if the member leaves and joins again. */
+  /** Mutes a member in all calls of a community, whether or not they are in one. The mute lasts until it is lifted, even if the member leaves and joins again. Needs the permission MUTE_PARTICIPANT. */
   "moderation.mute": { in: MuteMember; out: Moderated };
-  /** Returns a page of the members who are muted in calls, the newest first. */
+  /** Returns a page of the members who are muted in calls, the newest first. Needs the permission VIEW_BAN_LIST. */
   "moderation.mutes": { in: ListMemberMutes; out: MemberMute[] };
-  /** Ends a member's timeout early. */
+  /** Ends a member's timeout early. Needs the permission TIMEOUT_USER. */
   "moderation.removeTimeout": { in: RemoveTimeout; out: Moderated };
-  /** Forbids a member to write and speak for some time. It replaces a current timeout, whose reason stays unless there is a new one. */
+  /** Forbids a member to write and speak for some time. It replaces a current timeout, whose reason stays unless there is a new one. Needs the permission TIMEOUT_USER. */
   "moderation.timeout": { in: TimeoutMember; out: Moderated };
-  /** Returns whether a member is timed out. */
+  /** Returns whether a member is timed out. Needs the permission READ_MEMBER. */
   "moderation.timeoutStatus": { in: GetTimeout; out: TimeoutStatus };
-  /** Returns a page of a community's current timeouts, the newest first. */
+  /** Returns a page of a community's current timeouts, the newest first. Needs the permission VIEW_BAN_LIST. */
   "moderation.timeouts": { in: ListTimeouts; out: Timeout[] };
-  /** Lifts a user's ban from a community. The user doesn't become a member again. */
+  /** Lifts a user's ban from a community. The user doesn't become a member again. Needs the permission UNBAN_USER. */
   "moderation.unban": { in: UnbanMember; out: Moderated };
-  /** Lets a deafened member hear and see the others in calls again. */
+  /** Lets a deafened member hear and see the others in calls again. Needs the permission MUTE_PARTICIPANT. */
   "moderation.undeafen": { in: UndeafenMember; out: Moderated };
-  /** Lifts a member's voice mute, whether or not they are in a call. */
+  /** Lifts a member's voice mute, whether or not they are in a call. Needs the permission MUTE_PARTICIPANT. */
   "moderation.unmute": { in: UnmuteMember; out: Moderated };
-  /** Warns a member with a staff message. It restricts nothing. */
-  "moderation.warn": { in: WarnMember; out: unknown };
-  /** Returns the nicknames in a community. If it has more than 500, the reply has only those of `userIds`. */
+  /** Warns a member with a staff message. It restricts nothing. Needs the permission TIMEOUT_USER. */
+  "moderation.warn": { in: WarnMember; out: null };
+  /** Returns the nicknames in a community. If it has more than 500, the reply has only those of `userIds`. Needs the permission READ_COMMUNITY. */
   "nickname.list": { in: ListNicknames; out: Nicknames };
-  /** Changes the nickname of a member of a lower rank, or the caller's own. Null or an empty text removes it. */
+  /** Changes the nickname of a member of a lower rank, or the caller's own. Null or an empty text removes it. Needs the permission MANAGE_NICKNAMES. */
   "nickname.set": { in: SetNickname; out: NicknameChanged };
-  /** Changes the caller's nickname in a community. Null or an empty text removes it. */
+  /** Changes the caller's nickname in a community. Null or an empty text removes it. Needs the permission CHANGE_NICKNAME. */
   "nickname.setOwn": { in: SetOwnNickname; out: NicknameChanged };
-  /** Moves the work and the clients of a node to the other nodes. */
+  /** Moves the work and the clients of a node to the other nodes. Only for owners of the instance. Not for bots. */
   "node.drain": { in: DrainNode; out: Success };
-  /** Returns the nodes of the cluster, with their state and load. */
+  /** Returns the nodes of the cluster, with their state and load. Only for owners of the instance. Not for bots. */
   "node.list": { in: Record<string, never>; out: ClusterNode[] };
-  /** Deletes all notifications and notification settings of the caller. Only server owners can call it. */
-  "notification.clear": { in: ClearNotifications; out: ClearedNotifications };
-  /** Returns how many of the caller's notifications are neither read nor dismissed. */
+  /** Deletes all notifications and notification settings of the caller. Only server owners can call it. Not for bots. */
+  "notification.clear": { in: Record<string, never>; out: ClearedNotifications };
+  /** Returns how many of the caller's notifications are neither read nor dismissed. Not for bots. */
   "notification.count": { in: Record<string, never>; out: Count };
-  /** Deletes a notification. */
-  "notification.delete": { in: DeleteNotification; out: unknown };
-  /** Removes the caller's notification level for a channel, so that the default applies. */
-  "notification.deleteOverride": { in: DeleteChannelOverride; out: unknown };
-  /** Removes a notification from the list, but does not delete it. */
+  /** Deletes a notification. Not for bots. */
+  "notification.delete": { in: DeleteNotification; out: null };
+  /** Removes the caller's notification level for a channel, so that the default applies. Needs the permission READ_MESSAGE. Not for bots. */
+  "notification.deleteOverride": { in: DeleteChannelOverride; out: null };
+  /** Removes a notification from the list, but does not delete it. Not for bots. */
   "notification.dismiss": { in: DismissNotification; out: Notification };
-  /** Returns a page of the caller's notifications, the newest first. The default `limit` is 50. `limit` and `offset` are whole numbers, which may be sent as text. `limit` is from 1 to 100, and `offset` from 0 to 1000000. */
+  /** Returns a page of the caller's notifications, the newest first. The default `limit` is 50. `limit` and `offset` are whole numbers, which may be sent as text. `limit` is from 1 to 100, and `offset` from 0 to 1000000. Not for bots. */
   "notification.list": { in: ListNotifications; out: NotificationPage };
-  /** Returns the caller's notification level for a channel, or null if none is set. */
-  "notification.override": { in: GetChannelOverride; out: ChannelOverride };
-  /** Marks a notification as read. */
+  /** Returns the caller's notification level for a channel, or null if none is set. Needs the permission READ_MESSAGE. Not for bots. */
+  "notification.override": { in: GetChannelOverride; out: ChannelOverride | null };
+  /** Marks a notification as read. Not for bots. */
   "notification.read": { in: ReadNotification; out: Notification };
-  /** Marks all of the caller's notifications as read. It returns how many were unread. */
-  "notification.readAll": { in: ReadAllNotifications; out: Count };
-  /** Marks the notifications about the replies in a thread as read. Read receipts don't cover threads. */
+  /** Marks all of the caller's notifications as read. It returns how many were unread. Not for bots. */
+  "notification.readAll": { in: Record<string, never>; out: Count };
+  /** Marks the notifications about the replies in a thread as read. Read receipts don't cover threads. Not for bots. */
   "notification.readThread": { in: ReadThreadNotifications; out: Count };
-  /** Sets the caller's notification level for a channel. */
+  /** Sets the caller's notification level for a channel. Needs the permission READ_MESSAGE. Not for bots. */
   "notification.setOverride": { in: SetChannelOverride; out: ChannelOverride };
-  /** Returns the caller's notification settings. */
+  /** Returns the caller's notification settings. Not for bots. */
   "notification.settings": { in: Record<string, never>; out: NotificationSettings };
-  /** Returns the caller's push subscriptions with their keys, for debugging. Only server owners can call it. */
+  /** Returns the caller's push subscriptions with their keys, for debugging. Only server owners can call it. Not for bots. */
   "notification.subscriptions": { in: Record<string, never>; out: DebugSubscriptions };
-  /** Sends the caller a notification, to test a client. Only server owners can call it. */
+  /** Sends the caller a notification, to test a client. Only server owners can call it. Not for bots. */
   "notification.test": { in: SendTestNotification; out: TestNotification };
-  /** Changes the caller's notification settings. In `dndStartTime`, `dndEndTime` and `dndTimezone`, "" works like null. */
+  /** Changes the caller's notification settings. In `dndStartTime`, `dndEndTime` and `dndTimezone`, "" works like null. Not for bots. */
   "notification.updateSettings": { in: UpdateNotificationSettings; out: NotificationSettings };
   /** Creates the first instance owner and, by default, a first community. It works once. */
   "onboarding.setup": { in: SetupInstance; out: SetupDone };
   /** Returns whether the server still needs its first owner. */
-  "onboarding.status": { in: GetOnboarding; out: OnboardingStatus };
-  /** Changes some permission overrides of a channel, and keeps the others. Each entry replaces the override with the same target. An entry without actions removes it. */
+  "onboarding.status": { in: Record<string, never>; out: OnboardingStatus };
+  /** Changes some permission overrides of a channel, and keeps the others. Each entry replaces the override with the same target. An entry without actions removes it. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.change": { in: ChangeOverrides; out: ChannelOverrides };
-  /** Changes some permission overrides of a category and its synced channels. Each entry replaces the override with the same target. An entry without actions removes it. */
+  /** Changes some permission overrides of a category and its synced channels. Each entry replaces the override with the same target. An entry without actions removes it. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.changeOfCategory": { in: ChangeCategoryOverrides; out: CategoryOverrides };
-  /** Returns the permission overrides of a channel. */
+  /** Returns the permission overrides of a channel. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.get": { in: GetOverrides; out: ChannelOverrides };
-  /** Returns the permission overrides of a category. */
+  /** Returns the permission overrides of a category. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.getOfCategory": { in: GetCategoryOverrides; out: CategoryOverrides };
-  /** Returns the permission overrides of all channels of a community. That includes channels that the caller cannot see. */
+  /** Returns the permission overrides of all channels of a community. That includes channels that the caller cannot see. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.list": { in: ListOverrides; out: ChannelWithOverrides[] };
-  /** Replaces the permission overrides of a channel. Without a list, the channel gets the overrides of the preset. */
+  /** Replaces the permission overrides of a channel. Without a list, the channel gets the overrides of the preset. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.set": { in: SetOverrides; out: ChannelOverrides };
-  /** Replaces the permission overrides of a category and its synced channels. Without a list, they get the overrides of the preset. */
+  /** Replaces the permission overrides of a category and its synced channels. Without a list, they get the overrides of the preset. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.setOfCategory": { in: SetCategoryOverrides; out: CategoryOverrides };
-  /** Gives a channel the overrides of its category, now and whenever they change. */
+  /** Gives a channel the overrides of its category, now and whenever they change. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.sync": { in: SyncOverrides; out: ChannelOverrides };
-  /** Returns which rule decides about each action of a member in a channel. */
+  /** Returns which rule decides about each action of a member in a channel. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "permission.explain": { in: ExplainPermissions; out: PermissionExplanation };
-  /** Returns what the caller may do in a community and its channels. */
+  /** Returns what the caller may do in a community and its channels. Needs the permission READ_CHANNEL. */
   "permission.mine": { in: ListMyPermissions; out: CommunityPermissions };
-  /** Returns what the caller may do in a channel. */
+  /** Returns what the caller may do in a channel. Needs the permission READ_CHANNEL. */
   "permission.mineInChannel": { in: GetMyPermissions; out: ChannelPermissions };
-  /** Returns what a member with a given role could do in a community and its channels. It assumes a member who has only this role and the role Member, and is in no private channel. */
+  /** Returns what a member with a given role could do in a community and its channels. It assumes a member who has only this role and the role Member, and is in no private channel. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "permission.ofRole": { in: ViewAsRole; out: CommunityPermissions };
-  /** Returns the pinned messages of a channel, in the order in which they were pinned. */
+  /** Returns the pinned messages of a channel, in the order in which they were pinned. Needs the permission READ_MESSAGE. */
   "pin.list": { in: ListPins; out: PinnedMessage[] };
-  /** Gives everything that a placeholder wrote to the caller's account. The memberships move at once. The messages get their new author within minutes. */
+  /** Gives everything that a placeholder wrote to the caller's account. The memberships move at once. The messages get their new author within minutes. Not for bots. */
   "placeholder.claim": { in: ClaimPlaceholder; out: Success };
   /** Returns the placeholder that a claim link is for. It is a POST request, so that the token does not appear in the logs of proxies. */
   "placeholder.get": { in: GetClaim; out: Claim };
-  /** Creates a link with which a person can claim an imported author's placeholder. The link works once, and replaces an older one. Unless the caller is a server owner, the placeholder must have no channel or DM that the caller cannot read. */
+  /** Creates a link with which a person can claim an imported author's placeholder. The link works once, and replaces an older one. Unless the caller is a server owner, the placeholder must have no channel or DM that the caller cannot read. Needs the permission UPDATE_USER. Not for bots. */
   "placeholder.link": { in: MakeClaimLink; out: ClaimLink };
-  /** Creates a claim link for a placeholder, as an administrator of its community. The placeholder must not be a member of any other community, because the person who claims it gets all its memberships. */
+  /** Creates a claim link for a placeholder, as an administrator of its community. The placeholder must not be a member of any other community, because the person who claims it gets all its memberships. Needs the permission UPDATE_COMMUNITY. Not for bots. */
   "placeholder.memberLink": { in: MakeMemberClaimLink; out: ClaimLink };
-  /** Sends a message with a poll to a channel, a DM or a thread. */
+  /** Sends a message with a poll to a channel, a DM or a thread. Needs the permission CREATE_POLL. */
   "poll.create": { in: CreatePoll; out: Message };
-  /** Ends a poll early. Its author may do so, and so may those who may delete it. It changes nothing if the poll has ended. */
+  /** Ends a poll early. Its author may do so, and so may those who may delete it. It changes nothing if the poll has ended. Needs the permission READ_MESSAGE. */
   "poll.end": { in: EndPoll; out: PollState };
-  /** Returns the results of several polls in a channel or DM, with the caller's votes. It skips IDs that name no poll there. */
+  /** Returns the results of several polls in a channel or DM, with the caller's votes. It skips IDs that name no poll there. Needs the permission READ_MESSAGE. */
   "poll.list": { in: ListPolls; out: PollState[] };
-  /** Replaces the caller's answers in a poll. An empty list withdraws the vote. Everyone who can read the poll may vote, also in a read-only channel. */
+  /** Replaces the caller's answers in a poll. An empty list withdraws the vote. Everyone who can read the poll may vote, also in a read-only channel. Needs the permission READ_MESSAGE. */
   "poll.vote": { in: Vote; out: PollState };
-  /** Returns a page of the users who have chosen an answer, ordered by their IDs. */
+  /** Returns a page of the users who have chosen an answer, ordered by their IDs. Needs the permission READ_MESSAGE. */
   "poll.voters": { in: ListVoters; out: VoterPage };
-  /** Starts a post in a forum. Calling `message.send` there does so too, with the first line of its text as the title. */
+  /** Starts a post in a forum. Calling `message.send` there does so too, with the first line of its text as the title. Needs the permission CREATE_MESSAGE. */
   "post.create": { in: CreatePost; out: Message };
-  /** Returns a post by the ID of its first message, with the caller's unread state. */
+  /** Returns a post by the ID of its first message, with the caller's unread state. Needs the permission READ_MESSAGE. */
   "post.get": { in: GetPost; out: Post };
-  /** Returns a page of a forum's posts, or of another channel's named threads. With a `q` it returns a single page: the posts of the best 100 matching messages, those with a matching title first. */
+  /** Returns a page of a forum's posts, or of another channel's named threads. With a `q` it returns a single page: the posts of the best 100 matching messages, those with a matching title first. Needs the permission READ_MESSAGE. */
   "post.list": { in: ListPosts; out: PostPage };
-  /** Marks all posts of a forum as read. */
-  "post.markAllRead": { in: MarkPostsRead; out: unknown };
-  /** Marks a post as read up to a message: its first one, or a reply. */
-  "post.markRead": { in: MarkPostRead; out: unknown };
-  /** Replaces the order and the folders of the caller's communities. It ignores other communities. */
+  /** Marks all posts of a forum as read. Needs the permission READ_MESSAGE. */
+  "post.markAllRead": { in: MarkPostsRead; out: null };
+  /** Marks a post as read up to a message: its first one, or a reply. Needs the permission READ_MESSAGE. */
+  "post.markRead": { in: MarkPostRead; out: null };
+  /** Replaces the order and the folders of the caller's communities. It ignores other communities. Not for bots. */
   "preference.arrange": { in: ArrangeCommunities; out: Preferences };
-  /** Mutes the notifications of a channel or category for the caller. */
+  /** Mutes the notifications of a channel or category for the caller. Not for bots. */
   "preference.mute": { in: MuteChannel; out: Preferences };
-  /** Ends the mute of a channel or category. */
+  /** Ends the mute of a channel or category. Not for bots. */
   "preference.unmute": { in: UnmuteChannel; out: Preferences };
-  /** Changes the caller's notification preferences for a community. Absent fields keep their value. */
+  /** Changes the caller's notification preferences for a community. Absent fields keep their value. Not for bots. */
   "preference.update": { in: UpdatePreferences; out: Preferences };
-  /** Returns the online users whose presence the caller may see. */
-  "presence.bulk": { in: ListOnline; out: Presences };
+  /** Returns the online users whose presence the caller may see. The reply includes the caller, who is online because this socket is open, unless invisible. */
+  "presence.bulk": { in: Record<string, never>; out: Presences };
   /** Returns which members of a community are online. The caller needs the same permission as for `member.list`. */
   "presence.community": { in: GetCommunityPresence; out: CommunityPresence };
   /** Returns whether a user is online. Users whom the caller may not see count as offline. */
   "presence.get": { in: GetPresence; out: PresenceOf };
   /** Returns which of several users are online. `userIds` are joined by commas. The server ignores all after the first 4000. */
   "presence.multi": { in: GetPresences; out: Presences };
+  /** Reports that the user is away from the screen, or back. The user is online in both cases. A socket also turns idle after five minutes without activity, so repeat this while the user only reads. */
+  "presence.online": { in: Activity; out: null };
   /** Sets the caller's availability on all devices. With "dnd" the caller gets no push messages, and with "invisible" others see them as offline. */
-  "presence.set": { in: SetAvailability; out: SetAvailability };
-  /** Removes a link preview from a message. It stays removed as long as the text has the link. The author may do so, and so may those who may delete the message. */
-  "preview.remove": { in: RemovePreview; out: unknown };
-  /** Returns the caller's privacy settings. */
+  "presence.set": { in: SetAvailabilityInput; out: SetAvailability };
+  /** Removes a link preview from a message. It stays removed as long as the text has the link. The author may do so, and so may those who may delete the message. Needs the permission READ_MESSAGE. */
+  "preview.remove": { in: RemovePreview; out: null };
+  /** Returns the caller's privacy settings. Not for bots. */
   "privacy.get": { in: Record<string, never>; out: PrivacySettings };
-  /** Changes the caller's privacy settings. */
-  "privacy.set": { in: PrivacySettings; out: PrivacySettings };
+  /** Changes the caller's privacy settings. Not for bots. */
+  "privacy.set": { in: PrivacySettingsInput; out: PrivacySettings };
   /** Deletes an answer of a bot that only the caller sees. */
-  "privateAnswer.dismiss": { in: DismissPrivateAnswer; out: unknown };
-  /** Returns the latest answers of bots that only the caller sees in a channel or DM. It includes those in threads, and has at most 50, oldest first. */
+  "privateAnswer.dismiss": { in: DismissPrivateAnswer; out: null };
+  /** Returns the latest answers of bots that only the caller sees in a channel or DM. It includes those in threads, and has at most 50, oldest first. Needs the permission READ_MESSAGE. */
   "privateAnswer.list": { in: ListPrivateAnswers; out: Message[] };
   /** Changes the caller's profile. Null or an empty text removes a value. The exception is `displayName`, where an empty text is an error. `avatar` and `banner` are file IDs. */
   "profile.update": { in: UpdateProfile; out: PublicUser };
-  /** Takes a channel off the web, and deletes the invite for its visitors. */
+  /** Takes a channel off the web, and deletes the invite for its visitors. Needs the permission UPDATE_COMMUNITY. Not for bots. */
   "publication.delete": { in: UnpublishChannel; out: Channel };
-  /** Returns whether to ask the caller for consent to publish their imported messages. */
+  /** Returns whether to ask the caller for consent to publish their imported messages. Not for bots. */
   "publication.question": { in: Record<string, never>; out: ConsentQuestion };
-  /** Publishes a channel on the web, or changes how it is published. It must be a forum or a channel in which members can't send messages, and every role must be able to read it. Absent fields keep their last value, also after unpublishing. At first they are false, and the language is the community's. */
+  /** Publishes a channel on the web, or changes how it is published. It must be a forum or a channel in which members can't send messages, and every role must be able to read it. Absent fields keep their last value, also after unpublishing. At first they are false, and the language is the community's. Needs the permission UPDATE_COMMUNITY. Not for bots. */
   "publication.set": { in: PublishChannel; out: Channel };
-  /** Returns what keeps a channel's posts off the web, and its visitors from joining. */
+  /** Returns what keeps a channel's posts off the web, and its visitors from joining. Needs the permission UPDATE_COMMUNITY. Not for bots. */
   "publication.status": { in: GetPublicationStatus; out: PublicationStatus };
-  /** Sends a test push message to all browsers of the caller, who must be a server owner. */
+  /** Sends a test push message to all browsers of the caller, who must be a server owner. Not for bots. */
   "push.debug": { in: Record<string, never>; out: PushTested };
-  /** Returns the browsers that receive the caller's push messages. */
+  /** Returns the browsers that receive the caller's push messages. Not for bots. */
   "push.devices": { in: Record<string, never>; out: PushDevice[] };
-  /** Returns the server's public VAPID key, which a browser needs to subscribe to push. */
+  /** Returns the server's public VAPID key, which a browser needs to subscribe to push. Not for bots. */
   "push.key": { in: Record<string, never>; out: PushKey };
   /** Marks a notification as read for a service worker, which has no login. */
   "push.markRead": { in: ReadPushedNotification; out: PushDone };
-  /** Stops push messages to one of the caller's browsers. */
+  /** Stops push messages to one of the caller's browsers. Not for bots. */
   "push.removeDevice": { in: RemovePushDevice; out: PushDone };
-  /** Returns whether web push is enabled, and how many browsers the caller has subscribed. */
+  /** Returns whether web push is enabled, and how many browsers the caller has subscribed. Not for bots. */
   "push.status": { in: Record<string, never>; out: PushStatus };
-  /** Makes a browser receive the caller's push messages. It replaces another user's subscription of that browser. */
+  /** Makes a browser receive the caller's push messages. It replaces another user's subscription of that browser. Not for bots. */
   "push.subscribe": { in: Subscribe; out: PushDone };
-  /** Sends a test push message to all browsers of the caller. */
+  /** Sends a test push message to all browsers of the caller. Not for bots. */
   "push.test": { in: Record<string, never>; out: PushTested };
-  /** Stops push messages to a browser of the caller. */
+  /** Stops push messages to a browser of the caller. Not for bots. */
   "push.unsubscribe": { in: Unsubscribe; out: PushDone };
-  /** Quarantines a file of an entry in the server's queue of reports. Repeating it changes nothing. */
-  "quarantine.add": { in: QuarantineFile; out: unknown };
-  /** Deletes all copies of a quarantined file, and the records of their uploaders. */
-  "quarantine.delete": { in: DeleteQuarantined; out: unknown };
-  /** Returns a page of the quarantined files, the newest first. Admins who aren't owners don't get files that they have uploaded. */
+  /** Quarantines a file of an entry in the server's queue of reports. Repeating it changes nothing. Needs the permission BAN_USER. Not for bots. */
+  "quarantine.add": { in: QuarantineFile; out: null };
+  /** Deletes all copies of a quarantined file, and the records of their uploaders. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
+  "quarantine.delete": { in: DeleteQuarantined; out: null };
+  /** Returns a page of the quarantined files, the newest first. Admins who aren't owners don't get files that they have uploaded. Needs the permission BAN_USER. Not for bots. */
   "quarantine.list": { in: ListQuarantine; out: QuarantinePage };
-  /** Ends the quarantine of a file. It deletes what the quarantine has recorded, including the copies that only it has kept. */
-  "quarantine.release": { in: ReleaseFile; out: unknown };
-  /** Permanently bans up to 1000 newcomers at once. A newcomer has joined in the last 30 days. */
+  /** Ends the quarantine of a file. It deletes what the quarantine has recorded, including the copies that only it has kept. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
+  "quarantine.release": { in: ReleaseFile; out: null };
+  /** Permanently bans up to 1000 newcomers at once. A newcomer has joined in the last 30 days. Needs the permission BAN_USER. */
   "raid.ban": { in: BanRaiders; out: BannedRaiders };
-  /** Returns a community's raid settings, its lockdown and its last raid. */
+  /** Returns a community's raid settings, its lockdown and its last raid. Needs the permission KICK_USER. */
   "raid.get": { in: GetRaidProtection; out: RaidProtection };
-  /** Removes up to 1000 newcomers from a community at once. The users can join again, and their messages stay. */
+  /** Removes up to 1000 newcomers from a community at once. The users can join again, and their messages stay. Needs the permission KICK_USER. */
   "raid.kick": { in: KickRaiders; out: BannedRaiders };
-  /** Ends the holds of new members, so that they can take part. That includes the holds of the verification level, and lasts until they join again. */
-  "raid.release": { in: ReleaseMembers; out: unknown };
-  /** Lists the users who have joined recently and aren't banned, the earliest first. */
+  /** Ends the holds of new members, so that they can take part. That includes the holds of the verification level, and lasts until they join again. Needs the permission KICK_USER. */
+  "raid.release": { in: ReleaseMembers; out: null };
+  /** Lists the users who have joined recently and aren't banned, the earliest first. Needs the permission KICK_USER. */
   "raid.review": { in: ReviewNewcomers; out: NewcomerReview };
-  /** Pauses invites or holds newcomers for a time from now on, at most 7 days. 0 ends the pause or the hold. */
+  /** Pauses invites or holds newcomers for a time from now on, at most 7 days. 0 ends the pause or the hold. Needs the permission KICK_USER. */
   "raid.setLockdown": { in: SetLockdown; out: RaidProtection };
-  /** Changes a community's raid protection settings. The verification level also applies to newcomers who have already joined. */
+  /** Changes a community's raid protection settings. The verification level also applies to newcomers who have already joined. Needs the permission UPDATE_COMMUNITY. */
   "raid.updateSettings": { in: UpdateRaidSettings; out: RaidProtection };
-  /** Adds the caller's reaction to a message. Repeating it adds no second one. */
+  /** Adds the caller's reaction to a message. Repeating it adds no second one. Needs the permission CREATE_REACTION. */
   "reaction.add": { in: AddReaction; out: ReactedMessage };
-  /** Removes reactions from a message as a moderator. It removes all of them, or only those with `emoji`, those of `userId`, or both, and records that in the moderation log. */
+  /** Removes reactions from a message as a moderator. It removes all of them, or only those with `emoji`, those of `userId`, or both, and records that in the moderation log. Needs the permission DELETE_ANY_MESSAGE. */
   "reaction.clear": { in: ClearReactions; out: Moderated };
-  /** Removes one of the caller's reactions from a message. It succeeds even if there was none. */
+  /** Removes one of the caller's reactions from a message. It succeeds even if there was none. Needs the permission DELETE_REACTION. */
   "reaction.remove": { in: RemoveReaction; out: ReactedMessage };
-  /** Returns how many messages of one conversation the caller has not read. */
+  /** Returns how many messages of one conversation the caller has not read. Needs the permission READ_MESSAGE. */
   "receipt.count": { in: GetUnread; out: Unread };
   /** Returns how many messages the caller has not read, for each conversation. */
   "receipt.counts": { in: ListUnread; out: Unread[] };
-  /** Returns the last message of a conversation that the caller has read. */
+  /** Returns the last message of a conversation that the caller has read. Needs the permission READ_MESSAGE. */
   "receipt.last": { in: GetLastRead; out: LastReadMessage };
-  /** Marks a channel or DM as read up to a message. It changes nothing if the caller has already read further. Set exactly one of `channelId` and `directMessageGroupId`. */
+  /** Marks a channel or DM as read up to a message. It changes nothing if the caller has already read further. Set exactly one of `channelId` and `directMessageGroupId`. Needs the permission READ_MESSAGE. */
   "receipt.mark": { in: MarkRead; out: Receipt };
   /** Marks all channels that the caller may read in a community as read. */
-  "receipt.markCommunity": { in: MarkCommunityRead; out: unknown };
-  /** Marks a message and all later ones as unread for the caller. That lasts until the caller marks a message of the conversation as read or writes one. Other users see no change. */
+  "receipt.markCommunity": { in: MarkCommunityRead; out: null };
+  /** Marks a message and all later ones as unread for the caller. That lasts until the caller marks a message of the conversation as read or writes one. Other users see no change. Needs the permission READ_MESSAGE. */
   "receipt.markUnread": { in: MarkUnread; out: Unread };
-  /** Returns how far the other members of a direct message group have read. */
+  /** Returns how far the other members of a direct message group have read. Needs the permission READ_MESSAGE. */
   "receipt.peers": { in: ListPeerReads; out: PeerRead[] };
-  /** Returns the other users who have read a message, the latest reader first. It lists at most 1000. */
+  /** Returns the other users who have read a message, the latest reader first. It lists at most 1000. Needs the permission READ_MESSAGE. */
   "receipt.readers": { in: ListReaders; out: Reader[] };
-  /** Removes a reminder from the inbox. Its message stays saved. */
-  "reminder.dismiss": { in: DismissReminder; out: unknown };
-  /** Returns up to 100 of the caller's reminders that have fired. It prefers unread ones, and then new ones. */
+  /** Removes a reminder from the inbox. Its message stays saved. Not for bots. */
+  "reminder.dismiss": { in: DismissReminder; out: null };
+  /** Returns up to 100 of the caller's reminders that have fired. It prefers unread ones, and then new ones. Not for bots. */
   "reminder.list": { in: Record<string, never>; out: Reminder[] };
-  /** Marks a reminder as read. */
-  "reminder.read": { in: ReadReminder; out: unknown };
-  /** Marks all reminders as read. */
-  "reminder.readAll": { in: ReadAllReminders; out: unknown };
-  /** Stores a part of the caller's recording as a clip. Either `durationMinutes` selects the end of the recording, or `startSeconds` and `endSeconds` select a range. A client previews the recording with an HLS playlist (`replay.playlist`); `startSeconds` and `endSeconds` are seconds from the start of the last playlist that it received. */
+  /** Marks a reminder as read. Not for bots. */
+  "reminder.read": { in: ReadReminder; out: null };
+  /** Marks all reminders as read. Not for bots. */
+  "reminder.readAll": { in: Record<string, never>; out: null };
+  /** Stores a part of the caller's recording as a clip. Either `durationMinutes` selects the end of the recording, or `startSeconds` and `endSeconds` select a range. A client previews the recording with an HLS playlist (`replay.playlist`); `startSeconds` and `endSeconds` are seconds from the start of the last playlist that it received. Not for bots. */
   "replay.capture": { in: CaptureReplay; out: CapturedReplay };
-  /** Returns whether the caller's screen share is being recorded, and how much is stored. */
+  /** Returns whether the caller's screen share is being recorded, and how much is stored. Not for bots. */
   "replay.info": { in: Record<string, never>; out: ReplayInfo };
-  /** Starts to record the caller's screen share, keeping only the last minutes. The video and audio tracks must belong to the caller. */
+  /** Starts to record the caller's screen share, keeping only the last minutes. The video and audio tracks must belong to the caller. Needs the permission JOIN_CHANNEL. Not for bots. */
   "replay.start": { in: StartReplay; out: ReplaySession };
-  /** Stops recording the caller's screen share. */
+  /** Stops recording the caller's screen share. Not for bots. */
   "replay.stop": { in: Record<string, never>; out: ReplaySession };
-  /** Appeals a sanction against the caller. A sanction can be appealed once, and only while it isn't lifted. The caller need not be a member. */
-  "report.appeal": { in: AppealSanction; out: unknown };
-  /** Resolves or dismisses entries of a community's report queue. It skips applications and closed entries, and fails if none is left. Those who have reported, appealed or inquired get the `reply` as a StaffMessage. */
-  "report.close": { in: CloseReports; out: unknown };
-  /** Resolves or dismisses entries of the server's report queue. It works like `report.close`. */
-  "report.closeOnServer": { in: CloseServerReports; out: unknown };
-  /** Returns the number of open entries in each report queue that the caller sees. It leaves out queues without any. */
+  /** Appeals a sanction against the caller. A sanction can be appealed once, and only while it isn't lifted. The caller need not be a member. Not for bots. */
+  "report.appeal": { in: AppealSanction; out: null };
+  /** Resolves or dismisses entries of a community's report queue. It skips applications and closed entries, and fails if none is left. Those who have reported, appealed or inquired get the `reply` as a StaffMessage. Needs the permission DELETE_ANY_MESSAGE. Not for bots. */
+  "report.close": { in: CloseReports; out: null };
+  /** Resolves or dismisses entries of the server's report queue. It works like `report.close`. Needs the permission BAN_USER. Not for bots. */
+  "report.closeOnServer": { in: CloseServerReports; out: null };
+  /** Returns the number of open entries in each report queue that the caller sees. It leaves out queues without any. Not for bots. */
   "report.counts": { in: Record<string, never>; out: ReportCount[] };
-  /** Deletes the message or the thread name of an open entry in the server's queue. */
-  "report.deleteMessage": { in: DeleteReportedMessage; out: unknown };
-  /** Sends a private inquiry to a community's moderators. Every member may, even one who can't write in any channel. A member can have 3 open inquiries in a community. */
-  "report.inquiry": { in: ContactModerators; out: unknown };
-  /** Returns a page of a community's report queue, the newest first. It leaves out the entries from channels that the caller can't read. */
+  /** Deletes the message or the thread name of an open entry in the server's queue. Needs the permission BAN_USER. Not for bots. */
+  "report.deleteMessage": { in: DeleteReportedMessage; out: null };
+  /** Sends a private inquiry to a community's moderators. Every member may, even one who can't write in any channel. A member can have 3 open inquiries in a community. Not for bots. */
+  "report.inquiry": { in: ContactModerators; out: null };
+  /** Returns a page of a community's report queue, the newest first. It leaves out the entries from channels that the caller can't read. Needs the permission DELETE_ANY_MESSAGE. Not for bots. */
   "report.list": { in: ListReports; out: ReportPage };
-  /** Returns a page of the server's report queue, the newest first. It has the reports about DMs and about users outside a community, those about illegal content, and those that no moderator of their community can see. */
+  /** Returns a page of the server's report queue, the newest first. It has the reports about DMs and about users outside a community, those about illegal content, and those that no moderator of their community can see. Needs the permission BAN_USER. Not for bots. */
   "report.listOnServer": { in: ListServerReports; out: ReportPage };
-  /** Reports a message that the caller can read. The reply doesn't say whether others have reported it. */
-  "report.message": { in: ReportMessage; out: unknown };
-  /** Returns the communities whose moderators can get a copy of a report about a user. These are the values that sharedCommunityId can have. */
+  /** Reports a message that the caller can read. The reply doesn't say whether others have reported it. Not for bots. */
+  "report.message": { in: ReportMessage; out: null };
+  /** Returns the communities whose moderators can get a copy of a report about a user. These are the values that sharedCommunityId can have. Not for bots. */
   "report.sharedCommunities": { in: ListSharedCommunities; out: SharedCommunity[] };
-  /** Reports a user to one of the caller's communities. Without a community, or if the user was never a member there, the report goes to the server's admins. */
-  "report.user": { in: ReportUser; out: unknown };
-  /** Estimates what new retention periods of a channel would delete. Nothing is counted for an absent period. */
+  /** Reports a user to one of the caller's communities. Without a community, or if the user was never a member there, the report goes to the server's admins. Not for bots. */
+  "report.user": { in: ReportUser; out: null };
+  /** Estimates what new retention periods of a channel would delete. Nothing is counted for an absent period. Needs the permission DELETE_CHANNEL. */
   "retention.previewChannel": { in: PreviewChannelRetention; out: RetentionPreview };
-  /** Estimates what new retention periods of a community would delete. Nothing is counted for an absent period. */
+  /** Estimates what new retention periods of a community would delete. Nothing is counted for an absent period. Needs the permission DELETE_COMMUNITY. */
   "retention.previewCommunity": { in: PreviewCommunityRetention; out: RetentionPreview };
-  /** Estimates what new retention periods of the server would delete. Nothing is counted for an absent period. */
+  /** Estimates what new retention periods of the server would delete. Nothing is counted for an absent period. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
   "retention.previewServer": { in: PreviewServerRetention; out: RetentionPreview };
   /** Returns pending retention changes, and whether automatic deletion is paused. It covers the server or the communities that the caller owns. */
   "retention.status": { in: Record<string, never>; out: RetentionStatus };
-  /** Gives a role to a member. */
-  "role.assign": { in: AssignRole; out: unknown };
-  /** Gives a role to several members, or takes it from them. It skips users who need no change, and those for whom a single change would be refused. It doesn't take Community Admin. All members get roleMembersChanged, while roleAssigned and roleUnassigned go only to the member that they name. */
+  /** Gives a role to a member. Needs the permission UPDATE_MEMBER. */
+  "role.assign": { in: AssignRole; out: null };
+  /** Gives a role to several members, or takes it from them. It skips users who need no change, and those for whom a single change would be refused. It doesn't take Community Admin. All members get roleMembersChanged, while roleAssigned and roleUnassigned go only to the member that they name. Needs the permission UPDATE_MEMBER. */
   "role.assignMany": { in: AssignMany; out: RoleMembersChanged };
-  /** Creates a role in a community. */
+  /** Creates a role in a community. Needs the permission CREATE_ROLE. */
   "role.create": { in: CreateRole; out: Role };
-  /** Deletes a role that no member has. Default roles cannot be deleted. */
-  "role.delete": { in: DeleteRole; out: unknown };
-  /** Takes a self-assignable role from the caller. It succeeds if the caller doesn't have the role. */
-  "role.drop": { in: DropRole; out: unknown };
-  /** Deletes a role even if members still have it. It causes roleDeleted, but no roleUnassigned. */
-  "role.forceDelete": { in: ForceDeleteRole; out: unknown };
-  /** Returns the roles of a community. */
+  /** Deletes a role that no member has. Default roles cannot be deleted. Needs the permission DELETE_ROLE. */
+  "role.delete": { in: DeleteRole; out: null };
+  /** Takes a self-assignable role from the caller. It succeeds if the caller doesn't have the role. Needs the permission READ_COMMUNITY. */
+  "role.drop": { in: DropRole; out: null };
+  /** Deletes a role even if members still have it. It causes roleDeleted, but no roleUnassigned. Needs the permission DELETE_ROLE. */
+  "role.forceDelete": { in: ForceDeleteRole; out: null };
+  /** Returns the roles of a community. Needs the permission READ_ROLE. */
   "role.list": { in: ListRoles; out: CommunityRoles };
   /** Returns the caller's roles in a community. */
   "role.mine": { in: MyCommunityRoles; out: UserRoles };
@@ -816,299 +820,303 @@ export interface Operations {
   "role.mineInChannel": { in: MyChannelRoles; out: UserRoles };
   /** Returns the caller's instance roles, which apply to the whole server. */
   "role.mineOfInstance": { in: Record<string, never>; out: UserRoles };
-  /** Returns the roles of a member. */
+  /** Returns the roles of a member. Needs the permission READ_MEMBER. */
   "role.ofMember": { in: GetMemberRoles; out: UserRoles };
-  /** Returns the roles of a user in the community of a channel. */
+  /** Returns the roles of a user in the community of a channel. Needs the permission READ_MEMBER. */
   "role.ofMemberInChannel": { in: GetChannelRoles; out: UserRoles };
-  /** Returns the roles of up to 100 members. It leaves out users who are not members. */
+  /** Returns the roles of up to 100 members. It leaves out users who are not members. Needs the permission READ_MEMBER. */
   "role.ofMembers": { in: ListMemberRoleIDs; out: MemberRoleIDs[] };
-  /** Returns a user's roles for the whole instance. */
+  /** Returns a user's roles for the whole instance. Needs the permission READ_USER. Not for bots. */
   "role.ofUser": { in: GetInstanceRoles; out: UserRoles };
-  /** Changes the order of a community's roles, and returns them, the highest first. `roleIds` lists every role once, the highest first. Member may be missing, and stays last. Roles that are not below the caller's highest one must keep their places. Each role whose position changes causes the event roleUpdated. */
+  /** Changes the order of a community's roles, and returns them, the highest first. `roleIds` lists every role once, the highest first. Member may be missing, and stays last. Roles that are not below the caller's highest one must keep their places. Each role whose position changes causes the event roleUpdated. Needs the permission UPDATE_ROLE. */
   "role.reorder": { in: ReorderRoles; out: Role[] };
-  /** Gives a community's default roles their original actions. It also creates those that are missing. */
+  /** Gives a community's default roles their original actions. It also creates those that are missing. Needs the permission UPDATE_ROLE. */
   "role.reset": { in: ResetRoles; out: CommunityRoles };
-  /** Replaces the roles of a member. It neither gives nor takes the role Member. It changes nothing unless the caller could make each change with `role.assign` or `role.unassign`. */
-  "role.setOfMember": { in: SetMemberRoles; out: unknown };
-  /** Returns the roles of a community, the highest first. */
+  /** Replaces the roles of a member. It neither gives nor takes the role Member. It changes nothing unless the caller could make each change with `role.assign` or `role.unassign`. Needs the permission UPDATE_MEMBER. */
+  "role.setOfMember": { in: SetMemberRoles; out: null };
+  /** Returns the roles of a community, the highest first. Needs the permission READ_COMMUNITY. */
   "role.summaries": { in: ListRoleSummaries; out: RoleSummary[] };
-  /** Gives the caller a self-assignable role. It succeeds if the caller has the role already. */
-  "role.take": { in: TakeRole; out: unknown };
-  /** Takes a role from a member. */
-  "role.unassign": { in: UnassignRole; out: unknown };
-  /** Changes a role. Absent fields keep their value. */
+  /** Gives the caller a self-assignable role. It succeeds if the caller has the role already. Needs the permission READ_COMMUNITY. */
+  "role.take": { in: TakeRole; out: null };
+  /** Takes a role from a member. Needs the permission UPDATE_MEMBER. */
+  "role.unassign": { in: UnassignRole; out: null };
+  /** Changes a role. Absent fields keep their value. Needs the permission UPDATE_ROLE. */
   "role.update": { in: UpdateRole; out: Role };
-  /** Returns a page of the members who have a role, ordered by their IDs. */
+  /** Returns a page of the members who have a role, ordered by their IDs. Needs the permission READ_ROLE. */
   "role.users": { in: ListRoleUsers; out: RoleHolder[] };
-  /** Returns the caller's saved messages, 50 at a time, the last saved first. */
+  /** Returns the caller's saved messages, 50 at a time, the last saved first. Not for bots. */
   "saved.list": { in: ListSaved; out: SavedMessage[] };
-  /** Removes a message from the caller's saved messages, if it's there. */
-  "saved.remove": { in: RemoveSaved; out: unknown };
-  /** Saves a message for the caller, and sets, replaces or cancels its reminder. The caller must be able to read the message. A user can save up to 1000 messages. */
+  /** Removes a message from the caller's saved messages, if it's there. Not for bots. */
+  "saved.remove": { in: RemoveSaved; out: null };
+  /** Saves a message for the caller, and sets, replaces or cancels its reminder. The caller must be able to read the message. A user can save up to 1000 messages. Not for bots. */
   "saved.set": { in: SaveMessage; out: SavedMessage };
   /** Creates a scheduled event. It needs either a voice channel, or a location and an end. Upload a cover first, with the resource type EVENT_COVER and the community's ID. The caller needs CREATE_EVENTS or MANAGE_EVENTS. */
   "scheduledEvent.create": { in: CreateEvent; out: ScheduledEvent };
   /** Deletes a scheduled event. Unlike canceling, it notifies no one. The caller needs MANAGE_EVENTS, or CREATE_EVENTS for their own events. */
-  "scheduledEvent.delete": { in: DeleteEvent; out: unknown };
+  "scheduledEvent.delete": { in: DeleteEvent; out: null };
   /** Returns a scheduled event, also one that has ended. */
   "scheduledEvent.get": { in: GetEvent; out: ShownEvent };
   /** Returns a page of the members who are interested in an event, ordered by their IDs. */
   "scheduledEvent.interested": { in: ListInterested; out: InterestedPage };
   /** Returns the scheduled and active events that the caller sees, the earliest first. */
   "scheduledEvent.list": { in: ListEvents; out: ShownEvent[] };
-  /** Marks the caller as interested in all dates of an event, or removes the mark. */
+  /** Marks the caller as interested in all dates of an event, or removes the mark. Not for bots. */
   "scheduledEvent.setInterest": { in: SetInterest; out: Interest };
   /** Moves or cancels one date of a repeating event. Without `start` and `isCanceled`, it restores the date. The caller needs MANAGE_EVENTS, or CREATE_EVENTS for their own events. */
   "scheduledEvent.setOccurrence": { in: SetOccurrence; out: ScheduledEvent };
   /** Changes a scheduled event that hasn't ended. A channel replaces the location, and a location the channel. The status goes from scheduled to active or canceled, and from active to completed. Canceling ends all repeats. The caller needs MANAGE_EVENTS, or CREATE_EVENTS for their own events. */
   "scheduledEvent.update": { in: UpdateEvent; out: ScheduledEvent };
-  /** Searches the messages of a channel. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. */
+  /** Searches the messages of a channel. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. Needs the permission READ_MESSAGE. */
   "search.channel": { in: SearchChannel; out: Message[] };
-  /** Searches the messages in all channels of a community that the caller may read. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. */
+  /** Searches the messages in all channels of a community that the caller may read. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. Needs the permission READ_MESSAGE. */
   "search.community": { in: SearchCommunity; out: FoundMessage[] };
-  /** Searches the messages of a DM. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. */
+  /** Searches the messages of a DM. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. Needs the permission READ_MESSAGE. */
   "search.group": { in: SearchGroup; out: Message[] };
   /** Searches the messages of a community or a DM, with more filters than the other searches. It takes either `communityId` or `groupId`, needs READ_MESSAGE there, and pages as `search.community` does. Unlike the other searches, it reports when it stops at its limit of time or rows, and can continue from there. With a blank `q` it finds the newest messages that pass the filters. */
   "search.messages": { in: SearchMessages; out: SearchPage };
-  /** Creates a code with which an app can log in to the caller's account once. */
+  /** Creates a code with which an app can log in to the caller's account once. Not for bots. */
   "session.authorizeDesktop": { in: AuthorizeDesktop; out: DesktopCode };
-  /** Returns the caller's logins, the most recently used first. */
+  /** Returns the caller's logins, the most recently used first. Not for bots. The current login is the one whose token was in `hello`. */
   "session.list": { in: Record<string, never>; out: Session[] };
-  /** Returns the logins of any user. */
+  /** Returns the logins of any user. Only for owners of the instance. Not for bots. */
   "session.listOf": { in: ListUserSessions; out: Session[] };
-  /** Logs a user in. An unknown username and a wrong password get the same error, so that callers cannot find out which usernames exist. */
+  /** Logs a user in. An unknown username and a wrong password get the same error, so that callers cannot find out which usernames exist. A socket has no cookies, so refresh tokens are in the request and the reply. The socket keeps its user and login. */
   "session.login": { in: Login; out: Tokens };
-  /** Ends the caller's login. Over HTTP, it also works with an expired access token. */
+  /** Ends the caller's login. Over HTTP, it also works with an expired access token. Not for bots. The socket may close with 4004 before the reply. */
   "session.logout": { in: Refresh; out: Text };
-  /** Logs in with a passkey alone. The device must have verified its user, for example by a PIN. */
+  /** Logs in with a passkey alone. The device must have verified its user, for example by a PIN. A socket has no cookies, so refresh tokens are in the request and the reply. The socket keeps its user and login. */
   "session.passkey": { in: PasskeyLogin; out: Tokens };
   /** Returns the challenge that begins a login with a passkey. */
   "session.passkeyChallenge": { in: GetPasskeyChallenge; out: PasskeyChallenge };
-  /** Returns the passkey challenge that `session.reauthenticate` answers. */
+  /** Returns the passkey challenge that `session.reauthenticate` answers. Not for bots. */
   "session.reauthChallenge": { in: Record<string, never>; out: PasskeyChallenge };
-  /** Confirms the caller's identity with their password or a passkey. For the next 10 minutes, the session may call the operations that need a fresh login. */
+  /** Confirms the caller's identity with their password or a passkey. For the next 10 minutes, the session may call the operations that need a fresh login. Not for bots. */
   "session.reauthenticate": { in: Reauthenticate; out: Success };
   /** Exchanges a DesktopCode for a session. Every failure has status 401 and uses up the code. */
   "session.redeemDesktopCode": { in: RedeemDesktopCode; out: Tokens };
-  /** Exchanges a refresh token for new tokens. Each refresh token works once: reusing it can end the login. Browsers send the token as a cookie. */
+  /** Exchanges a refresh token for new tokens. Each refresh token works once: reusing it can end the login. Browsers send the token as a cookie. A socket has no cookies, so refresh tokens are in the request and the reply. The socket keeps its user and login. */
   "session.refresh": { in: Refresh; out: Tokens };
-  /** Ends one login of the caller. */
+  /** Ends one login of the caller. Not for bots. */
   "session.revoke": { in: RevokeSession; out: Text };
-  /** Ends all logins of any user. */
+  /** Ends all logins of any user. Only for owners of the instance. Not for bots. */
   "session.revokeAll": { in: RevokeUserSessions; out: RevokedSessions };
-  /** Ends all logins of the caller except the current one. */
+  /** Ends all logins of the caller except the current one. Not for bots. The current login is the one whose token was in `hello`. */
   "session.revokeOthers": { in: Record<string, never>; out: RevokedSessions };
-  /** Completes a two-factor login with either a code or a passkey. */
+  /** Completes a two-factor login with either a code or a passkey. A socket has no cookies, so refresh tokens are in the request and the reply. The socket keeps its user and login. */
   "session.secondFactor": { in: ProveSecondFactor; out: Tokens };
-  /** Adds a sound to a community's soundboard. Upload its file first, with the resource type SOUNDBOARD_SOUND and the community's ID. */
+  /** Adds a sound to a community's soundboard. Upload its file first, with the resource type SOUNDBOARD_SOUND and the community's ID. Needs the permission CREATE_SOUNDBOARD_SOUND. */
   "sound.create": { in: CreateSound; out: Sound };
-  /** Deletes a sound with its file. */
-  "sound.delete": { in: DeleteSound; out: unknown };
+  /** Deletes a sound with its file. Needs the permission DELETE_SOUNDBOARD_SOUND. */
+  "sound.delete": { in: DeleteSound; out: null };
   /** Returns the sounds of a community, ordered by name. It is for members who may add or delete sounds, or play them in any channel. */
   "sound.list": { in: ListSounds; out: Sound[] };
-  /** Changes the name or the emoji of a sound. */
+  /** Changes the name or the emoji of a sound. Needs the permission CREATE_SOUNDBOARD_SOUND. */
   "sound.update": { in: UpdateSound; out: Sound };
-  /** Contacts an identity provider to test its settings. */
+  /** Contacts an identity provider to test its settings. Only for owners of the instance. Not for bots. */
   "sso.checkProvider": { in: CheckSSOProvider; out: SSOCheck };
-  /** Deletes an identity provider. The links of accounts stay, and work again with a new provider of the same issuer. */
+  /** Deletes an identity provider. The links of accounts stay, and work again with a new provider of the same issuer. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "sso.deleteProvider": { in: DeleteSSOProvider; out: Success };
-  /** Finishes an attempt from `sso.startOwn`, which links the provider or reauthenticates. */
+  /** Finishes an attempt from `sso.startOwn`, which links the provider or reauthenticates. Not for bots. */
   "sso.finishOwn": { in: FinishSSO; out: Success };
-  /** Returns the accounts at identity providers that are linked to the caller's account. */
+  /** Returns the accounts at identity providers that are linked to the caller's account. Not for bots. */
   "sso.identities": { in: Record<string, never>; out: SSOIdentity[] };
   /** Finishes an attempt from `sso.start`, and logs the user in. A first login can create an account. */
   "sso.login": { in: FinishSSO; out: Tokens };
-  /** Makes single sign-on the only way to register and to log in, or ends that. Instance owners are exempt. */
+  /** Makes single sign-on the only way to register and to log in, or ends that. Instance owners are exempt. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "sso.require": { in: RequireSSO; out: Success };
-  /** Creates the identity provider with this slug, or replaces its settings. */
+  /** Creates the identity provider with this slug, or replaces its settings. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "sso.saveProvider": { in: SaveSSOProvider; out: Success };
-  /** Returns the identity providers and the other settings of single sign-on. */
+  /** Returns the identity providers and the other settings of single sign-on. Only for owners of the instance. Not for bots. */
   "sso.settings": { in: Record<string, never>; out: SSOSettings };
   /** Starts a login with an identity provider. Keep the reply's ticket and open its URL. When the provider sends the browser back, finish with `sso.login`. */
   "sso.start": { in: StartSSO; out: SSOAttempt };
-  /** Starts linking an identity provider to the caller's account, or reauthenticating with it. Only the same login can finish the attempt, with `sso.finishOwn`. Linking needs reauthentication. */
+  /** Starts linking an identity provider to the caller's account, or reauthenticating with it. Only the same login can finish the attempt, with `sso.finishOwn`. Linking needs reauthentication. Not for bots. */
   "sso.startOwn": { in: StartOwnSSO; out: SSOAttempt };
-  /** Unlinks an identity provider's account, and removes the roles that it has given. It fails for the caller's last way to log in. */
+  /** Unlinks an identity provider's account, and removes the roles that it has given. It fails for the caller's last way to log in. Needs a recent `session.reauthenticate`. Not for bots. */
   "sso.unlink": { in: UnlinkSSO; out: Success };
-  /** Returns the caller's messages from moderators and admins, the newest first. It returns at most 100, and beyond that prefers unread ones and current bans. */
+  /** Returns the caller's messages from moderators and admins, the newest first. It returns at most 100, and beyond that prefers unread ones and current bans. Not for bots. */
   "staffMessage.list": { in: Record<string, never>; out: StaffMessage[] };
-  /** Marks one of the caller's staff messages as read. It ignores an unknown ID. */
-  "staffMessage.read": { in: ReadStaffMessage; out: unknown };
-  /** Marks all of the caller's staff messages as read. */
-  "staffMessage.readAll": { in: Record<string, never>; out: unknown };
+  /** Marks one of the caller's staff messages as read. It ignores an unknown ID. Not for bots. */
+  "staffMessage.read": { in: ReadStaffMessage; out: null };
+  /** Marks all of the caller's staff messages as read. Not for bots. */
+  "staffMessage.readAll": { in: Record<string, never>; out: null };
   /** Returns everything that a client needs for its first screen. */
   "start.get": { in: GetStart; out: Start };
-  /** Returns how much one user stores. */
+  /** Returns how much one user stores. Needs the permission MANAGE_USER_STORAGE. Not for bots. */
   "storage.get": { in: GetUserStorage; out: UserStorage };
-  /** Returns the health of the server's disks, file storage and backups. */
+  /** Returns the health of the server's disks, file storage and backups. Only for owners of the instance. Not for bots. */
   "storage.health": { in: Record<string, never>; out: StorageHealth };
-  /** Returns how much all users store, and the load of the server's machine. */
+  /** Returns how much all users store, and the load of the server's machine. Needs the permission READ_INSTANCE_STATS. Not for bots. */
   "storage.instance": { in: Record<string, never>; out: InstanceStorage };
-  /** Returns how much users store, those with the highest share of their quota first. It lists the users who use at least `minPercentUsed` of their quota, leaves out the first `skip`, and returns at most `take`. */
+  /** Returns how much users store, those with the highest share of their quota first. It lists the users who use at least `minPercentUsed` of their quota, leaves out the first `skip`, and returns at most `take`. Needs the permission MANAGE_USER_STORAGE. Not for bots. */
   "storage.list": { in: ListStorage; out: UserStorageList };
   /** Returns how much the caller stores, and their quota. */
   "storage.mine": { in: Record<string, never>; out: UserStorage };
-  /** Sets how much a user may store. */
+  /** Sets how much a user may store. Needs the permission MANAGE_USER_STORAGE. Not for bots. */
   "storage.quota": { in: SetUserQuota; out: UserStorage };
-  /** Replaces the stored total of a user by the sum of the user's files. */
+  /** Replaces the stored total of a user by the sum of the user's files. Needs the permission MANAGE_USER_STORAGE. Not for bots. */
   "storage.recount": { in: RecountUserStorage; out: UserStorage };
-  /** Changes the default quota and the largest file size. Absent fields keep their value. */
+  /** Changes the default quota and the largest file size. Absent fields keep their value. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
   "storage.settings": { in: UpdateStorageSettings; out: Success };
-  /** Subscribes a member to a thread that they can read. It succeeds if the member is subscribed already. It is for the author of the thread's first message, the member who named it, and members with MANAGE_THREADS. */
-  "thread.addFollower": { in: AddFollower; out: unknown };
-  /** Returns up to 50 channel threads that the caller follows, the latest first. It lists those that were active or followed in the last 7 days, among the caller's newest 500 subscriptions. */
+  /** Subscribes a member to a thread that they can read. It succeeds if the member is subscribed already. It is for the author of the thread's first message, the member who named it, and members with MANAGE_THREADS. Needs the permission REPLY_IN_THREADS. */
+  "thread.addFollower": { in: AddFollower; out: null };
+  /** Returns up to 50 channel threads that the caller follows, the latest first. It lists those that were active or followed in the last 7 days, among the caller's newest 500 subscriptions. Not for bots. */
   "thread.followed": { in: Record<string, never>; out: FollowedThread[] };
-  /** Returns up to 1000 followers who can read a thread, the earliest first. It is for bots, the author of the thread's first message, the member who named it, and members with MANAGE_THREADS. */
+  /** Returns up to 1000 followers who can read a thread, the earliest first. It is for bots, the author of the thread's first message, the member who named it, and members with MANAGE_THREADS. Needs the permission READ_MESSAGE. */
   "thread.followers": { in: ListFollowers; out: Follower[] };
-  /** Returns a thread's number of replies, and whether the caller is subscribed. */
+  /** Returns a thread's number of replies, and whether the caller is subscribed. Needs the permission READ_MESSAGE. */
   "thread.get": { in: GetThread; out: ThreadMetadata };
-  /** Returns a page of a channel's threads, the one with the latest reply first. A page has up to 25 messages that have replies. */
+  /** Returns a page of a channel's threads, the one with the latest reply first. A page has up to 25 messages that have replies. Needs the permission READ_MESSAGE. */
   "thread.inChannel": { in: ListThreads; out: ChannelThreads };
-  /** Returns the threads and posts of a community, the most recently active first. It returns their first messages, at most 200, from the channels that the caller can read. Threads without a name count as not solved. */
+  /** Returns the threads and posts of a community, the most recently active first. It returns their first messages, at most 200, from the channels that the caller can read. Threads without a name count as not solved. Needs the permission READ_MESSAGE. */
   "thread.inCommunity": { in: ListCommunityThreads; out: Message[] };
-  /** Returns a page of the replies in a thread. In the direction "older" it returns the replies before the continuation token, or the newest replies if there is no token. Otherwise it returns the replies after the token, or the oldest replies. */
+  /** Returns a page of the replies in a thread. In the direction "older" it returns the replies before the continuation token, or the newest replies if there is no token. Otherwise it returns the replies after the token, or the oldest replies. Needs the permission READ_MESSAGE. */
   "thread.list": { in: ListReplies; out: ThreadPage };
-  /** Removes the name and all replies of a thread. Its first message stays, except in a forum. The last replies of a long thread disappear after the request has ended. */
+  /** Removes the name and all replies of a thread. Its first message stays, except in a forum. The last replies of a long thread disappear after the request has ended. Needs the permission MANAGE_THREADS. */
   "thread.remove": { in: RemoveThread; out: Moderated };
-  /** Ends a user's subscription to a thread. It succeeds if there is none. It is for the author of the thread's first message, the member who named it, and members with MANAGE_THREADS. */
-  "thread.removeFollower": { in: RemoveFollower; out: unknown };
-  /** Removes the name of a thread or the title of a post. Those who can change the thread can do that, and members with DELETE_ANY_MESSAGE. */
+  /** Ends a user's subscription to a thread. It succeeds if there is none. It is for the author of the thread's first message, the member who named it, and members with MANAGE_THREADS. Needs the permission REPLY_IN_THREADS. */
+  "thread.removeFollower": { in: RemoveFollower; out: null };
+  /** Removes the name of a thread or the title of a post. Those who can change the thread can do that, and members with DELETE_ANY_MESSAGE. Needs the permission READ_MESSAGE. */
   "thread.removeName": { in: RemoveThreadName; out: Message };
-  /** Sends a message to the thread below another message. It subscribes the caller to the thread. */
+  /** Sends a message to the thread below another message. It subscribes the caller to the thread. Needs the permission REPLY_IN_THREADS. The message itself arrives as an event. */
   "thread.reply": { in: SendThreadReply; out: Sent };
-  /** Makes the caller receive notifications about new replies in a thread. */
-  "thread.subscribe": { in: SubscribeThread; out: unknown };
-  /** Ends the caller's notifications about new replies in a thread. */
-  "thread.unsubscribe": { in: UnsubscribeThread; out: unknown };
-  /** Names the thread below a message in a channel, or changes a named thread. Absent fields keep their value. Any member who can reply can give a thread its first name. After that, only that member, the message's author and members with MANAGE_THREADS can change it. Only the last can lock it. Clients learn of the change from updateMessage. */
+  /** Makes the caller receive notifications about new replies in a thread. Needs the permission READ_MESSAGE. */
+  "thread.subscribe": { in: SubscribeThread; out: null };
+  /** Ends the caller's notifications about new replies in a thread. Needs the permission READ_MESSAGE. */
+  "thread.unsubscribe": { in: UnsubscribeThread; out: null };
+  /** Names the thread below a message in a channel, or changes a named thread. Absent fields keep their value. Any member who can reply can give a thread its first name. After that, only that member, the message's author and members with MANAGE_THREADS can change it. Only the last can lock it. Clients learn of the change from updateMessage. Needs the permission CREATE_MESSAGE. */
   "thread.update": { in: UpdateThread; out: Message };
-  /** Lists the accounts that staff have deleted. An item's name is the username. */
+  /** Lists the accounts that staff have deleted. An item's name is the username. Only for owners of the instance. Not for bots. */
   "trash.accounts": { in: ListTrashedAccounts; out: TrashPage };
-  /** Returns a page of a community's deleted channels, the most recently deleted first. It is for members who may delete channels and have the top role. */
+  /** Returns a page of a community's deleted channels, the most recently deleted first. It is for members who may delete channels and have the top role. Needs the permission DELETE_CHANNEL. Not for bots. */
   "trash.channels": { in: ListTrashedChannels; out: TrashPage };
-  /** Returns a page of the deleted communities that the caller may restore. These are their own, or all for an instance owner. Owners of a community can't undo what the server's staff have deleted. */
+  /** Returns a page of the deleted communities that the caller may restore. These are their own, or all for an instance owner. Owners of a community can't undo what the server's staff have deleted. Not for bots. */
   "trash.communities": { in: ListTrashedCommunities; out: TrashPage };
-  /** Sets for how many days the trash keeps what is deleted from now on. */
-  "trash.configure": { in: TrashSettings; out: TrashSettings };
-  /** Returns a page of a community's trash, the most recently deleted first. It has the items of the kinds that the caller may restore, in the channels that they can read. */
+  /** Sets for how many days the trash keeps what is deleted from now on. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
+  "trash.configure": { in: TrashSettingsInput; out: TrashSettings };
+  /** Returns a page of a community's trash, the most recently deleted first. It has the items of the kinds that the caller may restore, in the channels that they can read. Not for bots. */
   "trash.list": { in: ListTrash; out: CommunityTrashPage };
-  /** Deletes an item in a community's trash permanently. Only the community's owner and instance owners may do that. */
-  "trash.purge": { in: PurgeTrashItem; out: unknown };
-  /** Restores an item from a community's trash. Each kind of item needs its own permission. It gives no permission that the caller couldn't give. */
+  /** Deletes an item in a community's trash permanently. Only the community's owner and instance owners may do that. Needs a recent `session.reauthenticate`. Not for bots. */
+  "trash.purge": { in: PurgeTrashItem; out: null };
+  /** Restores an item from a community's trash. Each kind of item needs its own permission. It gives no permission that the caller couldn't give. Not for bots. */
   "trash.restore": { in: RestoreTrashItem; out: RestoredTrashItem };
-  /** Returns for how many days the trash keeps what is deleted. */
+  /** Returns for how many days the trash keeps what is deleted. Not for bots. */
   "trash.settings": { in: Record<string, never>; out: TrashSettings };
-  /** Shows the caller as typing in a channel or DM for about eight seconds. It is for callers without a socket, and causes the event userTyping. */
-  "typing.show": { in: ShowTyping; out: unknown };
+  /** Shows the caller as typing in a channel or DM for about eight seconds. It is for callers without a socket, and causes the event userTyping. Needs the permission CREATE_MESSAGE. */
+  "typing.show": { in: ShowTyping; out: null };
+  /** Shows the user as typing in a channel or group. The indicator expires after 8 seconds, so repeat this while the user types. */
+  "typing.start": { in: StartTyping; out: null };
+  /** Ends the user's typing indicator. */
+  "typing.stop": { in: StopTyping; out: null };
   /** Begins a resumable upload under a UUID of the caller's choice. It reserves the file's size in the quota. Repeat the request to learn where to continue; with other values it begins a new upload. An upload expires 24 hours after its last part. */
   "upload.create": { in: CreateUpload; out: Upload };
   /** Cancels an unfinished upload. */
-  "upload.discard": { in: UploadKey; out: unknown };
-  /** Returns one account for administrators. */
+  "upload.discard": { in: UploadKey; out: null };
+  /** Returns one account for administrators. Needs the permission READ_USER. Not for bots. */
   "user.adminGet": { in: GetAccount; out: AdminUser };
-  /** Returns a page of all accounts for administrators, the newest first. */
+  /** Returns a page of all accounts for administrators, the newest first. Needs the permission READ_USER. Not for bots. */
   "user.adminList": { in: ListAccounts; out: AccountPage };
-  /** Ends the probation of an account, if it has one. An account that got its access from a session without a fresh login can't do anything irreversible for 7 days. The reply to `retention.status` lists such accounts. */
+  /** Ends the probation of an account, if it has one. An account that got its access from a session without a fresh login can't do anything irreversible for 7 days. The reply to `retention.status` lists such accounts. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "user.approve": { in: ApproveUser; out: Success };
-  /** Bans an account from the server, or ends the ban. */
+  /** Bans an account from the server, or ends the ban. Needs the permission BAN_USER. Not for bots. */
   "user.ban": { in: SetUserBan; out: AdminUser };
-  /** Bans up to 100 accounts from the server, like `user.ban`. It also closes the open reports and alerts about them in the server's queue. */
+  /** Bans up to 100 accounts from the server, like `user.ban`. It also closes the open reports and alerts about them in the server's queue. Needs the permission BAN_USER. Not for bots. */
   "user.banMany": { in: BanUsers; out: BannedUsers };
   /** Returns the user with exactly this username. */
   "user.byName": { in: GetUserByName; out: PublicUser };
-  /** Deletes the account of another user. */
+  /** Deletes the account of another user. Needs the permission DELETE_USER. Not for bots. */
   "user.delete": { in: DeleteUser; out: Success };
-  /** Deletes another user's account with all its messages, their files and the replies to them. Only instance owners can do this. Without a fresh login, the account goes to the trash, and its messages stay until it is purged. The account's logins end at once. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then administrators see `deletingSince`. */
+  /** Deletes another user's account with all its messages, their files and the replies to them. Only instance owners can do this. Without a fresh login, the account goes to the trash, and its messages stay until it is purged. The account's logins end at once. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then administrators see `deletingSince`. Needs the permission DELETE_USER. Not for bots. */
   "user.erase": { in: EraseUser; out: Success };
-  /** Returns which of up to 100 new accounts share a network with a banned one. Each user has at most one hint. It is for those who manage the server's accounts; a community's moderators get no hints. */
+  /** Returns which of up to 100 new accounts share a network with a banned one. Each user has at most one hint. It is for those who manage the server's accounts; a community's moderators get no hints. Needs the permission READ_USER. Not for bots. */
   "user.evasionHints": { in: ListEvasionHints; out: EvasionHint[] };
   /** Returns a user's public profile. */
   "user.get": { in: GetUser; out: PublicUser };
-  /** Returns a page of all users, ordered by name. */
+  /** Returns a page of all users, ordered by name. Needs the permission READ_USER. Not for bots. */
   "user.list": { in: ListUsers; out: UserPage };
   /** Returns the public profiles of up to 100 users. `userIds` are joined by commas. Unknown and invalid IDs are ignored. */
   "user.multi": { in: GetUsers; out: PublicUser[] };
   /** Returns the caller's own profile. */
   "user.profile": { in: Record<string, never>; out: PublicUser };
-  /** Deletes an account in the trash permanently, with its bots. */
+  /** Deletes an account in the trash permanently, with its bots. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "user.purge": { in: PurgeUser; out: Success };
   /** Creates an account. */
   "user.register": { in: RegisterUser; out: PublicUser };
-  /** Deletes a user's avatar or banner, if there is one. It is for those who may ban the user. */
-  "user.removeImage": { in: RemoveProfileImage; out: unknown };
-  /** Restores a deleted account, with the bots that were deleted with it. Large or many accounts finish after the reply. */
+  /** Deletes a user's avatar or banner, if there is one. It is for those who may ban the user. Needs the permission BAN_USER. Not for bots. */
+  "user.removeImage": { in: RemoveProfileImage; out: null };
+  /** Restores a deleted account, with the bots that were deleted with it. Large or many accounts finish after the reply. Only for owners of the instance. Not for bots. */
   "user.restore": { in: RestoreUser; out: Success };
-  /** Makes a user an instance owner, or an ordinary user again. */
+  /** Makes a user an instance owner, or an ordinary user again. Needs the permission UPDATE_USER. Not for bots. */
   "user.role": { in: SetUserRole; out: AdminUser };
   /** Searches users by a part of their username or display name. It ignores case and accents, and sorts by username. An empty text matches everyone. */
   "user.search": { in: SearchUsers; out: PublicUser[] };
-  /** Returns which of up to 100 users are staff of the server or of the caller's communities. It is for places outside a community, such as DMs. Inside one, clients use `staff` of RoleSummary and the community's owner. Bots and banned accounts are never listed. */
+  /** Returns which of up to 100 users are staff of the server or of the caller's communities. It is for places outside a community, such as DMs. Inside one, clients use `staff` of RoleSummary and the community's owner. Bots and banned accounts are never listed. Not for bots. */
   "user.staff": { in: ListStaff; out: StaffUser[] };
-  /** Compares the media server's address with the server's public URL. With it, a client can tell a wrong media address from a firewall. Only over HTTP does it recognize a CDN. */
+  /** Compares the media server's address with the server's public URL. With it, a client can tell a wrong media address from a firewall. Only over HTTP does it recognize a CDN. Not for bots. */
   "voice.checkAddress": { in: Record<string, never>; out: MediaAddressCheck };
-  /** Reports that the caller has turned the sound of a channel's call off, or on again. */
+  /** Reports that the caller has turned the sound of a channel's call off, or on again. Needs the permission JOIN_CHANNEL. */
   "voice.deafen": { in: DeafenVoice; out: VoiceNoted };
-  /** Reports that the caller has turned the sound of a DM's call off, or on again. */
+  /** Reports that the caller has turned the sound of a DM's call off, or on again. Needs the permission READ_MESSAGE. */
   "voice.deafenGroup": { in: DeafenGroupVoice; out: GroupVoiceNoted };
-  /** Declines the call of a DM. It causes the event dmVoiceCallDeclined. */
-  "voice.declineGroup": { in: DeclineGroupCall; out: unknown };
-  /** Removes a member from their call. They need a new token to join again. */
-  "voice.disconnect": { in: DisconnectVoice; out: unknown };
+  /** Declines the call of a DM. It causes the event dmVoiceCallDeclined. Needs the permission READ_MESSAGE. */
+  "voice.declineGroup": { in: DeclineGroupCall; out: null };
+  /** Removes a member from their call. They need a new token to join again. Needs the permission MOVE_PARTICIPANT. */
+  "voice.disconnect": { in: DisconnectVoice; out: null };
   /** Returns whether calls work on this server. */
   "voice.health": { in: Record<string, never>; out: VoiceHealth };
-  /** Returns the address of the media server. */
+  /** Returns the address of the media server. `url` is absent when calls go through this server. */
   "voice.info": { in: Record<string, never>; out: VoiceInfo };
-  /** Reports that the caller has joined the call of a channel. It is only a fallback: normally the server learns from the media server who has joined. */
+  /** Reports that the caller has joined the call of a channel. It is only a fallback: normally the server learns from the media server who has joined. Needs the permission JOIN_CHANNEL. Not for bots. */
   "voice.join": { in: JoinVoice; out: VoiceNoted };
-  /** Reports that the caller leaves the call of a channel. */
+  /** Reports that the caller leaves the call of a channel. Needs the permission JOIN_CHANNEL. */
   "voice.leave": { in: LeaveVoice; out: VoiceNoted };
-  /** Reports that the caller has hung up a call in a DM. Without it, a user who returns soon continues the same call. */
-  "voice.leaveGroup": { in: LeaveGroupVoice; out: unknown };
-  /** Returns who is in the call of a channel. */
+  /** Reports that the caller has hung up a call in a DM. Without it, a user who returns soon continues the same call. Needs the permission READ_MESSAGE. */
+  "voice.leaveGroup": { in: LeaveGroupVoice; out: null };
+  /** Returns who is in the call of a channel. Needs the permission READ_CHANNEL. */
   "voice.list": { in: ListVoice; out: ChannelVoiceUsers };
-  /** Returns who is in the call of a direct message group. */
+  /** Returns who is in the call of a direct message group. Needs the permission READ_MESSAGE. */
   "voice.listGroup": { in: ListGroupVoice; out: GroupVoiceUsers };
   /** Returns the channels in which the caller is in a call. */
-  "voice.mine": { in: ListMyVoice; out: MyVoice };
-  /** Moves a member from their call to another voice channel, even a full one. Both the caller and the member must be allowed to join it. */
-  "voice.move": { in: MoveVoice; out: unknown };
-  /** Forbids a user in the call of a channel to use the microphone, or allows it again. */
+  "voice.mine": { in: Record<string, never>; out: MyVoice };
+  /** Moves a member from their call to another voice channel, even a full one. Both the caller and the member must be allowed to join it. Needs the permission MOVE_PARTICIPANT. */
+  "voice.move": { in: MoveVoice; out: null };
+  /** Forbids a user in the call of a channel to use the microphone, or allows it again. Needs the permission MUTE_PARTICIPANT. */
   "voice.mute": { in: MuteVoice; out: VoiceMuted };
-  /** Reports over a socket that the caller is still in the call of a channel. It has the same effect as `voice.refresh`. */
+  /** Reports over a socket that the caller is still in the call of a channel. It has the same effect as `voice.refresh`. Needs the permission JOIN_CHANNEL. */
   "voice.pulse": { in: PulseVoice; out: VoicePulsed };
-  /** Asks to speak in a call in which the caller lacks SPEAK. */
-  "voice.raiseHand": { in: RaiseHand; out: unknown };
-  /** Reports that the caller is still in the call of a channel. Send it also after muting or unmuting a track. */
+  /** Asks to speak in a call in which the caller lacks SPEAK. Needs the permission JOIN_CHANNEL. Not for bots. */
+  "voice.raiseHand": { in: RaiseHand; out: null };
+  /** Reports that the caller is still in the call of a channel. Send it also after muting or unmuting a track. Needs the permission JOIN_CHANNEL. */
   "voice.refresh": { in: RefreshVoice; out: VoiceNoted };
-  /** Reports that the caller is in the call of a DM. */
+  /** Reports that the caller is in the call of a DM. Needs the permission READ_MESSAGE. */
   "voice.refreshGroup": { in: RefreshGroupVoice; out: GroupVoiceNoted };
   /** Writes to the server's log why a client could not join a call. */
-  "voice.reportFailure": { in: ReportJoinFailure; out: unknown };
-  /** Invites a member of the audience to speak until they leave the call. It ends no timeout or mute. */
-  "voice.setSpeaker": { in: SetSpeaker; out: unknown };
-  /** Returns what a browser needs to try each network path to a media server. */
+  "voice.reportFailure": { in: ReportJoinFailure; out: null };
+  /** Invites a member of the audience to speak until they leave the call. It ends no timeout or mute. Needs the permission MUTE_PARTICIPANT. */
+  "voice.setSpeaker": { in: SetSpeaker; out: null };
+  /** Returns what a browser needs to try each network path to a media server. Not for bots. */
   "voice.test": { in: StartConnectionTest; out: ConnectionTest };
-  /** Returns a token for joining the call of a channel. It has the caller's own ID and name. */
+  /** Returns a token for joining the call of a channel. It has the caller's own ID and name. Needs the permission JOIN_CHANNEL. Not for bots. `url` is absent when calls go through this server. */
   "voice.token": { in: GetVoiceToken; out: VoiceToken };
-  /** Returns a token for joining the call of a DM. */
+  /** Returns a token for joining the call of a DM. Needs the permission READ_MESSAGE. Not for bots. `url` is absent when calls go through this server. */
   "voice.tokenGroup": { in: GetGroupVoiceToken; out: VoiceToken };
-  /** Adds a webhook to a text channel or forum. Upload its avatar first, with the resource type MESSAGE_AVATAR and the channel's ID. */
+  /** Adds a webhook to a text channel or forum. Upload its avatar first, with the resource type MESSAGE_AVATAR and the channel's ID. Needs the permission MANAGE_WEBHOOKS. */
   "webhook.create": { in: CreateWebhook; out: Webhook };
-  /** Deletes a webhook. Its messages stay. */
-  "webhook.delete": { in: DeleteWebhook; out: unknown };
-  /** Returns the last deliveries of a webhook, the newest first. */
+  /** Deletes a webhook. Its messages stay. Needs the permission MANAGE_WEBHOOKS. */
+  "webhook.delete": { in: DeleteWebhook; out: null };
+  /** Returns the last deliveries of a webhook, the newest first. Needs the permission MANAGE_WEBHOOKS. */
   "webhook.deliveries": { in: ListWebhookDeliveries; out: WebhookDelivery[] };
   /** Returns a webhook to those who may manage the webhooks of its channel. */
   "webhook.get": { in: GetWebhook; out: Webhook };
-  /** Returns the webhooks of a channel, the oldest first. */
+  /** Returns the webhooks of a channel, the oldest first. Needs the permission MANAGE_WEBHOOKS. */
   "webhook.list": { in: ListWebhooks; out: Webhook[] };
   /** Returns the webhooks of all channels in which the caller may manage them, the oldest first. */
   "webhook.listInCommunity": { in: ListCommunityWebhooks; out: Webhook[] };
-  /** Gives a webhook a new URL. The old one stops working. */
+  /** Gives a webhook a new URL. The old one stops working. Needs the permission MANAGE_WEBHOOKS. */
   "webhook.renew": { in: RenewWebhook; out: Webhook };
-  /** Makes a webhook post a message. */
-  "webhook.test": { in: TestWebhook; out: unknown };
-  /** Changes a webhook. Earlier messages keep their name and avatar. */
+  /** Makes a webhook post a message. Needs the permission MANAGE_WEBHOOKS. */
+  "webhook.test": { in: TestWebhook; out: null };
+  /** Changes a webhook. Earlier messages keep their name and avatar. Needs the permission MANAGE_WEBHOOKS. */
   "webhook.update": { in: UpdateWebhook; out: Webhook };
 }
 
@@ -1247,7 +1255,7 @@ export interface Events {
   /** Reports the current counts of a message with over 100 reactions. The conversation's readers get it at most once a second, in the pauses between the reactionRemoved events that combine the changes. */
   "reactionsCounted": ReactionsCounted;
   /** Reports that the user has read a conversation up to a message. The user's own devices get it. In a DM, all members also get one with the reader's userId, username, displayName and avatarUrl, unless the reader has read by sending a message. */
-  "readReceiptUpdated": ReadReceiptUpdated;
+  "readReceiptUpdated": ReadReceiptUpdated | PeerReadUpdated;
   /** Reports that a reminder of a saved message or scheduled event is due. The user's own devices get it. It replaces an earlier reminder with the same ID. */
   "reminderFired": Reminder;
   /** Reports that the user has read or dismissed a reminder, or read all of them. The user's own devices get it. */
@@ -1372,10 +1380,10 @@ export interface AccountEmail {
   language: string;
   /** replaces address when the link that was sent to it is used */
   pendingAddress: string | null;
-  /** the mail server has refused the email to pendingAddress */
-  wasRefused: boolean;
   /** the address gets a summary of missed mentions and DMs */
   summary: boolean;
+  /** the mail server has refused the email to pendingAddress */
+  wasRefused: boolean;
 }
 
 /** The answer to `language.set`. */
@@ -1385,20 +1393,34 @@ export interface AccountLanguage {
 
 /** Contains accounts. */
 export interface AccountPage {
-  users: AdminUser[];
   /** for the next page; absent on the last one */
   continuationToken?: string;
+  users: AdminUser[];
 }
 
 export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | "DELETE_INVITE" | "DELETE_USER" | "DELETE_ROLE" | "DELETE_ALIAS_GROUP" | "DELETE_ALIAS_GROUP_MEMBER" | "DELETE_INSTANCE_INVITE" | "DELETE_MEMBER" | "DELETE_REACTION" | "CREATE_MESSAGE" | "CREATE_CHANNEL" | "CREATE_COMMUNITY" | "CREATE_INVITE" | "CREATE_ROLE" | "CREATE_ALIAS_GROUP" | "CREATE_ALIAS_GROUP_MEMBER" | "CREATE_INSTANCE_INVITE" | "CREATE_MEMBER" | "CREATE_REACTION" | "JOIN_CHANNEL" | "READ_MESSAGE" | "READ_CHANNEL" | "READ_COMMUNITY" | "READ_ALL_COMMUNITIES" | "READ_USER" | "READ_ROLE" | "READ_ALIAS_GROUP" | "READ_ALIAS_GROUP_MEMBER" | "READ_INSTANCE_INVITE" | "READ_MEMBER" | "UPDATE_COMMUNITY" | "UPDATE_CHANNEL" | "UPDATE_USER" | "UPDATE_ROLE" | "UPDATE_ALIAS_GROUP" | "UPDATE_ALIAS_GROUP_MEMBER" | "UPDATE_INSTANCE_INVITE" | "UPDATE_MEMBER" | "CAPTURE_REPLAY" | "READ_INSTANCE_SETTINGS" | "UPDATE_INSTANCE_SETTINGS" | "READ_INSTANCE_STATS" | "MANAGE_USER_STORAGE" | "BAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "UNBAN_USER" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | "DELETE_ANY_MESSAGE" | "VIEW_BAN_LIST" | "VIEW_MODERATION_LOGS" | "MUTE_PARTICIPANT" | "MANAGE_EMOJIS" | "CREATE_SOUNDBOARD_SOUND" | "DELETE_SOUNDBOARD_SOUND" | "READ_SOUNDBOARD_SOUND" | "ATTACH_FILES" | "SPEAK" | "VIDEO" | "SCREEN_SHARE" | "MANAGE_CHANNEL_PERMISSIONS" | "MANAGE_WEBHOOKS" | "MENTION_EVERYONE" | "CHANGE_NICKNAME" | "MANAGE_NICKNAMES" | "EMBED_LINKS" | "CREATE_POLL" | "MANAGE_THREADS" | "MOVE_PARTICIPANT" | "REPLY_IN_THREADS" | "CREATE_EVENTS" | "MANAGE_EVENTS";
 
 /** A line of buttons, or one select menu, below a message. */
 export interface ActionRow {
-  /** means something only to the bot */
-  id?: number;
-  components: Component[];
   /** the row stands above this embed, counted from 1; 0: below the message */
   beforeEmbed?: number;
+  components: Component[];
+  /** means something only to the bot */
+  id?: number;
+}
+
+/** A line of buttons, or one select menu, below a message. */
+export interface ActionRowInput {
+  /** the row stands above this embed, counted from 1; 0: below the message */
+  beforeEmbed?: number;
+  components?: ComponentInput[];
+  /** means something only to the bot */
+  id?: number;
+}
+
+export interface Activity {
+  /** The user is away, so notifications are also sent as push messages. */
+  idle?: boolean;
 }
 
 export interface AddAliasMember {
@@ -1407,10 +1429,10 @@ export interface AddAliasMember {
 }
 
 export interface AddAttachment {
-  /** of the message */
-  id: string;
   /** absent: reports that an upload has failed */
   fileId?: string | null;
+  /** of the message */
+  id: string;
 }
 
 export interface AddAuthenticator {
@@ -1418,14 +1440,14 @@ export interface AddAuthenticator {
 }
 
 export interface AddBot {
-  communityId: string;
+  actions?: Action[] | null;
   botId: string;
-  actions?: Action[];
+  communityId: string;
 }
 
 export interface AddChannelMember {
-  userId: string;
   channelId: string;
+  userId: string;
 }
 
 export interface AddDirectMembers {
@@ -1443,8 +1465,8 @@ export interface AddGuards {
 }
 
 export interface AddMember {
-  userId: string;
   communityId: string;
+  userId: string;
 }
 
 export interface AddPasskey {
@@ -1453,83 +1475,83 @@ export interface AddPasskey {
 }
 
 export interface AddReaction {
-  messageId: string;
   emoji: string;
+  messageId: string;
 }
 
 /** A user as administrators see them. */
 export interface AdminUser {
-  id: string;
-  username: string;
-  /** OWNER: an instance owner */
-  role: "OWNER" | "USER";
   /** a file ID */
   avatarUrl: string | null;
-  /** a file ID */
-  bannerUrl: string | null;
-  /** null: the user has never connected */
-  lastSeen: string | null;
-  displayName: string | null;
-  bio: string | null;
-  /** a text that the user has set */
-  status: string | null;
-  /** the author of imported messages, who has no account yet */
-  placeholder?: boolean;
-  bot?: boolean;
-  email: string | null;
-  verified: boolean;
-  createdAt: string;
-  statusUpdatedAt: string | null;
+  banReason?: string;
   banned: boolean;
   bannedAt: string | null;
   bannedById: string | null;
-  storageQuotaBytes: number;
-  storageUsedBytes: number;
+  /** a file ID */
+  bannerUrl: string | null;
+  bio: string | null;
+  bot?: boolean;
+  createdAt: string;
   /** the account is being deleted; null: it is not */
   deletingSince: string | null;
-  banReason?: string;
+  displayName: string | null;
+  email: string | null;
+  id: string;
+  /** null: the user has never connected */
+  lastSeen: string | null;
+  /** the author of imported messages, who has no account yet */
+  placeholder?: boolean;
   /** the end of the trash's period for what the ban has cleaned up */
   restorableUntil?: string;
+  /** OWNER: an instance owner */
+  role: "OWNER" | "USER";
+  /** a text that the user has set */
+  status: string | null;
+  statusUpdatedAt: string | null;
+  storageQuotaBytes: number;
+  storageUsedBytes: number;
+  username: string;
+  verified: boolean;
 }
 
 /** A named group of members. A message can mention all of them at once by the group's name. */
 export interface AliasGroup {
-  id: string;
-  name: string;
   communityId: string;
   createdAt: string;
+  id: string;
   memberCount: number;
   /** the short profile of each member */
   members: Author[];
+  name: string;
 }
 
 /** An alias group without its members. */
 export interface AliasSummary {
-  id: string;
-  name: string;
   communityId: string;
+  id: string;
   memberCount: number;
+  name: string;
 }
 
 /** Says which mentions of a text notify. The others become plain text. */
 export interface AllowedMentions {
+  allRoles?: boolean;
+  allUsers?: boolean;
   /** @here, @channel and mention groups */
   everyone?: boolean;
-  allUsers?: boolean;
-  allRoles?: boolean;
-  userIds?: string[];
   roleIds?: string[];
+  userIds?: string[];
 }
 
 export interface AnswerInteraction {
-  id: string;
-  type: "MESSAGE" | "THINKING" | "UPDATE" | "DEFERRED_UPDATE" | "CHOICES" | "MODAL";
-  /** with MESSAGE and THINKING */
-  private?: boolean;
+  choices?: ChoiceInput[] | null;
   /** The body of message.send without the conversation, or with UPDATE that of message.edit. */
-  content?: unknown;
-  choices?: Choice[];
-  modal?: Modal | null;
+  content?: unknown | null;
+  id: string;
+  modal?: ModalInput | null;
+  /** with MESSAGE and THINKING */
+  private?: boolean | null;
+  type: "MESSAGE" | "THINKING" | "UPDATE" | "DEFERRED_UPDATE" | "CHOICES" | "MODAL";
 }
 
 /** The reply to `interaction.answer`. */
@@ -1540,11 +1562,11 @@ export interface AnswerResult {
 
 /** The current state of the sanction that a user has appealed. The user's words are the entry's only Complaint. */
 export interface Appeal {
-  kind: "warning" | "timeout" | "kick" | "ban" | "removal";
-  reason: string;
   createdAt: string;
   endsAt: string | null;
+  kind: "warning" | "timeout" | "kick" | "ban" | "removal";
   liftedAt: string | null;
+  reason: string;
 }
 
 export interface AppealSanction {
@@ -1555,13 +1577,13 @@ export interface AppealSanction {
 
 /** Contains the colors that a user has chosen for the client. */
 export interface Appearance {
-  id: string;
-  userId: string;
-  themeMode: string;
   accentColor: string;
-  intensity: string;
   createdAt: string;
+  id: string;
+  intensity: string;
+  themeMode: string;
   updatedAt: string;
+  userId: string;
 }
 
 /** A user's request to join a community. */
@@ -1579,8 +1601,14 @@ export interface Application {
 
 /** Has a question as it was asked. */
 export interface ApplicationAnswer {
-  question: string;
   answer: string;
+  question: string;
+}
+
+/** Has a question as it was asked. */
+export interface ApplicationAnswerInput {
+  answer?: string;
+  question?: string;
 }
 
 /** Says what has become of the applications of a request. It leaves out those that weren't open. */
@@ -1592,29 +1620,29 @@ export interface ApplicationDecisions {
 
 /** A community that the caller can apply to with an invite. */
 export interface ApplicationForm {
-  communityId: string;
-  communityName: string;
   /** of the invite */
   code: string;
+  communityId: string;
+  communityName: string;
+  questions: string[];
   /** false: accept the invite instead */
   required: boolean;
-  questions: string[];
 }
 
 /** A community's choice of whether users who have an invite must apply to join. */
 export interface ApprovalSettings {
-  required: boolean;
   questions: string[];
+  required: boolean;
 }
 
 export interface ApproveApplications {
   communityId: string;
+  /** skips only those who are banned */
+  force?: boolean | null;
+  /** the applicants see it */
+  reason?: string | null;
   /** The IDs of the applications in `report.list`. */
   reportIds: string[];
-  /** the applicants see it */
-  reason?: string;
-  /** skips only those who are banned */
-  force?: boolean;
 }
 
 export interface ApproveMember {
@@ -1627,30 +1655,30 @@ export interface ApproveUser {
 }
 
 export interface AroundGroupMessage {
+  /** With "people", the reply also has the users that the page shows. */
+  details?: "people" | null;
   groupId: string;
-  messageId: string;
   /** for the whole page, not for each direction */
   limit?: number;
-  /** With "people", the reply also has the users that the page shows. */
-  details?: "people";
+  messageId: string;
 }
 
 export interface AroundMessage {
   channelId: string;
-  messageId: string;
+  /** With "people", the reply also has the users that the page shows. */
+  details?: "people" | null;
   /** for the whole page, not for each direction */
   limit?: number;
-  /** With "people", the reply also has the users that the page shows. */
-  details?: "people";
+  messageId: string;
 }
 
 /** Contains messages, the newest first. To get the next page in a direction, a client passes that direction's token to `message.list` or `message.listGroup`. A token is absent if its direction has no more messages. */
 export interface AroundPage {
-  messages: Message[];
-  olderContinuationToken?: string;
-  newerContinuationToken?: string;
   /** only on request */
   details?: PageDetails;
+  messages: Message[];
+  newerContinuationToken?: string;
+  olderContinuationToken?: string;
 }
 
 export interface ArrangeCommunities {
@@ -1659,8 +1687,8 @@ export interface ArrangeCommunities {
 
 /** The reply to `arrival.invite`. */
 export interface ArrivalInvite {
-  providerId: string;
   community: InvitedTo;
+  providerId: string;
 }
 
 export interface AssignInstanceRole {
@@ -1669,47 +1697,47 @@ export interface AssignInstanceRole {
 }
 
 export interface AssignMany {
+  /** false: take the role */
+  assigned: boolean;
   communityId: string;
   roleId: string;
   userIds: string[];
-  /** false: take the role */
-  assigned: boolean;
 }
 
 export interface AssignRole {
   communityId: string;
-  userId: string;
   roleId: string;
+  userId: string;
 }
 
 /** A file of a message. */
 export interface Attachment {
-  id: string;
-  filename: string;
-  mimeType: string;
-  fileType: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
-  /** bytes */
-  size: number;
-  hasThumbnail: boolean;
-  /** pixels, after rotation; null: not a picture or video, or not known */
-  width: number | null;
-  /** as for `width` */
-  height: number | null;
-  /** only for a voice message */
-  memo?: Memo;
   /** alt text */
   description?: string;
+  fileType: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
+  filename: string;
+  hasThumbnail: boolean;
+  /** as for `width` */
+  height: number | null;
+  id: string;
+  /** only for a voice message */
+  memo?: Memo;
+  mimeType: string;
+  /** bytes */
+  size: number;
+  /** pixels, after rotation; null: not a picture or video, or not known */
+  width: number | null;
 }
 
 /** The change of one field. For a list, `before` has the removed items and `after` the added ones, unless only their order has changed. */
 export interface AuditChange {
+  /** absent: there is no value */
+  after?: unknown;
+  /** absent: there was no value */
+  before?: unknown;
   field: string;
   /** the role or user that the field is about; the zero ID: everyone */
   of?: string;
-  /** absent: there was no value */
-  before?: unknown;
-  /** absent: there is no value */
-  after?: unknown;
   /** how many items of long lists are left out */
   omitted?: number;
   /** The whole override before a change of its allowed or denied actions. Absent: the override is new, or the entry is from an earlier release. */
@@ -1718,40 +1746,40 @@ export interface AuditChange {
 
 /** An entry of an audit log. */
 export interface AuditEntry {
-  id: string;
-  createdAt: string;
-  /** usually the name of an operation, such as role.update */
-  kind: string;
-  source: "USER" | "COMMAND_LINE" | "AUTOMOD" | "RAID_PROTECTION" | "SSO" | "SERVER";
   /** null unless the source is a user whose account still exists */
   actorId: string | null;
+  /** the zero ID stands for a channel or category that the caller can't see */
+  changes: AuditChange[];
+  channelId: string | null;
+  createdAt: string;
   /** The entry is about a channel or category that the caller can't see, so all fields below are empty. */
   hidden: boolean;
-  /** the affected user, such as the author of a message */
-  userId: string | null;
-  /** the affected user's account no longer exists */
-  userDeleted: boolean;
-  channelId: string | null;
+  id: string;
+  /** usually the name of an operation, such as role.update */
+  kind: string;
+  reason: string | null;
+  source: "USER" | "COMMAND_LINE" | "AUTOMOD" | "RAID_PROTECTION" | "SSO" | "SERVER";
   /** what was changed, such as a role */
   targetId: string | null;
   /** at the time of the change */
   targetName: string | null;
-  reason: string | null;
-  /** the zero ID stands for a channel or category that the caller can't see */
-  changes: AuditChange[];
+  /** the affected user's account no longer exists */
+  userDeleted: boolean;
+  /** the affected user, such as the author of a message */
+  userId: string | null;
 }
 
 export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "application.approve" | "application.configure" | "application.decline" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.loseOwner" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "guard.add" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.setTerms" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "moderation.warn" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "quarantine.add" | "quarantine.delete" | "quarantine.release" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.approve" | "user.ban" | "user.banMany" | "user.delete" | "user.erase" | "user.purge" | "user.removeImage" | "user.restore" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 /** A page of an audit log, the newest entries first. */
 export interface AuditLog {
-  entries: AuditEntry[];
-  /** The users that the entries refer to. */
-  users: PublicUser[];
-  /** The names of the roles, channels, categories and communities that the entries refer to, by ID. */
-  names: Record<string, string>;
   /** null on the last page */
   continuationToken: string | null;
+  entries: AuditEntry[];
+  /** The names of the roles, channels, categories and communities that the entries refer to, by ID. */
+  names: Record<string, string>;
+  /** The users that the entries refer to. */
+  users: PublicUser[];
 }
 
 /** Has the secret for an authenticator app. It takes effect with `account.addAuthenticator`. */
@@ -1764,29 +1792,29 @@ export interface AuthenticatorSetup {
 
 /** The public profile of a message's author. */
 export interface Author {
-  id: string;
-  username: string;
-  displayName: string | null;
   /** a file ID, not a URL */
   avatarUrl: string | null;
+  displayName: string | null;
+  id: string;
+  username: string;
 }
 
 export interface AuthorizeDesktop {
   codeChallenge: string;
   codeChallengeMethod: "S256";
   /** without it, the session needs reauthentication */
-  password?: string;
+  password?: string | null;
 }
 
 /** Describes a hit of an AutoMod rule. */
 export interface AutoModAlert {
+  blocked: boolean;
+  matched: string;
+  removedCopies?: boolean;
   ruleId: string;
   ruleName: string;
   text: string;
-  matched: string;
-  blocked: boolean;
   timeoutSeconds: number;
-  removedCopies?: boolean;
 }
 
 /** Says why AutoMod has blocked something. It doesn't reveal what matched. */
@@ -1798,96 +1826,96 @@ export interface AutoModBlock {
 
 /** A rule of a community. */
 export interface AutoModRule {
-  id: string;
-  name: string;
-  kind: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
-  enabled: boolean;
-  /** whole words or phrases; a * at either end lets the word continue there */
-  words?: string[];
-  /** regular expressions in the syntax of RE2 */
-  patterns?: string[];
-  /** domains, optionally with the start of a path */
-  sites?: string[];
-  /** exceptions: words, or sites for LINKS and INVITES */
-  allowed?: string[];
-  /** the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows */
-  limit?: number;
-  /** REPEATS ignores texts under 16 letters without a link or file */
-  skipShort?: boolean;
-  /** REPEATS with `block` moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE */
-  removeCopies?: boolean;
-  block?: boolean;
-  /** for the sender of a blocked message */
-  explanation?: string;
-  alert?: boolean;
-  /** needs TIMEOUT_USER */
-  timeoutSeconds?: number;
   /** only younger accounts are checked; 0: all */
   accountAgeHours?: number;
-  /** otherwise rules on text also check the names of members */
-  skipNames?: boolean;
+  alert?: boolean;
+  /** exceptions: words, or sites for LINKS and INVITES */
+  allowed?: string[];
+  block?: boolean;
   /** otherwise bots and webhooks are exempt */
   checkBots?: boolean;
-  exemptRoleIds?: string[];
+  enabled: boolean;
   /** those outside the caller's list are neither shown nor changed */
   exemptChannelIds?: string[];
+  exemptRoleIds?: string[];
+  /** for the sender of a blocked message */
+  explanation?: string;
+  id: string;
+  kind: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
+  /** the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows */
+  limit?: number;
+  name: string;
+  /** regular expressions in the syntax of RE2 */
+  patterns?: string[];
+  /** REPEATS with `block` moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE */
+  removeCopies?: boolean;
+  /** domains, optionally with the start of a path */
+  sites?: string[];
+  /** otherwise rules on text also check the names of members */
+  skipNames?: boolean;
+  /** REPEATS ignores texts under 16 letters without a link or file */
+  skipShort?: boolean;
+  /** needs TIMEOUT_USER */
+  timeoutSeconds?: number;
+  /** whole words or phrases; a * at either end lets the word continue there */
+  words?: string[];
 }
 
 /** What a rule catches and what happens then. Fields that the kind doesn't use are dropped. */
 export interface AutoModSettings {
-  name?: string;
-  kind?: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
-  enabled?: boolean;
-  /** whole words or phrases; a * at either end lets the word continue there */
-  words?: string[];
-  /** regular expressions in the syntax of RE2 */
-  patterns?: string[];
-  /** domains, optionally with the start of a path */
-  sites?: string[];
-  /** exceptions: words, or sites for LINKS and INVITES */
-  allowed?: string[];
-  /** the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows */
-  limit?: number;
-  /** REPEATS ignores texts under 16 letters without a link or file */
-  skipShort?: boolean;
-  /** REPEATS with `block` moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE */
-  removeCopies?: boolean;
-  block?: boolean;
-  /** for the sender of a blocked message */
-  explanation?: string;
-  alert?: boolean;
-  /** needs TIMEOUT_USER */
-  timeoutSeconds?: number;
   /** only younger accounts are checked; 0: all */
   accountAgeHours?: number;
-  /** otherwise rules on text also check the names of members */
-  skipNames?: boolean;
+  alert?: boolean;
+  /** exceptions: words, or sites for LINKS and INVITES */
+  allowed?: string[];
+  block?: boolean;
   /** otherwise bots and webhooks are exempt */
   checkBots?: boolean;
-  exemptRoleIds?: string[];
+  enabled?: boolean;
   /** those outside the caller's list are neither shown nor changed */
   exemptChannelIds?: string[];
+  exemptRoleIds?: string[];
+  /** for the sender of a blocked message */
+  explanation?: string;
+  kind?: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
+  /** the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows */
+  limit?: number;
+  name?: string;
+  /** regular expressions in the syntax of RE2 */
+  patterns?: string[];
+  /** REPEATS with `block` moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE */
+  removeCopies?: boolean;
+  /** domains, optionally with the start of a path */
+  sites?: string[];
+  /** otherwise rules on text also check the names of members */
+  skipNames?: boolean;
+  /** REPEATS ignores texts under 16 letters without a link or file */
+  skipShort?: boolean;
+  /** needs TIMEOUT_USER */
+  timeoutSeconds?: number;
+  /** whole words or phrases; a * at either end lets the word continue there */
+  words?: string[];
 }
 
 /** One attempt to back up the server. */
 export interface Backup {
-  kind: "SCHEDULED" | "MANUAL" | "COMMAND" | "DOWNLOAD";
-  /** for rookery restore --backup; empty for a command or a download */
-  name: string;
-  startedAt: string;
-  isRunning: boolean;
-  error: string;
-  files: number;
-  /** those of the files that the storage didn't have */
-  missingFiles: number;
-  /** it was in the destination during the last backup */
-  isStored: boolean;
-  isEncrypted: boolean;
   /** Each backup in the destination rereads a share of the files that earlier ones have stored. */
   checkedFiles: number;
-  repairedFiles: number;
   /** could not be repaired */
   damagedFiles: number;
+  error: string;
+  files: number;
+  isEncrypted: boolean;
+  isRunning: boolean;
+  /** it was in the destination during the last backup */
+  isStored: boolean;
+  kind: "SCHEDULED" | "MANUAL" | "COMMAND" | "DOWNLOAD";
+  /** those of the files that the storage didn't have */
+  missingFiles: number;
+  /** for rookery restore --backup; empty for a command or a download */
+  name: string;
+  repairedFiles: number;
+  startedAt: string;
 }
 
 /** Codes that stand in for a second factor. They are shown once, because the server stores only their hashes. */
@@ -1898,77 +1926,77 @@ export interface BackupCodes {
 
 /** Describes a server's backups to its owners. */
 export interface BackupStatus {
-  health: "OK" | "PENDING" | "NONE" | "FAILED" | "OVERDUE" | "OFF";
   /** a folder or a bucket; empty: the server stores no backups */
   destination: string;
-  /** the destination is the default, so owners can turn the schedule on and off */
-  isDataFolder: boolean;
+  /** Says why the node that answers can't use the destination. Then `health` is FAILED, even without an attempt. */
+  destinationProblem: string;
+  former: FormerBackups[];
+  health: "OK" | "PENDING" | "NONE" | "FAILED" | "OVERDUE" | "OFF";
   /** the server was restored with --copy */
   isCopy: boolean;
-  /** null: there is no schedule */
-  nextAt: string | null;
+  /** the destination is the default, so owners can turn the schedule on and off */
+  isDataFolder: boolean;
+  /** new backups in the destination are encrypted to the operator's public key */
+  isEncrypted: boolean;
   /** how many scheduled backups are kept */
   keep: number;
+  /** how many older backups are kept, one for each month */
+  keepMonthly: number;
+  /** how many older backups are kept, one for each week */
+  keepWeekly: number;
+  /** changes when the server's keys are replaced */
+  keyId: string;
   /** to store a backup in the destination */
   lastAttempt: Backup | null;
   /** of any kind */
   lastSuccess: Backup | null;
-  /** newest first */
-  stored: Backup[];
+  /** null: there is no schedule */
+  nextAt: string | null;
   /** folders in the destination that this server never deletes from */
   otherSeries: number;
-  /** changes when the server's keys are replaced */
-  keyId: string;
-  /** how many older backups are kept, one for each week */
-  keepWeekly: number;
-  /** how many older backups are kept, one for each month */
-  keepMonthly: number;
-  /** new backups in the destination are encrypted to the operator's public key */
-  isEncrypted: boolean;
-  /** Says why the node that answers can't use the destination. Then `health` is FAILED, even without an attempt. */
-  destinationProblem: string;
-  former: FormerBackups[];
+  /** newest first */
+  stored: Backup[];
 }
 
 /** A current ban. */
 export interface Ban {
-  id: string;
+  /** always true */
+  active: boolean;
   communityId: string;
-  userId: string;
-  /** null if the moderator's account was deleted */
-  moderatorId: string | null;
-  reason: string | null;
   createdAt: string;
   /** null: never */
   expiresAt: string | null;
-  /** always true */
-  active: boolean;
-  user: PublicUser | null;
+  id: string;
   moderator: PublicUser | null;
+  /** null if the moderator's account was deleted */
+  moderatorId: string | null;
+  reason: string | null;
+  user: PublicUser | null;
+  userId: string;
 }
 
 export interface BanMember {
   communityId: string;
-  userId: string;
-  reason?: string | null;
-  /** absent: never; date only: end of that day */
-  expiresAt?: string | null;
   /** Also deletes what the user wrote in any channel during this time before the ban, at most 7 days. */
   deleteMessageSeconds?: number | null;
+  /** absent: never; date only: end of that day */
+  expiresAt?: string | null;
+  reason?: string | null;
+  userId: string;
 }
 
 export interface BanRaiders {
   communityId: string;
-  userIds: string[];
-  reason?: string | null;
   /** Also deletes what they wrote in any channel since this time, but at most 30 days back. */
   deleteMessagesSince?: string | null;
+  reason?: string | null;
+  userIds: string[];
 }
 
 export interface BanUsers {
-  userIds: string[];
-  reason?: string | null;
   deleteMessageSeconds?: number | null;
+  reason?: string | null;
+  userIds: string[];
 }
 
 /** The answer to `raid.ban` and `raid.kick`. */
@@ -1983,13 +2011,10 @@ export interface BannedUsers {
   userIds: string[];
 }
 
-export interface BeginPasskey {
-}
-
 export interface BlockUpdated {
+  blocked: boolean;
   /** who was blocked or unblocked */
   userId: string;
-  blocked: boolean;
 }
 
 export interface BlockUser {
@@ -2003,67 +2028,67 @@ export interface Blocked {
 
 /** A bot as its owner and the bot itself see it. */
 export interface Bot {
-  /** displayName is its name, and bio its description */
-  user: PublicUser;
-  /** null: the account was deleted */
-  ownerId: string | null;
-  /** false: only its owner can add it to communities */
-  isPublic: boolean;
-  createdAt: string;
-  /** the last login or REST request, to the minute; null: none with this token */
-  tokenUsedAt: string | null;
   /** from the server */
   banned: boolean;
   /** how many have it as a member */
   communities: number;
+  createdAt: string;
+  /** false: only its owner can add it to communities */
+  isPublic: boolean;
+  /** null: the account was deleted */
+  ownerId: string | null;
+  /** the last login or REST request, to the minute; null: none with this token */
+  tokenUsedAt: string | null;
+  /** displayName is its name, and bio its description */
+  user: PublicUser;
 }
 
 /** A registered command. */
 export interface BotCommand {
-  id: string;
+  /** a user must have every permission of the community */
+  adminsOnly?: boolean;
   botId: string;
   /** absent: global, for all communities and DMs of the bot */
   communityId?: string;
-  updatedAt: string;
-  type: "CHAT" | "USER" | "MESSAGE";
-  name: string;
-  /** translations by locale, such as "de" */
-  names?: Record<string, string>;
   /** only of the type CHAT */
   description?: string;
   /** translations by locale */
   descriptions?: Record<string, string>;
-  options?: CommandOption[];
-  /** permissions that a user must have in the channel */
-  needs?: Action[];
-  /** a user must have every permission of the community */
-  adminsOnly?: boolean;
-  notInDms?: boolean;
-  onlyInDms?: boolean;
   /** Keeps what a bot has sent and the other fields don't give back, so that it reads what it wrote. */
   discord?: DiscordCommandFields;
+  id: string;
+  name: string;
+  /** translations by locale, such as "de" */
+  names?: Record<string, string>;
+  /** permissions that a user must have in the channel */
+  needs?: Action[];
+  notInDms?: boolean;
+  onlyInDms?: boolean;
+  options?: CommandOption[];
+  type: "CHAT" | "USER" | "MESSAGE";
+  updatedAt: string;
 }
 
 /** What a manager sees before adding a bot. */
 export interface BotOffer {
-  user: PublicUser;
-  owner: PublicUser;
   /** that the link's permissions stand for */
   actions: Action[];
+  owner: PublicUser;
+  user: PublicUser;
 }
 
 /** A request to the Discord API that was refused. A repetition replaces it. */
 export interface BotRefusal {
-  /** the method and the path, without secrets */
-  request: string;
   at: string;
-  status: number;
   /** Discord's; 0: none */
   code: number;
-  /** in English */
-  reason: string;
   /** the action that the request needs, if that may be the reason */
   permission: string;
+  /** in English */
+  reason: string;
+  /** the method and the path, without secrets */
+  request: string;
+  status: number;
 }
 
 /** A bot with a new token. The server stores only a hash, so it can't show the token again. */
@@ -2075,21 +2100,21 @@ export interface BotWithToken {
 /** Names a field of a request and the validation rule that it breaks. */
 export interface BrokenRule {
   field: string;
-  rule: string;
   limit?: number;
+  rule: string;
 }
 
 export interface BrowseMembers {
   communityId: string;
+  limit?: number;
+  offset?: number;
+  /** by username or joining; default: newest */
+  order?: "newest" | "oldest" | "name" | null;
   /** a part of a name */
-  query?: string;
+  query?: string | null;
   roleId?: string | null;
   /** "new" members have joined in the last 7 days. Those with "noRole" have none besides Member. */
-  status?: "new" | "noRole" | "pending" | "timedOut" | "bot";
-  /** by username or joining; default: newest */
-  order?: "newest" | "oldest" | "name";
-  offset?: number;
-  limit?: number;
+  status?: "new" | "noRole" | "pending" | "timedOut" | "bot" | null;
 }
 
 /** Says whether the caller has a feed. */
@@ -2112,8 +2137,8 @@ export interface CallJoined {
 
 export interface CallLeft {
   dmGroupId: string;
-  userId: string;
   user: VoiceUser;
+  userId: string;
 }
 
 export interface CallStarted {
@@ -2136,38 +2161,38 @@ export interface CancelFriend {
 }
 
 export interface CaptureReplay {
-  durationMinutes?: number | null;
-  startSeconds?: number | null;
-  endSeconds?: number | null;
-  /** Every clip is added to the caller's library. With "channel" it is also posted in `targetChannelId`, and with "dm" in `targetDirectMessageGroupId`. */
-  destination: "library" | "dm" | "channel";
-  targetChannelId?: string | null;
-  targetDirectMessageGroupId?: string | null;
   /** The text of the message, which then notifies like any other. Without the field, the server describes the clip. */
   caption?: string | null;
+  /** Every clip is added to the caller's library. With "channel" it is also posted in `targetChannelId`, and with "dm" in `targetDirectMessageGroupId`. */
+  destination: "library" | "dm" | "channel";
+  durationMinutes?: number | null;
+  endSeconds?: number | null;
+  startSeconds?: number | null;
+  targetChannelId?: string | null;
+  targetDirectMessageGroupId?: string | null;
 }
 
 /** The answer to `replay.capture`. */
 export interface CapturedReplay {
   clipId: string;
-  fileId: string;
+  /** without the prefix /api */
+  downloadUrl: string;
   /** length of the clip */
   durationSeconds: number;
+  fileId: string;
+  /** of the message that shows the clip; absent if the clip was not posted */
+  messageId?: string;
   /** length that the client asked for, which can be longer than the recording */
   requestedDurationSeconds: number;
   sizeBytes: number;
-  /** without the prefix /api */
-  downloadUrl: string;
-  /** of the message that shows the clip; absent if the clip was not posted */
-  messageId?: string;
 }
 
 /** A heading in the list of a community's channels. Clients show the channels without a category first, and text channels before voice channels in each category. Names need not be unique. */
 export interface Category {
-  id: string;
-  name: string;
   communityId: string;
   createdAt: string;
+  id: string;
+  name: string;
   /** lower comes first */
   position: number;
   /** A label for the category's permission overrides. Only the overrides decide. */
@@ -2176,31 +2201,31 @@ export interface Category {
 
 /** Has a new or changed category. */
 export interface CategoryChanged {
-  communityId: string;
   category: Category;
+  communityId: string;
 }
 
 export interface CategoryDeleted {
-  communityId: string;
   categoryId: string;
+  communityId: string;
 }
 
 /** The overrides of a category. Its synced channels have copies of them. */
 export interface CategoryOverrides {
   categoryId: string;
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
   overwrites: Override[];
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
 }
 
 export interface ChangeCategoryOverrides {
   communityId: string;
   id: string;
-  overwrites: Override[];
+  overwrites: OverrideInput[];
 }
 
 export interface ChangeOverrides {
   id: string;
-  overwrites: Override[];
+  overwrites: OverrideInput[];
 }
 
 export interface ChangePassword {
@@ -2212,50 +2237,50 @@ export interface ChangePassword {
 
 /** A text channel, voice channel or forum of a community. */
 export interface Channel {
-  id: string;
-  name: string;
+  /** null: not archived. An archived channel can only be read */
+  archivedAt: string | null;
+  /** null: in no category */
+  categoryId: string | null;
   communityId: string;
   createdAt: string;
-  type: "TEXT" | "VOICE";
-  /** lower comes first */
-  position: number;
-  /** how long a member must wait between messages; 0: slow mode is off */
-  slowmodeSeconds: number;
+  /** like `messageRetentionDays`, but only for the files of messages */
+  fileRetentionDays: number | null;
+  /** absent unless the channel is a forum */
+  forum?: Forum;
+  id: string;
   /** members must be added to it: see `channelmember.add` */
   isPrivate: boolean;
   /** After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a shorter period, that one counts. */
   messageRetentionDays: number | null;
-  /** like `messageRetentionDays`, but only for the files of messages */
-  fileRetentionDays: number | null;
-  /** null: in no category */
-  categoryId: string | null;
-  /** formatted like a message */
-  topic: string | null;
-  /** null: not archived. An archived channel can only be read */
-  archivedAt: string | null;
-  /** A label for the channel's permission overrides. Only the overrides decide. */
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  name: string;
   /** the channel gets each change of its category's overrides */
   permissionsSynced: boolean;
-  /** absent unless the channel is a forum */
-  forum?: Forum;
-  /** of a voice channel's call; absent: none */
-  userLimit?: number;
-  /** thread replies count as messages for slow mode */
-  slowmodeInThreads?: boolean;
+  /** lower comes first */
+  position: number;
+  /** A label for the channel's permission overrides. Only the overrides decide. */
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
   /** absent unless the channel is published on the web */
   publication?: Publication;
+  /** thread replies count as messages for slow mode */
+  slowmodeInThreads?: boolean;
+  /** how long a member must wait between messages; 0: slow mode is off */
+  slowmodeSeconds: number;
+  /** formatted like a message */
+  topic: string | null;
+  type: "TEXT" | "VOICE";
+  /** of a voice channel's call; absent: none */
+  userLimit?: number;
 }
 
 /** Has a new or changed channel. */
 export interface ChannelChanged {
-  communityId: string;
   channel: Channel;
+  communityId: string;
 }
 
 export interface ChannelDeleted {
-  communityId: string;
   channelId: string;
+  communityId: string;
 }
 
 export interface ChannelLevel {
@@ -2266,14 +2291,14 @@ export interface ChannelLevel {
 
 /** A user's membership of a private channel. */
 export interface ChannelMembership {
-  id: string;
-  userId: string;
-  channelId: string;
-  joinedAt: string;
   /** absent: not known */
   addedBy?: string;
+  channelId: string;
+  id: string;
+  joinedAt: string;
   /** only in lists of members */
   user?: PublicUser;
+  userId: string;
 }
 
 /** A Mute of a channel, or of a category and whatever channels it has. */
@@ -2286,96 +2311,96 @@ export interface ChannelMute {
 
 /** A user's notification level for one channel. It overrides the user's default level. */
 export interface ChannelOverride {
-  id: string;
-  userId: string;
   channelId: string;
+  createdAt: string;
+  id: string;
   /** "all", "mentions" or "none" */
   level: string;
-  createdAt: string;
   updatedAt: string;
+  userId: string;
 }
 
 /** The overrides of a channel: that for everyone first, then those of roles, then those of members. */
 export interface ChannelOverrides {
   channelId: string;
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  overwrites: Override[];
   /** the channel follows the overrides of its category */
   permissionsSynced: boolean;
-  overwrites: Override[];
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
 }
 
 /** What a user may do in a channel. The booleans repeat `actions` for Semaphore clients. */
 export interface ChannelPermissions {
-  channelId: string;
   actions: Action[];
-  view: boolean;
-  post: boolean;
-  threadReply: boolean;
   attach: boolean;
-  react: boolean;
+  channelId: string;
   connect: boolean;
-  speak: boolean;
-  video: boolean;
-  share: boolean;
-  managePermissions: boolean;
-  pin: boolean;
   deleteAny: boolean;
-  seeRemoved: boolean;
-  /** roles or overrides hide the channel from some members */
-  restricted?: boolean;
+  managePermissions: boolean;
   /** Means that only overrides of single members make it `restricted`. They don't take public pages offline. */
   openToRoles?: boolean;
-  /** when the user's timeout ends; null: none */
-  timedOutUntil: string | null;
-  /** The roles that alone suffice to post here, the highest first. The lists are empty if the user may post. */
-  postingRoleNames: string[];
+  pin: boolean;
+  post: boolean;
   /** of the roles in `postingRoleNames` */
   postingRoleIds: string[];
+  /** The roles that alone suffice to post here, the highest first. The lists are empty if the user may post. */
+  postingRoleNames: string[];
+  react: boolean;
+  /** roles or overrides hide the channel from some members */
+  restricted?: boolean;
+  seeRemoved: boolean;
+  share: boolean;
+  speak: boolean;
+  threadReply: boolean;
+  /** when the user's timeout ends; null: none */
+  timedOutUntil: string | null;
+  video: boolean;
+  view: boolean;
 }
 
 export interface ChannelPermissionsUpdated {
-  communityId: string;
   channelId: string;
+  communityId: string;
 }
 
 /** The part of a StartChannel that changes often. */
 export interface ChannelState {
-  unread: number;
-  mentions: number;
   level: "all" | "mentions" | "none" | null;
+  mentions: number;
+  unread: number;
 }
 
 /** The answer to `thread.inChannel`. A thread that gets a reply moves to the first page. */
 export interface ChannelThreads {
-  /** the first message of each thread */
-  threads: Message[];
   /** for the next page; absent on the last one */
   continuationToken?: string;
+  /** the first message of each thread */
+  threads: Message[];
 }
 
 /** Lists the users in the call of a channel, in the order in which they joined. */
 export interface ChannelVoiceUsers {
   channelId: string;
-  users: VoiceUser[];
   count: number;
+  users: VoiceUser[];
 }
 
 /** An entry of the reply to `override.list`. */
 export interface ChannelWithOverrides {
   channelId: string;
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  isPrivate: boolean;
+  name: string;
+  overwrites: Override[];
   /** the channel follows the overrides of its category */
   permissionsSynced: boolean;
-  overwrites: Override[];
-  name: string;
-  type: "TEXT" | "VOICE";
-  isPrivate: boolean;
   position: number;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  type: "TEXT" | "VOICE";
 }
 
 export interface ChannelsReordered {
-  communityId: string;
   channels: Channel[];
+  communityId: string;
 }
 
 export interface CheckDiscordBot {
@@ -2393,6 +2418,13 @@ export interface Choice {
   value: string;
 }
 
+/** A value that a bot offers for an option. */
+export interface ChoiceInput {
+  name?: string;
+  names?: Record<string, string>;
+  value?: string;
+}
+
 /** A channel or category that a user has chosen. The bot may be unable to see it otherwise. */
 export interface ChosenChannel {
   id: string;
@@ -2402,22 +2434,22 @@ export interface ChosenChannel {
 
 /** The reply to `placeholder.get`. It describes the placeholder. */
 export interface Claim {
-  username: string;
-  displayName: string | null;
+  /** people without an account can register with the link */
+  allowsRegistration: boolean;
   /** a path that works for an hour without a login */
   avatarLink: string | null;
   /** names of the placeholder's communities */
   communities: string[];
-  /** people without an account can register with the link */
-  allowsRegistration: boolean;
+  displayName: string | null;
+  username: string;
 }
 
 /** A new link. The server stores only a hash of the token, so it cannot show the link again. */
 export interface ClaimLink {
+  expiresAt: string;
   token: string;
   /** a path: add the address of the server */
   url: string;
-  expiresAt: string;
 }
 
 export interface ClaimPlaceholder {
@@ -2425,45 +2457,42 @@ export interface ClaimPlaceholder {
   token: string;
 }
 
-export interface ClearNotifications {
-}
-
 export interface ClearReactions {
-  messageId: string;
   emoji?: string | null;
+  messageId: string;
   userId?: string | null;
 }
 
 /** The answer to `notification.clear`. */
 export interface ClearedNotifications {
-  success: boolean;
-  notificationsDeleted: number;
-  settingsDeleted: number;
-  overridesDeleted: number;
   message: string;
+  notificationsDeleted: number;
+  overridesDeleted: number;
+  settingsDeleted: number;
+  success: boolean;
 }
 
 /** An excerpt that a user has saved from the recording of their screen share. */
 export interface Clip {
-  id: string;
-  fileId: string;
+  capturedAt: string;
   /** the channel whose call was recorded; null: it is deleted or hidden */
   channelId: string | null;
-  durationSeconds: number;
-  isPublic: boolean;
-  capturedAt: string;
   /** a path, without the prefix /api */
   downloadUrl: string;
-  sizeBytes: number;
+  durationSeconds: number;
+  fileId: string;
   filename: string;
+  id: string;
+  isPublic: boolean;
+  sizeBytes: number;
 }
 
 /** The answer to `clip.share`. */
 export interface ClipShared {
-  /** of the message that shows the clip */
-  messageId: string;
   clipId: string;
   destination: "channel" | "dm";
+  /** of the message that shows the clip */
+  messageId: string;
 }
 
 export interface CloseDirect {
@@ -2472,82 +2501,103 @@ export interface CloseDirect {
 
 export interface CloseReports {
   communityId: string;
+  reply?: string | null;
   reportIds: string[];
   status: "resolved" | "dismissed";
-  reply?: string;
 }
 
 export interface CloseServerReports {
+  reply?: string | null;
   reportIds: string[];
   status: "resolved" | "dismissed";
-  reply?: string;
 }
 
 /** A node of the cluster, as instance owners see it. */
 export interface ClusterNode {
+  /** how many channels, users and so on the node runs, by kind */
+  actors: Record<string, number>;
+  /** host:port at which other nodes reach it; empty: the server is a single node */
+  address: string;
   /** new after each start */
   id: string;
   /** from --node-name, or the host name */
   name: string;
-  /** host:port at which other nodes reach it; empty: the server is a single node */
-  address: string;
-  /** the node that answers this request */
-  self: boolean;
-  state: "ACTIVE" | "DRAINING" | "UNKNOWN" | "OUT";
   /** why the node is OUT */
   problem: string;
-  /** of the server; in the states UNKNOWN and OUT, this and the node's figures are empty */
-  version: string;
-  /** open connections of clients */
-  sockets: number;
-  /** how many channels, users and so on the node runs, by kind */
-  actors: Record<string, number>;
   /** the database is embedded in this node, so all nodes need it */
   runsDatabase: boolean;
+  /** the node that answers this request */
+  self: boolean;
+  /** open connections of clients */
+  sockets: number;
+  state: "ACTIVE" | "DRAINING" | "UNKNOWN" | "OUT";
   /** why the node can't serve all files; empty: no problem is known */
   storageProblem: string;
+  /** of the server; in the states UNKNOWN and OUT, this and the node's figures are empty */
+  version: string;
 }
 
 /** A command as its bot describes it. */
 export interface CommandDefinition {
-  type?: "CHAT" | "USER" | "MESSAGE";
-  name?: string;
-  /** translations by locale, such as "de" */
-  names?: Record<string, string>;
+  /** a user must have every permission of the community */
+  adminsOnly?: boolean;
   /** only of the type CHAT */
   description?: string;
   /** translations by locale */
   descriptions?: Record<string, string>;
-  options?: CommandOption[];
+  /** Keeps what a bot has sent and the other fields don't give back, so that it reads what it wrote. */
+  discord?: DiscordCommandFieldsInput | null;
+  name?: string;
+  /** translations by locale, such as "de" */
+  names?: Record<string, string>;
   /** permissions that a user must have in the channel */
   needs?: Action[];
-  /** a user must have every permission of the community */
-  adminsOnly?: boolean;
   notInDms?: boolean;
   onlyInDms?: boolean;
-  /** Keeps what a bot has sent and the other fields don't give back, so that it reads what it wrote. */
-  discord?: DiscordCommandFields | null;
+  options?: CommandOptionInput[];
+  type?: "CHAT" | "USER" | "MESSAGE";
 }
 
 /** A parameter of a command, a subcommand, or a group of subcommands. */
 export interface CommandOption {
-  type: "SUBCOMMAND" | "GROUP" | "STRING" | "INTEGER" | "BOOLEAN" | "USER" | "CHANNEL" | "ROLE" | "MENTIONABLE" | "NUMBER" | "ATTACHMENT";
-  name: string;
-  names?: Record<string, string>;
-  description: string;
-  descriptions?: Record<string, string>;
-  /** of a subcommand or group */
-  options?: CommandOption[];
-  required?: boolean;
-  /** the only allowed values */
-  choices?: Choice[];
   autocomplete?: boolean;
   /** TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all */
   channelTypes?: string[];
-  minValue?: number;
+  /** the only allowed values */
+  choices?: Choice[];
+  description: string;
+  descriptions?: Record<string, string>;
+  maxLength?: number;
   maxValue?: number;
   minLength?: number;
-  maxLength?: number;
+  minValue?: number;
+  name: string;
+  names?: Record<string, string>;
+  /** of a subcommand or group */
+  options?: CommandOption[];
+  required?: boolean;
+  type: "SUBCOMMAND" | "GROUP" | "STRING" | "INTEGER" | "BOOLEAN" | "USER" | "CHANNEL" | "ROLE" | "MENTIONABLE" | "NUMBER" | "ATTACHMENT";
+}
+
+/** A parameter of a command, a subcommand, or a group of subcommands. */
+export interface CommandOptionInput {
+  autocomplete?: boolean;
+  /** TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all */
+  channelTypes?: string[];
+  /** the only allowed values */
+  choices?: ChoiceInput[];
+  description?: string;
+  descriptions?: Record<string, string>;
+  maxLength?: number | null;
+  maxValue?: number | null;
+  minLength?: number | null;
+  minValue?: number | null;
+  name?: string;
+  names?: Record<string, string>;
+  /** of a subcommand or group */
+  options?: CommandOptionInput[];
+  required?: boolean;
+  type?: "SUBCOMMAND" | "GROUP" | "STRING" | "INTEGER" | "BOOLEAN" | "USER" | "CHANNEL" | "ROLE" | "MENTIONABLE" | "NUMBER" | "ATTACHMENT";
 }
 
 export interface CommandsChanged {
@@ -2558,33 +2608,33 @@ export interface CommandsChanged {
 
 /** A group of members with its own channels and roles. */
 export interface Community {
-  id: string;
-  name: string;
-  createdAt: string;
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
   banner: string | null;
+  createdAt: string;
   description: string | null;
-  /** for messages with their files; null: no limit */
-  messageRetentionDays: number | null;
   /** for the files of messages; null: as long as their messages */
   fileRetentionDays: number | null;
-  /** for the moderation log; null: no limit */
-  logRetentionDays: number | null;
-  /** absent: the community has no owner */
-  ownerId?: string;
+  id: string;
   /** a BCP 47 tag, the default for public pages; absent: English */
   language?: string;
+  /** for the moderation log; null: no limit */
+  logRetentionDays: number | null;
+  /** for messages with their files; null: no limit */
+  messageRetentionDays: number | null;
+  name: string;
+  /** absent: the community has no owner */
+  ownerId?: string;
 }
 
 /** A bot that is a member of a community. */
 export interface CommunityBot {
-  user: PublicUser;
+  addedAt: string;
   ownerId: string | null;
   /** of its own role */
   roleId: string;
-  addedAt: string;
+  user: PublicUser;
 }
 
 export interface CommunityDeleted {
@@ -2593,28 +2643,28 @@ export interface CommunityDeleted {
 
 /** CommunityStats plus the number of messages. Lists of communities leave that number out, because counting takes too long. */
 export interface CommunityDetail {
-  id: string;
-  name: string;
-  createdAt: string;
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
   banner: string | null;
+  channelCount: number;
+  createdAt: string;
   description: string | null;
-  /** for messages with their files; null: no limit */
-  messageRetentionDays: number | null;
   /** for the files of messages; null: as long as their messages */
   fileRetentionDays: number | null;
-  /** for the moderation log; null: no limit */
-  logRetentionDays: number | null;
-  /** absent: the community has no owner */
-  ownerId?: string;
+  id: string;
   /** a BCP 47 tag, the default for public pages; absent: English */
   language?: string;
+  /** for the moderation log; null: no limit */
+  logRetentionDays: number | null;
   memberCount: number;
-  channelCount: number;
   /** without deleted messages */
   messageCount: number;
+  /** for messages with their files; null: no limit */
+  messageRetentionDays: number | null;
+  name: string;
+  /** absent: the community has no owner */
+  ownerId?: string;
 }
 
 /** Contains communities, the newest first. */
@@ -2626,44 +2676,44 @@ export interface CommunityPage {
 
 /** What a user may do in a community, and in each channel of their list. */
 export interface CommunityPermissions {
-  communityId: string;
   /** in the community itself */
   actions: Action[];
   channels: ChannelPermissions[];
-  /** of members; a client can spread its reloads after an event by it */
-  onlineCount: number;
-  /** absent if an older node answers */
-  memberCount?: number;
+  communityId: string;
   /** the permissions change when it ends */
   hold?: Hold;
   /** absent: none */
   lockdown?: Lockdown;
+  /** absent if an older node answers */
+  memberCount?: number;
+  /** of members; a client can spread its reloads after an event by it */
+  onlineCount: number;
 }
 
 /** A member's own settings for a community. They end with the membership. */
 export interface CommunityPreferences {
   communityId: string;
-  /** for channels without their own; null: the user's default */
-  level: "all" | "mentions" | "none" | null;
-  /** @channel and @here don't notify */
-  suppressEveryone: boolean;
-  /** mentions of roles and alias groups don't notify */
-  suppressRoles: boolean;
+  /** communities with the same name here share a folder */
+  folder: string | null;
   /** clients leave muted channels out of their list */
   hideMuted: boolean;
+  /** for channels without their own; null: the user's default */
+  level: "all" | "mentions" | "none" | null;
   /** only those that are in effect */
   mutes: ChannelMute[];
   /** among the user's communities; null: after the others */
   position: number | null;
-  /** communities with the same name here share a folder */
-  folder: string | null;
+  /** @channel and @here don't notify */
+  suppressEveryone: boolean;
+  /** mentions of roles and alias groups don't notify */
+  suppressRoles: boolean;
 }
 
 /** The answer to `presence.community`. */
 export interface CommunityPresence {
-  onlineUserIds: string[];
-  onlineCount: number;
   memberCount: number;
+  onlineCount: number;
+  onlineUserIds: string[];
 }
 
 /** Lists all roles of a community, the oldest first. */
@@ -2674,134 +2724,169 @@ export interface CommunityRoles {
 
 /** A community with counts, for administrators. */
 export interface CommunityStats {
-  id: string;
-  name: string;
-  createdAt: string;
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
   banner: string | null;
+  channelCount: number;
+  createdAt: string;
   description: string | null;
-  /** for messages with their files; null: no limit */
-  messageRetentionDays: number | null;
   /** for the files of messages; null: as long as their messages */
   fileRetentionDays: number | null;
-  /** for the moderation log; null: no limit */
-  logRetentionDays: number | null;
-  /** absent: the community has no owner */
-  ownerId?: string;
+  id: string;
   /** a BCP 47 tag, the default for public pages; absent: English */
   language?: string;
+  /** for the moderation log; null: no limit */
+  logRetentionDays: number | null;
   memberCount: number;
-  channelCount: number;
+  /** for messages with their files; null: no limit */
+  messageRetentionDays: number | null;
+  name: string;
+  /** absent: the community has no owner */
+  ownerId?: string;
 }
 
 /** What one act has removed. An act in several channels, such as a ban's cleanup, has an item in each. */
 export interface CommunityTrashItem {
+  /** AutoMod has removed it, together with the other items that have this ID */
+  autoModAct?: string;
+  /** where it was */
+  channelId: string | null;
+  /** of the messages, reactions or members; for a role, of its holders */
+  count: number;
+  deletedAt: string;
+  /** a username; null: the account is deleted */
+  deletedBy: string | null;
   id: string;
+  keptUntil: string;
   /** such as MESSAGES, ROLE or BAN; later versions can add kinds */
   kind: string;
   /** for messages, the beginning of one; can be empty */
   name: string;
-  /** of the messages, reactions or members; for a role, of its holders */
-  count: number;
-  /** where it was */
-  channelId: string | null;
-  /** of the author or member; null: there are several, or none */
-  username: string | null;
-  deletedAt: string;
-  keptUntil: string;
-  /** a username; null: the account is deleted */
-  deletedBy: string | null;
   /** it's coming back in batches */
   restoring: boolean;
-  /** AutoMod has removed it, together with the other items that have this ID */
-  autoModAct?: string;
+  /** of the author or member; null: there are several, or none */
+  username: string | null;
 }
 
 /** Has the most recently deleted items first. */
 export interface CommunityTrashPage {
-  items: CommunityTrashItem[];
   /** for the next page; absent on the last one */
   continuationToken?: string;
+  items: CommunityTrashItem[];
 }
 
 export interface CommunityUpdated {
-  communityId: string;
-  name: string;
-  description: string | null;
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
   banner: string | null;
-  messageRetentionDays: number | null;
+  communityId: string;
+  description: string | null;
   fileRetentionDays: number | null;
-  logRetentionDays: number | null;
-  ownerId?: string;
   language?: string;
+  logRetentionDays: number | null;
+  messageRetentionDays: number | null;
+  name: string;
+  ownerId?: string;
 }
 
 /** What one user says about a message or user. */
 export interface Complaint {
-  /** null: hidden, or a deleted account */
-  reporterId: string | null;
   category: "spam" | "harassment" | "inappropriate" | "impersonation" | "illegal" | "other";
   comment: string;
   createdAt: string;
+  /** null: hidden, or a deleted account */
+  reporterId: string | null;
 }
 
 export interface CompleteCommand {
   channelId?: string | null;
+  commandId: string;
   directMessageGroupId?: string | null;
+  /** only in `command.complete` */
+  focused?: string | null;
+  /** by default en-US */
+  locale?: string | null;
+  /** interactionAnswered repeats it */
+  nonce?: string | null;
+  options?: OptionValueInput[] | null;
   /** in a thread */
   parentMessageId?: string | null;
-  commandId: string;
   /** its name, after that of its group */
-  subcommand?: string[];
-  options?: OptionValue[];
+  subcommand?: string[] | null;
   /** the user or message, for commands of these types */
   targetId?: string | null;
-  /** only in `command.complete` */
-  focused?: string;
-  /** by default en-US */
-  locale?: string;
-  /** interactionAnswered repeats it */
-  nonce?: string;
 }
 
 /** A button, a select menu or a text input. Its texts are plain. */
 export interface Component {
-  type: "BUTTON" | "STRING_SELECT" | "USER_SELECT" | "ROLE_SELECT" | "MENTIONABLE_SELECT" | "CHANNEL_SELECT" | "TEXT_INPUT";
-  /** means something only to the bot */
-  id?: number;
-  /** unique in the message or modal; a link has none */
-  customId?: string;
-  style?: "PRIMARY" | "SECONDARY" | "SUCCESS" | "DANGER" | "LINK" | "SHORT" | "PARAGRAPH";
-  disabled?: boolean;
-  /** of a button */
-  label?: string;
-  /** as in a Reaction */
-  emoji?: string;
-  /** what a button of the style LINK opens */
-  url?: string;
-  /** of a select menu or a text input */
-  placeholder?: string;
-  /** of a select menu; by default 1 */
-  minValues?: number;
-  /** of a select menu; by default 1 */
-  maxValues?: number;
-  /** of STRING_SELECT */
-  options?: SelectOption[];
-  defaultValues?: DefaultValue[];
   /** TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all */
   channelTypes?: string[];
-  /** the initial text of a text input */
-  value?: string;
-  minLength?: number;
+  /** unique in the message or modal; a link has none */
+  customId?: string;
+  defaultValues?: DefaultValue[];
+  disabled?: boolean;
+  /** as in a Reaction */
+  emoji?: string;
+  /** means something only to the bot */
+  id?: number;
+  /** of a button */
+  label?: string;
   /** of a text input; by default 4,000 */
   maxLength?: number;
+  /** of a select menu; by default 1 */
+  maxValues?: number;
+  minLength?: number;
+  /** of a select menu; by default 1 */
+  minValues?: number;
   /** a text input, or a select menu in a modal, may stay empty */
   optional?: boolean;
+  /** of STRING_SELECT */
+  options?: SelectOption[];
+  /** of a select menu or a text input */
+  placeholder?: string;
+  style?: "PRIMARY" | "SECONDARY" | "SUCCESS" | "DANGER" | "LINK" | "SHORT" | "PARAGRAPH";
+  type: "BUTTON" | "STRING_SELECT" | "USER_SELECT" | "ROLE_SELECT" | "MENTIONABLE_SELECT" | "CHANNEL_SELECT" | "TEXT_INPUT";
+  /** what a button of the style LINK opens */
+  url?: string;
+  /** the initial text of a text input */
+  value?: string;
+}
+
+/** A button, a select menu or a text input. Its texts are plain. */
+export interface ComponentInput {
+  /** TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all */
+  channelTypes?: string[];
+  /** unique in the message or modal; a link has none */
+  customId?: string;
+  defaultValues?: DefaultValueInput[];
+  disabled?: boolean;
+  /** as in a Reaction */
+  emoji?: string;
+  /** means something only to the bot */
+  id?: number;
+  /** of a button */
+  label?: string;
+  /** of a text input; by default 4,000 */
+  maxLength?: number;
+  /** of a select menu; by default 1 */
+  maxValues?: number | null;
+  minLength?: number;
+  /** of a select menu; by default 1 */
+  minValues?: number | null;
+  /** a text input, or a select menu in a modal, may stay empty */
+  optional?: boolean;
+  /** of STRING_SELECT */
+  options?: SelectOptionInput[];
+  /** of a select menu or a text input */
+  placeholder?: string;
+  style?: "PRIMARY" | "SECONDARY" | "SUCCESS" | "DANGER" | "LINK" | "SHORT" | "PARAGRAPH";
+  type?: "BUTTON" | "STRING_SELECT" | "USER_SELECT" | "ROLE_SELECT" | "MENTIONABLE_SELECT" | "CHANNEL_SELECT" | "TEXT_INPUT";
+  /** what a button of the style LINK opens */
+  url?: string;
+  /** the initial text of a text input */
+  value?: string;
 }
 
 export interface ConfirmEmail {
@@ -2810,10 +2895,6 @@ export interface ConfirmEmail {
 
 /** Answers `voice.test`. */
 export interface ConnectionTest {
-  /** see VoiceInfo */
-  url?: string;
-  /** Has one token each for UDP, TCP and TURN. It opens an empty room for a minute, in which its holder can neither send nor receive anything. */
-  tokens: string[];
   /** the operator runs the media server, which then counts as the only node */
   isExternal: boolean;
   /** the media server has answered a request of this server */
@@ -2823,6 +2904,10 @@ export interface ConnectionTest {
   nodeCount: number;
   /** see ConsoleNode, which has the name for those who may know it */
   nodeId: string;
+  /** Has one token each for UDP, TCP and TURN. It opens an empty room for a minute, in which its holder can neither send nor receive anything. */
+  tokens: string[];
+  /** see VoiceInfo */
+  url?: string;
 }
 
 /** Says whether to ask the caller about `publishesImported` of PrivacySettings. Setting that field answers it. */
@@ -2834,23 +2919,23 @@ export interface ConsentQuestion {
 /** The data of the administrators' dashboard, which shows what the cluster is doing right now. */
 export interface Console {
   at: string;
+  /** the 8 busiest, the busiest first */
+  channels: ConsoleChannel[];
+  /** how long the database took to store queued rows */
+  commitTime: ConsoleTimes;
+  /** the last 12, newest first */
+  events: ConsoleEvent[];
+  /** number of the last period in `messages`: its Unix time divided by 10 s */
+  lastPeriod: number;
+  /** How long requests waited for their turn. */
+  mailboxWait: ConsoleTimes;
+  /** Counts the new messages of the last 15 minutes, in periods of 10 seconds. The last period is still running. */
+  messages: number[];
   nodeCount: number;
   /** the first 24, by name */
   nodes: ConsoleNode[];
   /** of all nodes */
   total: ConsoleFigures;
-  /** the 8 busiest, the busiest first */
-  channels: ConsoleChannel[];
-  /** Counts the new messages of the last 15 minutes, in periods of 10 seconds. The last period is still running. */
-  messages: number[];
-  /** number of the last period in `messages`: its Unix time divided by 10 s */
-  lastPeriod: number;
-  /** How long requests waited for their turn. */
-  mailboxWait: ConsoleTimes;
-  /** how long the database took to store queued rows */
-  commitTime: ConsoleTimes;
-  /** the last 12, newest first */
-  events: ConsoleEvent[];
 }
 
 /** A busy channel. The client can look up its name with the operation channel.get. */
@@ -2862,60 +2947,60 @@ export interface ConsoleChannel {
 
 /** A change of the cluster. The fields after `name` are only for MOVED. */
 export interface ConsoleEvent {
-  type: "STARTED" | "STOPPED" | "FAILED" | "MOVED";
+  /** how many channels, users and the like have moved, by kind */
+  actors?: Record<string, number>;
   at: string;
-  /** ID of the node */
-  node: string;
-  /** of the node */
-  name: string;
+  /** the channel that moved last */
+  channel?: string;
   /** ID of the node that had the work before */
   from?: string;
   /** name of the node in `from` */
   fromName?: string;
-  /** how many channels, users and the like have moved, by kind */
-  actors?: Record<string, number>;
-  /** the channel that moved last */
-  channel?: string;
+  /** of the node */
+  name: string;
+  /** ID of the node */
+  node: string;
   /** the longest time that one of them needed to load */
   slowestMs?: number;
+  type: "STARTED" | "STOPPED" | "FAILED" | "MOVED";
 }
 
 /** The statistics of one node, or the sums over all nodes. */
 export interface ConsoleFigures {
-  /** of clients */
-  connections: number;
-  /** sessions that wait for a client whose connection broke */
-  resumable: number;
   /** how many channels, users and the like are in memory, by kind */
   actors: Record<string, number>;
   /** running calls in channels and direct message groups */
   calls: number;
-  /** screen shares that are being recorded */
-  recordings: number;
-  /** rows that wait to be written to the database */
-  queuedRows: number;
-  /** database connections in use */
-  databaseUsed: number;
+  /** of clients */
+  connections: number;
   /** size of the connection pools */
   databaseCapacity: number;
+  /** database connections in use */
+  databaseUsed: number;
+  /** rows that wait to be written to the database */
+  queuedRows: number;
+  /** screen shares that are being recorded */
+  recordings: number;
+  /** sessions that wait for a client whose connection broke */
+  resumable: number;
 }
 
 /** A node of the cluster. */
 export interface ConsoleNode {
+  figures: ConsoleFigures;
   /** new after each start */
   id: string;
+  /** bytes that the server uses for its data */
+  memory: number;
   name: string;
+  /** CPU usage of the server: 0 is idle, 1 means that all its processors are busy */
+  processor: number;
+  /** Has the messages per minute of each of the node's 64 busiest channels, the busiest first. */
+  rates: number[];
+  startedAt: string | null;
   /** UNKNOWN: the fields below are empty */
   state: "ACTIVE" | "DRAINING" | "UNKNOWN";
   version: string;
-  startedAt: string | null;
-  /** CPU usage of the server: 0 is idle, 1 means that all its processors are busy */
-  processor: number;
-  /** bytes that the server uses for its data */
-  memory: number;
-  /** Has the messages per minute of each of the node's 64 busiest channels, the busiest first. */
-  rates: number[];
-  figures: ConsoleFigures;
 }
 
 /** A histogram of durations, counted since the nodes started. */
@@ -2928,9 +3013,9 @@ export interface ConsoleTimes {
 
 /** Says that the accused has tried to reach more strangers than a day allows. */
 export interface ContactAlert {
+  accountCreatedAt: string;
   /** first contacts in the 24 hours before the alert */
   unanswered: number;
-  accountCreatedAt: string;
 }
 
 export interface ContactModerators {
@@ -2945,8 +3030,8 @@ export interface Count {
 
 export interface CreateAlias {
   communityId: string;
+  memberIds?: string[] | null;
   name: string;
-  memberIds?: string[];
 }
 
 export interface CreateAutoModRule {
@@ -2964,41 +3049,41 @@ export interface CreateCategory {
 }
 
 export interface CreateChannel {
+  /** the channel gets its permissions */
+  categoryId?: string | null;
+  communityId: string;
   /** If true, members must be added to the channel. */
   isPrivate: boolean;
   name: string;
-  communityId: string;
-  type: "TEXT" | "VOICE";
+  /** The channel's first overrides. Without them and a `preset` other than NORMAL, the channel is synced with its category. */
+  overwrites?: OverrideInput[] | null;
   /** accepted and ignored */
   position?: number | null;
-  /** at most 6 hours; a fraction is cut off */
-  slowmodeSeconds?: number | null;
-  /** the channel gets its permissions */
-  categoryId?: string | null;
-  topic?: string | null;
-  /** of a voice channel; 0: none */
-  userLimit?: number | null;
   /** Without `overwrites`, the channel gets the overrides of this preset, as in `override.set`. */
   preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE" | null;
-  /** The channel's first overrides. Without them and a `preset` other than NORMAL, the channel is synced with its category. */
-  overwrites?: Override[] | null;
+  /** at most 6 hours; a fraction is cut off */
+  slowmodeSeconds?: number | null;
+  topic?: string | null;
+  type: "TEXT" | "VOICE";
+  /** of a voice channel; 0: none */
+  userLimit?: number | null;
 }
 
 export interface CreateCommunity {
-  name: string;
-  description?: string | null;
   /** file ID of an image that the caller has uploaded */
   avatar?: string | null;
   /** file ID of an image that the caller has uploaded */
   banner?: string | null;
-  /** Chooses the first categories, channels and permissions. Without one, there is only the channel "general". */
-  template?: "FRIENDS" | "CLUB" | "PUBLIC" | null;
-  /** of the community and its template; null: English */
-  language?: string | null;
+  description?: string | null;
   /** Replaces `template`. It is a link such as https://discord.new/CODE, or the JSON of a template. */
   discordTemplate?: string | null;
+  /** of the community and its template; null: English */
+  language?: string | null;
+  name: string;
   /** the caller also becomes its owner */
   owned?: boolean | null;
+  /** Chooses the first categories, channels and permissions. Without one, there is only the channel "general". */
+  template?: "FRIENDS" | "CLUB" | "PUBLIC" | null;
 }
 
 export interface CreateCommunityInvite {
@@ -3010,201 +3095,201 @@ export interface CreateCommunityInvite {
 }
 
 export interface CreateDirect {
-  userIds: string[];
-  name?: string | null;
   isGroup?: boolean | null;
+  name?: string | null;
+  userIds: string[];
 }
 
 export interface CreateDiscordImport {
-  /** a link such as https://discord.new/CODE */
-  template?: string;
-  token?: string;
   /** optional if the bot has only one */
-  guildId?: string;
-  history?: boolean;
-  reread?: boolean;
-  skipReactions?: boolean;
+  guildId?: string | null;
+  history?: boolean | null;
   /** implies `reread` */
-  removeDeleted?: boolean;
+  removeDeleted?: boolean | null;
+  reread?: boolean | null;
+  skipReactions?: boolean | null;
+  /** a link such as https://discord.new/CODE */
+  template?: string | null;
+  token?: string | null;
 }
 
 export interface CreateEmoji {
   communityId: string;
-  name: string;
   fileId: string;
+  name: string;
 }
 
 export interface CreateEvent {
-  communityId: string;
-  name: string;
-  description?: string;
   channelId?: string | null;
-  location?: string;
+  communityId: string;
   coverId?: string | null;
-  schedule: Schedule;
+  description?: string | null;
+  location?: string | null;
+  name: string;
   /** a request with the same nonce returns the first event */
-  nonce?: string;
+  nonce?: string | null;
+  schedule: ScheduleInput;
 }
 
 export interface CreateForum {
+  /** the channel gets its permissions */
+  categoryId?: string | null;
+  communityId: string;
   /** If true, members must be added to the channel. */
   isPrivate: boolean;
   name: string;
-  communityId: string;
-  type: "TEXT" | "VOICE";
+  /** The channel's first overrides. Without them and a `preset` other than NORMAL, the channel is synced with its category. */
+  overwrites?: OverrideInput[] | null;
   /** accepted and ignored */
   position?: number | null;
-  /** at most 6 hours; a fraction is cut off */
-  slowmodeSeconds?: number | null;
-  /** the channel gets its permissions */
-  categoryId?: string | null;
-  topic?: string | null;
-  /** of a voice channel; 0: none */
-  userLimit?: number | null;
   /** Without `overwrites`, the channel gets the overrides of this preset, as in `override.set`. */
   preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE" | null;
-  /** The channel's first overrides. Without them and a `preset` other than NORMAL, the channel is synced with its category. */
-  overwrites?: Override[] | null;
+  /** at most 6 hours; a fraction is cut off */
+  slowmodeSeconds?: number | null;
+  topic?: string | null;
+  type: "TEXT" | "VOICE";
+  /** of a voice channel; 0: none */
+  userLimit?: number | null;
 }
 
 export interface CreateImport {
-  source: "slack" | "mattermost" | "discord";
+  fileModifiedAt: string;
   fileName: string;
   /** at most 100 GiB */
   fileSize: number;
-  fileModifiedAt: string;
   /** For Slack, `name` is the name of the new community. For Mattermost, it names the old server, to distinguish the imports of several servers. Discord imports do not use it. */
-  name?: string;
+  name?: string | null;
   /** Discord: every member can read the channels */
-  public?: boolean;
+  public?: boolean | null;
+  source: "slack" | "mattermost" | "discord";
 }
 
 export interface CreateInstanceRole {
-  name: string;
   actions: Action[];
+  name: string;
 }
 
 export interface CreateInvite {
+  /** users of the invite join them */
+  communityIds: string[];
   /** absent: no limit */
   maxUses?: number | null;
   /** Milliseconds since 1970, or a date as text that JavaScript can parse. A date without a time means the end of that day. Absent: no limit. */
   validUntil?: string | null;
-  /** users of the invite join them */
-  communityIds: string[];
 }
 
 export interface CreateMemberNote {
   communityId: string;
-  userId: string;
   text: string;
+  userId: string;
 }
 
 export interface CreatePoll {
+  answers: PollAnswerInput[];
   channelId?: string | null;
+  /** as in `message.send` */
+  delayed?: boolean | null;
   directMessageGroupId?: string | null;
-  parentMessageId?: string | null;
-  question: string;
-  answers: PollAnswer[];
-  multiple?: boolean;
   /** by default 24 */
   durationHours?: number | null;
+  multiple?: boolean | null;
   /** as in `message.send` */
-  nonce?: string;
-  /** as in `message.send` */
-  delayed?: boolean;
+  nonce?: string | null;
+  parentMessageId?: string | null;
+  question: string;
 }
 
 export interface CreatePost {
+  attachments?: string[] | null;
   channelId: string;
+  /** as in `message.send` */
+  delayed?: boolean | null;
   /** the title */
   name: string;
-  tagIds?: string[];
-  spans: SpanInput[];
-  attachments?: string[];
   /** chosen by the client, so that a retry starts no second post */
-  nonce?: string;
-  /** as in `message.send` */
-  delayed?: boolean;
-  /** the message notifies no one */
-  silent?: boolean;
+  nonce?: string | null;
   /** only for bots and webhooks */
   rich?: RichContent | null;
+  /** the message notifies no one */
+  silent?: boolean | null;
+  spans: SpanInput[];
+  tagIds?: string[] | null;
 }
 
 export interface CreateRole {
-  communityId: string;
-  name: string;
   actions: Action[];
+  color?: string | null;
+  communityId: string;
   /** Says that `actions` is the complete list. Without it, the role also gets or keeps the actions that were split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them. */
   exactActions?: boolean | null;
-  /** Decides about REPLY_IN_THREADS in `actions`. Without it, that comes and goes with CREATE_MESSAGE. */
-  replyInThreads?: boolean | null;
-  /** default: the lowest above Member */
-  position?: number | null;
-  color?: string | null;
+  /** empty: none */
+  group?: string | null;
   /** default: true */
   hoist?: boolean | null;
   mentionable?: boolean | null;
-  selfAssignable?: boolean | null;
-  /** empty: none */
-  group?: string | null;
+  name: string;
   /** applies to the whole group */
   pickOne?: boolean | null;
+  /** default: the lowest above Member */
+  position?: number | null;
+  /** Decides about REPLY_IN_THREADS in `actions`. Without it, that comes and goes with CREATE_MESSAGE. */
+  replyInThreads?: boolean | null;
+  selfAssignable?: boolean | null;
 }
 
 export interface CreateSemaphoreImport {
   databaseUrl: string;
+  fileModifiedAt?: string | null;
+  fileName?: string | null;
+  fileSize?: number | null;
   /** JWT_REFRESH_SECRET of the old server; with it, users stay logged in */
-  refreshSecret?: string;
-  fileName?: string;
-  fileSize?: number;
-  fileModifiedAt?: string;
+  refreshSecret?: string | null;
 }
 
 export interface CreateSound {
   communityId: string;
-  name: string;
   emoji?: string | null;
   fileId: string;
+  name: string;
 }
 
 export interface CreateUpload {
-  key: string;
+  /** alt text */
+  description?: string | null;
+  /** of a voice message */
+  durationMs?: string | null;
   filename: string;
-  mimeType?: string;
-  /** bytes */
-  size: number;
+  key: string;
+  mimeType?: string | null;
+  /** as in `file.upload` */
+  resourceId?: string | null;
   /** as in `file.upload` */
   resourceType: string;
-  /** as in `file.upload` */
-  resourceId?: string;
-  /** alt text */
-  description?: string;
+  /** bytes */
+  size: number;
   /** of a voice message */
-  durationMs?: string;
-  /** of a voice message */
-  waveform?: string;
+  waveform?: string | null;
 }
 
 export interface CreateWebhook {
-  channelId: string;
-  name: string;
   avatarId?: string | null;
   avatarUrl?: string | null;
+  channelId: string;
+  name: string;
   /** SEMAPHORE if absent */
-  style?: "DISCORD" | "SEMAPHORE";
+  style?: "DISCORD" | "SEMAPHORE" | null;
 }
 
 /** An image that members can use in the messages and reactions of their community. Messages refer to it by its ID and keep that ID when it is deleted, so clients show the text of a span whose emoji they don't find. */
 export interface CustomEmoji {
-  id: string;
   communityId: string;
-  /** without colons */
-  name: string;
-  fileId: string;
+  createdAt: string;
   /** null: the account was deleted */
   createdBy: string | null;
-  createdAt: string;
+  fileId: string;
+  id: string;
+  /** without colons */
+  name: string;
 }
 
 export interface DeafenGroupVoice {
@@ -3224,17 +3309,17 @@ export interface DeafenVoice {
 
 /** Lists the caller's own subscriptions. Only instance owners can request it. */
 export interface DebugSubscriptions {
-  subscriptions: PushSubscription[];
   count: number;
   pushEnabled: boolean;
+  subscriptions: PushSubscription[];
 }
 
 export interface DeclineApplications {
   communityId: string;
+  /** the applicants see it */
+  reason?: string | null;
   /** The IDs of the applications in `report.list`. */
   reportIds: string[];
-  /** the applicants see it */
-  reason?: string;
 }
 
 export interface DeclineFriend {
@@ -3248,8 +3333,14 @@ export interface DeclineGroupCall {
 
 /** A user, role or channel that is selected at the start. */
 export interface DefaultValue {
-  type: "USER" | "ROLE" | "CHANNEL";
   id: string;
+  type: "USER" | "ROLE" | "CHANNEL";
+}
+
+/** A user, role or channel that is selected at the start. */
+export interface DefaultValueInput {
+  id?: string;
+  type?: "USER" | "ROLE" | "CHANNEL";
 }
 
 export interface DeleteAlias {
@@ -3289,9 +3380,9 @@ export interface DeleteClip {
 }
 
 export interface DeleteCommand {
-  id: string;
   /** absent: a global command */
   communityId?: string | null;
+  id: string;
 }
 
 export interface DeleteCommunity {
@@ -3299,8 +3390,8 @@ export interface DeleteCommunity {
 }
 
 export interface DeleteCommunityInvite {
-  communityId: string;
   code: string;
+  communityId: string;
 }
 
 export interface DeleteEmoji {
@@ -3322,9 +3413,9 @@ export interface DeleteImport {
 }
 
 export interface DeleteInstanceRole {
-  roleId: string;
   /** With "true", users who have the role lose it. The caller must be allowed to take it from each of them. */
-  force?: "true" | "false";
+  force?: "true" | "false" | null;
+  roleId: string;
 }
 
 export interface DeleteInvite {
@@ -3339,7 +3430,7 @@ export interface DeleteMemberNote {
 export interface DeleteMessage {
   id: string;
   /** Without `keepReplies`, the replies of a thread without a name are deleted too, as in Semaphore Chat. But if the caller wrote the message and others have replied, the replies always stay. */
-  keepReplies?: boolean;
+  keepReplies?: boolean | null;
 }
 
 export interface DeleteNotification {
@@ -3385,9 +3476,9 @@ export interface DeleteWebhook {
 /** A community of an export that was imported earlier, and then deleted here. */
 export interface DeletedCommunity {
   id: string;
-  name: string;
   /** Means that the import fails until the community is restored or purged. A purged one is imported anew. */
   isTrashed: boolean;
+  name: string;
 }
 
 /** A time in which the server deletes no content automatically. */
@@ -3398,9 +3489,9 @@ export interface DeletionPause {
 
 export interface DescribeMembers {
   communityId: string;
-  userIds: string[];
   /** also return the longest-serving person with the role Community Admin */
-  firstAdmin?: boolean;
+  firstAdmin?: boolean | null;
+  userIds: string[];
 }
 
 /** The reply to `session.authorizeDesktop`. */
@@ -3415,34 +3506,34 @@ export interface DesktopSignIn {
 }
 
 export interface DirectClosed {
-  directMessageGroupId: string;
   closed: boolean;
+  directMessageGroupId: string;
 }
 
 /** A DM or group DM as its members see it. */
 export interface DirectGroup {
-  id: string;
-  /** null: it has none */
-  name: string | null;
   /** file ID of a group's icon */
   avatar: string | null;
+  createdAt: string;
+  id: string;
   /** false for a one-to-one conversation */
   isGroup: boolean;
-  createdAt: string;
-  members: DirectMember[];
   lastMessage: LastDirectMessage | null;
+  members: DirectMember[];
+  /** null: it has none */
+  name: string | null;
   /** Set in a one-to-one conversation if the account of the other user was deleted. */
   otherUserDeleted?: boolean;
 }
 
 /** A member of a group. */
 export interface DirectMember {
+  groupId: string;
   /** of the membership */
   id: string;
-  groupId: string;
-  userId: string;
   joinedAt: string;
   user: DirectUser;
+  userId: string;
 }
 
 /** The answer to `dm.refusal`. */
@@ -3453,12 +3544,12 @@ export interface DirectRefusal {
 
 /** The public profile of a group's member. */
 export interface DirectUser {
-  id: string;
-  username: string;
-  displayName: string | null;
   /** a file ID, not a URL */
   avatarUrl: string | null;
   bot?: boolean;
+  displayName: string | null;
+  id: string;
+  username: string;
 }
 
 export interface DisconnectVoice {
@@ -3470,28 +3561,36 @@ export interface DisconnectVoice {
 export interface DiscordBot {
   /** also its client ID */
   applicationId: string;
-  name: string;
-  /** adds it to a guild as an administrator */
-  installUrl: string;
-  hasMembersIntent: boolean;
-  hasContentIntent: boolean;
   /** at most 200 */
   guilds: DiscordGuild[];
+  hasContentIntent: boolean;
+  hasMembersIntent: boolean;
+  /** adds it to a guild as an administrator */
+  installUrl: string;
+  name: string;
 }
 
 /** Fields of a Discord command that have no effect here. */
 export interface DiscordCommandFields {
-  permissions?: string;
   contexts?: number[];
   integrationTypes?: number[];
   nsfw?: boolean;
+  permissions?: string;
+}
+
+/** Fields of a Discord command that have no effect here. */
+export interface DiscordCommandFieldsInput {
+  contexts?: number[];
+  integrationTypes?: number[];
+  nsfw?: boolean;
+  permissions?: string;
 }
 
 /** A server on Discord that has the bot. */
 export interface DiscordGuild {
   id: string;
-  name: string;
   isAdministrator: boolean;
+  name: string;
 }
 
 /** A snowflake in decimal digits. */
@@ -3501,17 +3600,17 @@ export interface DiscordID {
 
 /** Says what an import reads from Discord's API: either a template or a guild. */
 export interface DiscordSource {
-  /** its code */
-  template?: string;
+  consent?: ImportConsent;
   guildId?: string;
   history?: boolean;
+  /** with `reread`: the messages that were deleted on Discord since their import */
+  removeDeleted?: boolean;
   /** also the messages that earlier imports have read, for their edits and reactions */
   reread?: boolean;
   /** they wait for a later import */
   skipReactions?: boolean;
-  /** with `reread`: the messages that were deleted on Discord since their import */
-  removeDeleted?: boolean;
-  consent?: ImportConsent;
+  /** its code */
+  template?: string;
 }
 
 export interface DismissNotification {
@@ -3528,11 +3627,11 @@ export interface DismissReminder {
 
 /** Has the findings of the node that answers, and how that node sees the caller. */
 export interface DoctorReport {
-  /** problems first, then notes */
-  findings: Finding[];
   /** requests within five seconds share their findings */
   checkedAt: string;
   clientAddress: string;
+  /** problems first, then notes */
+  findings: Finding[];
   /** always null over a socket */
   proxyWarning: ProxyWarning | null;
 }
@@ -3548,10 +3647,10 @@ export interface DropRole {
 
 /** What a rule would have caught. */
 export interface DryRun {
-  /** how many messages were checked */
-  checked: number;
   /** how many of the checked messages the rule caught */
   caught: number;
+  /** how many messages were checked */
+  checked: number;
   /** further ones that match, but whose authors are exempt */
   exempt: number;
   /** up to 100 messages and names of their authors, newest first */
@@ -3560,121 +3659,173 @@ export interface DryRun {
 
 /** A message or a name that a rule would have caught. */
 export interface DryRunHit {
-  /** null: the rule caught `authorName` */
-  message: MessageRef | null;
   authorName: string;
-  /** without formats; shortened */
-  text: string;
   /** in normalized form; empty for rules that don't look at text */
   matched: string;
+  /** null: the rule caught `authorName` */
+  message: MessageRef | null;
+  /** without formats; shortened */
+  text: string;
 }
 
 export interface EditAnswer {
+  /** the body of message.edit */
+  content: unknown;
   id: string;
   /** The answer's ID, or "original", as in `interaction.getAnswer`. */
   messageId: string;
-  /** the body of message.edit */
-  content: unknown;
 }
 
 export interface EditMessage {
-  id: string;
-  spans?: SpanInput[] | null;
   attachments?: string[] | null;
+  id: string;
   /** only for bots and webhooks */
   rich?: RichContent | null;
+  spans?: SpanInput[] | null;
 }
 
 /** Counts the emails of the last 24 hours. */
 export interface EmailDeliveries {
-  sent: number;
-  queued: number;
   failed: number;
   /** of the newest email that wasn't sent */
   lastError: string | null;
+  queued: number;
+  sent: number;
 }
 
 /** What an owner has saved with `email.saveSettings`, except for the password. */
 export interface EmailSettings {
+  from: string;
   host: string;
   port: number;
+  publicUrl: string;
   tls: "starttls" | "tls" | "none";
   username: string;
-  from: string;
-  publicUrl: string;
 }
 
 /** Describes how the server sends email. */
 export interface EmailStatus {
-  /** host and port; empty: email is not set up */
-  server: string;
-  from: string;
   deliveries: EmailDeliveries;
+  from: string;
   /** so owners can't change it */
   isSetByFlags: boolean;
-  /** what an owner has saved; null if flags win */
-  settings: EmailSettings | null;
   /** of --public-url, which wins over that of settings; may be empty */
   publicUrl: string;
+  /** host and port; empty: email is not set up */
+  server: string;
+  /** what an owner has saved; null if flags win */
+  settings: EmailSettings | null;
 }
 
 /** A card in a message, such as the report of a program or the preview of a page. All fields may be absent. */
 export interface Embed {
   author?: string;
-  authorUrl?: string;
-  title?: string;
-  /** of the title */
-  url?: string;
-  description?: string;
-  /** 0xRRGGBB; 0: none */
-  color?: number;
-  fields?: EmbedField[];
-  /** shown below the text */
-  image?: EmbedPicture;
-  /** shown beside the text */
-  thumbnail?: EmbedPicture;
-  footer?: string;
-  /** shown beside the footer */
-  time?: string;
   /** only for the program that wrote it; don't show it */
   authorIconUrl?: string;
+  authorUrl?: string;
+  /** 0xRRGGBB; 0: none */
+  color?: number;
+  description?: string;
+  fields?: EmbedField[];
+  footer?: string;
   /** only for the program that wrote it; don't show it */
   footerIconUrl?: string;
+  /** shown below the text */
+  image?: EmbedPicture;
   /** Makes the embed a link preview. It is the address as it stands in the text of the message. The texts of a preview are plain. The preview of a direct link to an image has only `link` and `image`. */
   link?: string;
   /** name of the website of a link preview */
   site?: string;
+  /** shown beside the text */
+  thumbnail?: EmbedPicture;
+  /** shown beside the footer */
+  time?: string;
+  title?: string;
+  /** of the title */
+  url?: string;
   /** An attachment that plays in a silent loop in place of a preview's `image`. Discord's GIFs are such videos. */
   videoId?: string;
 }
 
 /** A row of an embed, or a cell if it is inline. */
 export interface EmbedField {
+  inline?: boolean;
   name?: string;
   value?: string;
+}
+
+/** A row of an embed, or a cell if it is inline. */
+export interface EmbedFieldInput {
   inline?: boolean;
+  name?: string;
+  value?: string;
+}
+
+/** A card in a message, such as the report of a program or the preview of a page. All fields may be absent. */
+export interface EmbedInput {
+  author?: string;
+  /** only for the program that wrote it; don't show it */
+  authorIconUrl?: string;
+  authorUrl?: string;
+  /** 0xRRGGBB; 0: none */
+  color?: number;
+  description?: string;
+  fields?: EmbedFieldInput[];
+  footer?: string;
+  /** only for the program that wrote it; don't show it */
+  footerIconUrl?: string;
+  /** shown below the text */
+  image?: EmbedPictureInput | null;
+  /** Makes the embed a link preview. It is the address as it stands in the text of the message. The texts of a preview are plain. The preview of a direct link to an image has only `link` and `image`. */
+  link?: string;
+  /** name of the website of a link preview */
+  site?: string;
+  /** shown beside the text */
+  thumbnail?: EmbedPictureInput | null;
+  /** shown beside the footer */
+  time?: string | null;
+  title?: string;
+  /** of the title */
+  url?: string;
+  /** An attachment that plays in a silent loop in place of a preview's `image`. Discord's GIFs are such videos. */
+  videoId?: string | null;
 }
 
 /** A picture of an embed. Clients show the file. If there is none, they show the URL as a link. */
 export interface EmbedPicture {
   /** an attachment of the message, or a fetched file of type LINK_PREVIEW */
   fileId?: string;
-  url?: string;
+  /** as for `width` */
+  height?: number;
   /** Says that this server has the picture at the path of URL, below /api/cdn. Clients load only that path. */
   isLocal?: boolean;
   /** only for fetched and local pictures */
   mimeType?: string;
+  url?: string;
   /** pixels; only for fetched and local pictures */
   width?: number;
+}
+
+/** A picture of an embed. Clients show the file. If there is none, they show the URL as a link. */
+export interface EmbedPictureInput {
+  /** an attachment of the message, or a fetched file of type LINK_PREVIEW */
+  fileId?: string | null;
   /** as for `width` */
   height?: number;
+  /** Says that this server has the picture at the path of URL, below /api/cdn. Clients load only that path. */
+  isLocal?: boolean;
+  /** only for fetched and local pictures */
+  mimeType?: string;
+  url?: string;
+  /** pixels; only for fetched and local pictures */
+  width?: number;
 }
 
 /** Has a new or changed custom emoji. */
 export interface EmojiChanged {
   communityId: string;
-  emojiId: string;
   emoji: CustomEmoji;
+  emojiId: string;
 }
 
 export interface EmojiDeleted {
@@ -3705,58 +3856,58 @@ export interface EraseUser {
 
 /** Repeats as data what the text of an error says, so that clients can say it in their own words. The error's code determines which fields are set. */
 export interface ErrorDetails {
-  /** with VALIDATION_FAILED */
-  brokenRules?: BrokenRule[];
-  /** with LAST_ADMIN: their names, if the caller may know them */
-  communities?: string[];
-  /** with SECOND_FACTOR_REQUIRED */
-  secondStep?: SecondStep;
-  /** with FILE_TOO_LARGE */
-  maxBytes?: number;
-  /** with FILE_TYPE_NOT_ALLOWED, if the server refuses it everywhere */
-  mimeType?: string;
   /** with IMPORT_SOURCE_UNREACHABLE: host and port */
   address?: string;
-  /** with IMPORT_SOURCE_UNREADABLE: what the database or its driver says */
-  diagnosis?: string;
-  /** with VALIDATION_FAILED: the bad element of a list */
-  entry?: string;
   /** with AUTOMOD_BLOCKED */
   autoMod?: AutoModBlock;
   /** with ACCOUNT_BANNED, for a login with correct credentials */
   ban?: ServerBan;
+  /** with VALIDATION_FAILED */
+  brokenRules?: BrokenRule[];
+  /** with LAST_ADMIN: their names, if the caller may know them */
+  communities?: string[];
+  /** with IMPORT_SOURCE_UNREADABLE: what the database or its driver says */
+  diagnosis?: string;
+  /** with VALIDATION_FAILED: the bad element of a list */
+  entry?: string;
+  /** with FILE_TOO_LARGE */
+  maxBytes?: number;
+  /** with FILE_TYPE_NOT_ALLOWED, if the server refuses it everywhere */
+  mimeType?: string;
+  /** with SECOND_FACTOR_REQUIRED */
+  secondStep?: SecondStep;
 }
 
 /** Says that a new account shares a network with a banned one. That proves nothing, so the server never acts on it. */
 export interface EvasionHint {
-  userId: string;
   bannedId: string;
   /** false: `bannedId` is banned from the community */
   fromServer: boolean;
   /** that use the network, besides these two */
   otherAccounts: number;
+  userId: string;
 }
 
 /** What the first screen needs of an open event. */
 export interface EventSummary {
-  id: string;
   channelId: string | null;
+  id: string;
   name: string;
-  status: "scheduled" | "active";
   startsAt: string;
+  status: "scheduled" | "active";
 }
 
 /** A copy of a message or a profile. Those who see the report can download its files, even deleted ones. */
 export interface Evidence {
   /** when the message was sent or edited, or the profile was copied */
   at: string;
+  files?: Attachment[];
   /** of the accused at that time */
   name?: string;
-  /** plain: a thread's name, the texts of a profile, or what AutoMod has checked */
-  text?: string;
   /** with the description of polls, embeds and stickers */
   spans?: Span[];
-  files?: Attachment[];
+  /** plain: a thread's name, the texts of a profile, or what AutoMod has checked */
+  text?: string;
 }
 
 export interface ExplainPermissions {
@@ -3770,109 +3921,121 @@ export interface FactorPolicy {
   required: boolean;
 }
 
+/** The server's rule for second factors. */
+export interface FactorPolicyInput {
+  /** Suspends the privileges of users without a second factor. They can still log in, chat and add one. */
+  required: boolean;
+}
+
 /** Describes how the caller can log in. */
 export interface Factors {
-  hasPassword: boolean;
   /** null: no authenticator app */
   authenticatorAddedAt: string | null;
   backupCodesLeft: number;
-  /** the server suspends the privileges of users without a second factor */
-  required: boolean;
-  passkeys: Passkey[];
-  /** passkeys work only on pages with this host name */
-  passkeyDomain: string;
+  hasPassword: boolean;
   /** Asks clients to reauthenticate before they give someone access, which would otherwise begin a probation. */
   isLoginStale?: boolean;
+  /** passkeys work only on pages with this host name */
+  passkeyDomain: string;
+  passkeys: Passkey[];
+  /** the server suspends the privileges of users without a second factor */
+  required: boolean;
 }
 
 /** What a user has entered into a field of a modal: one text, or the selected values. */
 export interface FieldValue {
+  customId: string;
+  values: string[];
+}
+
+/** What a user has entered into a field of a modal: one text, or the selected values. */
+export interface FieldValueInput {
   customId?: string;
   values?: string[];
 }
 
 /** Describes an uploaded file. */
 export interface File {
-  id: string;
-  filename: string;
-  mimeType: string;
-  fileType: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
-  /** bytes */
-  size: number;
   /** SHA-256 in hex */
   checksum: string;
-  uploadedById: string | null;
-  uploadedAt: string;
   deletedAt: string | null;
-  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR" | "LINK_PREVIEW" | "SOUNDBOARD_SOUND" | "EVENT_COVER";
-  /** the user whose avatar or banner it is */
-  fileUserId: string | null;
+  /** alt text */
+  description?: string;
   /** the community whose avatar or banner it is */
   fileCommunityId: string | null;
   /** the message that shows it */
   fileMessageId: string | null;
-  /** LOCAL, S3, AZURE_BLOB or GCS */
-  storageType: string;
+  fileType: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
+  /** the user whose avatar or banner it is */
+  fileUserId: string | null;
+  filename: string;
+  id: string;
   /** only for a voice message */
   memo?: Memo;
-  /** alt text */
-  description?: string;
+  mimeType: string;
+  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR" | "LINK_PREVIEW" | "SOUNDBOARD_SOUND" | "EVENT_COVER";
+  /** bytes */
+  size: number;
+  /** LOCAL, S3, AZURE_BLOB or GCS */
+  storageType: string;
+  uploadedAt: string;
+  uploadedById: string | null;
 }
 
 /** Describes a file without its content. */
 export interface FileMetadata {
-  id: string;
-  filename: string;
-  mimeType: string;
   fileType: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
+  filename: string;
+  hasThumbnail: boolean;
+  id: string;
+  mimeType: string;
   /** bytes */
   size: number;
-  hasThumbnail: boolean;
 }
 
 export interface FindMessages {
   channelId?: string | null;
   directMessageGroupId?: string | null;
-  messageIds?: string[];
-  seqs?: number[];
+  messageIds?: string[] | null;
+  seqs?: number[] | null;
 }
 
 /** The result of one of the checks of rookery doctor. Its texts are English, and can change with any release. */
 export interface Finding {
+  remedy?: string;
   /** a note is a problem, unless it is intended */
   state: "ok" | "note" | "problem";
   subject: string;
   text: string;
-  remedy?: string;
 }
 
 /** Finishes an attempt. */
 export interface FinishSSO {
-  ticket: string;
   /** to which the provider has sent the browser */
   callbackUrl: string;
+  ticket: string;
 }
 
 export interface FollowUp {
-  id: string;
-  private?: boolean;
   /** the body of message.send, without the conversation */
   content: unknown;
+  id: string;
+  private?: boolean | null;
 }
 
 /** A thread or post to which the caller has subscribed. */
 export interface FollowedThread {
+  channelId: string;
   /** of its first message */
   id: string;
-  channelId: string;
   /** its name, or else the start of its first message; may be empty */
   title: string;
 }
 
 /** A user who is subscribed to a thread. */
 export interface Follower {
-  userId: string;
   since: string;
+  userId: string;
 }
 
 export interface ForceDeleteRole {
@@ -3890,58 +4053,66 @@ export interface FormerBackups {
   destination: string;
   /** in that destination */
   folder: string;
-  /** oldest first */
-  names: string[];
   /** owners can delete them, if they are this server's */
   isDataFolder: boolean;
   /** false: another server's, or from before a restore */
   isOwn: boolean;
+  /** oldest first */
+  names: string[];
 }
 
 /** Has the settings of a text channel in which every message outside of threads is a post: it has a NamedThread. */
 export interface Forum {
+  defaultSort: "ACTIVITY" | "CREATION";
   /** formatted like a message */
   guidelines: string;
-  tags: ForumTag[];
   /** then only `post.create` and webhooks can start a post */
   tagRequired: boolean;
-  defaultSort: "ACTIVITY" | "CREATION";
+  tags: ForumTag[];
 }
 
 /** A label for the posts of a forum. */
 export interface ForumTag {
   id: string;
-  name: string;
   /** only members with MANAGE_THREADS can add it to a post or remove it */
   moderated: boolean;
+  name: string;
+}
+
+/** A label for the posts of a forum. */
+export interface ForumTagInput {
+  id?: string;
+  /** only members with MANAGE_THREADS can add it to a post or remove it */
+  moderated?: boolean;
+  name?: string;
 }
 
 export interface ForwardMessage {
   /** the destination, unless it is a DM */
   channelId?: string | null;
+  /** Marks a retry, or a request that has waited in the client, as in message.send. */
+  delayed?: boolean | null;
   /** the destination, unless it is a channel */
   directMessageGroupId?: string | null;
   /** the original */
   messageId: string;
   /** Chosen by the client. A retry with the same nonce stores nothing and returns the first message. */
-  nonce?: string;
-  /** Marks a retry, or a request that has waited in the client, as in message.send. */
-  delayed?: boolean;
+  nonce?: string | null;
 }
 
 /** Says where the content of a forwarded message was written first. All fields may be absent. */
 export interface Forwarded {
-  /** name of a person or channel, such as "#general" */
-  from?: string;
-  sentAt?: string;
   /** of the original, if it is on this server */
   channelId?: string;
-  /** of the original */
-  messageId?: string;
-  /** the name of the original's thread */
-  title?: string;
   /** the original was deleted, so the forward has lost its content */
   deleted?: boolean;
+  /** name of a person or channel, such as "#general" */
+  from?: string;
+  /** of the original */
+  messageId?: string;
+  sentAt?: string;
+  /** the name of the original's thread */
+  title?: string;
 }
 
 /** The reply to `member.browse`. */
@@ -3953,147 +4124,147 @@ export interface FoundMembers {
 
 /** A message that a search has found. In a direct message group, `channelName` is empty. */
 export interface FoundMessage {
-  id: string;
-  /** null in a DM */
-  channelId: string | null;
-  /** null in a channel */
-  directMessageGroupId: string | null;
+  attachments: Attachment[];
   /** null: the account was deleted */
   authorId: string | null;
-  sentAt: string;
+  /** null in a DM */
+  channelId: string | null;
+  channelName: string;
+  /** if the request had one */
+  clientNonce?: string;
+  deletedAt: string | null;
+  deletedBy: string | null;
+  deletedByReason: string | null;
+  /** null in a channel */
+  directMessageGroupId: string | null;
   /** null: never edited */
   editedAt: string | null;
-  deletedAt: string | null;
+  /** absent in most messages */
+  extra?: MessageExtra;
+  id: string;
+  /** of the thread below the message */
+  lastReplyAt: string | null;
+  /** the previews in `extra`, in Semaphore Chat's form */
+  linkPreviews?: LinkPreview[];
+  /** for thread replies: the message that the thread belongs to */
+  parentMessageId: string | null;
   /** number of files that the author has yet to upload */
   pendingAttachments: number | null;
-  /** the text of all spans */
-  searchText: string | null;
   pinned: boolean;
   pinnedAt: string | null;
   pinnedBy: string | null;
-  deletedBy: string | null;
-  deletedByReason: string | null;
-  /** for thread replies: the message that the thread belongs to */
-  parentMessageId: string | null;
-  /** if the request had one */
-  clientNonce?: string;
+  reactions: Reaction[];
   /** of the thread below the message */
   replyCount: number;
-  /** of the thread below the message */
-  lastReplyAt: string | null;
-  /** the text, in parts */
-  spans: Span[];
-  reactions: Reaction[];
-  attachments: Attachment[];
-  /** the original of an inline reply; absent with `replyToDeleted` */
-  replyToId?: string;
+  /** the inline reply counts as a mention of the original's author */
+  replyNotifies?: boolean;
   /** what to show of that original; present with `replyToId` */
   replyTo?: Quote;
   /** the message is an inline reply whose original was deleted */
   replyToDeleted?: boolean;
-  /** the inline reply counts as a mention of the original's author */
-  replyNotifies?: boolean;
-  /** absent in most messages */
-  extra?: MessageExtra;
-  /** the previews in `extra`, in Semaphore Chat's form */
-  linkPreviews?: LinkPreview[];
+  /** the original of an inline reply; absent with `replyToDeleted` */
+  replyToId?: string;
+  /** the text of all spans */
+  searchText: string | null;
+  sentAt: string;
+  /** the text, in parts */
+  spans: Span[];
   /** the webhook that sent it; derived from `extra` */
   webhook?: MessageWebhook;
-  channelName: string;
 }
 
 /** A friend of the caller. */
 export interface Friend {
-  id: string;
-  username: string;
-  /** OWNER: an instance owner */
-  role: "OWNER" | "USER";
   /** a file ID */
   avatarUrl: string | null;
   /** a file ID */
   bannerUrl: string | null;
+  bio: string | null;
+  bot?: boolean;
+  displayName: string | null;
+  friendshipId: string;
+  id: string;
   /** null: the user has never connected */
   lastSeen: string | null;
-  displayName: string | null;
-  bio: string | null;
-  /** a text that the user has set */
-  status: string | null;
   /** the author of imported messages, who has no account yet */
   placeholder?: boolean;
-  bot?: boolean;
-  friendshipId: string;
+  /** OWNER: an instance owner */
+  role: "OWNER" | "USER";
+  /** a text that the user has set */
+  status: string | null;
+  username: string;
 }
 
 /** An unanswered friend request with both users. */
 export interface FriendRequest {
-  id: string;
-  userAId: string;
-  userBId: string;
   createdAt: string;
+  id: string;
   status: "PENDING" | "ACCEPTED" | "BLOCKED";
   userA: PublicUser;
+  userAId: string;
   userB: PublicUser;
+  userBId: string;
 }
 
 /** Contains the unanswered requests of the caller. */
 export interface FriendRequests {
-  sent: FriendRequest[];
   received: FriendRequest[];
+  sent: FriendRequest[];
 }
 
 /** The relation between the caller and another user. All fields are null when there is none. */
 export interface FriendStatus {
-  status: "PENDING" | "ACCEPTED" | "BLOCKED" | null;
-  friendshipId: string | null;
   /** of a request, seen from the caller */
   direction: "sent" | "received" | null;
+  friendshipId: string | null;
+  status: "PENDING" | "ACCEPTED" | "BLOCKED" | null;
 }
 
 /** A friendship or a request for one. `userAId` sent the request to `userBId`. */
 export interface Friendship {
+  createdAt: string;
   id: string;
+  status: "PENDING" | "ACCEPTED" | "BLOCKED";
   userAId: string;
   userBId: string;
-  createdAt: string;
-  status: "PENDING" | "ACCEPTED" | "BLOCKED";
 }
 
 export interface FriendshipUpdated {
-  /** the other user */
-  userId: string;
+  /** of a request, seen from the user who gets the event */
+  direction: "sent" | "received" | null;
   friendshipId: string;
   /** null: the friendship or the request has ended */
   status: "PENDING" | "ACCEPTED" | null;
-  /** of a request, seen from the user who gets the event */
-  direction: "sent" | "received" | null;
+  /** the other user */
+  userId: string;
 }
 
 /** A result of the GIF search. To send it, send a message whose text is its URL. */
 export interface GIF {
+  height: number;
   id: string;
+  /** of a small version, on this server; works for at least an hour, without a login */
+  previewUrl: string;
   title: string;
   /** at the provider */
   url: string;
-  /** of a small version, on this server; works for at least an hour, without a login */
-  previewUrl: string;
   width: number;
-  height: number;
 }
 
 /** A page of GIFs. */
 export interface GIFPage {
-  results: GIF[];
   /** absent on the last page */
   next?: string;
   /** the name that clients show with the results */
   provider: string;
+  results: GIF[];
 }
 
 export interface Gap {
-  /** streams in which messages may be missing, or that may have been deleted */
-  messages: string[];
   /** streams in which only changes, such as edits, deletions and reactions, may be missing */
   changes: string[];
+  /** streams in which messages may be missing, or that may have been deleted */
+  messages: string[];
   /** anything else may be missing: other streams, communities, the user's own data */
   others: boolean;
 }
@@ -4133,7 +4304,7 @@ export interface GetBotOffer {
   /** The bot's user ID, or its ID in the Discord API. */
   botId: string;
   /** Discord's bits */
-  permissions?: string;
+  permissions?: string | null;
 }
 
 export interface GetCategoryOverrides {
@@ -4155,8 +4326,8 @@ export interface GetChannelOverride {
 }
 
 export interface GetChannelRoles {
-  userId: string;
   channelId: string;
+  userId: string;
 }
 
 export interface GetClaim {
@@ -4177,13 +4348,13 @@ export interface GetDirect {
 }
 
 export interface GetDirectMessages {
-  id: string;
-  /** at most 100 */
-  limit?: number;
   /** from the previous page */
   continuationToken?: string;
   /** "newer"; any other value means older */
   direction?: string;
+  id: string;
+  /** at most 100 */
+  limit?: number;
 }
 
 export interface GetDirectRefusal {
@@ -4191,9 +4362,9 @@ export interface GetDirectRefusal {
 }
 
 export interface GetDiscordID {
-  kind: "user" | "community" | "category" | "channel" | "role" | "message" | "thread" | "webhook";
   /** for a thread, of its first message */
   id: string;
+  kind: "user" | "community" | "category" | "channel" | "role" | "message" | "thread" | "webhook";
 }
 
 export interface GetEvent {
@@ -4213,19 +4384,16 @@ export interface GetFriendStatus {
 export interface GetGroupVoiceToken {
   /** not used, but clients must send it */
   identity: string;
-  /** the DM's ID */
-  roomId: string;
   /** not used */
   name?: string | null;
+  /** the DM's ID */
+  roomId: string;
   /** The lifetime of the token in seconds: 3600 by default, and at most 21600. */
   ttl?: number | null;
 }
 
 export interface GetInstanceRoles {
   userId: string;
-}
-
-export interface GetInstanceSettings {
 }
 
 /** Names an invite by its code. */
@@ -4253,8 +4421,8 @@ export interface GetMemberRecord {
 }
 
 export interface GetMemberRoles {
-  userId: string;
   communityId: string;
+  userId: string;
 }
 
 export interface GetMessage {
@@ -4263,9 +4431,6 @@ export interface GetMessage {
 
 export interface GetMyPermissions {
   id: string;
-}
-
-export interface GetOnboarding {
 }
 
 export interface GetOutline {
@@ -4278,7 +4443,7 @@ export interface GetOverrides {
 
 export interface GetPasskeyChallenge {
   /** of a SecondStep; empty: the passkey is the only step */
-  ticket?: string;
+  ticket?: string | null;
 }
 
 export interface GetPost {
@@ -4287,14 +4452,11 @@ export interface GetPost {
 
 export interface GetPresence {
   /** a malformed ID counts as offline */
-  userId?: string;
+  userId: string;
 }
 
 export interface GetPresences {
-  userIds?: string;
-}
-
-export interface GetPublicSettings {
+  userIds: string;
 }
 
 export interface GetPublicationStatus {
@@ -4306,24 +4468,24 @@ export interface GetRaidProtection {
 }
 
 export interface GetRoster {
-  communityId: string;
-  offset?: number;
-  limit?: number;
   /** lists only those who see it, as the caller must */
   channelId?: string | null;
+  communityId: string;
+  limit?: number;
+  offset?: number;
 }
 
 export interface GetStart {
   /** The community that the client shows. The reply never omits the channels of this community. */
   communityId?: string;
-  /** With "any", a channel's unread count is 0 or 1, which is much faster, and its last read message may be a deleted one. */
-  unread?: "count" | "any";
-  /** With "true", the reply has `screen`, and its channels have no last read message. Older servers ignore it. */
-  screen?: "true" | "false";
   /** `channels` of StartDigests from an earlier reply whose lists the client has stored. It needs `screen`. */
   knownChannels?: string;
   /** `permissions` of StartDigests from an earlier reply whose list the client has stored. It needs `screen`. */
   knownPermissions?: string;
+  /** With "true", the reply has `screen`, and its channels have no last read message. Older servers ignore it. */
+  screen?: "true" | "false" | null;
+  /** With "any", a channel's unread count is 0 or 1, which is much faster, and its last read message may be a deleted one. */
+  unread?: "count" | "any" | null;
 }
 
 export interface GetThread {
@@ -4345,7 +4507,7 @@ export interface GetUser {
 }
 
 export interface GetUserByName {
-  name?: string;
+  name: string;
 }
 
 export interface GetUserFactors {
@@ -4357,16 +4519,16 @@ export interface GetUserStorage {
 }
 
 export interface GetUsers {
-  userIds?: string;
+  userIds: string;
 }
 
 export interface GetVoiceToken {
   /** not used, but clients must send it */
   identity: string;
-  /** the channel's ID */
-  roomId: string;
   /** not used */
   name?: string | null;
+  /** the channel's ID */
+  roomId: string;
   /** The lifetime of the token in seconds: 3600 by default, and at most 21600. */
   ttl?: number | null;
 }
@@ -4376,26 +4538,26 @@ export interface GetWebhook {
 }
 
 export interface GroupMembers {
-  directMessageGroupId: string;
-  /** all members; a receiver who is not among them has left */
-  userIds: string[];
-  name: string | null;
   /** file ID of the group's icon */
   avatar: string | null;
+  directMessageGroupId: string;
+  name: string | null;
+  /** all members; a receiver who is not among them has left */
+  userIds: string[];
 }
 
 /** VoiceNoted for direct message groups. */
 export interface GroupVoiceNoted {
-  success: boolean;
-  message: string;
   dmGroupId: string;
+  message: string;
+  success: boolean;
 }
 
 /** Lists the users in the call of a direct message group. */
 export interface GroupVoiceUsers {
+  count: number;
   dmGroupId: string;
   users: VoiceUser[];
-  count: number;
 }
 
 /** Has names of guards. */
@@ -4417,34 +4579,34 @@ export interface HoldChanged {
 
 /** Copies the data of another chat server into this server. An instance owner uploads the other server's export file in parts. Semaphore is different: this server reads the old server's database directly, and the upload contains only the files that the old server stored. */
 export interface Import {
-  id: string;
-  source: "slack" | "mattermost" | "discord" | "semaphore";
-  /** as in `import.create`; for Semaphore: address and name of the old database */
-  name: string;
-  /** with the source discord: every member can read the channels */
-  public: boolean;
+  createdAt: string;
+  /** only if it reads from an API instead of a file */
+  discord?: DiscordSource;
+  /** only in the state FAILED */
+  error: string | null;
+  fileModifiedAt: string;
   fileName: string;
   /** 0: nothing is uploaded */
   fileSize: number;
-  fileModifiedAt: string;
-  /** numbered parts only; also the number of the next one */
-  receivedParts: number;
-  /** also the offset of the next part */
-  receivedBytes: number;
-  state: "UPLOADING" | "CHECKING" | "READY" | "IMPORTING" | "DONE" | "FAILED";
   /** what the export has; null until the server has checked it */
-  found: ImportCount[];
+  found: ImportCount[] | null;
+  id: string;
+  /** as in `import.create`; for Semaphore: address and name of the old database */
+  name: string;
   /** null until the server has checked the export */
   preview: ImportPreview | null;
   /** only in the states CHECKING and IMPORTING; null until a node works on it */
   progress: ImportProgress | null;
+  /** with the source discord: every member can read the channels */
+  public: boolean;
+  /** also the offset of the next part */
+  receivedBytes: number;
+  /** numbered parts only; also the number of the next one */
+  receivedParts: number;
   /** only in the state DONE */
   result: ImportResult | null;
-  /** only in the state FAILED */
-  error: string | null;
-  createdAt: string;
-  /** only if it reads from an API instead of a file */
-  discord?: DiscordSource;
+  source: "slack" | "mattermost" | "discord" | "semaphore";
+  state: "UPLOADING" | "CHECKING" | "READY" | "IMPORTING" | "DONE" | "FAILED";
 }
 
 /** An owner's answer to a PermissionReview. Each field is empty or has its Code, so that the answer doesn't cover what has changed on Discord since. */
@@ -4457,82 +4619,82 @@ export interface ImportConsent {
 
 /** How many records of a kind an export has. */
 export interface ImportCount {
+  count: number;
   /** in the plural, such as messages */
   kind: string;
-  count: number;
 }
 
 /** Estimates how much of an import is older than the retention periods here, which will delete it. */
 export interface ImportExpiry {
-  messages: number;
   /** messages that stay, but lose any files that they have */
   losingFiles: number;
+  messages: number;
 }
 
 /** What the check of an export predicts. */
 export interface ImportPreview {
   /** in English: how the archive is damaged; empty: it is intact */
   damage: string;
+  deleted?: DeletedCommunity[];
+  expiring?: ImportExpiry;
   /** Means that the preview has read only some messages of each channel, so `misplaced` is a lower bound. */
   isSampled?: boolean;
   /** Counts the messages that will appear below newer ones, because those are already here. */
   misplaced: number;
   /** names of the channels that get the most of them */
   misplacedIn: string[];
+  permissions?: PermissionReview;
   /** why records will be repaired or left out */
   reasons: ImportReason[];
-  expiring?: ImportExpiry;
-  permissions?: PermissionReview;
-  deleted?: DeletedCommunity[];
 }
 
 /** Says how far a running import has got. `share` starts at 0 in each phase. In the phase COPYING, the server joins the uploaded parts into one temporary file. Imports from Discord's API have the phases STRUCTURE and FETCHING, and after IMPORTING, when the messages can be read, REACTIONS and FILES. */
 export interface ImportProgress {
   phase: "COPYING" | "CHECKING" | "IMPORTING" | "STRUCTURE" | "FETCHING" | "REACTIONS" | "FILES";
-  /** from 0 to 1 */
-  share: number;
   /** an estimate; 0: not known yet */
   secondsLeft: number;
+  /** from 0 to 1 */
+  share: number;
+  totalSecondsLeft?: number;
   /** of all phases */
   totalShare?: number;
-  totalSecondsLeft?: number;
   /** until it continues after a rate limit or an outage */
   waitSeconds?: number;
 }
 
 /** Says why records were repaired or left out. */
 export interface ImportReason {
+  count: number;
   kind: string;
   /** false: they were repaired */
   leftOut: boolean;
   /** they are messages that appear below newer ones; `leftOut` is false */
   misplaced: boolean;
-  /** English */
-  text: string;
-  count: number;
   /** locations in the export (not channels) of the first few of these records */
   places: string[];
+  /** English */
+  text: string;
 }
 
 /** What has happened to the records of an export. */
 export interface ImportResult {
-  kinds: ImportedKind[];
-  reasons: ImportReason[];
-  expiring?: ImportExpiry;
   /** the first 20 that this import has created */
   communityIds?: string[];
+  expiring?: ImportExpiry;
+  kinds: ImportedKind[];
   /** downloads that have failed, and that the next import tries again */
   missing?: number;
+  permissions?: PermissionReview;
+  reasons: ImportReason[];
   /** messages that `removeDeleted` of DiscordSource would have removed */
   removable?: number;
   removed?: number;
-  permissions?: PermissionReview;
 }
 
 /** Counts records of a kind. Each record counts as imported, known or left out. */
 export interface ImportedKind {
-  kind: string;
   imported: number;
+  kind: string;
   /** records that this server already had */
   known: number;
   leftOut: number;
@@ -4546,125 +4708,125 @@ export interface InspectCommunity {
 
 /** The settings that administrators see. */
 export interface InstanceSettings {
-  id: string;
-  name: string;
-  description: string | null;
-  registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
-  /** with INVITE_ONLY: invites to a community let people register */
-  memberInvites: boolean;
+  /** communities can publish channels on the web */
+  allowsPublishing?: boolean;
   createdAt: string;
-  updatedAt: string;
   /** the storage quota that each new user gets */
   defaultStorageQuotaBytes: number;
+  description: string | null;
+  /** for the files of messages; null: as long as their messages */
+  fileRetentionDays: number | null;
+  /** How many strangers a user can approach in a day without an answer. An account under a day old gets a quarter. 0: no limit. Absent: no limit, because the server was upgraded and its owners haven't decided yet. */
+  firstContactsPerDay?: number;
+  id: string;
+  /** The limit that invites show as `accountsPerDay` of Invite. */
+  invitedPerDay?: number;
+  /** for moderation logs and old logins; null: no limit */
+  logRetentionDays: number | null;
   maxFileSizeBytes: number;
+  /** with INVITE_ONLY: invites to a community let people register */
+  memberInvites: boolean;
+  /** for messages with their files; null: no limit */
+  messageRetentionDays: number | null;
+  name: string;
+  /** where visitors of those pages report abuse */
+  publicContact?: string;
+  registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
+  updatedAt: string;
   /** for web push (RFC 8292); null: push is off */
   vapidPublicKey: string | null;
   /** URL or mail address of the operator */
   vapidSubject: string | null;
-  /** for messages with their files; null: no limit */
-  messageRetentionDays: number | null;
-  /** for the files of messages; null: as long as their messages */
-  fileRetentionDays: number | null;
-  /** for moderation logs and old logins; null: no limit */
-  logRetentionDays: number | null;
-  /** communities can publish channels on the web */
-  allowsPublishing?: boolean;
-  /** where visitors of those pages report abuse */
-  publicContact?: string;
   /** How many accounts the publications of one member can create in 24 hours. */
   visitorsPerDay?: number;
-  /** The limit that invites show as `accountsPerDay` of Invite. */
-  invitedPerDay?: number;
-  /** How many strangers a user can approach in a day without an answer. An account under a day old gets a quarter. 0: no limit. Absent: no limit, because the server was upgraded and its owners haven't decided yet. */
-  firstContactsPerDay?: number;
 }
 
 /** Contains counts for administrators. */
 export interface InstanceStats {
-  totalUsers: number;
-  totalCommunities: number;
-  totalChannels: number;
-  /** without deleted ones */
-  totalMessages: number;
   activeInvites: number;
   bannedUsers: number;
+  totalChannels: number;
+  totalCommunities: number;
+  /** without deleted ones */
+  totalMessages: number;
+  totalUsers: number;
 }
 
 /** Says how much all users store, and describes the machine. */
 export interface InstanceStorage {
-  totalStorageUsedBytes: number;
-  totalFileCount: number;
-  totalUserCount: number;
   averageStoragePerUserBytes: number;
-  userStorageDistribution: StorageDistribution;
-  storageByType: TypeStorage[];
   defaultQuotaBytes: number;
   maxFileSizeBytes: number;
+  server: Machine;
+  storageByType: TypeStorage[];
+  totalFileCount: number;
+  totalStorageUsedBytes: number;
+  totalUserCount: number;
+  userStorageDistribution: StorageDistribution;
   /** they use 75 to 90 % of their quota */
   usersApproachingQuota: number;
   /** they use 90 % or more */
   usersOverQuota: number;
-  server: Machine;
 }
 
 export interface Interaction {
-  id: string;
-  type: "COMMAND" | "AUTOCOMPLETE" | "COMPONENT" | "MODAL";
-  /** replaces the bot's token in the routes of Discord's API for answers */
-  token: string;
-  botId: string;
-  user: Author;
-  locale: string;
-  communityId?: string;
-  channelId?: string;
-  directMessageGroupId?: string;
-  parentMessageId?: string;
-  /** in the conversation */
-  userActions: Action[];
   botActions: Action[];
-  /** The user lacks a second factor that the server requires, so their roles may allow more than `userActions`. */
-  userLacksFactor?: boolean;
+  botId: string;
   /** The bot's privileges are suspended for lack of a second factor, so its roles may allow more than `botActions`. */
   botLacksFactor?: boolean;
+  channelId?: string;
   /** with COMMAND and AUTOCOMPLETE */
   command?: UsedCommand;
+  communityId?: string;
+  component?: Component;
+  directMessageGroupId?: string;
+  /** one for each component of the modal */
+  fields?: FieldValue[];
+  id: string;
+  locale: string;
   /** With COMPONENT, and with a MODAL that a component has opened, `message` is the message of the component. With a command of the type MESSAGE, it is the target. */
   message?: Message;
   messageSeq?: number;
-  component?: Component;
+  modal?: Modal;
+  parentMessageId?: string;
+  resolved?: Resolved;
+  /** replaces the bot's token in the routes of Discord's API for answers */
+  token: string;
+  type: "COMMAND" | "AUTOCOMPLETE" | "COMPONENT" | "MODAL";
+  user: Author;
+  /** in the conversation */
+  userActions: Action[];
+  /** The user lacks a second factor that the server requires, so their roles may allow more than `userActions`. */
+  userLacksFactor?: boolean;
   /** of a select menu */
   values?: string[];
-  modal?: Modal;
-  /** one for each component of the modal */
-  fields?: FieldValue[];
-  resolved?: Resolved;
 }
 
 export interface InteractionAnswered {
+  botId: string;
+  choices?: Choice[];
   /** of the interaction */
   id: string;
+  modal?: Modal;
   /** from the user's request */
   nonce: string;
-  botId: string;
   type: "MESSAGE" | "THINKING" | "UPDATE" | "DEFERRED_UPDATE" | "CHOICES" | "MODAL";
-  choices?: Choice[];
-  modal?: Modal;
 }
 
 /** Says in the MessageExtra of an answer what it answers. It never has the values of options. */
 export interface InteractionSource {
-  id: string;
-  type: "COMMAND" | "COMPONENT" | "MODAL";
-  userId: string;
   /** with its group and subcommand, such as "role add" */
   command?: string;
   commandType?: "CHAT" | "USER" | "MESSAGE";
   /** not the first answer */
   followUp?: boolean;
-  /** a placeholder; the bot has failed if it lasts longer than 15 minutes */
-  thinking?: boolean;
+  id: string;
   /** a private answer: operations on messages don't find it */
   private?: boolean;
+  /** a placeholder; the bot has failed if it lasts longer than 15 minutes */
+  thinking?: boolean;
+  type: "COMMAND" | "COMPONENT" | "MODAL";
+  userId: string;
 }
 
 /** Means that the bot was sent the interaction. */
@@ -4676,58 +4838,58 @@ export interface InteractionStarted {
 export interface Interest {
   communityId: string;
   eventId: string;
-  userId: string;
-  isInterested: boolean;
   /** number of interested members */
   interested: number;
+  isInterested: boolean;
+  userId: string;
 }
 
 /** The answer to `scheduledEvent.interested`. */
 export interface InterestedPage {
-  users: Author[];
   /** for the next page; absent on the last one */
   continuationToken?: string;
+  users: Author[];
 }
 
 /** An invitation to register on this instance and to join communities. */
 export interface Invite {
-  id: string;
+  /** How many accounts all such invites of its creator can create in 24 hours. Absent: no such limit applies. */
+  accountsPerDay?: number;
+  /** Says whether new users can register with the invite. If not, it is only for users who have an account. It is present only in the answer of `invite.public`. */
+  allowsRegistration?: boolean;
   code: string;
+  createdAt: string;
+  /** Null if the creator's account was deleted. Absent in some replies, such as that of `invite.create`. */
+  createdBy?: InviteCreator | null;
   createdById: string | null;
+  /** users of the invite join them */
+  defaultCommunities: InviteCommunity[];
+  /** for example because it is used up, or its creator may no longer invite */
+  disabled: boolean;
+  id: string;
   /** null: no limit */
   maxUses: number | null;
+  usages: InviteUsage[];
   uses: number;
   /** null: no limit */
   validUntil: string | null;
-  createdAt: string;
-  /** for example because it is used up, or its creator may no longer invite */
-  disabled: boolean;
-  /** Null if the creator's account was deleted. Absent in some replies, such as that of `invite.create`. */
-  createdBy?: InviteCreator;
-  /** users of the invite join them */
-  defaultCommunities: InviteCommunity[];
-  usages: InviteUsage[];
-  /** Says whether new users can register with the invite. If not, it is only for users who have an account. It is present only in the answer of `invite.public`. */
-  allowsRegistration?: boolean;
-  /** How many accounts all such invites of its creator can create in 24 hours. Absent: no such limit applies. */
-  accountsPerDay?: number;
 }
 
 /** A community that users join with an invite. */
 export interface InviteCommunity {
+  /** only in the answer of `invite.public`, for a usable invite */
+  community?: InvitedTo;
+  communityId: string;
   /** of this entry */
   id: string;
   inviteId: string;
-  communityId: string;
-  /** only in the answer of `invite.public`, for a usable invite */
-  community?: InvitedTo;
 }
 
 /** The user who created an invite. */
 export interface InviteCreator {
+  displayName: string | null;
   id: string;
   username: string;
-  displayName: string | null;
 }
 
 /** A community of an accepted invite. */
@@ -4740,26 +4902,26 @@ export interface InviteOutcome {
 
 /** The answer to `communityInvite.listAll`. */
 export interface InvitePage {
-  invites: Invite[];
   continuationToken?: string;
+  invites: Invite[];
 }
 
 /** One use of an invite. */
 export interface InviteUsage {
   id: string;
   inviteId: string;
-  userId: string;
   usedAt: string;
+  userId: string;
 }
 
 /** What the holder of an invite sees of a community before joining it. */
 export interface InvitedTo {
-  name: string;
-  description: string | null;
-  memberCount: number;
   /** a path that works for an hour without a login */
   avatarLink: string | null;
+  description: string | null;
   invitesPaused?: boolean;
+  memberCount: number;
+  name: string;
   /** the invite leads to a form: see `application.submit` */
   needsApproval?: boolean;
 }
@@ -4770,38 +4932,38 @@ export interface JoinVoice {
 
 /** The JoiningSettings of a community, as one user sees them. */
 export interface Joining {
-  /** Markdown. A user who joins while there are rules is pending: the member can read, but can do nothing else before accepting them. Null: no rules. */
-  rules: string | null;
   /** The text channel that announces new members. Null: none, or one that is not in the caller's list. */
   joinChannelId: string | null;
   /** the caller has yet to accept the rules */
   pending: boolean;
+  /** Markdown. A user who joins while there are rules is pending: the member can read, but can do nothing else before accepting them. Null: no rules. */
+  rules: string | null;
 }
 
 export interface KickMember {
   communityId: string;
-  userId: string;
-  reason?: string | null;
   /** As for a ban, but only in the channels where the caller has DELETE_ANY_MESSAGE. */
   deleteMessageSeconds?: number | null;
+  reason?: string | null;
+  userId: string;
 }
 
 export interface KickRaiders {
   communityId: string;
-  userIds: string[];
   reason?: string | null;
+  userIds: string[];
 }
 
 /** The newest message of a group. */
 export interface LastDirectMessage {
-  id: string;
   authorId: string | null;
-  spans: Span[];
-  sentAt: string;
-  /** only in lists of groups */
-  directMessageGroupId?: string;
   /** only if the message stands for a call */
   call?: CallSummary;
+  /** only in lists of groups */
+  directMessageGroupId?: string;
+  id: string;
+  sentAt: string;
+  spans: Span[];
 }
 
 export interface LastMessageDeleted {
@@ -4836,17 +4998,17 @@ export interface LeaveVoice {
 
 /** Says that a link for an account was created or used. */
 export interface LinkEvent {
-  id: string;
-  type: "RESET_CREATED" | "RESET_USED" | "CLAIM_CREATED" | "CLAIM_USED";
+  createdAt: string;
   /** who created the link; null: a deleted user, or the command line */
   creatorId: string | null;
   /** null if creatorId is */
   creatorUsername: string | null;
   /** the link was created on the server's machine */
   fromCommandLine: boolean;
+  id: string;
   /** IP address from which a reset link was used; for IPv6, its /64 prefix */
   network: string | null;
-  createdAt: string;
+  type: "RESET_CREATED" | "RESET_USED" | "CLAIM_CREATED" | "CLAIM_USED";
 }
 
 export interface LinkEventAdded {
@@ -4855,20 +5017,20 @@ export interface LinkEventAdded {
 
 /** A link preview in the form that clients of Semaphore Chat know. Other clients use Embed. */
 export interface LinkPreview {
-  url: string;
-  title?: string;
+  authorName?: string;
   description?: string;
   /** a path on this server */
   imageUrl?: string;
   siteName?: string;
-  authorName?: string;
+  title?: string;
+  url: string;
 }
 
 export interface ListAccounts {
-  limit?: number | null;
+  banned?: "true" | "false" | null;
   continuationToken?: string;
-  banned?: "true" | "false";
-  role?: "OWNER" | "USER";
+  limit?: number | null;
+  role?: "OWNER" | "USER" | null;
   search?: string;
 }
 
@@ -4878,24 +5040,24 @@ export interface ListAliases {
 
 export interface ListAllInvites {
   communityId: string;
-  /** an ID, a whole or shortened code, or part of the creator's name */
-  search?: string;
-  /** absent: also those that no longer work */
-  status?: "usable";
-  limit?: number;
   continuationToken?: string;
+  limit?: number;
+  /** an ID, a whole or shortened code, or part of the creator's name */
+  search?: string | null;
+  /** absent: also those that no longer work */
+  status?: "usable" | null;
 }
 
 export interface ListAudit {
-  communityId: string;
   /** who made the change */
   actorId?: string | null;
-  /** whom it affected */
-  userId?: string | null;
+  communityId: string;
+  continuationToken?: string;
   /** separated by commas */
   kinds?: string;
   limit?: number;
-  continuationToken?: string;
+  /** whom it affected */
+  userId?: string | null;
 }
 
 export interface ListAutoModRules {
@@ -4904,11 +5066,11 @@ export interface ListAutoModRules {
 
 export interface ListBans {
   communityId: string;
-  /** part of a username, display name or reason */
-  search?: string;
-  limit?: number;
   /** "<createdAt>,<id>" of the previous page's last entry. Its ID alone works only while that entry exists. */
   continuationToken?: string;
+  limit?: number;
+  /** part of a username, display name or reason */
+  search?: string | null;
 }
 
 export interface ListBotRefusals {
@@ -4921,14 +5083,14 @@ export interface ListCategories {
 
 /** Says that a list of a community has changed. */
 export interface ListChanged {
-  communityId: string;
   at: string;
+  communityId: string;
 }
 
 export interface ListChannelMembers {
-  channelId: string;
   /** "<joinedAt>,<id>" of the last membership on the previous page, or empty for the first page. */
-  after?: string;
+  after?: string | null;
+  channelId: string;
   /** The size of the page. 1000 is both the default and the maximum. */
   limit?: number;
 }
@@ -4952,9 +5114,9 @@ export interface ListCommands {
 }
 
 export interface ListCommunities {
+  continuationToken?: string | null;
   limit?: number;
-  continuationToken?: string;
-  search?: string;
+  search?: string | null;
 }
 
 export interface ListCommunityBots {
@@ -4966,14 +5128,14 @@ export interface ListCommunityInvites {
 }
 
 export interface ListCommunityThreads {
-  communityId: string;
-  /** only this channel */
-  channelId?: string | null;
-  /** the solved threads instead of the others */
-  solved?: boolean;
   /** only threads without activity since this time */
   before?: string | null;
+  /** only this channel */
+  channelId?: string | null;
+  communityId: string;
   limit?: number | null;
+  /** the solved threads instead of the others */
+  solved?: boolean | null;
 }
 
 export interface ListCommunityWebhooks {
@@ -4982,17 +5144,17 @@ export interface ListCommunityWebhooks {
 
 export interface ListDeafenedMembers {
   communityId: string;
-  /** part of a username, display name or reason */
-  search?: string;
-  limit?: number;
   /** "<createdAt>,<id>" of the previous page's last entry. Its ID alone works only while that entry exists. */
   continuationToken?: string;
+  limit?: number;
+  /** part of a username, display name or reason */
+  search?: string | null;
 }
 
 export interface ListDirectPins {
-  id: string;
   /** ID of the previous page's last message */
   continuationToken?: string;
+  id: string;
 }
 
 export interface ListEmoji {
@@ -5000,9 +5162,9 @@ export interface ListEmoji {
 }
 
 export interface ListEvasionHints {
-  userIds: string[];
   /** Bans from this community count too, if the caller may see them. */
   communityId?: string | null;
+  userIds: string[];
 }
 
 export interface ListEvents {
@@ -5020,15 +5182,15 @@ export interface ListFollowers {
 }
 
 export interface ListGroupMessages {
+  /** from the previous page */
+  continuationToken?: string;
+  /** With "people", the reply also has the users that the page shows. So it does with "unread", which is for opening a DM: with more than 40 unread messages, it returns the page around the last read one instead. */
+  details?: "people" | "unread" | null;
+  /** "newer"; any other value means older */
+  direction?: string;
   groupId: string;
   /** at most 100 */
   limit?: number;
-  /** from the previous page */
-  continuationToken?: string;
-  /** "newer"; any other value means older */
-  direction?: string;
-  /** With "people", the reply also has the users that the page shows. So it does with "unread", which is for opening a DM: with more than 40 unread messages, it returns the page around the last read one instead. */
-  details?: "people" | "unread";
 }
 
 export interface ListGroupVoice {
@@ -5036,18 +5198,18 @@ export interface ListGroupVoice {
 }
 
 export interface ListInstanceRoleUsers {
-  roleId: string;
   /** the last userId of the previous page */
   continuationToken?: string;
+  roleId: string;
 }
 
 export interface ListInterested {
   communityId: string;
+  /** from the previous page, or a user ID */
+  continuationToken?: string;
   eventId: string;
   /** at most 100 */
   limit?: number;
-  /** from the previous page, or a user ID */
-  continuationToken?: string;
 }
 
 export interface ListInvites {
@@ -5067,11 +5229,11 @@ export interface ListMemberIDs {
 
 export interface ListMemberMutes {
   communityId: string;
-  /** part of a username, display name or reason */
-  search?: string;
-  limit?: number;
   /** "<createdAt>,<id>" of the previous page's last entry. Its ID alone works only while that entry exists. */
   continuationToken?: string;
+  limit?: number;
+  /** part of a username, display name or reason */
+  search?: string | null;
 }
 
 export interface ListMemberRoleIDs {
@@ -5080,13 +5242,13 @@ export interface ListMemberRoleIDs {
 }
 
 export interface ListMembers {
-  communityId: string;
   /** The joinedAt and the ID of the last membership on the previous page, such as "2025-03-01T12:00:00.000Z,<uuid>". It is empty for the first page. */
-  after?: string;
-  /** 1000 is both the default and the maximum */
-  limit?: number;
+  after?: string | null;
+  communityId: string;
   /** Works like `after`, and is empty for the first page. If it is present, the reply is an object instead of a list: "members" has at most 500 members with their roles, and a full page has the next "continuationToken". */
   continuationToken?: string | null;
+  /** 1000 is both the default and the maximum */
+  limit?: number;
 }
 
 export interface ListMemberships {
@@ -5100,25 +5262,25 @@ export interface ListMentionable {
 export interface ListMessageRange {
   channelId?: string | null;
   directMessageGroupId?: string | null;
-  parentMessageId?: string | null;
-  /** The position is just before the first message whose seq is at least `seq`. With `sentAt`, it is before the first message that was sent later, or at that time with such a seq. */
-  seq?: number;
-  sentAt?: string | null;
-  /** how many messages before the position */
-  older?: number;
   /** how many messages after the position */
-  newer?: number;
+  newer?: number | null;
+  /** how many messages before the position */
+  older?: number | null;
+  parentMessageId?: string | null;
+  sentAt?: string | null;
+  /** The position is just before the first message whose seq is at least `seq`. With `sentAt`, it is before the first message that was sent later, or at that time with such a seq. */
+  seq?: number | null;
 }
 
 export interface ListMessages {
   channelId: string;
-  limit?: number;
   /** Comes from the previous page. It can also be a message ID, a seq, or with "newer" a time (RFC 3339). */
   continuationToken?: string;
+  /** With "people", the reply also describes the users that the page names. "unread" adds the unread count too, and with over 40 unread messages it returns the page around the last read one instead. */
+  details?: "people" | "unread" | null;
   /** "newer"; any other value means older */
   direction?: string;
-  /** With "people", the reply also describes the users that the page names. "unread" adds the unread count too, and with over 40 unread messages it returns the page around the last read one instead. */
-  details?: "people" | "unread";
+  limit?: number;
 }
 
 export interface ListMissingGuards {
@@ -5126,35 +5288,29 @@ export interface ListMissingGuards {
 }
 
 export interface ListModerationLog {
+  action?: "BAN_USER" | "UNBAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "REMOVE_TIMEOUT" | "DELETE_MESSAGE" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | null;
   communityId: string;
   limit?: number;
   offset?: number;
-  action?: "BAN_USER" | "UNBAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "REMOVE_TIMEOUT" | "DELETE_MESSAGE" | "PIN_MESSAGE" | "UNPIN_MESSAGE";
 }
 
 export interface ListMyPermissions {
   communityId: string;
 }
 
-export interface ListMyVoice {
-}
-
 export interface ListNicknames {
   communityId: string;
   /** up to 100, separated by commas */
-  userIds?: string;
+  userIds?: string | null;
 }
 
 export interface ListNotifications {
-  /** any value except "", "false" and "0" means true */
-  unreadOnly?: string;
+  /** By default, only current clients of Semaphore Chat get dismissed notifications too. */
+  includeDismissed?: "true" | "false" | null;
   limit?: number | null;
   offset?: number | null;
-  /** By default, only current clients of Semaphore Chat get dismissed notifications too. */
-  includeDismissed?: "true" | "false";
-}
-
-export interface ListOnline {
+  /** any value except "", "false" and "0" means true */
+  unreadOnly?: string;
 }
 
 export interface ListOverrides {
@@ -5163,7 +5319,7 @@ export interface ListOverrides {
 
 export interface ListOwnApplications {
   /** absent: the invite with which an applicant has registered */
-  code?: string;
+  code?: string | null;
 }
 
 export interface ListOwnCommands {
@@ -5189,14 +5345,14 @@ export interface ListPolls {
 
 export interface ListPosts {
   channelId: string;
-  /** ACTIVITY if absent */
-  sort?: "ACTIVITY" | "CREATION";
-  /** Up to 20 tag IDs, separated by commas. A post needs one of them. */
-  tags?: string;
-  solved?: "true" | "false";
-  q?: string;
   /** from the previous page */
   continuationToken?: string;
+  q?: string | null;
+  solved?: "true" | "false" | null;
+  /** ACTIVITY if absent */
+  sort?: "ACTIVITY" | "CREATION" | null;
+  /** Up to 20 tag IDs, separated by commas. A post needs one of them. */
+  tags?: string | null;
 }
 
 export interface ListPrivateAnswers {
@@ -5209,40 +5365,40 @@ export interface ListQuarantine {
 }
 
 export interface ListReaders {
-  messageId: string;
   channelId?: string | null;
   directMessageGroupId?: string | null;
+  messageId: string;
 }
 
 export interface ListReplies {
-  parentMessageId: string;
-  limit?: number;
   /** from the previous page */
   continuationToken?: string;
   /** "older"; any other value means newer */
   direction?: string;
+  limit?: number;
+  parentMessageId: string;
 }
 
 export interface ListReports {
   communityId: string;
-  status?: "open" | "resolved" | "dismissed";
+  continuationToken?: string;
+  status?: "open" | "resolved" | "dismissed" | null;
   /** the accused */
   userId?: string | null;
-  continuationToken?: string;
 }
 
 export interface ListRoleSummaries {
   communityId: string;
   /** With "true", a caller who may list the members of roles also gets their numbers. */
-  memberCounts?: "true" | "false";
+  memberCounts?: "true" | "false" | null;
 }
 
 export interface ListRoleUsers {
   communityId: string;
-  roleId: string;
   /** the last userId of the previous page */
   continuationToken?: string;
   limit?: number;
+  roleId: string;
 }
 
 export interface ListRoles {
@@ -5256,18 +5412,18 @@ export interface ListSaved {
 export interface ListServerAudit {
   /** who made the change */
   actorId?: string | null;
-  /** whom it affected */
-  userId?: string | null;
+  continuationToken?: string;
   /** separated by commas */
   kinds?: string;
   limit?: number;
-  continuationToken?: string;
+  /** whom it affected */
+  userId?: string | null;
 }
 
 export interface ListServerReports {
-  status?: "open" | "resolved" | "dismissed";
-  userId?: string | null;
   continuationToken?: string;
+  status?: "open" | "resolved" | "dismissed" | null;
+  userId?: string | null;
 }
 
 export interface ListSharedCommunities {
@@ -5283,9 +5439,9 @@ export interface ListStaff {
 }
 
 export interface ListStorage {
+  minPercentUsed?: number;
   skip?: number;
   take?: number;
-  minPercentUsed?: number;
 }
 
 export interface ListThreads {
@@ -5296,43 +5452,43 @@ export interface ListThreads {
 
 export interface ListTimeouts {
   communityId: string;
-  /** part of a username, display name or reason */
-  search?: string;
-  limit?: number;
   /** "<createdAt>,<id>" of the previous page's last entry. Its ID alone works only while that entry exists. */
   continuationToken?: string;
+  limit?: number;
+  /** part of a username, display name or reason */
+  search?: string | null;
 }
 
 export interface ListTrash {
   communityId: string;
+  continuationToken?: string | null;
+  kind?: string | null;
   /** Selects the items of the caller's latest act on a message, role, user or the like: the first one it affected. */
   targetId?: string | null;
-  kind?: string;
-  continuationToken?: string;
 }
 
 export interface ListTrashedAccounts {
-  continuationToken?: string;
+  continuationToken?: string | null;
 }
 
 export interface ListTrashedChannels {
   communityId: string;
-  continuationToken?: string;
+  continuationToken?: string | null;
 }
 
 export interface ListTrashedCommunities {
-  continuationToken?: string;
+  continuationToken?: string | null;
 }
 
 export interface ListUnread {
   /** With "any", a channel's unread count is 0 or 1, which is much faster. */
-  unread?: "count" | "any";
+  unread?: "count" | "any" | null;
 }
 
 export interface ListUserClips {
-  userId: string;
   /** ID of the previous page's last clip */
   continuationToken?: string;
+  userId: string;
 }
 
 export interface ListUserSessions {
@@ -5340,8 +5496,8 @@ export interface ListUserSessions {
 }
 
 export interface ListUsers {
-  limit: number;
   continuationToken?: string;
+  limit: number;
 }
 
 export interface ListVoice {
@@ -5349,13 +5505,13 @@ export interface ListVoice {
 }
 
 export interface ListVoters {
-  messageId: string;
   /** its index, from 0 */
   answer?: number;
-  /** at most 100 */
-  limit?: number;
   /** from the previous page, or a user ID */
   continuationToken?: string;
+  /** at most 100 */
+  limit?: number;
+  messageId: string;
 }
 
 export interface ListWebhookDeliveries {
@@ -5377,43 +5533,43 @@ export interface ListedCommunity {
 /** The part of RaidProtection that all members may see. */
 export interface Lockdown {
   communityId: string;
-  invitesPausedUntil: string | null;
   holdUntil: string | null;
+  invitesPausedUntil: string | null;
 }
 
 export interface Login {
-  /** or a confirmed email address */
-  username?: string;
-  password?: string;
+  password: string;
   /** The token of an earlier login on the same device, which this login replaces. Browsers send it as a cookie instead. */
   refreshToken?: string;
+  /** or a confirmed email address */
+  username: string;
 }
 
 /** A disk that is running out of space. */
 export interface LowDisk {
+  freeBytes: number;
   node: string;
   path: string;
-  freeBytes: number;
   /** the server refuses files that would leave less */
   reserveBytes: number;
 }
 
 /** Describes the machine of the node that handles the request. Unknown values are 0. */
 export interface Machine {
-  memoryTotalBytes: number;
-  memoryUsedBytes: number;
-  memoryFreeBytes: number;
-  memoryUsedPercent: number;
   cpuCores: number;
   cpuModel: string;
-  /** over 1, 5 and 15 minutes */
-  loadAverage: number[];
+  diskFreeBytes: number;
   diskTotalBytes: number;
   diskUsedBytes: number;
-  diskFreeBytes: number;
   diskUsedPercent: number;
-  platform: string;
   hostname: string;
+  /** over 1, 5 and 15 minutes */
+  loadAverage: number[];
+  memoryFreeBytes: number;
+  memoryTotalBytes: number;
+  memoryUsedBytes: number;
+  memoryUsedPercent: number;
+  platform: string;
   /** seconds */
   uptime: number;
 }
@@ -5445,37 +5601,37 @@ export interface MarkPostsRead {
 }
 
 export interface MarkRead {
-  lastReadMessageId: string;
   channelId?: string | null;
   directMessageGroupId?: string | null;
   /** With false, the calling socket may get no readReceiptUpdated, and a cluster may take a second longer. The reply to the first mark in a channel may lack a valid ID. */
   echo?: boolean | null;
+  lastReadMessageId: string;
 }
 
 export interface MarkUnread {
-  messageId: string;
   channelId?: string | null;
   directMessageGroupId?: string | null;
+  messageId: string;
 }
 
 /** Compares the media address of the node that answers with the public URL. It is empty without a built-in media server. */
 export interface MediaAddressCheck {
-  warning?: "UNRESOLVED" | "PRIVATE" | "MISMATCH";
-  /** the name or IP address in --media-address */
-  host: string;
   /** the last known IP address of `host`; may be empty */
   address: string;
+  /** the name or IP address in --media-address */
+  host: string;
   /** a public IP address of the public URL; may be empty */
   urlAddress: string;
+  warning?: "UNRESOLVED" | "PRIVATE" | "MISMATCH";
 }
 
 export interface MemberAdded {
   communityId: string;
-  userId: string;
   /** the member has yet to accept the rules */
   pending?: boolean;
   /** the community is back from the trash, with the membership as it was */
   restored?: boolean;
+  userId: string;
 }
 
 export interface MemberApproved {
@@ -5485,115 +5641,115 @@ export interface MemberApproved {
 }
 
 export interface MemberChanged {
-  communityId: string;
-  userId: string;
   change: "JOINED" | "UPDATED" | "LEFT";
-  roleIds: string[];
+  communityId: string;
   nickname: string | null;
   /** the member has yet to accept the community's rules */
   pending: boolean;
+  roleIds: string[];
   timeoutUntil: string | null;
+  userId: string;
 }
 
 /** The community of a membership. */
 export interface MemberCommunity {
+  avatar: string | null;
+  description: string | null;
   id: string;
   name: string;
-  description: string | null;
-  avatar: string | null;
 }
 
 /** An entry of the answer to `member.describe`. */
 export interface MemberDetails {
-  user: PublicUser;
   joinedAt: string;
   nickname: string | null;
   pending: boolean;
   /** without Member */
   roleIds: string[];
   timedOutUntil: string | null;
+  user: PublicUser;
 }
 
 /** Says that a member is muted, or deafened. */
 export interface MemberMute {
-  id: string;
   communityId: string;
-  userId: string;
-  moderatorId: string | null;
   createdAt: string;
-  user: PublicUser | null;
+  id: string;
   moderator: PublicUser | null;
+  moderatorId: string | null;
+  user: PublicUser | null;
+  userId: string;
 }
 
 /** What a moderator has written about a user for the other moderators. */
 export interface MemberNote {
-  id: string;
   /** null: the account was deleted */
   authorId: string | null;
-  text: string;
   createdAt: string;
+  id: string;
+  text: string;
 }
 
 /** What the moderators of a community know about a user, who need not be a member. */
 export interface MemberRecord {
-  userId: string;
-  /** null: the user is not known to have been a member */
-  registeredAt: string | null;
-  isMember: boolean;
-  /** when the user last joined */
-  joinedAt: string | null;
-  leftAt: string | null;
   /** others than its creator see 3 characters and "…" */
   inviteCode: string | null;
   /** who created the invite, or added the member without one */
   inviterId: string | null;
-  roleIds: string[];
-  timeoutUntil: string | null;
   isBanned: boolean;
-  /** the newest first */
-  sanctions: Sanction[];
+  isMember: boolean;
+  /** when the user last joined */
+  joinedAt: string | null;
+  leftAt: string | null;
   /** the newest first; none in the caller's own record */
   notes: MemberNote[];
+  /** null: the user is not known to have been a member */
+  registeredAt: string | null;
+  roleIds: string[];
+  /** the newest first */
+  sanctions: Sanction[];
+  timeoutUntil: string | null;
+  userId: string;
   /** from the audit log, the newest first; each text is a reason */
   warnings: MemberNote[];
 }
 
 /** Has the roles of a member. The member's rank is the highest among these roles, or 0 without one. Members may moderate only members of a lower rank, and no instance owner. */
 export interface MemberRoleIDs {
-  userId: string;
-  roleIds: string[];
   instanceOwner: boolean;
+  roleIds: string[];
   timedOutUntil?: string;
+  userId: string;
 }
 
 export interface MemberWindow {
   communityId: string;
   /** rows in the window now */
   count: number;
-  rows: WindowRow[];
   /** as in member.roster; only if changed */
-  groups?: unknown;
+  groups?: RosterGroup[];
   /** only in a compact window */
   moved?: MovedRows[];
+  rows: WindowRow[];
 }
 
 /** A user's membership of a community. */
 export interface Membership {
+  /** only in lists of the caller's memberships */
+  community?: MemberCommunity;
+  communityId: string;
   /** of the membership, not of the user */
   id: string;
-  userId: string;
-  communityId: string;
   joinedAt: string;
   /** absent: none */
   nickname?: string;
   /** the member has yet to accept the rules; see JoiningSettings */
   pending?: boolean;
-  /** only in lists of members */
-  user?: PublicUser;
   /** only in member.list with a continuationToken */
   roles?: Role[];
-  /** only in lists of the caller's memberships */
-  community?: MemberCommunity;
+  /** only in lists of members */
+  user?: PublicUser;
+  userId: string;
 }
 
 /** Makes an audio file a voice message, and has what clients show before they download it. The values come from the sender: the server decodes no audio. */
@@ -5605,50 +5761,50 @@ export interface Memo {
 
 /** A message or a thread reply, in a channel or a direct message group. */
 export interface Message {
-  id: string;
-  /** null in a DM */
-  channelId: string | null;
-  /** null in a channel */
-  directMessageGroupId: string | null;
+  attachments: Attachment[];
   /** null: the account was deleted */
   authorId: string | null;
-  sentAt: string;
+  /** null in a DM */
+  channelId: string | null;
+  /** if the request had one */
+  clientNonce?: string;
+  deletedAt: string | null;
+  deletedBy: string | null;
+  deletedByReason: string | null;
+  /** null in a channel */
+  directMessageGroupId: string | null;
   /** null: never edited */
   editedAt: string | null;
-  deletedAt: string | null;
+  /** absent in most messages */
+  extra?: MessageExtra;
+  id: string;
+  /** of the thread below the message */
+  lastReplyAt: string | null;
+  /** the previews in `extra`, in Semaphore Chat's form */
+  linkPreviews?: LinkPreview[];
+  /** for thread replies: the message that the thread belongs to */
+  parentMessageId: string | null;
   /** number of files that the author has yet to upload */
   pendingAttachments: number | null;
-  /** the text of all spans */
-  searchText: string | null;
   pinned: boolean;
   pinnedAt: string | null;
   pinnedBy: string | null;
-  deletedBy: string | null;
-  deletedByReason: string | null;
-  /** for thread replies: the message that the thread belongs to */
-  parentMessageId: string | null;
-  /** if the request had one */
-  clientNonce?: string;
+  reactions: Reaction[];
   /** of the thread below the message */
   replyCount: number;
-  /** of the thread below the message */
-  lastReplyAt: string | null;
-  /** the text, in parts */
-  spans: Span[];
-  reactions: Reaction[];
-  attachments: Attachment[];
-  /** the original of an inline reply; absent with `replyToDeleted` */
-  replyToId?: string;
+  /** the inline reply counts as a mention of the original's author */
+  replyNotifies?: boolean;
   /** what to show of that original; present with `replyToId` */
   replyTo?: Quote;
   /** the message is an inline reply whose original was deleted */
   replyToDeleted?: boolean;
-  /** the inline reply counts as a mention of the original's author */
-  replyNotifies?: boolean;
-  /** absent in most messages */
-  extra?: MessageExtra;
-  /** the previews in `extra`, in Semaphore Chat's form */
-  linkPreviews?: LinkPreview[];
+  /** the original of an inline reply; absent with `replyToDeleted` */
+  replyToId?: string;
+  /** the text of all spans */
+  searchText: string | null;
+  sentAt: string;
+  /** the text, in parts */
+  spans: Span[];
   /** the webhook that sent it; derived from `extra` */
   webhook?: MessageWebhook;
 }
@@ -5656,102 +5812,102 @@ export interface Message {
 export interface MessageChanged {
   /** the whole message after the change */
   message: Message;
-  seq: number;
   /** it was pinned or unpinned */
   pinChanged?: boolean;
+  seq: number;
 }
 
 /** Says which message was deleted. */
 export interface MessageDeleted {
-  messageId: string;
   channelId: string | null;
   directMessageGroupId: string | null;
   /** Present only if the message was the last one of a channel. It is the seq of the message that is the last one now: 0 if there is none, and -1 if it is unknown. */
   lastSeq?: number;
+  messageId: string;
 }
 
 /** Additional content of a message, such as link previews, or the embeds of bots, webhooks and imports. `description` of Embed and `value` of EmbedField can contain the same Markdown as messages; other texts are plain. All links begin with http:// or https://. */
 export interface MessageExtra {
-  /** shown in place of the author's name */
-  name?: string;
+  /** What the server announces about the author. Clients say that in the reader's language, in place of the text. */
+  announces?: "JOIN" | "POLL_RESULTS" | "CALL" | "PIN";
   /** shown in place of the author's picture */
   avatarId?: string;
   /** a program has written the message */
   bot?: boolean;
-  forwarded?: Forwarded;
-  embeds?: Embed[];
-  stickers?: Sticker[];
-  /** How many spans at the end of the message only describe this content for older clients. Hide them if you show the content itself. */
-  fallbackSpans?: number;
-  /** the webhook that sent the message */
-  webhookId?: string;
-  /** the bot of the webhook, which answers its components */
-  webhookBotId?: string;
-  /** the interaction that the message answers */
-  interaction?: InteractionSource;
+  /** only if `announces` is `CALL` */
+  call?: CallSummary;
   /** a program's buttons and menus */
   components?: ActionRow[];
-  /** the message notifies no one */
-  silent?: boolean;
+  embeds?: Embed[];
+  /** only if `announces` is `POLL_RESULTS` */
+  endedPoll?: EndedPoll;
+  /** How many spans at the end of the message only describe this content for older clients. Hide them if you show the content itself. */
+  fallbackSpans?: number;
+  forwarded?: Forwarded;
+  /** the interaction that the message answers */
+  interaction?: InteractionSource;
+  /** shown in place of the author's name */
+  name?: string;
   /** links in the text get no previews */
   noPreviews?: boolean;
   /** in the program's syntax, if the spans don't give it back */
   originalText?: string;
+  poll?: Poll;
   /** The links in the text whose previews the author or a moderator has removed. */
   removedPreviews?: string[];
+  /** the message notifies no one */
+  silent?: boolean;
+  stickers?: Sticker[];
   /** if the thread below the message has a name, as each post of a forum has */
   thread?: NamedThread;
-  poll?: Poll;
-  /** only if `announces` is `POLL_RESULTS` */
-  endedPoll?: EndedPoll;
-  /** only if `announces` is `CALL` */
-  call?: CallSummary;
-  /** What the server announces about the author. Clients say that in the reader's language, in place of the text. */
-  announces?: "JOIN" | "POLL_RESULTS" | "CALL" | "PIN";
+  /** the bot of the webhook, which answers its components */
+  webhookBotId?: string;
+  /** the webhook that sent the message */
+  webhookId?: string;
 }
 
 /** Contains messages, the newest first, whichever direction was requested. */
 export interface MessagePage {
-  messages: Message[];
   /** for the next page in the same direction; absent on the last one */
   continuationToken?: string;
   /** only on request */
   details?: PageDetails;
+  messages: Message[];
 }
 
 export interface MessagePinned {
-  messageId: string;
   channelId: string;
-  pinnedBy: string;
+  messageId: string;
   pinnedAt: string;
+  pinnedBy: string;
 }
 
 /** Describes a message without its content. It stays useful after the message is deleted. */
 export interface MessageRef {
-  id: string;
+  authorId: string | null;
   channelId: string | null;
   directMessageGroupId: string | null;
-  parentMessageId: string | null;
-  authorId: string | null;
-  seq: number;
-  sentAt: string;
-  pinned?: boolean;
   /** in `messagesDeleted`: its thread is deleted too */
   hasThread?: boolean;
+  id: string;
+  parentMessageId: string | null;
+  pinned?: boolean;
+  sentAt: string;
+  seq: number;
 }
 
 export interface MessageUnpinned {
-  messageId: string;
   channelId: string;
+  messageId: string;
   unpinnedBy: string;
 }
 
 /** The sender of a webhook's message in the form that clients of Semaphore Chat know. */
 export interface MessageWebhook {
-  id: string;
-  name: string;
   /** a path on this server */
   avatarUrl: string | null;
+  id: string;
+  name: string;
 }
 
 export interface MessagesDeleted {
@@ -5761,44 +5917,64 @@ export interface MessagesDeleted {
 
 /** A form with which a bot answers an interaction. */
 export interface Modal {
-  customId?: string;
-  title?: string;
-  fields?: ModalField[];
+  customId: string;
+  fields: ModalField[];
+  title: string;
 }
 
 /** A text input or a select menu with its label, or else only a `text`. */
 export interface ModalField {
+  component?: Component;
+  description?: string;
   /** means something only to the bot */
   id?: number;
-  label?: string;
-  description?: string;
-  component?: Component | null;
-  /** Markdown */
-  text?: string;
   /** a Discord bot has sent it as an action row, and expects one back */
   isRow?: boolean;
+  label?: string;
+  /** Markdown */
+  text?: string;
+}
+
+/** A text input or a select menu with its label, or else only a `text`. */
+export interface ModalFieldInput {
+  component?: ComponentInput | null;
+  description?: string;
+  /** means something only to the bot */
+  id?: number;
+  /** a Discord bot has sent it as an action row, and expects one back */
+  isRow?: boolean;
+  label?: string;
+  /** Markdown */
+  text?: string;
+}
+
+/** A form with which a bot answers an interaction. */
+export interface ModalInput {
+  customId?: string;
+  fields?: ModalFieldInput[];
+  title?: string;
 }
 
 /** The answer to an action of a moderator. */
 export interface Moderated {
-  success: boolean;
   message: string;
+  success: boolean;
 }
 
 /** An entry of the moderation log. For a channel that the caller can't read, it has no target, reason or metadata. */
 export interface ModerationEntry {
-  id: string;
-  communityId: string;
-  moderatorId: string | null;
-  targetUserId: string | null;
-  targetMessageId: string | null;
   action: "BAN_USER" | "UNBAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "REMOVE_TIMEOUT" | "DELETE_MESSAGE" | "PIN_MESSAGE" | "UNPIN_MESSAGE";
-  reason: string | null;
-  /** details, such as durationSeconds, voiceMute, messageCount or reactionCount; null: none */
-  metadata: unknown;
+  communityId: string;
   createdAt: string;
+  id: string;
+  /** details, such as durationSeconds, voiceMute, messageCount or reactionCount; null: none */
+  metadata: unknown | null;
   moderator: PublicUser | null;
+  moderatorId: string | null;
+  reason: string | null;
+  targetMessageId: string | null;
   targetUser: PublicUser | null;
+  targetUserId: string | null;
 }
 
 /** A part of the moderation log. */
@@ -5809,55 +5985,55 @@ export interface ModerationLog {
 }
 
 export interface MoveCategory {
-  communityId: string;
-  id: string;
   /** the category that will follow it; null: none */
   beforeId?: string | null;
+  communityId: string;
+  id: string;
 }
 
 export interface MoveChannel {
-  id: string;
-  /** null: no category */
-  categoryId?: string | null;
   /** the channel that will follow it there; null: none */
   beforeId?: string | null;
+  /** null: no category */
+  categoryId?: string | null;
+  id: string;
   /** Replaces the channel's overrides with those of the category. Without it, the channel keeps its own. */
   syncPermissions?: boolean | null;
 }
 
 export interface MoveChannelDown {
-  id: string;
   communityId: string;
+  id: string;
 }
 
 export interface MoveChannelUp {
-  id: string;
   communityId: string;
+  id: string;
 }
 
 export interface MoveVoice {
+  channelId: string;
   communityId: string;
   userId: string;
-  channelId: string;
 }
 
 /** A community that was imported from Discord. */
 export interface MovedCommunity {
-  id: string;
-  name: string;
   /** imported members who have an account */
   arrived: number;
+  id: string;
+  name: string;
   /** members who are placeholders */
   waiting: number;
 }
 
 /** Consecutive rows of a window that the client already has at another position. */
 export interface MovedRows {
-  /** of the first row now */
-  index: number;
+  count: number;
   /** of the first row before this event */
   from: number;
-  count: number;
+  /** of the first row now */
+  index: number;
 }
 
 /** Says that a user has muted a community or a direct message group. Only direct mentions and replies in subscribed threads cause notifications there, and neither they nor calls are sent as push messages. Unread counts don't change. */
@@ -5869,23 +6045,23 @@ export interface Mute {
 }
 
 export interface MuteChannel {
+  /** absent: until it is unmuted */
+  durationSeconds?: number | null;
   id: string;
   /** the channel or category */
   targetId: string;
-  /** absent: until it is unmuted */
-  durationSeconds?: number | null;
 }
 
 export interface MuteCommunity {
-  id: string;
   /** absent: until it is unmuted */
   durationSeconds?: number | null;
+  id: string;
 }
 
 export interface MuteDirect {
-  id: string;
   /** absent: until it is unmuted */
   durationSeconds?: number | null;
+  id: string;
 }
 
 export interface MuteMember {
@@ -5897,16 +6073,16 @@ export interface MuteMember {
 export interface MuteUpdated {
   communityId: string | null;
   directMessageGroupId: string | null;
+  muted: boolean;
   /** null: until the user unmutes it */
   until: string | null;
-  muted: boolean;
 }
 
 export interface MuteVoice {
   channelId: string;
+  mute: boolean;
   /** a user ID */
   participantIdentity: string;
-  mute: boolean;
 }
 
 export interface MyChannelRoles {
@@ -5925,26 +6101,26 @@ export interface MyVoice {
 
 /** The name and the state of the thread below a message in a channel. In a forum it makes the message a post. */
 export interface NamedThread {
-  /** empty if it was removed, or if the thread only has a state */
-  name: string;
-  /** clients ignore those that the forum no longer has */
-  tagIds?: string[];
-  /** only members with MANAGE_THREADS can reply or change the thread */
-  locked?: boolean;
-  solved?: boolean;
   /** the accepted reply of a solved post */
   answerId?: string;
+  /** no one chose the name: it follows the text of the message */
+  automatic?: boolean;
   /** who gave the thread its first name, if that was not the message's author */
   creatorId?: string;
   /** the message was deleted, and stays without content for the sake of its replies */
   emptied?: boolean;
-  /** no one chose the name: it follows the text of the message */
-  automatic?: boolean;
-  /** the next reply ends `solved`, as it reopens an archived thread on Discord */
-  untilReply?: boolean;
+  /** only members with MANAGE_THREADS can reply or change the thread */
+  locked?: boolean;
+  /** empty if it was removed, or if the thread only has a state */
+  name: string;
+  namedAt?: string;
   /** Who wrote the current name, at `namedAt`. Without `namedAt` it was the creator, or else the message's author. */
   namedBy?: string;
-  namedAt?: string;
+  solved?: boolean;
+  /** clients ignore those that the forum no longer has */
+  tagIds?: string[];
+  /** the next reply ends `solved`, as it reopens an archived thread on Discord */
+  untilReply?: boolean;
 }
 
 /** The content of the events newMessage, newDirectMessage and updateMessage. */
@@ -5956,70 +6132,70 @@ export interface NewMessage {
 }
 
 export interface NewNotification {
-  notificationId: string;
-  /** as in a Notification */
-  type: string;
-  messageId: string | null;
-  channelId: string | null;
-  communityId: string | null;
-  channelName: string | null;
-  directMessageGroupId: string | null;
-  authorId: string;
   author: Author | null;
-  message: NoticeMessage | null;
-  createdAt: string;
-  read: boolean;
-  /** only for a reply in a thread */
-  parentMessageId?: string;
+  authorId: string;
   /** in the community */
   authorNickname?: string;
+  channelId: string | null;
+  channelName: string | null;
+  communityId: string | null;
+  createdAt: string;
+  directMessageGroupId: string | null;
+  message: NoticeMessage | null;
+  messageId: string | null;
+  notificationId: string;
+  /** only for a reply in a thread */
+  parentMessageId?: string;
+  read: boolean;
   /** if the thread or post has a name */
   threadName?: string;
+  /** as in a Notification */
+  type: string;
 }
 
 /** A user who has joined recently. Only messages in channels that the caller can read count. */
 export interface Newcomer {
-  user: PublicUser;
   accountCreatedAt: string;
-  joinedAt: string;
   hasLeft: boolean;
-  /** a moderator, or released by one */
-  isTrusted: boolean;
   heldUntil: string | null;
-  messageCount: number;
-  /** its first 200 characters, in lower case */
-  lastMessage: string | null;
   /** shortened to 3 characters */
   inviteCode: string | null;
+  /** a moderator, or released by one */
+  isTrusted: boolean;
+  joinedAt: string;
+  /** its first 200 characters, in lower case */
+  lastMessage: string | null;
+  messageCount: number;
+  user: PublicUser;
 }
 
 /** The answer to `raid.review`. */
 export interface NewcomerReview {
+  newcomers: Newcomer[];
   since: string;
   /** on all pages */
   total: number;
-  newcomers: Newcomer[];
 }
 
 /** The name of a member in one community. Clients show it there in place of the display name. */
 export interface Nickname {
-  userId: string;
   nickname: string;
+  userId: string;
 }
 
 /** A member's nickname after a change. */
 export interface NicknameChanged {
   communityId: string;
-  userId: string;
   /** null: none */
   nickname: string | null;
+  userId: string;
 }
 
 /** The answer to `nickname.list`, in any order. It leaves out members without a nickname. */
 export interface Nicknames {
-  nicknames: Nickname[];
   /** no other member has a nickname */
   complete: boolean;
+  nicknames: Nickname[];
 }
 
 /** Says which community the channel of a notification belongs to. */
@@ -6029,29 +6205,29 @@ export interface NoticeChannel {
 
 /** The part of a message that a notification shows. */
 export interface NoticeMessage {
+  channelId: string | null;
+  directMessageGroupId: string | null;
   id: string;
   /** a list of spans, as in a message */
   spans: Span[];
-  channelId: string | null;
-  directMessageGroupId: string | null;
 }
 
 /** A notification of a user. */
 export interface Notification {
-  id: string;
-  userId: string;
-  type: "USER_MENTION" | "SPECIAL_MENTION" | "DIRECT_MESSAGE" | "CHANNEL_MESSAGE" | "THREAD_REPLY";
-  messageId: string | null;
-  channelId: string | null;
-  directMessageGroupId: string | null;
   /** of the message */
   authorId: string;
+  channelId: string | null;
+  createdAt: string;
+  directMessageGroupId: string | null;
+  /** the user has removed it from the list */
+  dismissed: boolean;
+  id: string;
+  messageId: string | null;
   /** for thread replies: the message that the thread belongs to */
   parentMessageId: string | null;
   read: boolean;
-  /** the user has removed it from the list */
-  dismissed: boolean;
-  createdAt: string;
+  type: "USER_MENTION" | "SPECIAL_MENTION" | "DIRECT_MESSAGE" | "CHANNEL_MESSAGE" | "THREAD_REPLY";
+  userId: string;
 }
 
 /** Contains notifications of the caller, the newest first. */
@@ -6065,26 +6241,26 @@ export interface NotificationPage {
 
 /** Says how a user wants to be notified. */
 export interface NotificationSettings {
-  id: string;
-  userId: string;
-  desktopEnabled: boolean;
-  playSound: boolean;
-  soundType: string;
-  /** all day, or from `dndStartTime` to `dndEndTime` if these are set */
-  doNotDisturb: boolean;
-  /** HH:mm */
-  dndStartTime: string | null;
-  /** HH:mm */
-  dndEndTime: string | null;
+  createdAt: string;
   /** "all", "mentions" or "none"; unless a channel or community has its own */
   defaultChannelLevel: string;
+  desktopEnabled: boolean;
   dmNotifications: boolean;
-  /** of `dndStartTime` and `dndEndTime`; absent: the server's */
-  timeZone?: string;
+  /** HH:mm */
+  dndEndTime: string | null;
+  /** HH:mm */
+  dndStartTime: string | null;
   /** `timeZone`, as Semaphore Chat names it */
   dndTimezone?: string;
-  createdAt: string;
+  /** all day, or from `dndStartTime` to `dndEndTime` if these are set */
+  doNotDisturb: boolean;
+  id: string;
+  playSound: boolean;
+  soundType: string;
+  /** of `dndStartTime` and `dndEndTime`; absent: the server's */
+  timeZone?: string;
   updatedAt: string;
+  userId: string;
 }
 
 export interface NotificationWasRead {
@@ -6093,31 +6269,31 @@ export interface NotificationWasRead {
 
 /** A message with its seq. */
 export interface NumberedMessage {
-  seq: number;
   message: Message;
+  seq: number;
 }
 
 /** The answer to `message.find` and `message.range`. */
 export interface NumberedMessages {
-  /** the newest first */
-  messages: NumberedMessage[];
   /** of the conversation */
   lastSeq: number;
+  /** the newest first */
+  messages: NumberedMessage[];
 }
 
 /** One date of an event. */
 export interface Occurrence {
+  endsAt: string | null;
+  isCanceled?: boolean;
   /** according to the Schedule; it identifies the occurrence */
   originalStart: string;
   startsAt: string;
-  endsAt: string | null;
-  isCanceled?: boolean;
 }
 
 /** Says whether the instance still needs its first instance owner. */
 export interface OnboardingStatus {
-  needsSetup: boolean;
   hasUsers: boolean;
+  needsSetup: boolean;
   /** for `onboarding.setup`; absent when the server is set up */
   setupToken?: string;
   /** Means that this caller gets no `setupToken`, and needs the one in the link that the server prints. */
@@ -6131,152 +6307,173 @@ export interface OnlineCount {
 
 /** The value of an option of a command. */
 export interface OptionValue {
-  name?: string;
-  value?: string;
+  name: string;
   /** set by the server */
   type?: string;
+  value: string;
+}
+
+/** The value of an option of a command. */
+export interface OptionValueInput {
+  name?: string;
+  /** set by the server */
+  type?: string;
+  value?: string;
 }
 
 /** The answer to `community.outline`. */
 export interface Outline {
-  community: Community;
-  /** the highest first */
-  roles: Role[];
+  /** what the caller may do in the community */
+  actions: Action[];
   /** as in category.list */
   categories: OutlineCategory[];
   /** as in channel.list */
   channels: OutlineChannel[];
+  community: Community;
   emoji: CustomEmoji[];
-  /** what the caller may do in the community */
-  actions: Action[];
   memberCount: number;
   onlineCount: number;
+  /** the highest first */
+  roles: Role[];
 }
 
 /** A category with its overrides. */
 export interface OutlineCategory {
-  id: string;
-  name: string;
   communityId: string;
   createdAt: string;
+  id: string;
+  name: string;
+  overwrites: Override[];
   /** lower comes first */
   position: number;
   /** A label for the category's permission overrides. Only the overrides decide. */
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
-  overwrites: Override[];
 }
 
 /** A channel with all that decides who may do what there. */
 export interface OutlineChannel {
-  id: string;
-  name: string;
-  communityId: string;
-  createdAt: string;
-  type: "TEXT" | "VOICE";
-  /** lower comes first */
-  position: number;
-  /** how long a member must wait between messages; 0: slow mode is off */
-  slowmodeSeconds: number;
-  /** members must be added to it: see `channelmember.add` */
-  isPrivate: boolean;
-  /** After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a shorter period, that one counts. */
-  messageRetentionDays: number | null;
-  /** like `messageRetentionDays`, but only for the files of messages */
-  fileRetentionDays: number | null;
-  /** null: in no category */
-  categoryId: string | null;
-  /** formatted like a message */
-  topic: string | null;
   /** null: not archived. An archived channel can only be read */
   archivedAt: string | null;
-  /** A label for the channel's permission overrides. Only the overrides decide. */
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
-  /** the channel gets each change of its category's overrides */
-  permissionsSynced: boolean;
+  /** null: in no category */
+  categoryId: string | null;
+  communityId: string;
+  createdAt: string;
+  /** like `messageRetentionDays`, but only for the files of messages */
+  fileRetentionDays: number | null;
   /** absent unless the channel is a forum */
   forum?: Forum;
-  /** of a voice channel's call; absent: none */
-  userLimit?: number;
-  /** thread replies count as messages for slow mode */
-  slowmodeInThreads?: boolean;
-  /** absent unless the channel is published on the web */
-  publication?: Publication;
-  overwrites: Override[];
+  id: string;
+  /** members must be added to it: see `channelmember.add` */
+  isPrivate: boolean;
   /** of a private channel */
   memberIds: string[];
+  /** After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a shorter period, that one counts. */
+  messageRetentionDays: number | null;
+  name: string;
+  overwrites: Override[];
+  /** the channel gets each change of its category's overrides */
+  permissionsSynced: boolean;
+  /** lower comes first */
+  position: number;
+  /** A label for the channel's permission overrides. Only the overrides decide. */
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  /** absent unless the channel is published on the web */
+  publication?: Publication;
+  /** thread replies count as messages for slow mode */
+  slowmodeInThreads?: boolean;
+  /** how long a member must wait between messages; 0: slow mode is off */
+  slowmodeSeconds: number;
+  /** formatted like a message */
+  topic: string | null;
+  type: "TEXT" | "VOICE";
+  /** of a voice channel's call; absent: none */
+  userLimit?: number;
 }
 
 /** Allows and denies actions in a channel, whatever the roles say. READ_CHANNEL stands for seeing the channel and reading its messages. The API calls overrides "overwrites", as Semaphore Chat does. */
 export interface Override {
-  targetType?: "EVERYONE" | "ROLE" | "MEMBER";
+  /** names of permissions, such as CREATE_MESSAGE */
+  allow: string[];
+  /** names of permissions */
+  deny: string[];
   /** only for ROLE */
-  roleId?: string | null;
+  roleId: string | null;
+  targetType: "EVERYONE" | "ROLE" | "MEMBER";
   /** only for MEMBER */
-  userId?: string | null;
+  userId: string | null;
+}
+
+/** Allows and denies actions in a channel, whatever the roles say. READ_CHANNEL stands for seeing the channel and reading its messages. The API calls overrides "overwrites", as Semaphore Chat does. */
+export interface OverrideInput {
   /** names of permissions, such as CREATE_MESSAGE */
   allow?: string[];
   /** names of permissions */
   deny?: string[];
+  /** only for ROLE */
+  roleId?: string | null;
+  targetType?: "EVERYONE" | "ROLE" | "MEMBER";
+  /** only for MEMBER */
+  userId?: string | null;
 }
 
 /** An application as its author sees it, without the reviewer. */
 export interface OwnApplication {
+  application: Application;
   communityId: string;
   communityName: string;
   createdAt: string;
-  application: Application;
 }
 
 /** The answer to `application.mine`. */
 export interface OwnApplications {
   /** the latest to each community, the newest first */
   applications: OwnApplication[];
-  forms: ApplicationForm[];
   /** When the account of an applicant is deleted, unless it has an open application. Null: the account is admitted. */
   deletesAt: string | null;
+  forms: ApplicationForm[];
 }
 
 /** What a client needs to show a page of messages. A part is absent if the caller may not read it, or if it is unavailable. */
 export interface PageDetails {
-  /** as in receipt.count */
-  unread?: Unread;
+  communityId?: string;
   /** the page is around the last read message, and ends before the newest */
   hasNewer?: boolean;
-  /** who wrote, or is quoted or mentioned */
-  users: PageUser[];
-  communityId?: string;
-  /** of `users`, as in nickname.list */
-  nicknames?: Nickname[];
   /** of `users`, as in role.ofMembers */
   members?: MemberRoleIDs[];
+  /** of `users`, as in nickname.list */
+  nicknames?: Nickname[];
+  /** as in receipt.count */
+  unread?: Unread;
+  /** who wrote, or is quoted or mentioned */
+  users: PageUser[];
 }
 
 /** The part of a PublicUser that clients show in a page of messages. */
 export interface PageUser {
-  id: string;
-  username: string;
-  displayName: string | null;
   /** a file ID, not a URL */
   avatarUrl: string | null;
-  role: "OWNER" | "USER";
   bot?: boolean;
+  displayName: string | null;
+  id: string;
   placeholder?: boolean;
+  role: "OWNER" | "USER";
+  username: string;
 }
 
 /** A WebAuthn credential as its user sees it. */
 export interface Passkey {
-  id: string;
-  name: string;
+  createdAt: string;
   /** the passkey works only while this is `passkeyDomain` of Factors */
   domain: string;
-  createdAt: string;
+  id: string;
   lastUsedAt: string | null;
+  name: string;
 }
 
 /** Can be answered once, on any node. `options` and answers have the JSON forms of WebAuthn Level 3. */
 export interface PasskeyChallenge {
   /** for navigator.credentials.create or get */
-  options: unknown;
+  options: unknown | null;
 }
 
 export interface PasskeyLogin {
@@ -6285,36 +6482,47 @@ export interface PasskeyLogin {
 
 /** Says how far another member of a direct message group has read. */
 export interface PeerRead {
-  userId: string;
   lastReadAt: string;
+  userId: string;
+}
+
+export interface PeerReadUpdated {
+  avatarUrl: string | null;
+  channelId: string | null;
+  directMessageGroupId: string | null;
+  displayName: string | null;
+  lastReadAt: string;
+  lastReadMessageId: string;
+  userId: string;
+  username: string;
 }
 
 /** A shorter retention period that doesn't apply yet. To cancel it, set its field to currentDays. */
 export interface PendingRetention {
+  /** a username; null: the audit log doesn't have it */
+  changedBy: string | null;
+  channelId: string | null;
+  channelName: string | null;
   /** null: it is a period of the server */
   communityId: string | null;
   communityName: string | null;
-  channelId: string | null;
-  channelName: string | null;
-  field: "messageRetentionDays" | "fileRetentionDays" | "logRetentionDays";
-  days: number;
   /** the period that still applies; null: no limit */
   currentDays: number | null;
+  days: number;
   effectiveAt: string;
-  /** a username; null: the audit log doesn't have it */
-  changedBy: string | null;
+  field: "messageRetentionDays" | "fileRetentionDays" | "logRetentionDays";
 }
 
 /** What accepting a PermissionReview changes here. */
 export interface PermissionChange {
+  allow?: string[];
+  deny?: string[];
+  inherit?: string[];
   kind: "ROLE" | "ORDER" | "OVERRIDE" | "PRIVATE" | "PUBLIC";
   /** a category or #channel; empty: the community */
   place: string;
   /** the name of a role or member */
   target: string;
-  allow?: string[];
-  deny?: string[];
-  inherit?: string[];
 }
 
 /** Says whether a member may perform an action in a channel, and why. */
@@ -6329,18 +6537,18 @@ export interface PermissionDecision {
 /** Has a decision for each action that an override can name. */
 export interface PermissionExplanation {
   channelId: string;
-  userId: string;
   decisions: PermissionDecision[];
+  userId: string;
 }
 
 /** Has what an owner must decide about the permissions of an import from Discord. */
 export interface PermissionReview {
-  /** it is the first import, and members can write almost nowhere on Discord */
-  isLocked: boolean;
+  changes: PermissionChange[];
   /** stands for the permissions on Discord; see ImportConsent */
   code: string;
   isAccepted: boolean;
-  changes: PermissionChange[];
+  /** it is the first import, and members can write almost nowhere on Discord */
+  isLocked: boolean;
   /** further changes */
   unlisted: number;
   /** Names the channels whose new messages stay on Discord, because more members could read them here. */
@@ -6354,136 +6562,143 @@ export interface PinDirect {
 }
 
 export interface PinMessage {
+  /** Posts a notice of the pin. In a community with a bot that happens anyway, except for a forum's posts. */
+  announce?: boolean | null;
   messageId: string;
   reason?: string | null;
-  /** Posts a notice of the pin. In a community with a bot that happens anyway, except for a forum's posts. */
-  announce?: boolean;
 }
 
 /** A pinned message. */
 export interface PinnedMessage {
-  id: string;
-  /** null in a DM */
-  channelId: string | null;
-  /** null in a channel */
-  directMessageGroupId: string | null;
+  attachments: Attachment[];
+  /** null: the account was deleted */
+  author: Author | null;
   /** null: the account was deleted */
   authorId: string | null;
-  sentAt: string;
+  /** null in a DM */
+  channelId: string | null;
+  /** if the request had one */
+  clientNonce?: string;
+  deletedAt: string | null;
+  deletedBy: string | null;
+  deletedByReason: string | null;
+  /** null in a channel */
+  directMessageGroupId: string | null;
   /** null: never edited */
   editedAt: string | null;
-  deletedAt: string | null;
+  /** absent in most messages */
+  extra?: MessageExtra;
+  id: string;
+  /** of the thread below the message */
+  lastReplyAt: string | null;
+  /** the previews in `extra`, in Semaphore Chat's form */
+  linkPreviews?: LinkPreview[];
+  /** for thread replies: the message that the thread belongs to */
+  parentMessageId: string | null;
   /** number of files that the author has yet to upload */
   pendingAttachments: number | null;
-  /** the text of all spans */
-  searchText: string | null;
   pinned: boolean;
   pinnedAt: string | null;
   pinnedBy: string | null;
-  deletedBy: string | null;
-  deletedByReason: string | null;
-  /** for thread replies: the message that the thread belongs to */
-  parentMessageId: string | null;
-  /** if the request had one */
-  clientNonce?: string;
+  reactions: Reaction[];
   /** of the thread below the message */
   replyCount: number;
-  /** of the thread below the message */
-  lastReplyAt: string | null;
-  /** the text, in parts */
-  spans: Span[];
-  reactions: Reaction[];
-  attachments: Attachment[];
-  /** the original of an inline reply; absent with `replyToDeleted` */
-  replyToId?: string;
+  /** the inline reply counts as a mention of the original's author */
+  replyNotifies?: boolean;
   /** what to show of that original; present with `replyToId` */
   replyTo?: Quote;
   /** the message is an inline reply whose original was deleted */
   replyToDeleted?: boolean;
-  /** the inline reply counts as a mention of the original's author */
-  replyNotifies?: boolean;
-  /** absent in most messages */
-  extra?: MessageExtra;
-  /** the previews in `extra`, in Semaphore Chat's form */
-  linkPreviews?: LinkPreview[];
+  /** the original of an inline reply; absent with `replyToDeleted` */
+  replyToId?: string;
+  /** the text of all spans */
+  searchText: string | null;
+  sentAt: string;
+  /** the text, in parts */
+  spans: Span[];
   /** the webhook that sent it; derived from `extra` */
   webhook?: MessageWebhook;
-  /** null: the account was deleted */
-  author: Author | null;
 }
 
 /** The part of a poll that never changes. It is in the MessageExtra of its message, whose ID identifies the poll. Its texts are plain. Messages have no votes: `poll.list` returns those. */
 export interface Poll {
-  question: string;
   /** votes name them by their index */
   answers: PollAnswer[];
-  /** a voter may choose several answers */
-  multiple?: boolean;
   /** unless it is ended earlier */
   endsAt: string;
+  /** a voter may choose several answers */
+  multiple?: boolean;
+  question: string;
 }
 
 /** An answer that voters can choose. */
 export interface PollAnswer {
-  text: string;
   /** as in a Reaction */
   emoji?: string;
+  text: string;
+}
+
+/** An answer that voters can choose. */
+export interface PollAnswerInput {
+  /** as in a Reaction */
+  emoji?: string;
+  text?: string;
 }
 
 /** The votes of a poll so far. */
 export interface PollResults {
   /** the votes of each answer */
   counts: number[];
-  /** how many users have voted */
-  voters: number;
   /** may be absent for a minute after `endsAt` of Poll, although votes are refused */
   endedAt?: string;
+  /** how many users have voted */
+  voters: number;
 }
 
 /** A poll as the caller sees it now. */
 export interface PollState {
   messageId: string;
-  results: PollResults;
   /** the indexes of the answers that the caller has chosen */
   mine: number[];
+  results: PollResults;
 }
 
 export interface PollUpdated {
-  messageId: string;
-  results: PollResults;
   channelId: string | null;
   directMessageGroupId: string | null;
+  messageId: string;
+  results: PollResults;
 }
 
 export interface PollVoteUpdated {
-  messageId: string;
   /** indexes; empty: the vote was withdrawn */
   answers: number[];
+  messageId: string;
 }
 
 /** A post of a forum as one user sees it. Replies use the operations on threads, and pins those on messages. Messages that the user wrote, or that are older than their membership, never count as unread. */
 export interface Post {
-  /** the first message; its extra.thread has the title and the tags */
-  message: Message;
+  firstUnreadId: string | null;
   /** the user has not read the first message */
   isNew: boolean;
-  /** unread replies, at most 50 */
-  unread: number;
-  firstUnreadId: string | null;
   /** of the newest reply */
   lastAuthorId: string | null;
   /** in a search: the newest matching reply, unless the first message matches */
   match?: Message;
+  /** the first message; its extra.thread has the title and the tags */
+  message: Message;
+  /** unread replies, at most 50 */
+  unread: number;
 }
 
 /** The answer to `post.list`. */
 export interface PostPage {
+  /** for the next page; absent on the last one */
+  continuationToken?: string;
   /** only on the first page; they also have their places in `posts` */
   pinned: Post[];
   /** the newest first */
   posts: Post[];
-  /** for the next page; absent on the last one */
-  continuationToken?: string;
 }
 
 export interface PostRead {
@@ -6501,47 +6716,47 @@ export interface Preferences {
 
 /** The answer to `presence.get`. */
 export interface PresenceOf {
-  userId: string;
-  isOnline: boolean;
   /** absent unless the user is online and idle or "dnd" */
   availability?: "idle" | "dnd";
+  isOnline: boolean;
+  userId: string;
 }
 
 export interface PresenceWindow {
   communityId: string;
-  online: string[];
   offline: string[];
+  online: string[];
 }
 
 /** Says which users are online, by user ID. For `presence.bulk` it contains only the online users. For `presence.multi` it contains each requested user, with true or false. */
 export interface Presences {
-  presence: Record<string, boolean>;
   /** of those who are online and "idle" or "dnd" */
   availability?: Record<string, string>;
+  presence: Record<string, boolean>;
 }
 
 export interface PreviewChannelRetention {
   channelId: string;
-  messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
+  messageRetentionDays?: number | null;
 }
 
 export interface PreviewCommunityRetention {
   communityId: string;
-  messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
   logRetentionDays?: number | null;
+  messageRetentionDays?: number | null;
 }
 
 export interface PreviewServerRetention {
-  messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
   logRetentionDays?: number | null;
+  messageRetentionDays?: number | null;
 }
 
 export interface PreviewUndo {
-  communityId: string;
   actorId: string;
+  communityId: string;
   /** a time in RFC 3339 format */
   since: string;
 }
@@ -6556,35 +6771,45 @@ export interface PrivacySettings {
   publishesImported?: boolean;
 }
 
+/** A user's choices about who can reach and read them. It is also the request that changes them. */
+export interface PrivacySettingsInput {
+  /** Who may write to the user, call them, and add them to groups: everyone; friends and the members of the user's communities; or only friends. "everyone" excludes users who are banned from one of the user's communities, unless they are friends or share another community. A community to which someone else has added the user is shared only once the user accepts its rules or an invite, or writes there. */
+  directMessages: "everyone" | "communities" | "friends";
+  /** What published channels show of the user. A request without it keeps the value. */
+  publicAs?: "named" | "anonymous" | "hidden" | null;
+  /** Whether published channels also show the user's imported messages. A request without it keeps the value. */
+  publishesImported?: boolean | null;
+}
+
 /** One reason why an account is on probation. */
 export interface Probation {
-  userId: string;
-  username: string;
   /** the kind of its entry in the audit log */
   cause: string;
   /** a username; null: the account is deleted */
   causedBy: string | null;
   endsAt: string;
+  userId: string;
+  username: string;
 }
 
 export interface ProfileUpdated {
-  userId: string;
-  displayName: string | null;
   /** a file ID, not a URL */
   avatarUrl: string | null;
   /** a file ID, not a URL */
   bannerUrl: string | null;
   bio: string | null;
+  displayName: string | null;
   /** the text in the profile, not the availability */
   status: string | null;
+  userId: string;
 }
 
 export interface ProveSecondFactor {
-  ticket: string;
   /** of the authenticator app, or a backup code */
-  code?: string;
+  code?: string | null;
   /** answers session.passkeyChallenge with the ticket */
-  passkey?: unknown;
+  passkey?: unknown | null;
+  ticket: string;
 }
 
 /** Says why a client's address looks like that of a proxy. */
@@ -6597,82 +6822,82 @@ export interface ProxyWarning {
 /** An identity provider as the login page shows it. */
 export interface PublicSSOProvider {
   id: string;
-  name: string;
   isDiscord?: boolean;
+  name: string;
 }
 
 /** The settings that everybody may see. */
 export interface PublicSettings {
-  name: string;
-  registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
+  /** as in InstanceSettings */
+  allowsPublishing?: boolean;
+  /** see `session.authorizeDesktop` */
+  desktopBrowserLogin?: boolean;
+  /** the operator has configured a provider of GIFs */
+  gifSearchEnabled?: boolean;
+  /** the server has terms of use */
+  hasTerms?: boolean;
   maxFileSizeBytes: number;
+  /** as in InstanceSettings */
+  memberInvites?: boolean;
+  /** messages are deleted after this many days; absent: never */
+  messageRetentionDays?: number;
+  name: string;
+  /** the server sends email */
+  passwordResetEnabled?: boolean;
+  registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
   ssoProviders?: PublicSSOProvider[];
   /** see `sso.require` */
   ssoRequired?: boolean;
-  /** see `session.authorizeDesktop` */
-  desktopBrowserLogin?: boolean;
-  /** as in InstanceSettings */
-  memberInvites?: boolean;
-  /** as in InstanceSettings */
-  allowsPublishing?: boolean;
-  /** messages are deleted after this many days; absent: never */
-  messageRetentionDays?: number;
-  /** the operator has configured a provider of GIFs */
-  gifSearchEnabled?: boolean;
-  /** the server sends email */
-  passwordResetEnabled?: boolean;
-  /** the server has terms of use */
-  hasTerms?: boolean;
 }
 
 /** A user as other users see them. */
 export interface PublicUser {
-  id: string;
-  username: string;
-  /** OWNER: an instance owner */
-  role: "OWNER" | "USER";
   /** a file ID */
   avatarUrl: string | null;
   /** a file ID */
   bannerUrl: string | null;
+  bio: string | null;
+  bot?: boolean;
+  displayName: string | null;
+  id: string;
   /** null: the user has never connected */
   lastSeen: string | null;
-  displayName: string | null;
-  bio: string | null;
-  /** a text that the user has set */
-  status: string | null;
   /** the author of imported messages, who has no account yet */
   placeholder?: boolean;
-  bot?: boolean;
+  /** OWNER: an instance owner */
+  role: "OWNER" | "USER";
+  /** a text that the user has set */
+  status: string | null;
+  username: string;
 }
 
 /** Has the settings of a channel that visitors can read on the web. Clients must say so before a member writes there. */
 export interface Publication {
-  /** of the pages' own texts */
-  language: string;
-  /** messages from before the channel was published */
-  includesEarlier: boolean;
   /** messages of bots and webhooks, which may bridge people who never agreed */
   includesBots: boolean;
+  /** messages from before the channel was published */
+  includesEarlier: boolean;
   /** behind "Join to reply" */
   inviteId?: string;
+  /** of the pages' own texts */
+  language: string;
   /** of a forum */
   showsGuidelines?: boolean;
 }
 
 /** The answer to `publication.status`. It is all zero while the pages are offline. */
 export interface PublicationStatus {
-  /** of a forum */
-  posts: number;
-  publicPosts: number;
-  /** that need includesEarlier */
-  earlierPosts: number;
+  /** the invite can create an account now */
+  admitsVisitors: boolean;
   /** imported posts that no account has claimed */
   awaitingArrival: number;
   /** imported posts whose authors have yet to answer the ConsentQuestion */
   awaitingConsent: number;
-  /** the invite can create an account now */
-  admitsVisitors: boolean;
+  /** that need includesEarlier */
+  earlierPosts: number;
+  /** of a forum */
+  posts: number;
+  publicPosts: number;
   /** 0: no limit applies */
   visitorsPerDay: number;
   visitorsToday: number;
@@ -6680,11 +6905,11 @@ export interface PublicationStatus {
 
 export interface PublishChannel {
   id: string;
-  language?: string | null;
-  includesEarlier?: boolean | null;
   includesBots?: boolean | null;
+  includesEarlier?: boolean | null;
   /** creates an invite of the caller, or deletes it */
   invitesVisitors?: boolean | null;
+  language?: string | null;
   /** at first true for a forum */
   showsGuidelines?: boolean | null;
 }
@@ -6694,8 +6919,8 @@ export interface PulseVoice {
 }
 
 export interface PurgeChannel {
-  communityId: string;
   channelId: string;
+  communityId: string;
 }
 
 export interface PurgeCommunity {
@@ -6708,33 +6933,33 @@ export interface PurgeTrashItem {
 }
 
 export interface PurgeUser {
-  id: string;
   /** Implied if the account was deleted with `user.erase`. */
   eraseMessages?: boolean | null;
+  id: string;
 }
 
 /** A push subscription without its secrets. */
 export interface PushDevice {
-  id: string;
+  createdAt: string;
   /** of the push service */
   endpointHost: string;
-  userAgent: string | null;
-  createdAt: string;
+  id: string;
   updatedAt: string;
+  userAgent: string | null;
 }
 
 /** The answer to a change of push subscriptions, and to `push.markRead`. */
 export interface PushDone {
-  success: boolean;
   message: string;
+  success: boolean;
 }
 
 /** The server's public key for web push (VAPID, RFC 8292), which browsers need to subscribe. */
 export interface PushKey {
-  /** null if `enabled` is false */
-  publicKey: string | null;
   /** the server is configured for web push */
   enabled: boolean;
+  /** null if `enabled` is false */
+  publicKey: string | null;
 }
 
 /** Says how many browsers of the caller receive push messages. */
@@ -6745,127 +6970,127 @@ export interface PushStatus {
 
 /** A browser that receives push messages for a user. */
 export interface PushSubscription {
-  id: string;
-  userId: string;
+  createdAt: string;
   /** URL of the browser's push service */
   endpoint: string;
+  id: string;
   keys: SubscriptionKeys;
-  userAgent: string | null;
-  createdAt: string;
   updatedAt: string;
+  userAgent: string | null;
+  userId: string;
 }
 
 /** The answer to a test: how many browsers accepted the push message. */
 export interface PushTested {
-  success: boolean;
-  sent: number;
   failed: number;
   message: string;
+  sent: number;
+  success: boolean;
 }
 
 /** Describes a file that is kept, but served to no one, like every file with the same checksum. */
 export interface Quarantine {
-  /** of the reported file */
-  id: string;
   /** SHA-256 */
   checksums: string[];
+  /** the reported one, then the oldest; at most 50 */
+  copies: QuarantinedCopy[];
+  copyCount: number;
   createdAt: string;
   /** when an owner deleted the copies; uploads are still refused */
   deletedAt: string | null;
-  copyCount: number;
-  /** the reported one, then the oldest; at most 50 */
-  copies: QuarantinedCopy[];
+  /** of the reported file */
+  id: string;
 }
 
 export interface QuarantineFile {
-  reportId: string;
   fileId: string;
+  reportId: string;
 }
 
 /** Has quarantined files, the newest first. */
 export interface QuarantinePage {
-  files: Quarantine[];
   continuationToken?: string;
+  files: Quarantine[];
 }
 
 /** Has what was known about one upload when it was quarantined. */
 export interface QuarantinedCopy {
+  /** of the uploader's sessions, and the networks of earlier logins */
+  addresses?: string[];
   fileId: string;
   filename: string;
   mimeType: string;
   size: number;
+  storagePath?: string;
+  storageType?: string;
   uploadedAt: string;
   /** null: a webhook, a link preview, or an account that was already deleted */
   uploaderId: string | null;
   uploaderName: string;
-  /** of the uploader's sessions, and the networks of earlier logins */
-  addresses?: string[];
-  storageType?: string;
-  storagePath?: string;
 }
 
 /** What an inline reply shows of its original, the message that it replies to. It is never stored: each read derives it from the original. No event announces that a quote has changed; clients apply the events about the original. */
 export interface Quote {
-  id: string;
   /** null: the account was deleted */
   authorId: string | null;
-  /** the beginning of the text */
-  spans: Span[];
-  sentAt: string;
   /** set if a moderator has removed the original; then there are no spans */
   deletedAt: string | null;
-  /** set if the original is in a thread */
-  parentMessageId?: string;
+  id: string;
   /** shown in place of the author's name */
   name?: string;
+  /** set if the original is in a thread */
+  parentMessageId?: string;
+  sentAt: string;
+  /** the beginning of the text */
+  spans: Span[];
 }
 
 /** A wave that a community has detected. */
 export interface Raid {
-  id: string;
   cause: "joins" | "messages";
+  detectedAt: string;
+  id: string;
   /** when the first of its accounts joined */
   since: string;
-  detectedAt: string;
   /** when a moderator banned its accounts */
   undoneAt: string | null;
 }
 
 /** Describes a raid. */
 export interface RaidAlert {
-  raidId: string;
   accounts: number;
+  raidId: string;
 }
 
 /** The state of a community's raid protection. */
 export interface RaidProtection {
-  settings: RaidSettings;
-  /** null: invites work */
-  invitesPausedUntil: string | null;
   /** null: newcomers aren't held */
   holdUntil: string | null;
+  /** null: invites work */
+  invitesPausedUntil: string | null;
   lastRaid: Raid | null;
+  settings: RaidSettings;
 }
 
 /** The settings for how a community detects raids, how it responds, and how long new members wait. 0 turns a check off. */
 export interface RaidSettings {
-  /** this many users who join within the window are a raid */
-  joinThreshold: number;
-  /** this many new members with similar messages within the window are a raid */
-  messageThreshold: number;
-  windowSeconds: number;
-  /** when a raid is detected */
-  pauseInvites: boolean;
   /** when a raid is detected */
   holdNewcomers: boolean;
+  /** hold a newcomer whom 3 established members have reported */
+  holdReported: boolean;
+  /** this many users who join within the window are a raid */
+  joinThreshold: number;
   /** how long that pause and that hold last */
   lockdownSeconds: number;
+  /** this many new members with similar messages within the window are a raid */
+  messageThreshold: number;
   /** newcomers can only read until their account is this old */
   minAccountSeconds: number;
   /** newcomers can only read until they have been a member for this long */
   minMemberSeconds: number;
-  /** hold a newcomer whom 3 established members have reported */
-  holdReported: boolean;
+  /** when a raid is detected */
+  pauseInvites: boolean;
+  windowSeconds: number;
 }
 
 export interface RaiseHand {
@@ -6876,88 +7101,82 @@ export interface RaiseHand {
 
 /** The answer to a changed reaction: the message without spans and attachments. */
 export interface ReactedMessage {
-  id: string;
-  channelId: string | null;
-  directMessageGroupId: string | null;
   authorId: string | null;
-  sentAt: string;
-  editedAt: string | null;
+  channelId: string | null;
   deletedAt: string | null;
+  deletedBy: string | null;
+  deletedByReason: string | null;
+  directMessageGroupId: string | null;
+  editedAt: string | null;
+  id: string;
+  lastReplyAt: string | null;
+  parentMessageId: string | null;
   pendingAttachments: number | null;
-  searchText: string | null;
   pinned: boolean;
   pinnedAt: string | null;
   pinnedBy: string | null;
-  deletedBy: string | null;
-  deletedByReason: string | null;
-  parentMessageId: string | null;
-  replyCount: number;
-  lastReplyAt: string | null;
   reactions: Reaction[];
+  replyCount: number;
+  searchText: string | null;
+  sentAt: string;
 }
 
 /** An emoji on a message, with the users who added it. */
 export interface Reaction {
-  emoji: string;
-  /** in the order in which the users reacted */
-  userIds: string[];
   /** The number of users who reacted. The native WebSocket sends it, and `userIds` then lists only the first few. */
   count?: number;
+  emoji: string;
   /** the user who receives this JSON has reacted */
   me?: boolean;
+  /** in the order in which the users reacted */
+  userIds: string[];
 }
 
 export interface ReactionAdded {
-  messageId: string;
-  /** with all users who chose this emoji */
-  reaction: Reaction;
   channelId: string | null;
   directMessageGroupId: string | null;
+  messageId: string;
   parentMessageId: string | null;
+  /** with all users who chose this emoji */
+  reaction: Reaction;
   /** who added the reaction */
   userId: string;
 }
 
 export interface ReactionChanged {
-  message: MessageRef;
   added: boolean;
   /** null: a moderator has removed the reactions with all emoji */
   emoji: string | null;
+  message: MessageRef;
   /** null: a moderator has removed the reactions of all users */
   userId: string | null;
 }
 
 /** How many users have chosen an emoji. */
 export interface ReactionCount {
-  emoji: string;
   count: number;
+  emoji: string;
 }
 
 export interface ReactionRemoved {
-  messageId: string;
-  emoji: string;
-  /** all that the message still has */
-  reactions: Reaction[];
   channelId: string | null;
   directMessageGroupId: string | null;
+  emoji: string;
+  messageId: string;
   parentMessageId: string | null;
+  /** all that the message still has */
+  reactions: Reaction[];
   /** who removed the reaction; null: several users */
   userId: string | null;
 }
 
 export interface ReactionsCounted {
-  messageId: string;
+  channelId: string | null;
   /** of all emoji that the message has, in their order */
   counts: ReactionCount[];
-  channelId: string | null;
   directMessageGroupId: string | null;
+  messageId: string;
   parentMessageId: string | null;
-}
-
-export interface ReadAllNotifications {
-}
-
-export interface ReadAllReminders {
 }
 
 export interface ReadNotification {
@@ -6972,8 +7191,8 @@ export interface ReadPushedNotification {
 export interface ReadReceiptUpdated {
   channelId: string | null;
   directMessageGroupId: string | null;
-  lastReadMessageId: string;
   lastReadAt: string;
+  lastReadMessageId: string;
 }
 
 export interface ReadReminder {
@@ -6990,31 +7209,31 @@ export interface ReadThreadNotifications {
 
 /** A user who has read a message. */
 export interface Reader {
-  userId: string;
-  username: string;
-  displayName: string | null;
   /** a file ID, not a URL */
   avatarUrl: string | null;
+  displayName: string | null;
   readAt: string;
+  userId: string;
+  username: string;
 }
 
 export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ACCOUNT_BEING_RESTORED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_APPEALED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "APPLICATIONS_FULL" | "APPLICATION_NOT_FOUND" | "APPLICATION_OPEN" | "APPLICATION_TOO_SOON" | "APPROVAL_NOT_REQUIRED" | "APPROVAL_REQUIRED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "AWAITING_APPROVAL" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BEFORE_RULES" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DM_WHILE_TIMED_OUT" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "END_BEFORE_START" | "EVENT_IN_PAST" | "EVENT_NEEDS_END" | "EVENT_NOT_FOUND" | "EVENT_PLACE_INVALID" | "EVENT_STATUS_INVALID" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_BLOCKED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FIRST_CONTACT_LIMIT" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVALID_SCHEDULE" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NONEXISTENT_TIME" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "OCCURRENCE_NOT_FOUND" | "ON_PROBATION" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUARANTINE_NOT_FOUND" | "QUESTIONS_CHANGED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REMINDER_TIME_INVALID" | "REMOVED_BY_SERVER_STAFF" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SANCTION_NOT_FOUND" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_APPLICATIONS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_EVENTS" | "TOO_MANY_EXCEPTIONS" | "TOO_MANY_IMPORTS" | "TOO_MANY_INQUIRIES" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SAVED_MESSAGES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
 
 export interface Reauthenticate {
-  password?: string;
   /** answers session.reauthChallenge */
-  passkey?: unknown;
+  passkey?: unknown | null;
+  password?: string | null;
 }
 
 /** Says how far a user has read a conversation. */
 export interface Receipt {
-  id: string;
-  userId: string;
   channelId: string | null;
   directMessageGroupId: string | null;
+  id: string;
+  lastReadAt: string;
   /** null: the message was deleted. Older messages still count as read */
   lastReadMessageId: string | null;
-  lastReadAt: string;
+  userId: string;
 }
 
 export interface RecountUserStorage {
@@ -7022,15 +7241,15 @@ export interface RecountUserStorage {
 }
 
 export interface RedeemDesktopCode {
-  code?: string;
-  codeVerifier?: string;
+  code: string;
+  codeVerifier: string;
 }
 
 /** The request to renew the tokens of a login, or to log out. Browsers send the token as a cookie instead. */
 export interface Refresh {
   refreshToken?: string;
   /** A random UUID that the client stores until it has an answer. A refresh that repeats it doesn't count as reuse of the token. */
-  retryKey?: string;
+  retryKey?: string | null;
 }
 
 export interface RefreshGroupVoice {
@@ -7043,10 +7262,10 @@ export interface RefreshVoice {
 
 export interface RegisterUser {
   /** The code of an invite. It is optional while registration is open. It can also be the token of a ClaimLink: then the person takes over a placeholder. */
-  code?: string;
-  username: string;
-  password: string;
+  code?: string | null;
   email?: string | null;
+  password: string;
+  username: string;
 }
 
 export interface ReleaseFile {
@@ -7060,8 +7279,8 @@ export interface ReleaseMembers {
 
 /** What a reminder shows of a scheduled event. */
 export interface RemindedEvent {
-  communityId: string;
   channelId: string | null;
+  communityId: string;
   name: string;
   /** of the occurrence that the reminder is about */
   startsAt: string;
@@ -7069,15 +7288,15 @@ export interface RemindedEvent {
 
 /** An entry of the inbox about a saved message, or about a scheduled event that the user is interested in. */
 export interface Reminder {
-  /** of the message or event; a reminder replaces an earlier one with the same ID */
-  id: string;
-  kind: "message" | "eventSoon" | "eventMoved" | "eventCanceled";
-  firedAt: string;
-  isRead: boolean;
-  /** null for an event; otherwise as in SavedMessage */
-  message: SavedContent | null;
   /** null for a message */
   event: RemindedEvent | null;
+  firedAt: string;
+  /** of the message or event; a reminder replaces an earlier one with the same ID */
+  id: string;
+  isRead: boolean;
+  kind: "message" | "eventSoon" | "eventMoved" | "eventCanceled";
+  /** null for an event; otherwise as in SavedMessage */
+  message: SavedContent | null;
 }
 
 export interface ReminderWasRead {
@@ -7088,10 +7307,10 @@ export interface ReminderWasRead {
 
 /** Says that the accused has removed unusually much. */
 export interface RemovalAlert {
-  /** the first removal */
-  since: string;
   /** of messages, members, roles, channels, expressions, accounts and communities */
   counts: Record<string, number>;
+  /** the first removal */
+  since: string;
 }
 
 export interface RemoveAliasMember {
@@ -7100,8 +7319,8 @@ export interface RemoveAliasMember {
 }
 
 export interface RemoveBot {
-  communityId: string;
   botId: string;
+  communityId: string;
 }
 
 export interface RemoveChannelMember {
@@ -7129,10 +7348,10 @@ export interface RemoveMember {
 }
 
 export interface RemoveMessage {
+  /** otherwise the whole thread is deleted */
+  keepReplies?: boolean | null;
   messageId: string;
   reason?: string | null;
-  /** otherwise the whole thread is deleted */
-  keepReplies?: boolean;
 }
 
 export interface RemoveMessages {
@@ -7161,8 +7380,8 @@ export interface RemovePushDevice {
 }
 
 export interface RemoveReaction {
-  messageId: string;
   emoji: string;
+  messageId: string;
 }
 
 export interface RemoveSaved {
@@ -7180,8 +7399,8 @@ export interface RemoveThreadName {
 
 export interface RemoveTimeout {
   communityId: string;
-  userId: string;
   reason?: string | null;
+  userId: string;
 }
 
 export interface RemoveUserFactors {
@@ -7229,10 +7448,21 @@ export interface Repeat {
   frequency: "daily" | "weekly" | "monthly" | "yearly";
   /** 2 is every other time */
   interval?: number;
-  /** 0 is Monday */
-  weekdays?: number[];
   /** monthly: on the first to fifth such weekday, or with -1 the last; 0: on the same date */
   week?: number;
+  /** 0 is Monday */
+  weekdays?: number[];
+}
+
+/** A recurrence rule. What it leaves open follows from `start` of Schedule. */
+export interface RepeatInput {
+  frequency?: "daily" | "weekly" | "monthly" | "yearly";
+  /** 2 is every other time */
+  interval?: number;
+  /** monthly: on the first to fifth such weekday, or with -1 the last; 0: on the same date */
+  week?: number;
+  /** 0 is Monday */
+  weekdays?: number[];
 }
 
 export interface ReplaceKeys {
@@ -7242,73 +7472,73 @@ export interface ReplaceKeys {
 
 /** Says which recording has stopped or failed. */
 export interface ReplayEnded {
-  sessionId: string;
-  egressId: string;
   channelId: string;
+  egressId: string;
   /** only in replayBufferFailed */
   error?: string;
+  sessionId: string;
 }
 
 /** Describes the caller's recording. */
 export interface ReplayInfo {
+  bufferEndTime?: string;
+  bufferStartTime?: string;
   hasActiveSession: boolean;
   sessionId?: string;
-  totalSegments?: number;
   /** whole seconds: clients reuse it as the end of a clip */
   totalDurationSeconds?: number;
-  bufferStartTime?: string;
-  bufferEndTime?: string;
+  totalSegments?: number;
 }
 
 export interface ReplayReady {
-  sessionId: string;
   channelId: string;
+  sessionId: string;
 }
 
 /** Describes a recording that was started or stopped. */
 export interface ReplaySession {
-  sessionId: string;
   /** ID of the recording in LiveKit Egress, or another ID if this server records */
   egressId: string;
+  sessionId: string;
   /** "active" or "stopped" */
   status: string;
 }
 
 /** An entry of a queue: all complaints about one message or user, or an alert. The accused never gets it. */
 export interface Report {
-  id: string;
-  kind: "message" | "user" | "automod" | "raid" | "removals" | "contacts" | "appeal" | "inquiry" | "application";
-  status: "open" | "resolved" | "dismissed";
-  communityId: string | null;
-  /** null in the server's queue */
-  channelId: string | null;
-  /** null once the message is deleted */
-  messageId: string | null;
-  /** the accused; null: a webhook, a deleted account or several users */
-  userId: string | null;
-  /** of complaints, or of the hits of an automatic rule */
-  count: number;
-  /** the oldest first */
-  evidence: Evidence[];
-  /** The files of `evidence` that no one can download. */
-  quarantinedFileIds?: string[];
-  complaints: Complaint[];
-  /** reports have put the accused on hold */
-  heldUntil?: string;
-  /** the latest hit */
-  autoMod?: AutoModAlert;
-  raid?: RaidAlert;
-  createdAt: string;
-  updatedAt: string;
-  closedBy: string | null;
-  /** the reply that was sent on closing */
-  reply?: string;
-  /** Means that the entry is about the name of the thread below the message. `messageId` is null once that name is gone. */
-  ofThreadName?: boolean;
-  removals?: RemovalAlert;
-  contacts?: ContactAlert;
   appeal?: Appeal;
   application?: Application;
+  /** the latest hit */
+  autoMod?: AutoModAlert;
+  /** null in the server's queue */
+  channelId: string | null;
+  closedBy: string | null;
+  communityId: string | null;
+  complaints: Complaint[];
+  contacts?: ContactAlert;
+  /** of complaints, or of the hits of an automatic rule */
+  count: number;
+  createdAt: string;
+  /** the oldest first */
+  evidence: Evidence[];
+  /** reports have put the accused on hold */
+  heldUntil?: string;
+  id: string;
+  kind: "message" | "user" | "automod" | "raid" | "removals" | "contacts" | "appeal" | "inquiry" | "application";
+  /** null once the message is deleted */
+  messageId: string | null;
+  /** Means that the entry is about the name of the thread below the message. `messageId` is null once that name is gone. */
+  ofThreadName?: boolean;
+  /** The files of `evidence` that no one can download. */
+  quarantinedFileIds?: string[];
+  raid?: RaidAlert;
+  removals?: RemovalAlert;
+  /** the reply that was sent on closing */
+  reply?: string;
+  status: "open" | "resolved" | "dismissed";
+  updatedAt: string;
+  /** the accused; null: a webhook, a deleted account or several users */
+  userId: string | null;
 }
 
 /** The number of open entries that the caller sees in a queue, at most 100. */
@@ -7319,40 +7549,40 @@ export interface ReportCount {
 }
 
 export interface ReportJoinFailure {
-  errorClass: string;
-  message: string;
-  durationMs: number;
-  platform: string;
   appVersion: string;
-  isDm: boolean;
-  os?: string | null;
-  channelId?: string | null;
   candidateTypes?: string[] | null;
+  channelId?: string | null;
+  durationMs: number;
+  errorClass: string;
+  isDm: boolean;
+  message: string;
+  os?: string | null;
+  platform: string;
 }
 
 export interface ReportMessage {
-  messageId: string;
   category: "spam" | "harassment" | "inappropriate" | "impersonation" | "illegal" | "other";
-  comment?: string;
-  /** reports the name of its thread instead, and the name's author */
-  threadName?: boolean;
+  comment?: string | null;
+  messageId: string;
   /** Sends a copy of a report about a direct message to the moderators of that community. */
   sharedCommunityId?: string | null;
+  /** reports the name of its thread instead, and the name's author */
+  threadName?: boolean | null;
 }
 
 /** Has entries of a queue, the newest first. */
 export interface ReportPage {
-  reports: Report[];
   continuationToken?: string;
+  reports: Report[];
 }
 
 export interface ReportUser {
-  userId: string;
-  communityId?: string | null;
   category: "spam" | "harassment" | "inappropriate" | "impersonation" | "illegal" | "other";
-  comment?: string;
+  comment?: string | null;
+  communityId?: string | null;
   /** Sends a copy of a report without `communityId` to the moderators of that community. */
   sharedCommunityId?: string | null;
+  userId: string;
 }
 
 export interface ReportsChanged {
@@ -7376,16 +7606,16 @@ export interface ResetBotToken {
 
 /** Answers `account.resetLink`. The server stores only a hash of the token, so it cannot show the link again. */
 export interface ResetLink {
+  expiresAt: string;
   token: string;
   /** of the page that asks for the new password */
   url: string;
-  expiresAt: string;
 }
 
 /** Sets a new password. The token of a reset link proves that the caller may do so. */
 export interface ResetPassword {
-  token: string;
   newPassword: string;
+  token: string;
 }
 
 export interface ResetRoles {
@@ -7394,16 +7624,16 @@ export interface ResetRoles {
 
 /** Has what the IDs among the values of an interaction stand for. */
 export interface Resolved {
-  users?: Author[];
-  roleIds?: string[];
-  channels?: ChosenChannel[];
   /** the bot can read them while the interaction lasts */
   attachments?: Attachment[];
+  channels?: ChosenChannel[];
+  roleIds?: string[];
+  users?: Author[];
 }
 
 export interface RestoreChannel {
-  communityId: string;
   channelId: string;
+  communityId: string;
 }
 
 export interface RestoreCommunity {
@@ -7443,18 +7673,18 @@ export interface RetentionCount {
 
 /** Estimates what new periods would delete when they take effect. Except for the server's owners, it counts only in conversations that the caller can read. */
 export interface RetentionPreview {
-  messages: RetentionCount;
   files: RetentionCount;
-  logEntries: RetentionCount;
   /** a period for messages or files applies to a published channel */
   hasPublicPages: boolean;
+  logEntries: RetentionCount;
+  messages: RetentionCount;
 }
 
 /** About the server or the communities that the caller owns. It is empty for other users. */
 export interface RetentionStatus {
+  pause: DeletionPause | null;
   /** those of the server, then of communities, then of channels */
   pending: PendingRetention[];
-  pause: DeletionPause | null;
   /** only for the server's owners */
   probations?: Probation[];
 }
@@ -7488,53 +7718,53 @@ export interface RevokedSessions {
 
 /** What only bots and webhooks may put into a message. The message stores it in its MessageExtra, with texts that exceed the limits shortened. A message with embeds or components may have a single span with an empty text. In an edit, a field that is null keeps its value, and an empty list removes it. */
 export interface RichContent {
+  components?: ActionRowInput[] | null;
   /** A picture has the ID of an attachment, a URL with `attachment://`, or an http(s) URL, which the server fetches after the send if it fetches link previews. */
-  embeds?: Embed[] | null;
-  components?: ActionRow[] | null;
-  /** the message notifies nobody */
-  silent?: boolean;
-  /** links in the text get no previews */
-  noPreviews?: boolean | null;
+  embeds?: EmbedInput[] | null;
   /** null: all that the author's permissions allow */
   mentions?: AllowedMentions | null;
+  /** links in the text get no previews */
+  noPreviews?: boolean | null;
   /** The text in the syntax of the program, if the spans don't give it back. It goes with the spans. */
   originalText?: string;
+  /** the message notifies nobody */
+  silent?: boolean;
 }
 
 /** A named set of actions. Users get the actions of all their roles. */
 export interface Role {
-  id: string;
-  name: string;
   /** such as READ_MESSAGE; actions that this release does not know are left out */
   actions: Action[];
+  /** Marks the role that a bot has got when it was added. Only that bot has it, and it is deleted when the bot leaves. */
+  botId?: string;
+  /** #rrggbb; a member's name has the color of their highest role that has one */
+  color: string | null;
   createdAt: string;
+  /** the heading under which members choose a self-assignable role */
+  group?: string;
+  /** the member list shows its online members separately */
+  hoist: boolean;
+  id: string;
   /** the server has created the role, and it cannot be deleted */
   isDefault: boolean;
   /** Identifies a default role, whatever its name. It is absent for custom roles. */
   kind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER" | "INSTANCE_ADMIN" | "COMMUNITY_CREATOR" | "USER_MANAGER" | "INVITE_MANAGER";
-  /** Orders the roles: lower is higher, roles may share a position, and Member is last. */
-  position: number;
-  /** #rrggbb; a member's name has the color of their highest role that has one */
-  color: string | null;
-  /** the member list shows its online members separately */
-  hoist: boolean;
   /** every member may mention it, not only those with MENTION_EVERYONE */
   mentionable: boolean;
-  /** members may take and drop it; it gives no rank and no moderating permission */
-  selfAssignable: boolean;
-  /** Marks the role that a bot has got when it was added. Only that bot has it, and it is deleted when the bot leaves. */
-  botId?: string;
-  /** the heading under which members choose a self-assignable role */
-  group?: string;
+  name: string;
   /** taking the role drops the others of its `group`; the same for all of them */
   pickOne?: boolean;
+  /** Orders the roles: lower is higher, roles may share a position, and Member is last. */
+  position: number;
+  /** members may take and drop it; it gives no rank and no moderating permission */
+  selfAssignable: boolean;
 }
 
 export interface RoleAssigned {
   communityId: string;
-  userId: string;
   roleId: string;
   roleName: string;
+  userId: string;
 }
 
 /** Names the role that an event is about. */
@@ -7551,56 +7781,66 @@ export interface RoleDeleted {
 
 /** A user who has a role. */
 export interface RoleHolder {
+  displayName?: string;
   userId: string;
   username: string;
-  displayName?: string;
 }
 
 /** Gives a role of the instance or of a community to users with a value in a claim. */
 export interface RoleMapping {
   /** dots separate the names of nested claims */
+  claim: string;
+  /** of the role; ignored in requests */
+  communityId?: string;
+  roleId: string;
+  value: string;
+}
+
+/** Gives a role of the instance or of a community to users with a value in a claim. */
+export interface RoleMappingInput {
+  /** dots separate the names of nested claims */
   claim?: string;
-  value?: string;
-  roleId?: string;
   /** of the role; ignored in requests */
   communityId?: string | null;
+  roleId?: string;
+  value?: string;
 }
 
 /** Names the members whom `role.assignMany` has changed. */
 export interface RoleMembersChanged {
+  assigned: boolean;
   communityId: string;
   roleId: string;
   userIds: string[];
-  assigned: boolean;
 }
 
 /** A Role without its permissions. Clients need it to show names in color, to complete mentions, and to offer moderation only where the order of roles allows it. */
 export interface RoleSummary {
-  id: string;
-  name: string;
-  kind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER";
-  /** lower is higher */
-  position: number;
-  /** #rrggbb */
-  color: string | null;
-  mentionable: boolean;
-  selfAssignable: boolean;
-  group?: string;
-  pickOne?: boolean;
-  /** a member has the highest rank of their roles */
-  rank: number;
   /** the bot that got the role when it was added */
   botId?: string;
+  /** #rrggbb */
+  color: string | null;
+  group?: string;
+  id: string;
+  kind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER";
   /** only if the request has memberCounts */
   memberCount?: number;
+  mentionable: boolean;
+  name: string;
+  pickOne?: boolean;
+  /** lower is higher */
+  position: number;
+  /** a member has the highest rank of their roles */
+  rank: number;
+  selfAssignable: boolean;
   /** the role may time out, kick or ban members, or delete any message */
   staff?: boolean;
 }
 
 export interface RoleUnassigned {
   communityId: string;
-  userId: string;
   roleId: string;
+  userId: string;
 }
 
 /** A part of a community's member list. */
@@ -7614,115 +7854,115 @@ export interface Roster {
 
 /** A heading in the list with the number of members below it. */
 export interface RosterGroup {
-  /** null for offline members and for those without a role that has `hoist` */
-  roleId: string | null;
+  count: number;
   /** of the role */
   name: string | null;
   online: boolean;
-  count: number;
+  /** null for offline members and for those without a role that has `hoist` */
+  roleId: string | null;
   /** only for a default role */
   roleKind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER";
 }
 
 /** A member in the list. */
 export interface RosterRow {
-  userId: string;
-  user: PublicUser;
-  roleIds: string[];
-  online: boolean;
   availability?: "idle" | "dnd";
   nickname?: string;
+  online: boolean;
+  roleIds: string[];
+  user: PublicUser;
+  userId: string;
 }
 
 /** A started attempt. It expires after 15 minutes. */
 export interface SSOAttempt {
-  /** of the provider's login page */
-  url: string;
   /** the provider returns it in the query parameter of this name */
   state: string;
   /** needed to finish the attempt; never put it into a URL */
   ticket: string;
+  /** of the provider's login page */
+  url: string;
 }
 
 /** The reply to `sso.checkProvider`. */
 export interface SSOCheck {
-  result: "OK" | "UNREACHABLE" | "ISSUER_MISMATCH" | "CLIENT_REJECTED";
   /** ISSUER_MISMATCH: the issuer that the provider reports; UNREACHABLE: the error */
   detail: string;
+  result: "OK" | "UNREACHABLE" | "ISSUER_MISMATCH" | "CLIENT_REJECTED";
 }
 
 /** An account at an identity provider that is linked to the caller's account. */
 export interface SSOIdentity {
+  /** the email address or username there; may be empty */
+  accountName: string;
+  createdAt: string;
   id: string;
   /** null: the provider is turned off or deleted */
   providerId: string | null;
   /** the issuer if the provider is deleted */
   providerName: string;
-  /** the email address or username there; may be empty */
-  accountName: string;
-  createdAt: string;
 }
 
 /** An identity provider as instance owners see it. `sso.saveProvider` explains the fields. */
 export interface SSOProvider {
-  id: string;
-  slug: string;
-  name: string;
-  issuer: string;
-  clientId: string;
-  hasClientSecret: boolean;
-  scopes: string;
-  enabled: boolean;
   allowsRegistration: boolean;
+  clientId: string;
+  enabled: boolean;
+  hasClientSecret: boolean;
+  id: string;
+  issuer: string;
+  name: string;
   requiredClaim: string;
   requiredValue: string;
   roleMappings: RoleMapping[];
+  scopes: string;
+  slug: string;
 }
 
 /** Has everything that instance owners configure about single sign-on. */
 export interface SSOSettings {
   providers: SSOProvider[];
+  /** a provider's redirect URI without the slug */
+  redirectPrefix: string;
   required: boolean;
   /** how many users can't log in if it is required */
   unlinkedUsers: number;
-  /** a provider's redirect URI without the slug */
-  redirectPrefix: string;
 }
 
 /** An entry of the log about a ban, kick, timeout or voice mute, or about its end. */
 export interface Sanction {
-  id: string;
   action: "BAN_USER" | "UNBAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "REMOVE_TIMEOUT";
-  /** a timeout's action stands for a voice mute */
-  voiceMute: boolean;
+  createdAt: string;
   /** with voiceMute: it is about hearing, not speaking */
   deafen: boolean;
+  expiresAt: string | null;
+  id: string;
   moderatorId: string | null;
   reason: string | null;
-  createdAt: string;
-  expiresAt: string | null;
+  /** a timeout's action stands for a voice mute */
+  voiceMute: boolean;
 }
 
 export interface SaveCommand {
+  command: CommandDefinition;
   /** absent: a global command */
   communityId?: string | null;
   id?: string | null;
-  command: CommandDefinition;
 }
 
 export interface SaveEmailSettings {
-  host: string;
-  /** 0: the usual one for tls */
-  port?: number;
-  tls: "starttls" | "tls" | "none";
-  /** empty: no login */
-  username?: string;
-  /** Can be empty to keep the saved one, but only if host, port, tls and username stay the same. */
-  password?: string;
   /** an address, with or without a name */
   from: string;
+  host: string;
+  /** Can be empty to keep the saved one, but only if host, port, tls and username stay the same. */
+  password?: string | null;
+  /** 0: the usual one for tls */
+  port?: number | null;
   /** Begins the links in emails. It is required unless the server has --public-url. */
-  publicUrl?: string;
+  publicUrl?: string | null;
+  tls: "starttls" | "tls" | "none";
+  /** empty: no login */
+  username?: string | null;
 }
 
 export interface SaveMessage {
@@ -7732,48 +7972,48 @@ export interface SaveMessage {
 }
 
 export interface SaveSSOProvider {
-  slug: string;
-  name: string;
-  /** an HTTPS URL, or discord; HTTP only on the server's own machine */
-  issuer: string;
+  /** a first login creates an account, if the registration mode allows it */
+  allowsRegistration: boolean;
   clientId: string;
   /** Stays as it is if it is absent. An empty text removes it. */
   clientSecret?: string | null;
-  /** separated by spaces; empty: openid profile email */
-  scopes?: string;
   enabled: boolean;
-  /** a first login creates an account, if the registration mode allows it */
-  allowsRegistration: boolean;
+  /** an HTTPS URL, or discord; HTTP only on the server's own machine */
+  issuer: string;
+  name: string;
   /** Only users with `requiredValue` in `requiredClaim` may use the provider. Both are empty, or neither. */
-  requiredClaim?: string;
-  requiredValue?: string;
-  roleMappings?: RoleMapping[];
+  requiredClaim?: string | null;
+  requiredValue?: string | null;
+  roleMappings?: RoleMappingInput[] | null;
+  /** separated by spaces; empty: openid profile email */
+  scopes?: string | null;
+  slug: string;
 }
 
 /** What lists show of a saved message, as it is now. */
 export interface SavedContent {
-  communityId: string | null;
+  attachmentCount: number;
+  /** with the nickname as displayName; null: the account was deleted */
+  author: Author | null;
   channelId: string | null;
+  channelName: string | null;
+  communityId: string | null;
   directMessageGroupId: string | null;
   /** only for a reply in a thread */
   parentMessageId: string | null;
-  channelName: string | null;
-  threadName: string | null;
-  /** with the nickname as displayName; null: the account was deleted */
-  author: Author | null;
   sentAt: string;
   spans: Span[];
-  attachmentCount: number;
+  threadName: string | null;
 }
 
 /** An entry of a user's private list. */
 export interface SavedMessage {
-  messageId: string;
-  savedAt: string;
-  /** null: there is no reminder, or it has fired */
-  remindAt: string | null;
   /** null: it was deleted, or the user may no longer read it */
   message: SavedContent | null;
+  messageId: string;
+  /** null: there is no reminder, or it has fired */
+  remindAt: string | null;
+  savedAt: string;
 }
 
 export interface SavedMessageRemoved {
@@ -7782,255 +8022,276 @@ export interface SavedMessageRemoved {
 
 /** Says when an event takes place. It has local times, so that repeats keep theirs across daylight saving changes. */
 export interface Schedule {
-  /** such as Europe/Paris */
-  timeZone: string;
-  /** of the first occurrence, such as 2027-03-28T20:00 */
-  start: string;
   /** of the first occurrence; an event at a location needs it */
   end?: string;
   repeat?: Repeat;
+  /** of the first occurrence, such as 2027-03-28T20:00 */
+  start: string;
+  /** such as Europe/Paris */
+  timeZone: string;
 }
 
 export interface ScheduleBackups {
   enabled: boolean;
 }
 
+/** Says when an event takes place. It has local times, so that repeats keep theirs across daylight saving changes. */
+export interface ScheduleInput {
+  /** of the first occurrence; an event at a location needs it */
+  end?: string;
+  repeat?: RepeatInput | null;
+  /** of the first occurrence, such as 2027-03-28T20:00 */
+  start?: string;
+  /** such as Europe/Paris */
+  timeZone?: string;
+}
+
 /** Takes place in a voice channel or at a location. Its texts are plain. */
 export interface ScheduledEvent {
-  id: string;
-  communityId: string;
   /** null: it takes place at `location` */
   channelId: string | null;
-  location?: string;
-  /** null: the account was deleted */
-  creatorId: string | null;
-  name: string;
-  description: string;
+  communityId: string;
   /** the file of the cover picture */
   coverId: string | null;
-  schedule: Schedule;
-  status: "scheduled" | "active" | "completed" | "canceled";
+  /** null: the account was deleted */
+  creatorId: string | null;
   /** the running or next occurrence, or else the last */
   current: Occurrence;
+  description: string;
   /** upcoming occurrences that were moved or canceled */
   exceptions?: Occurrence[];
+  id: string;
   /** number of interested members */
   interested: number;
+  location?: string;
+  name: string;
+  schedule: Schedule;
   /** rises with each edit */
   sequence: number;
+  status: "scheduled" | "active" | "completed" | "canceled";
   updatedAt: string;
 }
 
 /** Has the replies of the other operations that a first screen needs. A reply is absent if its operation has failed. */
 export interface Screen {
-  /** instance.public */
-  instance?: PublicSettings;
-  /** block.list, without lastSeen */
-  blocked: PublicUser[];
   /** appearance.get */
   appearance: Appearance;
-  /** role.mineOfInstance */
-  instanceRoles: UserRoles;
+  /** block.list, without lastSeen */
+  blocked: PublicUser[];
   /** The community that the request names. `roles`, `nicknames`, `permissions` and `timeout` are about it. */
   communityId?: string;
-  /** role.summaries */
-  roles?: RoleSummary[];
+  /** instance.public */
+  instance?: PublicSettings;
+  /** role.mineOfInstance */
+  instanceRoles: UserRoles;
   /** nickname.list */
   nicknames?: Nicknames;
   /** permission.mine */
   permissions?: CommunityPermissions;
+  /** role.summaries */
+  roles?: RoleSummary[];
   /** the user's moderation.timeoutStatus */
   timeout?: TimeoutStatus;
 }
 
 export interface SearchChannel {
+  /** exclusive */
+  after?: string | null;
+  authorId?: string | null;
+  /** exclusive */
+  before?: string | null;
   channelId: string;
-  q?: string;
+  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER" | null;
+  hasAttachment?: "true" | "false" | null;
   limit?: number;
   offset?: number;
-  authorId?: string | null;
-  hasAttachment?: "true" | "false";
-  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
-  /** exclusive */
-  after?: string;
-  /** exclusive */
-  before?: string;
+  q?: string | null;
 }
 
 export interface SearchCommunity {
-  communityId: string;
-  q?: string;
-  limit?: number;
-  offset?: number;
+  /** exclusive */
+  after?: string | null;
+  authorId?: string | null;
+  /** exclusive */
+  before?: string | null;
   /** search only this channel */
   channelId?: string | null;
-  authorId?: string | null;
-  hasAttachment?: "true" | "false";
-  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
-  /** exclusive */
-  after?: string;
-  /** exclusive */
-  before?: string;
+  communityId: string;
+  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER" | null;
+  hasAttachment?: "true" | "false" | null;
+  limit?: number;
+  offset?: number;
+  q?: string | null;
 }
 
 export interface SearchGIFs {
-  q?: string;
   limit?: number;
   /** "next" of the previous page */
   pos?: string;
+  q?: string;
 }
 
 export interface SearchGroup {
+  /** exclusive */
+  after?: string | null;
+  authorId?: string | null;
+  /** exclusive */
+  before?: string | null;
+  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER" | null;
   groupId: string;
-  q?: string;
+  hasAttachment?: "true" | "false" | null;
   limit?: number;
   offset?: number;
-  authorId?: string | null;
-  hasAttachment?: "true" | "false";
-  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
-  /** exclusive */
-  after?: string;
-  /** exclusive */
-  before?: string;
+  q?: string | null;
 }
 
 export interface SearchMembers {
   communityId: string;
-  query?: string;
-  limit?: number;
   /** last user ID of the previous page */
   continuationToken?: string;
+  limit?: number;
   /** With "relevance", names that begin with `query` come first, and there is only one page. The default is "username". */
-  order?: "username" | "relevance";
+  order?: "username" | "relevance" | null;
+  query?: string | null;
 }
 
 export interface SearchMessages {
-  communityId?: string | null;
+  /** exclusive */
+  after?: string | null;
+  authorId?: string | null;
+  /** up to 10 more authors, separated by commas */
+  authorIds?: string | null;
+  /** exclusive */
+  before?: string | null;
   /** only with `communityId` */
   channelId?: string | null;
+  /** Lists up to 10 more channels, separated by commas. */
+  channelIds?: string | null;
+  communityId?: string | null;
+  continuationToken?: string | null;
+  /** Lists whole words and phrases that a message must not contain, separated by commas. */
+  exclude?: string | null;
+  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER" | null;
   groupId?: string | null;
-  q?: string;
+  hasAttachment?: "true" | "false" | null;
+  hasLink?: "true" | "false" | null;
   limit?: number;
-  /** counts from the `continuationToken` */
-  offset?: number;
-  authorId?: string | null;
-  hasAttachment?: "true" | "false";
-  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
-  /** exclusive */
-  after?: string;
-  /** exclusive */
-  before?: string;
-  continuationToken?: string;
-  /** up to 10 more authors, separated by commas */
-  authorIds?: string;
   /** a user whom the text mentions by name */
   mentions?: string | null;
-  hasLink?: "true" | "false";
-  pinned?: "true" | "false";
-  /** Lists up to 10 more channels, separated by commas. */
-  channelIds?: string;
-  /** Lists whole words and phrases that a message must not contain, separated by commas. */
-  exclude?: string;
+  /** counts from the `continuationToken` */
+  offset?: number;
+  pinned?: "true" | "false" | null;
+  q?: string | null;
 }
 
 /** The reply to `search.messages`. `searchedBackTo` and `continuationToken` are absent unless the search has stopped early. Then it has examined all messages since `searchedBackTo`, and some older ones, which a continuation may find again. */
 export interface SearchPage {
+  continuationToken?: string;
   messages: FoundMessage[];
   searchedBackTo?: string;
-  continuationToken?: string;
 }
 
 export interface SearchUsers {
-  q?: string;
   /** leave out members of this community */
   communityId?: string;
-  /** page size; required */
-  limit: number;
   /** ID of the last user of the previous page */
   continuationToken?: string;
+  /** page size; required */
+  limit: number;
+  q?: string;
 }
 
 /** Tells a client how to continue a login that has failed with SECOND_FACTOR_REQUIRED. */
 export interface SecondStep {
-  /** proves the first step for ten minutes, and nothing else */
-  ticket: string;
   hasAuthenticator: boolean;
   hasPasskey: boolean;
+  /** proves the first step for ten minutes, and nothing else */
+  ticket: string;
 }
 
 /** An entry of a select menu. */
 export interface SelectOption {
-  label: string;
-  value: string;
+  default?: boolean;
   description?: string;
   /** as in a Reaction */
   emoji?: string;
+  label: string;
+  value: string;
+}
+
+/** An entry of a select menu. */
+export interface SelectOptionInput {
   default?: boolean;
+  description?: string;
+  /** as in a Reaction */
+  emoji?: string;
+  label?: string;
+  value?: string;
 }
 
 /** A new message for a channel or a DM. Set either `channelId` or `directMessageGroupId`. */
 export interface SendMessage {
-  channelId?: string | null;
-  directMessageGroupId?: string | null;
-  spans: SpanInput[];
   /** IDs of uploaded files */
   attachments: string[];
+  channelId?: string | null;
+  /** Works like `nonce`, and the message repeats it, so that the client recognizes its message in an event. */
+  clientNonce?: string | null;
+  /** Marks a retry, or a message that has waited in the client. Its nonce is recognized at any age. It doesn't mark the conversation as read, because the author may not have seen what has arrived since. */
+  delayed?: boolean | null;
+  directMessageGroupId?: string | null;
+  /** Chosen by the client. A retry with the same nonce stores nothing and returns the first message. This works for ten minutes, and with `delayed` at any age. */
+  nonce?: string | null;
   /** The number of files that the client will add later with `attachment.add`. The number may exceed 10, but `attachment.add` fails once the message has 10 files. */
   pendingAttachments?: number | null;
-  /** Chosen by the client. A retry with the same nonce stores nothing and returns the first message. This works for ten minutes, and with `delayed` at any age. */
-  nonce?: string;
-  /** Marks a retry, or a message that has waited in the client. Its nonce is recognized at any age. It doesn't mark the conversation as read, because the author may not have seen what has arrived since. */
-  delayed?: boolean;
   /** makes it an inline reply to this message of the conversation */
   replyToId?: string | null;
-  /** the inline reply does not notify the original's author */
-  silentReply?: boolean;
-  /** Works like `nonce`, and the message repeats it, so that the client recognizes its message in an event. */
-  clientNonce?: string;
-  /** the message notifies no one */
-  silent?: boolean;
   /** only for bots and webhooks */
   rich?: RichContent | null;
+  /** the message notifies no one */
+  silent?: boolean | null;
+  /** the inline reply does not notify the original's author */
+  silentReply?: boolean | null;
+  spans: SpanInput[];
 }
 
 export interface SendTestEmail {
   email: string;
   /** absent: the account's */
-  language?: string;
+  language?: string | null;
 }
 
 export interface SendTestNotification {
-  type: "USER_MENTION" | "SPECIAL_MENTION" | "DIRECT_MESSAGE" | "CHANNEL_MESSAGE" | "THREAD_REPLY";
   /** ignored */
-  customMessage?: string;
+  customMessage?: string | null;
+  type: "USER_MENTION" | "SPECIAL_MENTION" | "DIRECT_MESSAGE" | "CHANNEL_MESSAGE" | "THREAD_REPLY";
 }
 
 export interface SendThreadReply {
+  attachments?: string[] | null;
+  /** Works like `nonce`, and the message repeats it, so that the client recognizes its message in an event. */
+  clientNonce?: string | null;
+  /** Marks a retry, or a reply that has waited in the client. Its nonce is recognized at any age. */
+  delayed?: boolean | null;
+  /** Chosen by the client, so that a repeated request sends no second reply. */
+  nonce?: string | null;
   parentMessageId: string;
-  spans: SpanInput[];
-  attachments?: string[];
   /** The number of files that the client will attach later, with `attachment.add`. */
   pendingAttachments?: number | null;
-  /** Chosen by the client, so that a repeated request sends no second reply. */
-  nonce?: string;
-  /** Marks a retry, or a reply that has waited in the client. Its nonce is recognized at any age. */
-  delayed?: boolean;
   /** makes it an inline reply to this message */
   replyToId?: string | null;
-  /** the inline reply does not notify the original's author */
-  silentReply?: boolean;
-  /** Works like `nonce`, and the message repeats it, so that the client recognizes its message in an event. */
-  clientNonce?: string;
-  /** the message notifies no one */
-  silent?: boolean;
   /** only for bots and webhooks */
   rich?: RichContent | null;
+  /** the message notifies no one */
+  silent?: boolean | null;
+  /** the inline reply does not notify the original's author */
+  silentReply?: boolean | null;
+  spans: SpanInput[];
 }
 
 /** Describes who writes or types in a channel, so that its readers need not ask. Events may lack it or its `member`. */
 export interface Sender {
-  user: SenderProfile | null;
   member?: SenderMember;
+  user: SenderProfile | null;
 }
 
 /** What a community adds to a SenderProfile. */
@@ -8042,40 +8303,40 @@ export interface SenderMember {
 
 /** The part of a PublicUser that clients show with a message. */
 export interface SenderProfile {
-  id: string;
-  username: string;
-  displayName: string | null;
   /** a file ID, not a URL */
   avatarUrl: string | null;
-  role: "OWNER" | "USER";
   bot?: boolean;
+  displayName: string | null;
+  id: string;
+  role: "OWNER" | "USER";
+  username: string;
 }
 
 /** The reply of the native websocket to message.send, dm.send and thread.reply. */
 export interface Sent {
   id: string;
+  sentAt: string;
   /** the message's position in its conversation */
   seq: number;
-  sentAt: string;
 }
 
 /** Explains a ban from the server to its user, who can't open the inbox. */
 export interface ServerBan {
-  reason?: string;
   /** of the operator */
   contact?: string;
+  reason?: string;
 }
 
 /** One login of a user, on one device. */
 export interface Session {
+  createdAt: string;
+  deviceName: string;
+  expiresAt: string;
   /** changes when the login's tokens are renewed */
   id: string;
-  deviceName: string;
   ipAddress: string | null;
-  createdAt: string;
-  lastUsedAt: string;
-  expiresAt: string;
   isCurrent: boolean;
+  lastUsedAt: string;
 }
 
 export interface SetAliasMembers {
@@ -8085,8 +8346,8 @@ export interface SetAliasMembers {
 
 export interface SetApprovalSettings {
   communityId: string;
+  questions?: string[] | null;
   required: boolean;
-  questions?: string[];
 }
 
 /** The availability that a user has chosen for all their devices. */
@@ -8094,12 +8355,17 @@ export interface SetAvailability {
   availability: "online" | "idle" | "dnd" | "invisible";
 }
 
+/** The availability that a user has chosen for all their devices. */
+export interface SetAvailabilityInput {
+  availability: "online" | "idle" | "dnd" | "invisible";
+}
+
 export interface SetCategoryOverrides {
   communityId: string;
   id: string;
+  keepAccess?: boolean | null;
+  overwrites?: OverrideInput[] | null;
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
-  overwrites?: Override[] | null;
-  keepAccess?: boolean;
 }
 
 export interface SetChannelOverride {
@@ -8108,9 +8374,9 @@ export interface SetChannelOverride {
 }
 
 export interface SetCommands {
+  commands: CommandDefinition[];
   /** absent: the global commands */
   communityId?: string | null;
-  commands: CommandDefinition[];
 }
 
 export interface SetCommunityOwner {
@@ -8121,7 +8387,7 @@ export interface SetCommunityOwner {
 export interface SetEmail {
   email: string;
   /** absent: the account's */
-  language?: string;
+  language?: string | null;
 }
 
 export interface SetEmailLanguage {
@@ -8134,7 +8400,7 @@ export interface SetEmailSummary {
 
 export interface SetIcon {
   /** A PNG or JPEG of 512 by 512 pixels in base64. Without one, the server has Rookery's icon. */
-  image?: string;
+  image?: string | null;
 }
 
 export interface SetInterest {
@@ -8147,45 +8413,45 @@ export interface SetLanguage {
   /** a BCP 47 tag, such as "pt-BR" */
   language: string;
   /** for a device's default, which must not replace a choice */
-  onlyIfUnset?: boolean;
+  onlyIfUnset?: boolean | null;
 }
 
 export interface SetLockdown {
   communityId: string;
-  pauseSeconds?: number | null;
   /** A new hold includes those who joined in the last 10 minutes, or with a raid that was detected in the last hour. */
   holdSeconds?: number | null;
+  pauseSeconds?: number | null;
 }
 
 export interface SetMemberRoles {
   communityId: string;
-  userId: string;
   roleIds: string[];
+  userId: string;
 }
 
 export interface SetNickname {
   communityId: string;
-  userId: string;
   nickname?: string | null;
+  userId: string;
 }
 
 export interface SetOccurrence {
   communityId: string;
+  /** absent: the date keeps its length */
+  end?: string | null;
   eventId: string;
+  isCanceled?: boolean | null;
   originalStart: string;
   /** in the event's time zone */
-  start?: string;
-  /** absent: the date keeps its length */
-  end?: string;
-  isCanceled?: boolean;
+  start?: string | null;
 }
 
 export interface SetOverrides {
   id: string;
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE";
-  overwrites?: Override[] | null;
   /** refuse a change that hides the channel from the caller */
-  keepAccess?: boolean;
+  keepAccess?: boolean | null;
+  overwrites?: OverrideInput[] | null;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE";
 }
 
 export interface SetOwnNickname {
@@ -8200,25 +8466,25 @@ export interface SetPassword {
 
 export interface SetSpeaker {
   channelId: string;
-  userId: string;
   /** false ends the invitation, or lowers the hand */
   speaker: boolean;
+  userId: string;
 }
 
 export interface SetUserBan {
-  id: string;
   banned: boolean;
-  /** Explains a ban. The user can see it. */
-  reason?: string | null;
   /** Makes a ban move the user's profile and sent friend requests to the trash. The same goes for their messages in all communities and their unanswered direct messages from this many seconds before the ban, at most 7 days. */
   deleteMessageSeconds?: number | null;
+  id: string;
+  /** Explains a ban. The user can see it. */
+  reason?: string | null;
   /** Makes the end of a ban restore what `deleteMessageSeconds` has removed. */
   restore?: boolean | null;
 }
 
 export interface SetUserQuota {
-  userId: string;
   quotaBytes: number;
+  userId: string;
 }
 
 export interface SetUserRole {
@@ -8228,22 +8494,22 @@ export interface SetUserRole {
 
 /** The answer to `onboarding.setup`. */
 export interface SetupDone {
-  success: boolean;
-  message: string;
   adminUserId: string;
   defaultCommunityId?: string;
+  message: string;
+  success: boolean;
 }
 
 export interface SetupInstance {
-  adminUsername: string;
-  adminPassword: string;
   adminEmail?: string | null;
-  instanceName: string;
-  instanceDescription?: string | null;
-  defaultCommunityName?: string | null;
+  adminPassword: string;
+  adminUsername: string;
   createDefaultCommunity?: boolean | null;
   /** a permanent one; absent: true */
   createInvite?: boolean | null;
+  defaultCommunityName?: string | null;
+  instanceDescription?: string | null;
+  instanceName: string;
   /** to the first community; absent: false */
   membersMayInvite?: boolean | null;
   /** from the server's setup link, or from `onboarding.status` */
@@ -8251,12 +8517,12 @@ export interface SetupInstance {
 }
 
 export interface ShareClip {
+  /** The text of the message, which then notifies like any other. Without the field, the server describes the clip. */
+  caption?: string | null;
   clipId: string;
   destination: "channel" | "dm";
   targetChannelId?: string | null;
   targetDirectMessageGroupId?: string | null;
-  /** The text of the message, which then notifies like any other. Without the field, the server describes the clip. */
-  caption?: string | null;
 }
 
 /** A community whose moderators can get a copy of a report. */
@@ -8272,82 +8538,82 @@ export interface ShowTyping {
 
 /** A scheduled event as the caller sees it. */
 export interface ShownEvent {
-  id: string;
-  communityId: string;
   /** null: it takes place at `location` */
   channelId: string | null;
-  location?: string;
-  /** null: the account was deleted */
-  creatorId: string | null;
-  name: string;
-  description: string;
+  communityId: string;
   /** the file of the cover picture */
   coverId: string | null;
-  schedule: Schedule;
-  status: "scheduled" | "active" | "completed" | "canceled";
+  /** null: the account was deleted */
+  creatorId: string | null;
   /** the running or next occurrence, or else the last */
   current: Occurrence;
+  description: string;
   /** upcoming occurrences that were moved or canceled */
   exceptions?: Occurrence[];
+  id: string;
   /** number of interested members */
   interested: number;
+  isInterested: boolean;
+  location?: string;
+  name: string;
+  schedule: Schedule;
   /** rises with each edit */
   sequence: number;
-  updatedAt: string;
-  isInterested: boolean;
+  status: "scheduled" | "active" | "completed" | "canceled";
   /** the next few, also canceled ones; only in scheduledEvent.get */
   upcoming?: Occurrence[];
+  updatedAt: string;
 }
 
 /** A notification as clients see it in a list. */
 export interface ShownNotification {
-  id: string;
-  userId: string;
-  type: "USER_MENTION" | "SPECIAL_MENTION" | "DIRECT_MESSAGE" | "CHANNEL_MESSAGE" | "THREAD_REPLY";
-  messageId: string | null;
-  channelId: string | null;
-  directMessageGroupId: string | null;
+  author: Author;
   /** of the message */
   authorId: string;
+  channel: NoticeChannel | null;
+  channelId: string | null;
+  /** absent if `message` is null */
+  channelName?: string;
+  communityId: string | null;
+  createdAt: string;
+  directMessageGroupId: string | null;
+  /** the user has removed it from the list */
+  dismissed: boolean;
+  id: string;
+  /** null: the message was deleted, or the user may not read it any more */
+  message: NoticeMessage | null;
+  messageId: string | null;
   /** for thread replies: the message that the thread belongs to */
   parentMessageId: string | null;
   read: boolean;
-  /** the user has removed it from the list */
-  dismissed: boolean;
-  createdAt: string;
-  author: Author;
-  /** null: the message was deleted, or the user may not read it any more */
-  message: NoticeMessage | null;
-  channel: NoticeChannel | null;
-  communityId: string | null;
-  /** absent if `message` is null */
-  channelName?: string;
   /** if its thread or post has a name; absent if `message` is null */
   threadName?: string;
+  type: "USER_MENTION" | "SPECIAL_MENTION" | "DIRECT_MESSAGE" | "CHANNEL_MESSAGE" | "THREAD_REPLY";
+  userId: string;
 }
 
 /** A link to a file for clients that cannot send a token, such as an <img> element. */
 export interface SignedURL {
-  url: string;
   expiresAt: string;
+  url: string;
 }
 
 /** An application that couldn't be approved. The reason "invite" means deleted or used up. */
 export interface SkippedApplication {
-  reportId: string;
   reason: "banned" | "paused" | "invite";
+  reportId: string;
 }
 
 /** An audio file on a community's soundboard. No operation plays it: a client downloads the file and publishes it to the call as an audio track with the name "soundboard" and the source UNKNOWN. */
 export interface Sound {
-  id: string;
   communityId: string;
-  name: string;
-  emoji: string | null;
-  fileId: string;
+  createdAt: string;
   /** null: the account was deleted */
   createdBy: string | null;
-  createdAt: string;
+  emoji: string | null;
+  fileId: string;
+  id: string;
+  name: string;
 }
 
 /** Names the sound that an event is about. */
@@ -8358,219 +8624,219 @@ export interface SoundChanged {
 
 /** A part of a message. `type` says which of the other fields are set. */
 export interface Span {
+  /** the ID of an alias group */
+  aliasId: string | null;
+  /** A flag, like `italic`, `strikethrough`, `code` and `literal`. A message with a flag or a CODE_BLOCK span contains no Markdown. */
+  bold?: boolean;
+  channelId?: string;
+  code?: boolean;
+  /** the ID of a community, or of a channel when the text is a #channel */
+  communityId: string | null;
+  /** the ID of a custom emoji */
+  emojiId?: string;
+  /** Marks a last span in which the server describes a MessageExtra. It has no format, whatever the others have. */
+  fallback?: boolean;
   id: string;
+  italic?: boolean;
+  /** the text has no format, although it may look like Markdown */
+  literal?: boolean;
   messageId: string;
   /** index in the message */
   position: number;
-  type: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
-  /** CODE_BLOCK: without fences; EMOJI: :name: */
-  text: string | null;
-  userId: string | null;
+  roleId?: string;
   /** "here" or "channel" */
   specialKind: string | null;
-  /** the ID of a community, or of a channel when the text is a #channel */
-  communityId: string | null;
-  /** the ID of an alias group */
-  aliasId: string | null;
-  roleId?: string;
-  channelId?: string;
-  /** the ID of a custom emoji */
-  emojiId?: string;
-  /** A flag, like `italic`, `strikethrough`, `code` and `literal`. A message with a flag or a CODE_BLOCK span contains no Markdown. */
-  bold?: boolean;
-  italic?: boolean;
   strikethrough?: boolean;
-  code?: boolean;
-  /** the text has no format, although it may look like Markdown */
-  literal?: boolean;
-  /** Marks a last span in which the server describes a MessageExtra. It has no format, whatever the others have. */
-  fallback?: boolean;
+  /** CODE_BLOCK: without fences; EMOJI: :name: */
+  text: string | null;
+  type: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
+  userId: string | null;
 }
 
 /** A span as clients send it. Unknown fields are ignored. */
 export interface SpanInput {
-  type?: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
-  text?: string | null;
-  /** for USER_MENTION */
-  userId?: string | null;
-  /** for SPECIAL_MENTION: "here" or "channel" */
-  specialKind?: string | null;
-  /** for COMMUNITY_MENTION */
-  communityId?: string | null;
   /** for ALIAS_MENTION: the ID of an alias group */
   aliasId?: string | null;
-  /** for ROLE_MENTION */
-  roleId?: string | null;
+  bold?: boolean;
   /** for CHANNEL_MENTION */
   channelId?: string | null;
+  code?: boolean;
+  /** for COMMUNITY_MENTION */
+  communityId?: string | null;
   /** for EMOJI: the ID of a custom emoji */
   emojiId?: string | null;
-  bold?: boolean;
   italic?: boolean;
-  strikethrough?: boolean;
-  code?: boolean;
   /** the text has no format, although it may look like Markdown */
   literal?: boolean;
+  /** for ROLE_MENTION */
+  roleId?: string | null;
+  /** for SPECIAL_MENTION: "here" or "channel" */
+  specialKind?: string | null;
+  strikethrough?: boolean;
+  text?: string | null;
+  type?: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
+  /** for USER_MENTION */
+  userId?: string | null;
 }
 
 /** An entry of a user's inbox from a community's moderators or the server's admins. It never says who has acted. */
 export interface StaffMessage {
-  id: string;
-  kind: "warning" | "timeout" | "kick" | "ban" | "removal" | "reportReply" | "appealReply" | "inquiryReply" | "approved" | "declined" | "dataLoss";
+  appealedAt: string | null;
+  /** of a removal in one channel, if the user can still read it */
+  channelId: string | null;
   /** null: from the server's admins */
   communityId: string | null;
   communityName: string | null;
-  /** of a removal in one channel, if the user can still read it */
-  channelId: string | null;
-  /** the reason or the reply; may be empty */
-  text: string;
   createdAt: string;
   /** of a timeout or ban */
   endsAt: string | null;
+  id: string;
+  isRead: boolean;
+  kind: "warning" | "timeout" | "kick" | "ban" | "removal" | "reportReply" | "appealReply" | "inquiryReply" | "approved" | "declined" | "dataLoss";
   /** when staff lifted or undid the sanction */
   liftedAt: string | null;
-  appealedAt: string | null;
-  isRead: boolean;
+  /** the reason or the reply; may be empty */
+  text: string;
 }
 
 /** A user who is staff of the server, or of some of the caller's communities. */
 export interface StaffUser {
-  userId: string;
-  /** owns the server, or can ban accounts from it */
-  ofServer: boolean;
   /** Anyone can create a community and add the caller. So this has only those that the caller has joined or written in. */
   communityIds: string[];
+  /** owns the server, or can ban accounts from it */
+  ofServer: boolean;
+  userId: string;
 }
 
 /** The answer to `start.get`. */
 export interface Start {
-  user: PublicUser;
-  /** in the order in which the user joined them */
-  communities: StartCommunity[];
-  /** at most 100, the one with the newest message first */
-  directMessages: StartGroup[];
-  notifications: StartNotifications;
+  /** that the user has chosen */
+  availability: "online" | "idle" | "dnd" | "invisible";
   /** running calls that the user can join, at most 50 */
   calls: StartCall[];
-  serverTime: string;
-  /** of the server */
-  version: string;
-  /** of the newest entry of account.linkEvents; null: there is none */
-  lastLinkEventAt: string | null;
-  /** the user has privileges that are suspended until they add a second factor */
-  needsFactor?: boolean;
+  /** closed with `dm.close` */
+  closedDirectMessages: string[];
+  /** in the order in which the user joined them */
+  communities: StartCommunity[];
+  /** only with `screen`, and many channels */
+  digests?: StartDigests;
+  /** at most 100, the one with the newest message first */
+  directMessages: StartGroup[];
+  /** as in thread.followed */
+  followedThreads?: FollowedThread[];
+  /** how many the user has yet to answer */
+  friendRequests: number;
   /** the user can do little else than apply: see `application.mine` */
   isApplicant?: boolean;
   /** see `language.set`; absent: the account has none yet */
   language?: string;
-  /** that the user has chosen */
-  availability: "online" | "idle" | "dnd" | "invisible";
-  /** how many the user has yet to answer */
-  friendRequests: number;
+  /** of the newest entry of account.linkEvents; null: there is none */
+  lastLinkEventAt: string | null;
   /** that are in effect */
   mutes: Mute[];
-  /** closed with `dm.close` */
-  closedDirectMessages: string[];
-  /** whose rules the user has yet to accept */
-  pendingCommunities?: string[];
+  /** the user has privileges that are suspended until they add a second factor */
+  needsFactor?: boolean;
+  notifications: StartNotifications;
   /** as in report.counts */
   openReports?: ReportCount[];
+  /** whose rules the user has yet to accept */
+  pendingCommunities?: string[];
   preferences?: CommunityPreferences[];
-  /** as in thread.followed */
-  followedThreads?: FollowedThread[];
   /** the IDs of all saved messages */
   savedMessages?: string[];
+  /** only if the request asks for it */
+  screen?: Screen;
+  serverTime: string;
   /** IDs from reminder.list */
   unreadReminders?: string[];
   /** IDs from staffMessage.list */
   unreadStaffMessages?: string[];
-  /** only with `screen`, and many channels */
-  digests?: StartDigests;
-  /** only if the request asks for it */
-  screen?: Screen;
+  user: PublicUser;
+  /** of the server */
+  version: string;
 }
 
 /** A call in a channel or in a direct message group. */
 export interface StartCall {
   channelId: string | null;
   directMessageGroupId: string | null;
-  /** in the order in which they joined */
-  users: VoiceUser[];
   /** Set while the first of `users` calls this user, who has neither answered nor declined. */
   ringingSince?: string;
+  /** in the order in which they joined */
+  users: VoiceUser[];
 }
 
 /** A channel that the user may read. */
 export interface StartChannel {
-  id: string;
-  name: string;
-  communityId: string;
-  createdAt: string;
-  type: "TEXT" | "VOICE";
-  /** lower comes first */
-  position: number;
-  /** how long a member must wait between messages; 0: slow mode is off */
-  slowmodeSeconds: number;
-  /** members must be added to it: see `channelmember.add` */
-  isPrivate: boolean;
-  /** After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a shorter period, that one counts. */
-  messageRetentionDays: number | null;
-  /** like `messageRetentionDays`, but only for the files of messages */
-  fileRetentionDays: number | null;
-  /** null: in no category */
-  categoryId: string | null;
-  /** formatted like a message */
-  topic: string | null;
   /** null: not archived. An archived channel can only be read */
   archivedAt: string | null;
-  /** A label for the channel's permission overrides. Only the overrides decide. */
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
-  /** the channel gets each change of its category's overrides */
-  permissionsSynced: boolean;
+  /** null: in no category */
+  categoryId: string | null;
+  communityId: string;
+  createdAt: string;
+  /** like `messageRetentionDays`, but only for the files of messages */
+  fileRetentionDays: number | null;
   /** absent unless the channel is a forum */
   forum?: Forum;
-  /** of a voice channel's call; absent: none */
-  userLimit?: number;
-  /** thread replies count as messages for slow mode */
-  slowmodeInThreads?: boolean;
-  /** absent unless the channel is published on the web */
-  publication?: Publication;
-  /** unread messages; counting stops at 100 */
-  unread: number;
-  mentions: number;
+  id: string;
+  /** members must be added to it: see `channelmember.add` */
+  isPrivate: boolean;
   lastReadMessageId: string | null;
   /** for notifications; null: that of the community */
   level: "all" | "mentions" | "none" | null;
+  mentions: number;
+  /** After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a shorter period, that one counts. */
+  messageRetentionDays: number | null;
+  name: string;
+  /** the channel gets each change of its category's overrides */
+  permissionsSynced: boolean;
+  /** lower comes first */
+  position: number;
+  /** A label for the channel's permission overrides. Only the overrides decide. */
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  /** absent unless the channel is published on the web */
+  publication?: Publication;
+  /** thread replies count as messages for slow mode */
+  slowmodeInThreads?: boolean;
+  /** how long a member must wait between messages; 0: slow mode is off */
+  slowmodeSeconds: number;
+  /** formatted like a message */
+  topic: string | null;
+  type: "TEXT" | "VOICE";
+  /** unread messages; counting stops at 100 */
+  unread: number;
+  /** of a voice channel's call; absent: none */
+  userLimit?: number;
 }
 
 /** A community of the user. `unread` and `mentions` are the sums for its channels that are not archived. */
 export interface StartCommunity {
-  id: string;
-  name: string;
-  createdAt: string;
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
   banner: string | null;
-  description: string | null;
-  /** for messages with their files; null: no limit */
-  messageRetentionDays: number | null;
-  /** for the files of messages; null: as long as their messages */
-  fileRetentionDays: number | null;
-  /** for the moderation log; null: no limit */
-  logRetentionDays: number | null;
-  /** absent: the community has no owner */
-  ownerId?: string;
-  /** a BCP 47 tag, the default for public pages; absent: English */
-  language?: string;
-  unread: number;
-  mentions: number;
-  /** null: omitted, because the user has over 2000 channels in total */
-  channels: StartChannel[];
   /** as in category.list; null: omitted with the channels */
-  categories: Category[];
+  categories: Category[] | null;
+  /** null: omitted, because the user has over 2000 channels in total */
+  channels: StartChannel[] | null;
+  createdAt: string;
+  description: string | null;
   /** the open ones, the earliest first */
   events?: EventSummary[];
+  /** for the files of messages; null: as long as their messages */
+  fileRetentionDays: number | null;
+  id: string;
+  /** a BCP 47 tag, the default for public pages; absent: English */
+  language?: string;
+  /** for the moderation log; null: no limit */
+  logRetentionDays: number | null;
+  mentions: number;
+  /** for messages with their files; null: no limit */
+  messageRetentionDays: number | null;
+  name: string;
+  /** absent: the community has no owner */
+  ownerId?: string;
+  unread: number;
 }
 
 export interface StartConnectionTest {
@@ -8590,36 +8856,36 @@ export interface StartDigests {
 
 /** A direct message group of the user. */
 export interface StartGroup {
-  id: string;
-  /** null: it has none */
-  name: string | null;
   /** file ID of a group's icon */
   avatar: string | null;
+  createdAt: string;
+  id: string;
   /** false for a one-to-one conversation */
   isGroup: boolean;
-  createdAt: string;
-  members: DirectMember[];
   lastMessage: LastDirectMessage | null;
+  lastReadMessageId: string | null;
+  members: DirectMember[];
+  mentions: number;
+  /** null: it has none */
+  name: string | null;
   /** Set in a one-to-one conversation if the account of the other user was deleted. */
   otherUserDeleted?: boolean;
   /** unread messages; counting stops at 100 */
   unread: number;
-  mentions: number;
-  lastReadMessageId: string | null;
 }
 
 export interface StartImport {
-  id: string;
-  /** Semaphore: required after a failure */
-  databaseUrl?: string;
-  /** Semaphore: JWT_REFRESH_SECRET of the old server; with it, users stay logged in. */
-  refreshSecret?: string;
-  /** of a Discord bot: required after a failure */
-  token?: string;
   /** The `code` of PermissionReview, to apply the review's changes. */
-  acceptPermissions?: string;
+  acceptPermissions?: string | null;
+  /** Semaphore: required after a failure */
+  databaseUrl?: string | null;
+  id: string;
   /** The `code` of PermissionReview, to import the withheld messages anyway. */
-  importWithheld?: string;
+  importWithheld?: string | null;
+  /** Semaphore: JWT_REFRESH_SECRET of the old server; with it, users stay logged in. */
+  refreshSecret?: string | null;
+  /** of a Discord bot: required after a failure */
+  token?: string | null;
 }
 
 export interface StartImportErasure {
@@ -8628,8 +8894,8 @@ export interface StartImportErasure {
 
 /** Contains the unread notifications and the notification settings. */
 export interface StartNotifications {
-  unread: number;
   settings: NotificationSettings;
+  unread: number;
   /** The unread ones among the user's up to 500 notifications, the newest first. With newNotification and notificationRead, a client can keep all counts of mentions up to date without further requests. */
   unreadItems: UnreadNotification[];
 }
@@ -8640,87 +8906,99 @@ export interface StartOwnSSO {
 }
 
 export interface StartReplay {
+  audioTrackId?: string | null;
   channelId: string;
+  /** ignored */
+  participantIdentity?: string | null;
   /** must be equal to `channelId` */
   roomName: string;
   videoTrackId: string;
-  audioTrackId?: string | null;
-  /** ignored */
-  participantIdentity?: string | null;
 }
 
 export interface StartSSO {
-  providerId: string;
   /** used if the login creates an account */
-  inviteCode?: string;
+  inviteCode?: string | null;
+  providerId: string;
+}
+
+export interface StartTyping {
+  channelId?: string;
+  directMessageGroupId?: string;
 }
 
 /** The user who has started a call. */
 export interface Starter {
-  id: string;
-  username: string;
-  displayName: string | null;
   /** a file ID */
   avatarUrl: string | null;
+  displayName: string | null;
+  id: string;
+  username: string;
 }
 
 /** A picture that was sent as a message. Without a file clients show its name. */
 export interface Sticker {
-  name?: string;
   /** an attachment of the message */
   fileId?: string;
+  name?: string;
+}
+
+export interface StopTyping {
+  channelId?: string;
+  directMessageGroupId?: string;
+  /** A message follows. */
+  sent?: boolean;
 }
 
 /** Counts users by how much of their quota they use. The ranges do not overlap: for example, `under50Percent` counts the users from 25 % to under 50 %. */
 export interface StorageDistribution {
+  over90Percent: number;
   under25Percent: number;
   under50Percent: number;
   under75Percent: number;
   under90Percent: number;
-  over90Percent: number;
 }
 
 /** Has what the server's owners must know about its disks and its storage of files. */
 export interface StorageHealth {
-  ownership: "OWN" | "PENDING" | "FOREIGN" | "COPY" | "UNKNOWN";
+  backups: "OK" | "PENDING" | "NONE" | "FAILED" | "OVERDUE" | "OFF";
   /** files that the database doesn't know, and that only the operator can delete */
   keptOrphans: number;
   /** at most one for each node */
   lowDisks: LowDisk[];
-  backups: "OK" | "PENDING" | "NONE" | "FAILED" | "OVERDUE" | "OFF";
+  ownership: "OWN" | "PENDING" | "FOREIGN" | "COPY" | "UNKNOWN";
 }
 
 /** A user who is not the caller's friend, and has begun a DM that the caller hasn't answered. */
 export interface Stranger {
-  directMessageGroupId: string;
-  userId: string;
   /** that both are in, and whose members the caller may see */
   communityIds: string[];
+  directMessageGroupId: string;
   /** up to 10 friends of both */
   friendIds: string[];
+  userId: string;
 }
 
 export interface SubmitApplication {
-  communityId: string;
+  answers?: ApplicationAnswerInput[] | null;
   /** of the invite */
   code: string;
-  answers?: ApplicationAnswer[];
+  communityId: string;
 }
 
 export interface SubmitModal {
   channelId?: string | null;
   directMessageGroupId?: string | null;
+  fields: FieldValueInput[];
   interactionId: string;
-  fields: FieldValue[];
-  locale?: string;
+  locale?: string | null;
   /** interactionAnswered repeats it */
-  nonce?: string;
+  nonce?: string | null;
 }
 
 export interface Subscribe {
   endpoint: string;
   /** both keys must be strings */
-  keys: SubscriptionKeys;
+  keys: SubscriptionKeysInput;
   userAgent?: string | null;
 }
 
@@ -8730,8 +9008,14 @@ export interface SubscribeThread {
 
 /** The keys with which the server encrypts push messages for a browser, in base64url. */
 export interface SubscriptionKeys {
-  p256dh: string;
   auth: string;
+  p256dh: string;
+}
+
+/** The keys with which the server encrypts push messages for a browser, in base64url. */
+export interface SubscriptionKeysInput {
+  auth?: string;
+  p256dh?: string;
 }
 
 /** The answer {"success":true}. */
@@ -8742,7 +9026,7 @@ export interface Success {
 export interface SyncOverrides {
   id: string;
   /** refuse a change that hides the channel from the caller */
-  keepAccess?: boolean;
+  keepAccess?: boolean | null;
 }
 
 export interface TakeRole {
@@ -8756,24 +9040,30 @@ export interface Terms {
   text: string;
 }
 
+/** The operator's page of terms, privacy, contact and minimum age. Anyone can read it at /public/terms. */
+export interface TermsInput {
+  /** in the Markdown of messages; empty: there is no page */
+  text: string;
+}
+
 /** Answers `email.test`. */
 export interface TestEmailResult {
-  isAccepted: boolean;
   /** of the SMTP server, or why it couldn't be reached */
   answer: string;
+  isAccepted: boolean;
 }
 
 /** The answer to `notification.test`. */
 export interface TestNotification {
-  success: boolean;
-  notification: ShownNotification;
   message: string;
+  notification: ShownNotification;
+  success: boolean;
 }
 
 export interface TestWebhook {
   channelId: string;
-  webhookId: string;
   text: string;
+  webhookId: string;
 }
 
 /** An answer that contains only a text. */
@@ -8782,90 +9072,90 @@ export interface Text {
 }
 
 export interface ThreadChanged {
-  /** the whole message that the thread belongs to */
-  message: Message;
-  seq: number;
   created?: boolean;
   /** the thread is gone, but the message stays */
   deleted?: boolean;
+  /** the whole message that the thread belongs to */
+  message: Message;
+  seq: number;
 }
 
 /** The answer to `thread.get`. */
 export interface ThreadMetadata {
+  isSubscribed: boolean;
+  lastReplyAt: string | null;
   parentMessageId: string;
   replyCount: number;
-  lastReplyAt: string | null;
-  isSubscribed: boolean;
 }
 
 /** Contains replies, the oldest first, whichever direction was requested. */
 export interface ThreadPage {
-  replies: Message[];
   /** for the next page in the same direction; absent on the last one */
   continuationToken?: string;
+  replies: Message[];
 }
 
 /** Has a new or changed reply in a thread. */
 export interface ThreadReplied {
+  parentMessageId: string;
   /** a Message */
   reply: Message;
-  parentMessageId: string;
   /** only in newThreadReply */
   sender?: Sender;
 }
 
 export interface ThreadReplyCount {
-  parentMessageId: string;
-  replyCount: number;
-  lastReplyAt: string | null;
   channelId: string | null;
   directMessageGroupId: string | null;
+  lastReplyAt: string | null;
+  parentMessageId: string;
+  replyCount: number;
 }
 
 export interface ThreadReplyDeleted {
-  replyId: string;
   parentMessageId: string;
+  replyId: string;
 }
 
 export interface ThreadSubscription {
-  parentMessageId: string;
   isSubscribed: boolean;
+  parentMessageId: string;
 }
 
 /** A current timeout. */
 export interface Timeout {
-  id: string;
   communityId: string;
-  userId: string;
-  moderatorId: string | null;
-  reason: string | null;
   createdAt: string;
   expiresAt: string;
-  user: PublicUser | null;
+  id: string;
   moderator: PublicUser | null;
+  moderatorId: string | null;
+  reason: string | null;
+  user: PublicUser | null;
+  userId: string;
 }
 
 export interface TimeoutMember {
   communityId: string;
-  userId: string;
+  /** As for a ban, but only in the channels where the caller has DELETE_ANY_MESSAGE. */
+  deleteMessageSeconds?: number | null;
   /** at most 28 days; at least 60 unless a bot asks */
   durationSeconds: number;
   reason?: string | null;
-  /** As for a ban, but only in the channels where the caller has DELETE_ANY_MESSAGE. */
-  deleteMessageSeconds?: number | null;
+  userId: string;
 }
 
 export interface TimeoutRemoved {
   communityId: string;
-  userId: string;
   moderatorId: string;
   reason?: string;
+  userId: string;
 }
 
 /** Says whether a member is timed out. */
 export interface TimeoutStatus {
-  isTimedOut: boolean;
   expiresAt?: string;
+  isTimedOut: boolean;
   /** only if the caller is the timed-out member */
   reason?: string;
 }
@@ -8874,32 +9164,38 @@ export interface TimeoutStatus {
 export interface Tokens {
   /** valid for an hour */
   accessToken: string;
-  /** absent for browsers, which get it as a cookie */
-  refreshToken?: string;
   /** single sign-on has just created the account */
   isNewAccount?: boolean;
+  /** absent for browsers, which get it as a cookie */
+  refreshToken?: string;
 }
 
 /** A deleted channel or community. */
 export interface TrashItem {
-  id: string;
-  name: string;
   deletedAt: string;
-  /** can be in the past while automatic deletion is paused */
-  keptUntil: string;
   /** a username; null: the account is deleted */
   deletedBy: string | null;
+  id: string;
+  /** can be in the past while automatic deletion is paused */
+  keptUntil: string;
+  name: string;
 }
 
 /** Has the most recently deleted items first. */
 export interface TrashPage {
-  items: TrashItem[];
   /** for the next page; absent on the last one */
   continuationToken?: string;
+  items: TrashItem[];
 }
 
 /** Says how long the trash keeps what is deleted. A change applies to later deletions. */
 export interface TrashSettings {
+  /** 0: deletions are permanent at once */
+  days: number;
+}
+
+/** Says how long the trash keeps what is deleted. A change applies to later deletions. */
+export interface TrashSettingsInput {
   /** 0: deletions are permanent at once */
   days: number;
 }
@@ -8911,10 +9207,10 @@ export interface TryAutoModRule {
 
 /** Says how much space the files of one resource type take. */
 export interface TypeStorage {
-  /** such as USER_AVATAR */
-  type: string;
   bytes: number;
   count: number;
+  /** such as USER_AVATAR */
+  type: string;
 }
 
 export interface UnassignInstanceRole {
@@ -8924,14 +9220,14 @@ export interface UnassignInstanceRole {
 
 export interface UnassignRole {
   communityId: string;
-  userId: string;
   roleId: string;
+  userId: string;
 }
 
 export interface UnbanMember {
   communityId: string;
-  userId: string;
   reason?: string | null;
+  userId: string;
 }
 
 export interface UnblockUser {
@@ -8944,21 +9240,21 @@ export interface UndeafenMember {
 }
 
 export interface UndoActions {
-  communityId: string;
   actorId: string;
+  communityId: string;
+  continuationToken?: string | null;
   /** a time in RFC 3339 format */
   since: string;
-  continuationToken?: string;
 }
 
 /** Counts the actions of one kind and state. */
 export interface UndoGroup {
+  count: number;
   /** of the audit log's entries */
   kind: string;
-  state: "POSSIBLE" | "MANUAL" | "FINAL" | "GONE" | "REFUSED";
-  count: number;
   /** of up to five targets */
   names: string[];
+  state: "POSSIBLE" | "MANUAL" | "FINAL" | "GONE" | "REFUSED";
 }
 
 /** The reply to `audit.previewUndo`. */
@@ -8970,9 +9266,9 @@ export interface UndoPreview {
 
 /** The reply to `audit.undo`. */
 export interface UndoProgress {
-  undone: number;
-  failed: UndoGroup[];
   continuationToken?: string;
+  failed: UndoGroup[];
+  undone: number;
 }
 
 export interface UnlinkSSO {
@@ -9011,31 +9307,31 @@ export interface UnpublishChannel {
 export interface Unread {
   channelId?: string;
   directMessageGroupId?: string;
+  lastReadAt?: string;
+  lastReadMessageId?: string;
+  mentionCount: number;
   /** at most 1000 */
   unreadCount: number;
-  mentionCount: number;
-  lastReadMessageId?: string;
-  lastReadAt?: string;
 }
 
 /** Has the fields of a Notification that say where it counts. */
 export interface UnreadNotification {
-  id: string;
-  type: string;
   channelId?: string;
   directMessageGroupId?: string;
+  id: string;
   parentMessageId?: string;
+  type: string;
 }
 
 export interface UnreadOutOfFocus {
-  /** the seq of the newest of these messages */
-  lastSeq: number;
-  /** always 1 in a passive session */
-  unread: number;
-  /** always 0 in a passive session */
-  mentions: number;
   /** of the message with `lastSeq`; only in a passive session */
   authorId?: string;
+  /** the seq of the newest of these messages */
+  lastSeq: number;
+  /** always 0 in a passive session */
+  mentions: number;
+  /** always 1 in a passive session */
+  unread: number;
 }
 
 export interface Unsubscribe {
@@ -9047,44 +9343,44 @@ export interface UnsubscribeThread {
 }
 
 export interface UpdateAppearance {
-  themeMode?: "dark" | "light" | null;
   accentColor?: "teal" | "blue" | "indigo" | "purple" | "rose" | "red" | "orange" | "amber" | "lime" | "emerald" | "cyan" | "slate" | null;
   intensity?: "minimal" | "balanced" | "vibrant" | null;
+  themeMode?: "dark" | "light" | null;
 }
 
 export interface UpdateAutoModRule {
   communityId: string;
-  ruleId: string;
   rule: AutoModSettings;
+  ruleId: string;
 }
 
 export interface UpdateBot {
-  botId: string;
-  name?: string | null;
-  description?: string | null;
   /** the ID of a file that the caller has uploaded as USER_AVATAR */
   avatar?: string | null;
+  botId: string;
+  description?: string | null;
   isPublic?: boolean | null;
+  name?: string | null;
 }
 
 export interface UpdateChannel {
-  id: string;
-  name?: string | null;
-  /** at most 6 hours */
-  slowmodeSeconds?: number | null;
-  position?: number | null;
-  isPrivate?: boolean | null;
   /** an archived channel can only be read */
   archived?: boolean | null;
-  /** of a voice channel; 0: none */
-  userLimit?: number | null;
-  slowmodeInThreads?: boolean | null;
-  /** an empty text removes it, like null */
-  topic?: string | null;
-  /** Changing it needs DELETE_CHANNEL, because a short period deletes many messages. With null, the channel has no period of its own. */
-  messageRetentionDays?: number | null;
   /** Like `messageRetentionDays`, but only for the files of messages. */
   fileRetentionDays?: number | null;
+  id: string;
+  isPrivate?: boolean | null;
+  /** Changing it needs DELETE_CHANNEL, because a short period deletes many messages. With null, the channel has no period of its own. */
+  messageRetentionDays?: number | null;
+  name?: string | null;
+  position?: number | null;
+  slowmodeInThreads?: boolean | null;
+  /** at most 6 hours */
+  slowmodeSeconds?: number | null;
+  /** an empty text removes it, like null */
+  topic?: string | null;
+  /** of a voice channel; 0: none */
+  userLimit?: number | null;
 }
 
 export interface UpdateClip {
@@ -9093,152 +9389,152 @@ export interface UpdateClip {
 }
 
 export interface UpdateCommunity {
-  id: string;
-  name?: string | null;
-  description?: string | null;
   /** a file ID; null removes the icon */
   avatar?: string | null;
   /** a file ID; null removes the banner */
   banner?: string | null;
+  description?: string | null;
+  fileRetentionDays?: number | null;
+  id: string;
   language?: string | null;
+  logRetentionDays?: number | null;
   /** Changing any retention period needs DELETE_COMMUNITY, because a short one deletes much data. */
   messageRetentionDays?: number | null;
-  fileRetentionDays?: number | null;
-  logRetentionDays?: number | null;
+  name?: string | null;
 }
 
 export interface UpdateDirect {
-  id: string;
-  name?: string | null;
   /** ID of a file that the caller has uploaded as GROUP_AVATAR */
   avatar?: string | null;
+  id: string;
+  name?: string | null;
 }
 
 export interface UpdateEvent {
-  communityId: string;
-  eventId: string;
-  name?: string | null;
-  description?: string | null;
   channelId?: string | null;
-  location?: string;
+  communityId: string;
   coverId?: string | null;
-  schedule?: Schedule | null;
+  description?: string | null;
+  eventId: string;
+  location?: string | null;
+  name?: string | null;
+  schedule?: ScheduleInput | null;
   status?: "scheduled" | "active" | "completed" | "canceled" | null;
 }
 
 export interface UpdateForum {
-  id: string;
-  guidelines?: string | null;
-  /** replaces all tags; one without an ID gets a new ID */
-  tags?: ForumTag[] | null;
-  tagRequired?: boolean | null;
   defaultSort?: "ACTIVITY" | "CREATION" | null;
+  guidelines?: string | null;
+  id: string;
+  tagRequired?: boolean | null;
+  /** replaces all tags; one without an ID gets a new ID */
+  tags?: ForumTagInput[] | null;
 }
 
 export interface UpdateInstanceRole {
-  roleId: string;
+  actions?: Action[] | null;
   /** empty: unchanged */
   name?: string | null;
-  actions?: Action[] | null;
+  roleId: string;
 }
 
 export interface UpdateInstanceSettings {
-  name?: string | null;
-  description?: string | null;
-  registrationMode?: "OPEN" | "INVITE_ONLY" | "CLOSED" | null;
-  memberInvites?: boolean | null;
+  allowsPublishing?: boolean | null;
   defaultStorageQuotaBytes?: number | null;
+  description?: string | null;
+  fileRetentionDays?: number | null;
+  firstContactsPerDay?: number | null;
+  invitedPerDay?: number | null;
+  logRetentionDays?: number | null;
   /** At most 1 GiB. */
   maxFileSizeBytes?: number | null;
+  memberInvites?: boolean | null;
   messageRetentionDays?: number | null;
-  fileRetentionDays?: number | null;
-  logRetentionDays?: number | null;
-  allowsPublishing?: boolean | null;
+  name?: string | null;
   publicContact?: string | null;
+  registrationMode?: "OPEN" | "INVITE_ONLY" | "CLOSED" | null;
   visitorsPerDay?: number | null;
-  invitedPerDay?: number | null;
-  firstContactsPerDay?: number | null;
 }
 
 export interface UpdateJoining {
   communityId: string;
-  rules?: string | null;
   /** the caller must be able to write there */
   joinChannelId?: string | null;
+  rules?: string | null;
 }
 
 export interface UpdateNotificationSettings {
-  desktopEnabled?: boolean | null;
-  playSound?: boolean | null;
-  soundType?: "default" | "mention" | "dm" | null;
-  doNotDisturb?: boolean | null;
-  dndStartTime?: string | null;
-  dndEndTime?: string | null;
   defaultChannelLevel?: "all" | "mentions" | "none" | null;
+  desktopEnabled?: boolean | null;
   dmNotifications?: boolean | null;
-  /** IANA name, such as Europe/Paris */
-  timeZone?: string | null;
+  dndEndTime?: string | null;
+  dndStartTime?: string | null;
   /** another name for `timeZone` */
   dndTimezone?: string | null;
+  doNotDisturb?: boolean | null;
+  playSound?: boolean | null;
+  soundType?: "default" | "mention" | "dm" | null;
+  /** IANA name, such as Europe/Paris */
+  timeZone?: string | null;
 }
 
 export interface UpdatePreferences {
+  hideMuted?: boolean | null;
   id: string;
   level?: "all" | "mentions" | "none" | null;
   suppressEveryone?: boolean | null;
   suppressRoles?: boolean | null;
-  hideMuted?: boolean | null;
 }
 
 export interface UpdateProfile {
-  /** null: use the username */
-  displayName?: string | null;
   avatar?: string | null;
   banner?: string | null;
   bio?: string | null;
+  /** null: use the username */
+  displayName?: string | null;
   status?: string | null;
 }
 
 export interface UpdateRaidSettings {
   communityId: string;
-  joinThreshold?: number | null;
-  messageThreshold?: number | null;
-  windowSeconds?: number | null;
-  pauseInvites?: boolean | null;
   holdNewcomers?: boolean | null;
+  holdReported?: boolean | null;
+  joinThreshold?: number | null;
   lockdownSeconds?: number | null;
+  messageThreshold?: number | null;
   minAccountSeconds?: number | null;
   minMemberSeconds?: number | null;
-  holdReported?: boolean | null;
+  pauseInvites?: boolean | null;
+  windowSeconds?: number | null;
 }
 
 export interface UpdateRole {
-  communityId: string;
-  roleId: string;
-  /** empty: unchanged */
-  name?: string | null;
   actions?: Action[] | null;
+  color?: string | null;
+  communityId: string;
   /** Says that `actions` is the complete list. Without it, the role also gets or keeps the actions that were split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them. */
   exactActions?: boolean | null;
-  /** Decides about REPLY_IN_THREADS in `actions`. Without it, that comes and goes with CREATE_MESSAGE. */
-  replyInThreads?: boolean | null;
-  /** ignored for Member */
-  position?: number | null;
-  color?: string | null;
-  hoist?: boolean | null;
-  mentionable?: boolean | null;
-  selfAssignable?: boolean | null;
   /** empty: none */
   group?: string | null;
+  hoist?: boolean | null;
+  mentionable?: boolean | null;
+  /** empty: unchanged */
+  name?: string | null;
   /** applies to the whole group */
   pickOne?: boolean | null;
+  /** ignored for Member */
+  position?: number | null;
+  /** Decides about REPLY_IN_THREADS in `actions`. Without it, that comes and goes with CREATE_MESSAGE. */
+  replyInThreads?: boolean | null;
+  roleId: string;
+  selfAssignable?: boolean | null;
 }
 
 export interface UpdateSound {
   communityId: string;
-  soundId: string;
-  name?: string | null;
   emoji?: string | null;
+  name?: string | null;
+  soundId: string;
 }
 
 export interface UpdateStorageSettings {
@@ -9249,37 +9545,37 @@ export interface UpdateStorageSettings {
 }
 
 export interface UpdateThread {
-  parentMessageId: string;
-  name?: string | null;
-  tagIds?: string[] | null;
-  locked?: boolean | null;
-  /** false also withdraws the accepted answer */
-  solved?: boolean | null;
-  /** with `solved`: the next reply reopens the thread */
-  untilReply?: boolean;
   /** accepts a reply to a post, which makes the post solved */
   answerId?: string | null;
+  locked?: boolean | null;
+  name?: string | null;
+  parentMessageId: string;
+  /** false also withdraws the accepted answer */
+  solved?: boolean | null;
+  tagIds?: string[] | null;
+  /** with `solved`: the next reply reopens the thread */
+  untilReply?: boolean | null;
 }
 
 export interface UpdateWebhook {
-  channelId: string;
-  webhookId: string;
-  name?: string | null;
   avatarId?: string | null;
+  channelId: string;
   /** true needs the permission MENTION_EVERYONE */
   mentionsEveryone?: boolean | null;
-  /** with which GitHub signs its events */
-  secret?: string | null;
+  name?: string | null;
   /** moves it within its community */
   newChannelId?: string | null;
+  /** with which GitHub signs its events */
+  secret?: string | null;
+  webhookId: string;
 }
 
 /** The state of a file that a client sends in parts. */
 export interface Upload {
-  /** also the offset of the next part */
-  receivedBytes: number;
   /** null until the upload is finished */
   file: File | null;
+  /** also the offset of the next part */
+  receivedBytes: number;
 }
 
 export interface UploadForCommunity {
@@ -9309,63 +9605,63 @@ export interface UploadKey {
 
 /** The answer to `command.list`. */
 export interface UsableCommands {
-  /** ordered by name */
-  commands: BotCommand[];
   /** of these commands */
   bots: Author[];
+  /** ordered by name */
+  commands: BotCommand[];
 }
 
 export interface UseCommand {
   channelId?: string | null;
+  commandId: string;
   directMessageGroupId?: string | null;
+  /** only in `command.complete` */
+  focused?: string | null;
+  /** by default en-US */
+  locale?: string | null;
+  /** interactionAnswered repeats it */
+  nonce?: string | null;
+  options?: OptionValueInput[] | null;
   /** in a thread */
   parentMessageId?: string | null;
-  commandId: string;
   /** its name, after that of its group */
-  subcommand?: string[];
-  options?: OptionValue[];
+  subcommand?: string[] | null;
   /** the user or message, for commands of these types */
   targetId?: string | null;
-  /** only in `command.complete` */
-  focused?: string;
-  /** by default en-US */
-  locale?: string;
-  /** interactionAnswered repeats it */
-  nonce?: string;
 }
 
 export interface UseComponent {
   channelId?: string | null;
-  directMessageGroupId?: string | null;
-  messageId: string;
   customId: string;
-  /** of options, or IDs */
-  values?: string[];
-  locale?: string;
+  directMessageGroupId?: string | null;
+  locale?: string | null;
+  messageId: string;
   /** interactionAnswered repeats it */
-  nonce?: string;
+  nonce?: string | null;
+  /** of options, or IDs */
+  values?: string[] | null;
 }
 
 /** A command with the values that a user has entered. */
 export interface UsedCommand {
-  id: string;
-  type: "CHAT" | "USER" | "MESSAGE";
-  name: string;
   /** absent: a global command */
   communityId?: string;
-  subcommand?: string[];
-  options?: OptionValue[];
   focused?: string;
+  id: string;
+  name: string;
+  options?: OptionValue[];
+  subcommand?: string[];
   targetId?: string;
+  type: "CHAT" | "USER" | "MESSAGE";
 }
 
 export interface UserBanned {
   communityId: string;
-  userId: string;
-  moderatorId: string;
-  reason?: string;
   /** absent: never */
   expiresAt?: string;
+  moderatorId: string;
+  reason?: string;
+  userId: string;
 }
 
 /** Names an account that was deleted or restored. */
@@ -9380,80 +9676,80 @@ export interface UserFactors {
 
 export interface UserKicked {
   communityId: string;
-  userId: string;
   /** equals `userId` if the member left, or the account was deleted */
   moderatorId: string;
   reason?: string;
+  userId: string;
 }
 
 /** Contains users. */
 export interface UserPage {
-  users: PublicUser[];
   /** for the next page; absent on the last one */
   continuationToken?: string;
+  users: PublicUser[];
 }
 
 /** Names the user who has come online or gone offline. */
 export interface UserPresence {
-  userId: string;
-  username: string;
-  displayName: string | null;
-  /** a file ID */
-  avatarUrl: string | null;
   /** userOnline is repeated when it changes */
   availability?: "idle" | "dnd";
+  /** a file ID */
+  avatarUrl: string | null;
+  displayName: string | null;
+  userId: string;
+  username: string;
 }
 
 /** Lists the roles that a user has in a community or for the whole instance, the oldest first. */
 export interface UserRoles {
-  userId: string;
   /** of the community or channel that was asked for; null: the instance */
   resourceId: string | null;
   resourceType: "COMMUNITY" | "CHANNEL" | "INSTANCE";
   roles: Role[];
+  userId: string;
 }
 
 /** Says how much a user stores. */
 export interface UserStorage {
-  userId: string;
-  username: string;
-  usedBytes: number;
-  quotaBytes: number;
-  /** of the quota, with two decimals; 0 without a quota */
-  percentUsed: number;
   /** without deleted files */
   fileCount: number;
+  /** of the quota, with two decimals; 0 without a quota */
+  percentUsed: number;
+  quotaBytes: number;
+  usedBytes: number;
+  userId: string;
+  username: string;
 }
 
 /** A page of users. The one who uses most of the quota comes first. */
 export interface UserStorageList {
-  users: UserStorage[];
   /** number of users who match the request */
   total: number;
+  users: UserStorage[];
 }
 
 export interface UserTimedOut {
   communityId: string;
-  userId: string;
-  moderatorId: string;
-  reason?: string;
   durationSeconds: number;
   expiresAt: string;
+  moderatorId: string;
+  reason?: string;
+  userId: string;
 }
 
 export interface UserTyping {
-  userId: string;
   channelId?: string;
   directMessageGroupId?: string;
   isTyping: boolean;
   /** only with `isTyping` */
   sender?: Sender;
+  userId: string;
 }
 
 export interface UserUnbanned {
   communityId: string;
-  userId: string;
   moderatorId: string;
+  userId: string;
 }
 
 export interface ViewAsRole {
@@ -9464,16 +9760,16 @@ export interface ViewAsRole {
 /** Names a user who has left the call of a channel, or whose state in it has changed. */
 export interface VoiceChanged {
   channelId: string;
-  userId: string;
   user: VoiceUser;
+  userId: string;
 }
 
 /** Says whether calls work. */
 export interface VoiceHealth {
-  /** "healthy" or "unhealthy" */
-  status: string;
   /** a media server is configured */
   configured: boolean;
+  /** "healthy" or "unhealthy" */
+  status: string;
 }
 
 /** Contains the address of the media server. */
@@ -9488,8 +9784,8 @@ export interface VoiceJoined {
 }
 
 export interface VoiceMoved {
-  communityId: string;
   channelId: string;
+  communityId: string;
   /** null: the user was disconnected */
   toChannelId: string | null;
 }
@@ -9501,35 +9797,35 @@ export interface VoiceMuted {
 
 /** Answers requests that only report something, such as `voice.join`. */
 export interface VoiceNoted {
-  success: boolean;
-  message: string;
   channelId: string;
+  message: string;
+  success: boolean;
 }
 
 /** Answers `voice.pulse`. */
 export interface VoicePulsed {
-  success: boolean;
   channelId: string;
+  success: boolean;
 }
 
 /** Contains what a client needs to join a call. */
 export interface VoiceToken {
-  token: string;
-  identity: string;
-  /** the ID of the channel or DM */
-  roomId: string;
-  /** of the media server; absent: see VoiceInfo */
-  url?: string;
   expiresAt: string;
+  identity: string;
   /** What the client should send at most for a camera or a screen, in bit/s; absent: no limit. */
   maxVideoBitrate?: number;
+  /** the ID of the channel or DM */
+  roomId: string;
+  token: string;
+  /** of the media server; absent: see VoiceInfo */
+  url?: string;
 }
 
 /** Says what a user sends to a call, according to the media server. */
 export interface VoiceTracks {
+  hasCamera?: boolean;
   /** the microphone is muted, or there is none */
   isMuted?: boolean;
-  hasCamera?: boolean;
   /** shares a screen */
   isStreaming?: boolean;
 }
@@ -9542,72 +9838,72 @@ export interface VoiceTracksChanged {
 
 /** A user in a call. */
 export interface VoiceUser {
-  id: string;
-  username: string;
-  displayName?: string;
   /** a file ID */
   avatarUrl?: string;
-  joinedAt: string;
-  /** the user has turned off the sound of the call */
-  isDeafened: boolean;
-  /** a moderator has forbidden the microphone */
-  isServerMuted: boolean;
-  /** the media server sends the user nothing */
-  isServerDeafened?: boolean;
+  displayName?: string;
+  handRaisedAt?: string;
+  id: string;
   /** the user lacks SPEAK, and can raise a hand */
   isAudience?: boolean;
+  /** the user has turned off the sound of the call */
+  isDeafened: boolean;
   /** the user lacks SPEAK, but a moderator lets them speak */
   isInvitedToSpeak?: boolean;
-  handRaisedAt?: string;
+  /** the media server sends the user nothing */
+  isServerDeafened?: boolean;
+  /** a moderator has forbidden the microphone */
+  isServerMuted: boolean;
+  joinedAt: string;
   /** only in voice channels */
   tracks?: VoiceTracks;
+  username: string;
 }
 
 export interface Vote {
-  messageId: string;
   /** indexes, from 0 */
   answers: number[];
+  messageId: string;
 }
 
 export interface VoteChanged {
-  message: MessageRef;
-  userId: string;
   /** indexes of answers */
   added: number[];
+  message: MessageRef;
   /** indexes of answers */
   removed: number[];
+  userId: string;
 }
 
 /** The answer to `poll.voters`. */
 export interface VoterPage {
-  voters: Author[];
   /** for the next page; absent on the last one */
   continuationToken?: string;
+  voters: Author[];
 }
 
 export interface WarnMember {
   communityId: string;
-  userId: string;
   reason: string;
+  userId: string;
 }
 
 /** A secret URL at which programs post messages to a channel. */
 export interface Webhook {
-  id: string;
-  channelId: string;
-  communityId: string;
-  name: string;
   avatarId: string | null;
   /** as given by a client of Semaphore Chat; messages never show it */
   avatarUrl: string | null;
-  style: "DISCORD" | "SEMAPHORE";
+  channelId: string;
+  communityId: string;
+  createdAt: string;
   /** who has created the current URL; null: the account was deleted */
   createdBy: string | null;
-  createdAt: string;
-  /** its messages may notify @everyone, @here and all roles */
-  mentionsEveryone: boolean;
   /** it accepts only GitHub's events, signed with its secret */
   hasSecret: boolean;
+  id: string;
+  /** its messages may notify @everyone, @here and all roles */
+  mentionsEveryone: boolean;
+  name: string;
+  style: "DISCORD" | "SEMAPHORE";
   /** Set, like the URL, only in the replies that create a URL, and for a bot in the webhooks whose URL it has created. */
   token?: string;
   /** only a path if the server doesn't know its address */
@@ -9616,28 +9912,42 @@ export interface Webhook {
 
 /** Names the webhook that an event is about. */
 export interface WebhookChanged {
-  communityId: string;
   channelId: string;
+  communityId: string;
   webhookId: string;
 }
 
 /** A request that has reached a webhook with the right token. */
 export interface WebhookDelivery {
   at: string;
-  format: "DISCORD" | "SLACK" | "GITHUB" | "MATTERMOST" | "TEST";
-  /** of the HTTP response */
-  status: number;
   /** in English: the error, or what was left out; empty: all is well */
   detail: string;
+  format: "DISCORD" | "SLACK" | "GITHUB" | "MATTERMOST" | "TEST";
   /** null: nothing was posted */
   messageId: string | null;
+  /** of the HTTP response */
+  status: number;
+}
+
+export interface Window {
+  /** `joinedAt` and `id` of the row before the window, joined by a comma. Empty for the first rows. */
+  after?: string;
+  /** With `offset`: lists only the members who see this channel. */
+  channelId?: string;
+  communityId: string;
+  /** With `offset`: rows have no `lastSeen`, moved rows aren't repeated, and there is no `presence.count`. */
+  compact?: boolean;
+  /** The number of rows, up to 100. 0 closes the window. */
+  count: number;
+  /** Shows the roster from this row on, instead of the members in the order of joining. */
+  offset?: number;
 }
 
 /** A member at a position in a window. */
 export interface WindowRow {
   index: number;
   /** as in member.list, or in member.roster for a window with an offset */
-  row: unknown;
+  row: Membership | RosterRow;
 }
 
 export interface WithdrawApplication {

@@ -38,7 +38,7 @@ export const channelGroupsIn = (communityId: string) =>
   groupChannels(categoriesIn(communityId).value ?? [], channelsIn(communityId).value ?? []);
 
 onInitialData(({ communities }) => {
-  for (const { id, channels, categories } of communities) if (channels) categoriesIn(id).fill(categories);
+  for (const { id, channels, categories } of communities) if (channels) categoriesIn(id).fill(categories ?? []);
 });
 const addOrReplace = ({ communityId, category }: { communityId: string; category: Category }) =>
   categoriesIn(communityId).change((all) =>

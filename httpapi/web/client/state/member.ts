@@ -115,7 +115,7 @@ export class Roster {
         ...this.#wanted,
         compact: true,
       }).then(
-        (reply) => this.#fill(reply),
+        (reply) => this.#fill(reply as Reply),
         (failure: Failure) => this.#fail(failure),
       );
       await new Promise((resolve) => setTimeout(resolve, betweenRequests));

@@ -21,7 +21,8 @@ class World {
   readonly #end = new AbortController();
 
   async begin() {
-    const range = async ({ seq = 0, older = 0, newer = 0 }: ListMessageRange) => {
+    const range = async (request: ListMessageRange) => {
+      const { seq = 0, older = 0, newer = 0 } = request as Record<string, number>;
       this.requests++;
       const before = this.stored.filter((entry) => entry.seq < seq);
       const after = this.stored.filter((entry) => entry.seq >= seq);

@@ -34,7 +34,7 @@ await owner.logIn(firstLogin);
 assert.notEqual(saved?.refreshToken, firstLogin.refreshToken);
 assert.equal((await owner.call("session.list")).find(({ isCurrent }) => isCurrent)?.deviceName, "Tour für Übende");
 const [community] = (await owner.call("start.get")).communities;
-assert.ok(community?.channels[0]);
+assert.ok(community?.channels?.[0]);
 const communityId = community.id;
 const general = { channelId: community.channels[0].id };
 
