@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -24,35 +25,46 @@ const (
 
 // EndPresenceAfterChanges makes users without a connection go offline, shortly after this node has started and after a node
 // has joined, left or died. Their actors may have died or moved, so nothing else would notice for minutes.
-func (d *NodeDirectory) EndPresenceAfterChanges(db *persistence.DB) {
-	var mayActorsHaveMoved atomic.Bool // false on a single node, which then loads no actors for those who had left
-	timer := time.AfterFunc(reconnectTime, func() {
-		defer panics.Log(d.log, "end the presence of users without a connection")
-		if d.node.View().Members[0].ID != d.node.ID() { // one node does it for all
-			return
+func (d *NodeDirectory) EndPresenceAfterChanges(db *persistence.DB) (stop func()) {
+	running, stop := context.WithCancel(context.Background())
+	var latest atomic.Pointer[context.CancelFunc]
+	// A change outdates what a running check knows about the connected users, so the check starts over.
+	check := func(mayActorsHaveMoved bool) {
+		ctx, cancel := context.WithTimeout(running, endPresenceTimeout)
+		if previous := latest.Swap(&cancel); previous != nil {
+			(*previous)()
 		}
-		onlineAfter := time.Now()
-		if mayActorsHaveMoved.Load() {
-			onlineAfter = onlineAfter.Add(-recentlyOffline)
-		}
-		err := d.endPresenceOfAbsent(db, onlineAfter)
-		if err != nil { // another node or Postgres may have had a short fault too
-			time.Sleep(reconnectTime)
-			err = d.endPresenceOfAbsent(db, onlineAfter)
-		}
-		if err != nil {
-			d.log.Warn("users who have not reconnected may appear online for some more minutes", "error", err)
-		}
-	})
-	d.node.OnView(func(cluster.View) {
-		mayActorsHaveMoved.Store(true)
-		timer.Reset(reconnectTime)
-	})
+		go func() {
+			defer cancel()
+			defer panics.Log(d.log, "end the presence of users without a connection")
+			err := d.endPresenceLater(ctx, db, mayActorsHaveMoved)
+			if err != nil { // another node or Postgres may have had a short fault too
+				err = d.endPresenceLater(ctx, db, mayActorsHaveMoved)
+			}
+			if err != nil && !errors.Is(ctx.Err(), context.Canceled) {
+				d.log.Warn("users who have not reconnected may appear online for some more minutes", "error", err)
+			}
+		}()
+	}
+	check(false)
+	d.node.OnView(func(cluster.View) { check(true) })
+	return stop
 }
 
-func (d *NodeDirectory) endPresenceOfAbsent(db *persistence.DB, onlineAfter time.Time) error {
-	ctx, cancel := context.WithTimeout(context.Background(), endPresenceTimeout)
-	defer cancel()
+func (d *NodeDirectory) endPresenceLater(ctx context.Context, db *persistence.DB, mayActorsHaveMoved bool) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(reconnectTime):
+	}
+	members := d.node.View().Members
+	if len(members) == 0 || members[0].ID != d.node.ID() || d.node.OutReason() != "" { // one node does it for all
+		return nil
+	}
+	onlineAfter := time.Now()
+	if mayActorsHaveMoved || len(members) > 1 { // a single node loads no actors for those who had left
+		onlineAfter = onlineAfter.Add(-recentlyOffline)
+	}
 	online, err := db.OnlineUsers(ctx, protocol.InstantOf(onlineAfter))
 	if err != nil {
 		return err

@@ -73,7 +73,7 @@ func (s *server) openEdges(keys *secrets) (err error) {
 	if err := s.nodeDirectory.Serve(s.localNode()); err != nil { // answers what other nodes ask about this one
 		return err
 	}
-	s.nodeDirectory.EndPresenceAfterChanges(s.db)
+	s.periodic = append(s.periodic, s.nodeDirectory.EndPresenceAfterChanges(s.db))
 	s.http, err = s.newHTTPServer(keys, linkKey, gifRoutes)
 	return err
 }

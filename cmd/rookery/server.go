@@ -179,7 +179,7 @@ func (s *server) startPeriodic(ctx context.Context) {
 	checkClock(ctx)
 	countSockets := func() int { return s.socketPoller.Stats().Open }
 	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}
-	s.periodic = []func(){
+	s.periodic = append(s.periodic,
 		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),
 		repeat(clockCheckInterval, checkClock),
@@ -195,7 +195,7 @@ func (s *server) startPeriodic(ctx context.Context) {
 		repeat(storageCheckInterval, s.checkStorage),
 		repeat(storageCheckInterval, s.watchDisk()),
 		repeat(blob.RenewInterval, s.renewClaim),
-	}
+	)
 }
 
 // startJobs starts the job runner and the notice service. A scheduled task runs on only one of the nodes.
