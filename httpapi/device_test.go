@@ -47,7 +47,8 @@ func TestAppSession(t *testing.T) {
 		check("retry", last)
 		caller, _, _ := server.auth.ReadAccess(app.bearer)
 		push := protocol.Subscribe{Endpoint: "https://push.test"}
-		if err := server.db.SubscribeToPushes(t.Context(), caller.UserID, caller.Session, push, protocol.InstantOf(time.Now())); err != nil {
+		now := protocol.InstantOf(time.Now())
+		if err := server.db.SubscribeToPushes(t.Context(), caller.UserID, caller.Session, push, now); err != nil {
 			t.Fatal(err)
 		}
 		if r := app.call("POST", "/api/auth/logout", ""); r.status != 201 || len(r.setCookies) > 0 {

@@ -37,11 +37,23 @@ type socketDocument struct {
 	operations object // by id
 }
 
+// answerContent is the message in a bot's answer to an interaction. OpenAPI has published it as any object.
+type answerContent struct {
+	Spans       []protocol.SpanInput  `json:"spans"`
+	Attachments []protocol.FileID     `json:"attachments"`
+	Rich        *protocol.RichContent `json:"rich"`
+	Silent      bool                  `json:"silent"`
+}
+
 // AsyncAPI returns the AsyncAPI 3 document of the native websocket. It fails if a type cannot be described.
 func AsyncAPI(cfg Config) ([]byte, error) {
 	d := &socketDocument{channels: object{}, operations: object{}}
 	d.schemas = newSchemas(d.schemaName)
 	d.schemas.wrapsRefs = true
+	content := reflect.TypeFor[answerContent]()
+	d.schemas.fieldTypes = map[string]reflect.Type{
+		"AnswerInteraction.Content": content, "EditAnswer.Content": content, "FollowUp.Content": content,
+	}
 	operations := slices.DeleteFunc(slices.Clone(cfg.Operations), func(op *protocol.Operation) bool { return op.RESTOnly })
 
 	// Replies and events come first: see schemaName.

@@ -1,6 +1,7 @@
 package apidocs
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -33,6 +34,7 @@ const (
 type schemas struct {
 	nameOf     func(reflect.Type, direction) string
 	wrapsRefs  bool                    // for JSON Schema draft 7, which ignores the keywords beside $ref
+	fieldTypes map[string]reflect.Type // replace the types of fields, by field.key
 	components map[string]object       // by name
 	types      map[string]reflect.Type // of the components, by name
 	isBuilt    map[form]bool
@@ -144,7 +146,7 @@ func objectWith(properties object, required ...string) object {
 
 // valueOf returns the schema of a field's values other than null.
 func (s *schemas) valueOf(f field, d direction) object {
-	schema := s.of(f.valueType(), d)
+	schema := s.of(cmp.Or(s.fieldTypes[f.key()], f.valueType()), d)
 	if values := f.Tag.Get("enum"); values != "" {
 		schema["enum"] = enumOf(strings.Split(values, ","))
 	}

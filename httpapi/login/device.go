@@ -40,7 +40,8 @@ var (
 	// The space before "ios" keeps it from matching "axios". CFNetwork sends the same on all of Apple's systems.
 	appSystems = []agentName{
 		{"ipad", "iPad"}, {"iphone", "iPhone"}, {" ios", "iOS"}, {"android", "Android"}, {"windows", "Windows"}, {"win32", "Windows"},
-		{"mac os", "macOS"}, {"macos", "macOS"}, {"macintosh", "macOS"}, {"cfnetwork", "iOS/macOS"}, {"darwin", "macOS"}, {"linux", "Linux"},
+		{"mac os", "macOS"}, {"macos", "macOS"}, {"macintosh", "macOS"}, {"cfnetwork", "iOS/macOS"}, {"darwin", "macOS"},
+		{"linux", "Linux"},
 	}
 
 	desktopClientSuffixes = []agentName{{"windows", " (Windows)"}, {"mac", " (macOS)"}, {"linux", " (Linux)"}}

@@ -79,7 +79,10 @@ async function run(line) {
   show(channelId, showing.signal).catch(print);
 }
 
-const me = await logIn();
+const me = await logIn().catch((failure) => {
+  print(failure);
+  process.exit(1);
+});
 print(`Hello, ${me.username}. Commands: /list, /join NUMBER, /logout, /quit.`);
 client.onState((state) => state !== "connecting" && print(`[${state}]`));
 const input = createInterface({ input: process.stdin });

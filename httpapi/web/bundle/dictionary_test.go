@@ -71,8 +71,8 @@ func TestClientExpandsEveryEvent(t *testing.T) {
 // fillRandomly leaves some parts of the value zero, and all that are deeper than depth.
 func fillRandomly(t *rapid.T, v reflect.Value, depth int) {
 	switch {
-	case depth == 0, !v.CanSet(), v.Type() == actionsType, rapid.IntRange(0, 4).Draw(t, "skip") == 4:
-	case v.Type() == rawJSONType:
+	case depth == 0, !v.CanSet(), v.Type() == reflect.TypeFor[protocol.ActionSet](), rapid.IntRange(0, 4).Draw(t, "skip") == 4:
+	case v.Type() == reflect.TypeFor[json.RawMessage]():
 		var m protocol.Message
 		fillRandomly(t, reflect.ValueOf(&m).Elem(), depth-1)
 		v.SetBytes(m.AppendJSON(nil))

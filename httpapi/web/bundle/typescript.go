@@ -52,7 +52,8 @@ func socketOperations() []*protocol.Operation {
 // clientTypes returns the content of typesFile: all operations with the types of their request and reply, all events
 // with the type of their payload, and the declarations of these types.
 func clientTypes() (string, error) {
-	encoded, err := apidocs.AsyncAPI(apidocs.Config{Operations: socketOperations(), SocketLimits: func(protocol.RateClass) string { return "" }})
+	noLimits := func(protocol.RateClass) string { return "" }
+	encoded, err := apidocs.AsyncAPI(apidocs.Config{Operations: socketOperations(), SocketLimits: noLimits})
 	if err != nil {
 		return "", err
 	}

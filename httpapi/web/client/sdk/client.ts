@@ -3,16 +3,17 @@ import { type Cancel, systemClock } from "./clock.js";
 import { Connection } from "./connection.js";
 import { Failure, failureFrom } from "./failure.js";
 import { type Conversation, Feed, type FeedMessage, type FeedOptions } from "./feed.js";
+import type { Frame } from "./frame.js";
 import { EventHandlers } from "./handlers.js";
 import { fetchFrom, longTimeoutMs, replyOf } from "./http.js";
 import { maxFocus } from "./limits.js";
-import { type Credentials, Login, type LoginOptions, unauthenticated } from "./login.js";
+import { type Credentials, Login, type LoginOptions, type SavedLogin, unauthenticated } from "./login.js";
 import { nonceFields, reads } from "./operations.js";
 import { type PagedOperation, pagesOf } from "./paging.js";
 import { Refusals } from "./refusal.js";
-import { retry } from "./retry.js";
+import { retry, waitFor } from "./retry.js";
 import type { ConnectionState } from "./socket.js";
-import type { Operations, PublicUser, SendMessage, Sent, File as StoredFile, Tokens } from "./types.js";
+import type { Events, Operations, PublicUser, SendMessage, Sent, File as StoredFile, Tokens } from "./types.js";
 import { Uploader, type UploadOptions } from "./upload.js";
 import { newUuid } from "./uuid.js";
 
@@ -31,7 +32,7 @@ export interface ClientOptions extends LoginOptions {
     url: string,
     protocols: string[],
   ) => unknown;
-  /** Gets what a handler throws. Without it, that's an uncaught exception. */
+  /** Gets what a handler or `saveLogin` throws. Without it, that's an uncaught exception. */
   onError?: (error: unknown) => void;
 }
 
@@ -58,6 +59,8 @@ export class Client {
   constructor(options: ClientOptions) {
     if (!/^https?:\/\//i.test(options.url))
       throw new TypeError(`url must begin with https:// or http://: ${options.url}`);
+    if (!options.WebSocket && typeof WebSocket === "undefined")
+      throw new TypeError("There is no WebSocket here. Use Node.js 22, or start it with --experimental-websocket.");
     this.#options = options;
     this.#url = new URL(options.url);
   }
@@ -67,30 +70,46 @@ export class Client {
   }
 
   /** Calls the handler for each event with this name, in the order of the events. Returns a function that removes it. */
-  readonly on = this.#handlers.on;
-
-  /** Calls the handler when events may have been lost, and for a new session. Fetch again whatever you keep. */
-  readonly onResync = this.#handlers.onResync;
-
-  /** Calls the handler when `state` changes. */
-  onState(handler: (state: ConnectionState) => void): Cancel {
-    this.#stateHandlers.add(handler);
-    return () => this.#stateHandlers.delete(handler);
+  on<K extends keyof Events>(name: K, handler: (payload: Events[K], frame: Frame) => unknown): Cancel {
+    return this.#handlers.on(name, this.#guarded(handler));
   }
 
-  /** Logs in and connects. It closes an earlier connection of this client. */
+  /** Calls the handler when events may have been lost, and for a new session. Fetch again whatever you keep. */
+  onResync(handler: () => unknown): Cancel {
+    const cancels = [
+      this.#handlers.onResync(this.#guarded(handler)),
+      this.on("gap", ({ others }) => others || handler()),
+    ];
+    return () => {
+      for (const cancel of cancels) cancel();
+    };
+  }
+
+  /** Calls the handler when `state` changes. */
+  onState(handler: (state: ConnectionState) => unknown): Cancel {
+    const guarded = this.#guarded(handler);
+    this.#stateHandlers.add(guarded);
+    return () => this.#stateHandlers.delete(guarded);
+  }
+
+  /** Logs in and connects. An earlier connection closes, and its requests and `messages` fail with the code "replaced". */
   async logIn(credentials: Credentials): Promise<PublicUser> {
-    this.close();
+    if (!credentials) throw new Failure("unauthorized", 401, "There is no login.", unauthenticated);
+    this.#connection?.close(new Failure("replaced", 400, "The client has logged in again."));
     const connection = this.#newConnection();
     this.#connection = connection;
     try {
-      await connection.login.begin(credentials);
-      const user = await replyOf<PublicUser>(await this.#fetch(connection, "/api/users/profile", {}));
-      this.#userId = user.id;
-      connection.open();
-      await connection.whenOnline(Date.now() + connectTimeoutMs, connection.signal);
-      if (connection.state === "online") return user;
-      throw new Failure("offline", 0, `Can't open a WebSocket to ${this.#url.origin}. Does its proxy allow them?`);
+      return await connection.run(undefined, async (signal) => {
+        const beginning = connection.login.begin(credentials); // not aborted, because its answer has the only valid token
+        await waitFor((done) => void beginning.then(done, done), signal);
+        await beginning;
+        const user = await replyOf<PublicUser>(await this.#fetch(connection, "/api/users/profile", { signal }));
+        this.#userId = user.id;
+        connection.open();
+        await connection.whenOnline(Date.now() + connectTimeoutMs, signal);
+        if (connection.state === "online") return user;
+        throw new Failure("offline", 0, `Can't open a WebSocket to ${this.#url.origin}. Does its proxy allow them?`);
+      });
     } catch (failure) {
       connection.close();
       throw failure;
@@ -105,7 +124,7 @@ export class Client {
     return this.logIn(await askInBrowser(this.#url, this.#options.name ?? defaultName, redirectUri, open));
   }
 
-  /** Ends the login on the server, and closes the connection. */
+  /** Closes the connection, and ends the login. If it fails, the login is no longer saved, and you can call it again. */
   async logOut() {
     this.close();
     await this.#connection?.login.end();
@@ -124,32 +143,43 @@ export class Client {
     return this.#call(this.#current(), op, request ?? {});
   }
 
-  /** Sends a message, exactly once. Its text can contain Markdown. */
-  send(where: Conversation, content: string | (Partial<SendMessage> & { text?: string })): Promise<Sent> {
-    const { text = "", ...fields } = typeof content === "string" ? { text: content } : content;
-    const spans = [{ type: "PLAINTEXT" as const, text }];
-    return this.call("message.send", { ...idOf(where), spans, attachments: [], ...fields });
+  /**
+   * Sends a message, exactly once. Its text can contain Markdown, and follows any `spans`. With a `parentMessageId`, which
+   * the replies in a thread have, it goes to that thread.
+   */
+  send(
+    where: Conversation & { parentMessageId?: string | null },
+    content: string | (Partial<SendMessage> & { text?: string }),
+  ): Promise<Sent> {
+    const { text, spans = [], attachments = [], ...fields } = typeof content === "string" ? { text: content } : content;
+    const all = text || spans.length === 0 ? [...spans, { type: "PLAINTEXT" as const, text: text ?? "" }] : spans;
+    const request = { spans: all, attachments, ...fields };
+    const { parentMessageId } = where;
+    return parentMessageId
+      ? this.call("thread.reply", { parentMessageId, ...request })
+      : this.call("message.send", { ...idOf(where), ...request });
   }
 
   /**
-   * The messages of a channel or DM from now on, each once and in order, also those that were sent during an outage. It
-   * leaves out replies in threads, and throws if the user loses access or the login ends.
+   * The new messages of a channel or DM, each once and in order, also those that were sent during an outage. It leaves out
+   * replies in threads, and throws if the user loses access or the login ends.
    */
   messages(where: Conversation, options: FeedOptions = {}): AsyncGenerator<FeedMessage, void> {
     const connection = this.#current();
-    const signal = options.signal ? AbortSignal.any([connection.signal, options.signal]) : connection.signal;
-    const range = (request: object) => this.#call(connection, "message.range", request, Infinity, signal);
+    const range = (request: object) => this.#call(connection, "message.range", request, Infinity, options.signal);
     const feed = new Feed({ handlers: this.#handlers, userId: this.#userId, range }, idOf(where));
     const beginning = feed.begin(options); // now, and not when the loop asks for the first message
     beginning.catch(() => undefined);
     return (async function* (client) {
+      const task = connection.beginTask(options.signal);
       try {
         await beginning;
         client.#setFocus(connection, feed, where.channelId);
-        yield* feed.read(signal);
+        yield* feed.read(task.signal);
       } catch (failure) {
-        if (!options.signal?.aborted && connection.state !== "closed") throw failure;
+        if (!options.signal?.aborted && (failure as Failure).code !== "closed") throw failure;
       } finally {
+        task.end();
         client.#setFocus(connection, feed, undefined);
       }
     })(this);
@@ -163,34 +193,41 @@ export class Client {
   /** Uploads a file in parts, and continues after a lost connection. Put its `id` into a message's `attachments`. */
   async upload(file: File, options: Partial<Omit<UploadOptions, "clock">> = {}): Promise<StoredFile> {
     const connection = this.#current();
-    const signal = options.signal ? AbortSignal.any([connection.signal, options.signal]) : connection.signal;
-    const { upload } = new Uploader(({ path, method, body }) =>
-      this.#fetch(connection, path, { method, body, signal }, longTimeoutMs),
-    );
-    let deadline = this.#deadline();
+    const { resourceType = "MESSAGE_ATTACHMENT", key = newUuid() } = options;
+    let deadline: number | undefined; // counts from the first failure, because noticing a stall takes long
     const onPartStored = () => {
-      deadline = this.#deadline();
+      deadline = undefined;
       options.onPartStored?.();
     };
-    const all = { resourceType: "MESSAGE_ATTACHMENT", key: newUuid(), ...options, signal, onPartStored };
-    const attempt = () => upload(file, all);
-    const stored = await retry(attempt, this.#refusals, { isSafe: true, deadline: () => deadline, signal });
-    options.progress?.(file.size);
-    return stored;
+    return connection.run(options.signal, (signal) => {
+      const { upload } = new Uploader(async ({ path, method, body, isLong, progress }) => {
+        const response = await this.#fetch(
+          connection,
+          path,
+          { method, body, signal },
+          isLong ? longTimeoutMs : undefined,
+        );
+        if (response.ok && body instanceof Blob) progress?.(body.size);
+        return response;
+      });
+      const attempt = () => upload(file, { ...options, resourceType, key, onPartStored });
+      return retry(attempt, this.#refusals, { isSafe: true, deadline: () => (deadline ??= this.#deadline()), signal });
+    });
   }
 
-  /** Sends a REST request with the login, such as a download from `/api/file/ID`. It throws unless the status is 2xx. */
+  /** Sends a REST request with the login, such as a download from `/api/file/ID`. It throws if the server refuses it. */
   async fetch(path: string, init: RequestInit = {}): Promise<Response> {
     const connection = this.#current();
     const isSafe = (init.method ?? "GET").toUpperCase() === "GET";
-    const signal = init.signal ? AbortSignal.any([connection.signal, init.signal]) : connection.signal;
     const deadline = this.#deadline();
-    const attempt = async () => {
-      const response = await this.#fetch(connection, path, { ...init, signal }, isSafe ? undefined : longTimeoutMs);
-      if (response.status >= 400) throw await failureFrom(response);
-      return response;
-    };
-    return retry(attempt, this.#refusals, { isSafe, deadline: () => deadline, signal });
+    return connection.run(init.signal, (signal) => {
+      const attempt = async () => {
+        const response = await this.#fetch(connection, path, { ...init, signal }, isSafe ? undefined : longTimeoutMs);
+        if (response.status >= 400) throw await failureFrom(response);
+        return response;
+      };
+      return retry(attempt, this.#refusals, { isSafe, deadline: () => deadline, signal });
+    });
   }
 
   async #call<K extends keyof Operations>(
@@ -198,18 +235,20 @@ export class Client {
     op: K,
     request: object,
     deadline = this.#deadline(),
-    signal = connection.signal,
+    callers?: AbortSignal,
   ): Promise<Operations[K]["out"]> {
     const fields = nonceFields[op] ?? [];
     const { nonce, clientNonce } = request as SendMessage;
     const first = fields[0] && !nonce && !clientNonce ? { ...request, [fields[0]]: newUuid() } : request;
-    const attempt = async (isRetry: boolean) => {
-      await connection.whenOnline(deadline, signal);
-      const payload = isRetry && fields.includes("delayed") ? { ...first, delayed: true } : first;
-      return connection.socket.command(op, payload as Operations[K]["in"]);
-    };
     const isSafe = reads.has(op) || fields.length > 0;
-    const reply = await retry(attempt, this.#refusals, { isSafe, deadline: () => deadline, signal });
+    const reply = await connection.run(callers, (signal) => {
+      const attempt = async (isRetry: boolean) => {
+        const isDelayed = fields.includes("delayed") && (isRetry || connection.state !== "online");
+        await connection.whenOnline(deadline, signal);
+        return connection.socket.command(op, (isDelayed ? { ...first, delayed: true } : first) as Operations[K]["in"]);
+      };
+      return retry(attempt, this.#refusals, { isSafe, deadline: () => deadline, signal });
+    });
     if (op === "account.password") await connection.login.adopt(reply as Tokens); // it has ended the old login
     return reply;
   }
@@ -226,17 +265,20 @@ export class Client {
 
   #newConnection() {
     const { name = defaultName, mode = "all" } = this.#options;
-    const Class = this.#options.WebSocket ?? (typeof WebSocket === "undefined" ? undefined : WebSocket);
-    if (!Class)
-      throw new TypeError("There is no WebSocket here. Use Node.js 22, or start it with --experimental-websocket.");
+    const saveLogin = this.#guarded(
+      (saved?: SavedLogin) => this.#connection?.login === login && this.#options.saveLogin?.(saved),
+    );
+    const login: Login = new Login(this.#url, { name: this.#options.name, saveLogin });
     return new Connection({
       url: this.#url,
-      login: new Login(this.#url, this.#options),
+      login,
       handlers: this.#handlers,
       refusals: this.#refusals,
       hello: { mode, client: { name } },
-      newWebSocket: (url, protocols) => new Class(url, protocols) as WebSocket,
-      onState: (state) => this.#reportState(state),
+      newWebSocket: (url, protocols) => new (this.#options.WebSocket ?? WebSocket)(url, protocols) as WebSocket,
+      onState: (state) => {
+        for (const handler of this.#stateHandlers) handler(state);
+      },
       report: (error) => this.#report(error),
     });
   }
@@ -257,14 +299,15 @@ export class Client {
     connection.socket.focus(channels);
   }
 
-  #reportState(state: ConnectionState) {
-    for (const handler of this.#stateHandlers) {
+  /** Reports what a function of the program throws, also if it's asynchronous. */
+  #guarded<Values extends unknown[]>(handler: (...values: Values) => unknown) {
+    return async (...values: Values) => {
       try {
-        handler(state);
+        await handler(...values);
       } catch (error) {
         this.#report(error);
       }
-    }
+    };
   }
 
   #report(error: unknown) {

@@ -26,10 +26,12 @@ export class Connection {
   readonly login: Login;
 
   readonly #setup: ConnectionSetup;
-  readonly #end = new AbortController();
+  readonly #tasks = new Set<AbortController>();
   readonly #waiters = new Set<() => void>();
   #state: ConnectionState = "closed";
   #cancelRenewal?: Cancel;
+  /** Why the connection has ended. */
+  #end?: Failure;
 
   constructor(setup: ConnectionSetup) {
     const { login, handlers, refusals, hello } = setup;
@@ -61,20 +63,34 @@ export class Connection {
     return this.#state;
   }
 
-  /** Aborts with a Failure when the connection has ended. */
-  get signal() {
-    return this.#end.signal;
+  /**
+   * Returns a signal that aborts with a Failure when the connection ends, or with the caller's signal. Each task has its own,
+   * because Node.js warns about a signal with many listeners.
+   */
+  beginTask(callers?: AbortSignal | null): { signal: AbortSignal; end(): void } {
+    const task = new AbortController();
+    if (this.#end) task.abort(this.#end);
+    this.#tasks.add(task);
+    const signal = callers ? AbortSignal.any([task.signal, callers]) : task.signal;
+    return { signal, end: () => this.#tasks.delete(task) };
+  }
+
+  run<T>(callers: AbortSignal | null | undefined, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { signal, end } = this.beginTask(callers);
+    return work(signal).finally(end);
   }
 
   /** The socket needs no new tokens, but a login expires without them. */
   open() {
-    this.signal.throwIfAborted();
+    if (this.#end) throw this.#end;
     this.socket.connect();
     this.#cancelRenewal = systemClock.every(renewalCheckMs, this.login.token.renewIfDue);
   }
 
-  close() {
-    if (!this.signal.aborted) this.socket.disconnect();
+  close(reason = new Failure("closed", 400, "The client is closed.")) {
+    if (this.#end) return;
+    this.#end = reason;
+    this.socket.disconnect();
   }
 
   /** Resolves when the socket is online, or at the deadline, in ms since 1970. */
@@ -95,12 +111,14 @@ export class Connection {
     const hasChanged = state !== this.#state;
     this.#state = state;
     if (state === "online") for (const done of this.#waiters) done();
-    if (state === "closed") this.#end.abort(new Failure("closed", 400, "The client is closed."));
     if (state === "ended") {
-      this.#end.abort(new Failure("unauthorized", 401, "The login has ended.", unauthenticated));
-      this.login.forget().catch(this.#setup.report);
+      this.#end = new Failure("unauthorized", 401, "The login has ended.", unauthenticated);
+      void this.login.forget();
     }
-    if (this.signal.aborted) this.#cancelRenewal?.();
-    if (hasChanged) this.#setup.onState(state);
+    if (this.#end) {
+      this.#cancelRenewal?.();
+      for (const task of this.#tasks) task.abort(this.#end);
+    }
+    if (hasChanged) queueMicrotask(() => this.#setup.onState(state)); // a handler may call the Socket, which isn't done yet
   }
 }

@@ -12,7 +12,7 @@ export interface FailureFacts {
 
 /**
  * Why a request has failed: the server has refused it or did not answer. `message` is English and for developers: never
- * show or match it. text/failure.ts explains failures to users.
+ * match it, and explain a failure to users by its `errorCode`.
  */
 export class Failure extends Error implements FailureFacts {
   readonly code: string;

@@ -56,8 +56,8 @@ export class Feed {
   #position = 0;
   /** The last delivered messages, the oldest first. */
   readonly #recent = new Map<string, { seq: number; sentAt: string }>();
-  /** The messages up to here count as delivered, although they aren't in `#recent`. */
-  #floor = { seq: 0, sentAt: "" };
+  /** The messages up to this seq count as delivered, although they aren't in `#recent`. */
+  #floor = 0;
 
   constructor(source: FeedSource, where: Conversation) {
     this.#source = source;
@@ -66,10 +66,11 @@ export class Feed {
 
   /** Finds the place where the feed begins. */
   async begin({ last = 0, after }: FeedOptions) {
-    const { messages, lastSeq } = await this.#range({ seq: Number.MAX_SAFE_INTEGER, older: last || 1 });
-    const oldest = last ? messages.at(-1) : undefined;
-    this.#position = Math.min(lastSeq, after ?? (oldest ? oldest.seq - 1 : lastSeq));
-    this.#floor = { seq: this.#position, sentAt: messages[0]?.message.sentAt ?? "" };
+    if (!(last >= 0 && last <= pageSize && (after ?? 0) >= 0))
+      throw new RangeError(`last must be from 0 to ${pageSize}, and after must be a seq.`);
+    const { messages, lastSeq } = await this.#range({ seq: Number.MAX_SAFE_INTEGER, older: last });
+    const oldest = messages.at(-1);
+    this.#floor = this.#position = Math.min(lastSeq, after ?? (oldest ? oldest.seq - 1 : lastSeq));
   }
 
   /** Fails with the signal's reason when that aborts. */
@@ -109,6 +110,7 @@ export class Feed {
     for (let older = 1; ; ) {
       const start = this.#position;
       const { messages, lastSeq } = await this.#range({ seq: start + 1, older, newer: pageSize });
+      this.#floor = Math.min(this.#floor, lastSeq); // the server was restored from a backup
       const delivered = messages.find(({ seq, message }) => seq <= start && this.#isDelivered(seq, message));
       const oldest = messages.at(-1);
       if (!delivered && oldest && oldest.seq <= start) {
@@ -127,22 +129,21 @@ export class Feed {
 
   #isDelivered(seq: number, message: Message): boolean {
     const known = this.#recent.get(keyOf(message));
-    return (known?.seq === seq && known.sentAt === message.sentAt) || this.#isBelowFloor(seq, message);
+    return (known?.seq === seq && known.sentAt === message.sentAt) || seq <= this.#floor;
   }
 
-  #isBelowFloor = (seq: number, { sentAt }: Message) => seq <= this.#floor.seq && sentAt <= this.#floor.sentAt;
-
-  /** Returns whether the message is new. */
+  /** Returns whether to deliver the message. */
   #remember(seq: number, message: Message): boolean {
-    if (this.#isBelowFloor(seq, message)) return false;
-    const isNew = !this.#recent.delete(keyOf(message));
+    const known = this.#recent.get(keyOf(message));
+    this.#recent.delete(keyOf(message));
     this.#recent.set(keyOf(message), { seq, sentAt: message.sentAt });
     for (const [key, oldest] of this.#recent) {
       if (this.#recent.size <= maxRecent) break;
       this.#recent.delete(key);
-      this.#floor = oldest;
+      this.#floor = oldest.seq;
     }
-    return isNew;
+    // The server withdraws a lost message. A program that has removed it needs the one that was sent in its place.
+    return !known || (known.sentAt !== message.sentAt && this.#source.handlers.has("deleteMessage"));
   }
 
   #listen() {

@@ -28,6 +28,8 @@ export class EventHandlers {
    */
   onResync = (handler: () => void): Cancel => this.#add(resync, () => handler());
 
+  has = (name: keyof Events) => Boolean(this.#byName.get(name)?.length);
+
   handle(frame: Frame) {
     for (const { handler } of this.#byName.get(frame.ev) ?? []) {
       try {

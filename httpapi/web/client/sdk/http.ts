@@ -16,7 +16,9 @@ export async function fetchFrom(url: URL, init: RequestInit, ms = timeoutMs): Pr
   } catch (error) {
     init.signal?.throwIfAborted();
     const { cause = error } = error as Error; // in Node.js, the cause says more than "fetch failed"
-    throw new Failure("offline", 0, `Can't reach ${url.origin}: ${(cause as Error).message || "no connection"}`);
+    const isCrossOrigin = typeof location !== "undefined" && location.origin !== url.origin;
+    const hint = isCrossOrigin ? ". Does its --cors-origin name this page's origin?" : "";
+    throw new Failure("offline", 0, `Can't reach ${url.origin}: ${(cause as Error).message || "no connection"}${hint}`);
   } finally {
     cancelTimeout();
   }

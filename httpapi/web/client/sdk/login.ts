@@ -1,5 +1,5 @@
 import { systemClock } from "./clock.js";
-import { Failure } from "./failure.js";
+import { Failure, offline } from "./failure.js";
 import { fetchFrom, replyOf } from "./http.js";
 import { AccessToken } from "./token.js";
 import type { Tokens } from "./types.js";
@@ -29,20 +29,27 @@ export interface LoginOptions {
 
 /** The tokens of one login, without cookies. */
 export class Login {
-  readonly token = new AccessToken(systemClock, () => this.#refresh());
+  readonly token = new AccessToken(systemClock, (timeout) => this.#refresh(timeout));
 
   readonly #url: URL;
   readonly #options: LoginOptions;
   /** A bot has none. */
   #saved?: SavedLogin;
+  #beginning?: Promise<void>;
 
+  /** `options.saveLogin` must not fail. */
   constructor(url: URL, options: LoginOptions) {
     this.#url = url;
     this.#options = options;
   }
 
-  async begin(credentials: Credentials) {
-    if ("botToken" in credentials) return this.token.set(credentials.botToken, "never expires");
+  begin(credentials: Credentials) {
+    this.#beginning = this.#begin(credentials);
+    return this.#beginning;
+  }
+
+  async #begin(credentials: Credentials) {
+    if ("botToken" in credentials) return this.token.set(credentials.botToken.trim(), "never expires");
     if ("refreshToken" in credentials) {
       this.#saved = credentials;
       return this.token.renew();
@@ -59,13 +66,16 @@ export class Login {
 
   /** Ends the login on the server. A bot's token stays valid. */
   async end() {
+    await this.#beginning?.catch(() => undefined);
     if (!this.#saved) return;
     try {
-      await replyOf(await this.token.authorize(() => this.#send("logout", {}, this.token.current())));
+      await replyOf(await this.token.authorize(() => this.#send("logout", {})));
     } catch (failure) {
       if ((failure as Failure).status !== 401) throw failure; // otherwise it had ended already
+    } finally {
+      await this.#options.saveLogin?.(undefined);
     }
-    await this.forget();
+    this.#saved = undefined;
   }
 
   async forget() {
@@ -73,11 +83,12 @@ export class Login {
   }
 
   /** The key is saved first. If the answer is lost, even in a crash, the retry then doesn't look like a stolen token. */
-  async #refresh(): Promise<string> {
+  async #refresh(timeout: AbortSignal): Promise<string> {
     if (!this.#saved) throw new Failure("unauthorized", 401, "The server refuses the token.", unauthenticated);
     const request = { refreshToken: this.#saved.refreshToken, retryKey: this.#saved.retryKey ?? newUuid() };
     await this.#save(request);
-    const tokens = await this.#post("refresh", request).catch(async (failure: Failure) => {
+    const tokens = await this.#post("refresh", request, timeout).catch(async (failure: Failure) => {
+      if (timeout.aborted) throw offline();
       if (failure.status !== 401) throw failure;
       if (!failure.errorCode) throw new Failure("offline", 0, failure.message); // only the server can end a login, no proxy
       await this.forget();
@@ -97,15 +108,20 @@ export class Login {
     await this.#options.saveLogin?.(login);
   }
 
-  async #post(route: string, body: object): Promise<Tokens> {
-    return replyOf(await this.#send(route, body));
+  async #post(route: string, body: object, signal?: AbortSignal): Promise<Tokens> {
+    return replyOf(await this.#send(route, body, signal));
   }
 
-  #send(route: string, body: object, accessToken?: string) {
+  #send(route: string, body: object, signal?: AbortSignal) {
     const headers = new Headers({ "Content-Type": "application/json", "X-Client-Type": "app" });
     if (this.#options.name) headers.set("X-Device-Name", encodeURIComponent(this.#options.name));
-    if (accessToken) headers.set("Authorization", `Bearer ${accessToken}`);
-    return fetchFrom(new URL(`/api/auth/${route}`, this.#url), { method: "POST", headers, body: JSON.stringify(body) });
+    if (route === "logout") headers.set("Authorization", `Bearer ${this.token.current()}`);
+    return fetchFrom(new URL(`/api/auth/${route}`, this.#url), {
+      method: "POST",
+      headers,
+      body: JSON.stringify(body),
+      signal,
+    });
   }
 }
 

@@ -1,4 +1,4 @@
-import { systemClock } from "./clock.js";
+import { type Cancel, systemClock } from "./clock.js";
 import { Failure } from "./failure.js";
 import { type Refusals, refusalOf } from "./refusal.js";
 
@@ -35,11 +35,11 @@ export async function retry<T>(
 }
 
 /** Waits until `done` is called or the signal aborts. Either way it then calls the function that `begin` has returned. */
-export function waitFor(begin: (done: () => void) => () => void, signal: AbortSignal): Promise<void> {
+export function waitFor(begin: (done: () => void) => Cancel | undefined, signal: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const done = () => {
-      cancel();
+      cancel?.();
       signal.removeEventListener("abort", done);
       if (signal.aborted) reject(signal.reason);
       else resolve();

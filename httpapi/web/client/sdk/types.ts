@@ -1543,10 +1543,17 @@ export interface AllowedMentions {
   userIds?: string[];
 }
 
+export interface AnswerContent {
+  attachments?: string[];
+  rich?: RichContent | null;
+  silent?: boolean;
+  spans?: SpanInput[];
+}
+
 export interface AnswerInteraction {
   choices?: ChoiceInput[] | null;
   /** The body of message.send without the conversation, or with UPDATE that of message.edit. */
-  content?: unknown | null;
+  content?: AnswerContent | null;
   id: string;
   modal?: ModalInput | null;
   /** with MESSAGE and THINKING */
@@ -3670,7 +3677,7 @@ export interface DryRunHit {
 
 export interface EditAnswer {
   /** the body of message.edit */
-  content: unknown;
+  content: AnswerContent;
   id: string;
   /** The answer's ID, or "original", as in `interaction.getAnswer`. */
   messageId: string;
@@ -4018,7 +4025,7 @@ export interface FinishSSO {
 
 export interface FollowUp {
   /** the body of message.send, without the conversation */
-  content: unknown;
+  content: AnswerContent;
   id: string;
   private?: boolean | null;
 }

@@ -13,6 +13,7 @@ class World {
   readonly handlers = new EventHandlers((error) => assert.ok(false, `${error}`));
   stored: { seq: number; message: Message }[] = [];
   lastSeq = 0;
+  seqAtBegin = 0;
   epoch = 1;
   count = 0;
   requests = 0;
@@ -32,6 +33,7 @@ class World {
       return answer;
     };
     const feed = new Feed({ handlers: this.handlers, userId: "me", range }, { channelId: "c" });
+    this.seqAtBegin = this.lastSeq;
     await feed.begin({});
     void (async () => {
       for await (const { clientNonce = "" } of feed.read(this.#end.signal)) this.received.push(clientNonce);
@@ -52,7 +54,7 @@ class World {
   /** Loses the last seqs, and returns their messages. */
   crash(lost: number) {
     this.epoch++;
-    this.lastSeq = Math.max(0, this.lastSeq - lost);
+    this.lastSeq = Math.max(this.seqAtBegin, this.lastSeq - lost); // the server answers only once all is stored
     return this.stored.splice(this.stored.filter(({ seq }) => seq <= this.lastSeq).length);
   }
 
@@ -80,8 +82,7 @@ const actions = {
   delete: (world: World, n: number) => world.stored.splice(-1 - (n % 5), 1),
   crash: (world: World, n: number) => world.crash(n),
   retryAfterCrash: (world: World, n: number) => {
-    for (const { message } of world.crash(n))
-      if (!message.clientNonce?.startsWith("old")) world.send(message.clientNonce);
+    for (const { message } of world.crash(n)) world.send(message.clientNonce);
   },
   disconnect: (world: World) => {
     world.isConnected = false;
@@ -132,4 +133,18 @@ test("consecutive events cost no requests, and a long history no repeats", async
   await world.catchUp();
   world.end();
   assert.equal(world.received.length, 1502);
+});
+
+test("a message that is sent again after a crash arrives again only for a program that handles deletions", async () => {
+  for (const handlesDeletions of [false, true]) {
+    const world = new World();
+    if (handlesDeletions) world.handlers.on("deleteMessage", () => undefined);
+    await world.begin();
+    world.send();
+    await world.catchUp();
+    actions.retryAfterCrash(world, 1);
+    await world.catchUp();
+    world.end();
+    assert.deepEqual(world.received, handlesDeletions ? ["m0", "m0"] : ["m0"]);
+  }
 });

@@ -47,7 +47,8 @@ cutAfter = "user.profile";
 assert.equal((await owner.call("user.profile")).id, me.id);
 cutAfter = "reaction.add";
 await assert.rejects(owner.call("reaction.add", { messageId: sent.id, emoji: "👍" }), { code: "offline" });
-await owner.call("thread.reply", { parentMessageId: sent.id, spans: [{ type: "PLAINTEXT", text: "in a thread" }] });
+await owner.send({ ...general, parentMessageId: sent.id }, "in a thread");
+assert.equal((await owner.call("message.get", { id: sent.id })).replyCount, 1);
 await assert.rejects(owner.send(general, ""), { status: 400 });
 
 // Files
@@ -62,8 +63,10 @@ assert.equal(textOf(await next(owner.messages(general, { after: sent.seq }))), "
 // A bot, in mode "focused"
 const { bot: account, token } = await owner.call("bot.create", { name: "Tour" });
 await owner.call("bot.add", { communityId, botId: account.user.id, actions: ["READ_CHANNEL", "READ_MESSAGE"] });
-const bot = new Client({ url, mode: "focused" });
-await bot.logIn({ botToken: token });
+const errors: unknown[] = [];
+const bot = new Client({ url, mode: "focused", onError: (error) => errors.push(error) });
+bot.on("newMessage", () => Promise.reject("of a handler"));
+await bot.logIn({ botToken: `${token}\n` });
 const botFeed = bot.messages(general, { last: 1 });
 assert.equal(textOf(await next(botFeed)), "notes");
 await owner.send(general, "live");
@@ -71,6 +74,7 @@ assert.equal(textOf(await next(botFeed)), "live");
 await owner.call("bot.remove", { communityId, botId: account.user.id });
 await assert.rejects(botFeed.next(), { status: 403 });
 bot.close();
+assert.deepEqual(errors, ["of a handler"]);
 
 // DMs and pages
 const registration = { username: "ada", password, code: invite };
@@ -100,6 +104,11 @@ await owner.call("moderation.ban", { communityId, userId: adaId });
 assert.equal(await count(owner.pages("moderation.bans", { communityId, limit }), all), 1);
 
 // The end of a login
+const leaving = new Client({ url, WebSocket: UnsteadySocket });
+await leaving.logIn({ botToken: token });
+leaving.onState((state) => state === "waiting" && leaving.close());
+cutAfter = "user.profile";
+await assert.rejects(leaving.call("user.profile"), { code: "closed" });
 const ended = assert.rejects(dmFeed.next(), { status: 401 });
 await owner.call("session.revokeAll", { id: adaId });
 await ended;
@@ -112,4 +121,8 @@ await owner.logOut();
 assert.equal(saved, undefined);
 assert.deepEqual(await feed.next(), { done: true, value: undefined });
 await assert.rejects(owner.logIn(lastLogin), { errorCode: "REFRESH_TOKEN_INVALID" });
+const late = assert.rejects(owner.logIn({ username: "owner", password: `${password} too` }), { code: "closed" });
+await owner.logOut();
+await late;
+assert.equal(saved, undefined);
 console.log("passed");
