@@ -51,11 +51,11 @@ func newAPIDocs(cfg Config) *apiDocs {
 	return &apiDocs{openAPI: openAPI, asyncAPI: asyncAPI, page: page, policy: policy}
 }
 
-// describeLimits returns the limits of a rate class as text, for example "20 in 1s, 100 in 10s".
+// describeLimits returns the limits of a rate class as text, for example "20 in 1 s, 100 in 10 s".
 func describeLimits(class protocol.RateClass) string {
 	var parts []string
 	for _, l := range ratelimit.ByClass[class] {
-		parts = append(parts, fmt.Sprintf("%d in %v", l.Max, l.Per))
+		parts = append(parts, fmt.Sprintf("%d in %.0f s", l.Max, l.Per.Seconds()))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -13,7 +13,7 @@ type BotRefusal struct {
 	Request    string  `json:"request"` // the method and the path, without secrets
 	At         Instant `json:"at"`
 	Status     int     `json:"status"`
-	Code       int     `json:"code"`       // Discord's; 0: none
+	Code       int     `json:"code"`       // the error code of Discord's API; 0: none
 	Reason     string  `json:"reason"`     // in English
 	Permission string  `json:"permission"` // the action that the request needs, if that may be the reason
 }

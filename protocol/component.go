@@ -79,7 +79,7 @@ type Component struct {
 	Placeholder   string         `json:"placeholder,omitempty"` // of a select menu or a text input
 	MinValues     *int           `json:"minValues,omitempty"`   // of a select menu; by default 1
 	MaxValues     *int           `json:"maxValues,omitempty"`   // of a select menu; by default 1
-	Options       []SelectOption `json:"options,omitempty"`     // of STRING_SELECT
+	Options       []SelectOption `json:"options,omitempty"`     // only for the type STRING_SELECT
 	DefaultValues []DefaultValue `json:"defaultValues,omitempty"`
 	ChannelTypes  []string       `json:"channelTypes,omitempty"` // TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all
 

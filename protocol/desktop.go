@@ -16,7 +16,7 @@ type DesktopCode struct {
 	ExpiresInSeconds int    `json:"expiresInSeconds"`
 }
 
-// RedeemDesktopCode exchanges a DesktopCode for a session. Every failure has status 401 and uses up the code.
+// RedeemDesktopCode exchanges the code of a login through the browser for tokens. Every failure has status 401 and uses up the code.
 type RedeemDesktopCode struct {
 	Code         string `json:"code" required:"true"`
 	CodeVerifier string `json:"codeVerifier" required:"true"`

@@ -17,7 +17,7 @@ const (
 // ProxyWarning says why a client's address looks like that of a proxy.
 type ProxyWarning struct {
 	Cause           string `json:"cause" enum:"UNTRUSTED,NOT_FORWARDING"`
-	ReportedAddress string `json:"reportedAddress"` // of the client, according to a header; may be empty
+	ReportedAddress string `json:"reportedAddress"` // the client's IP address, according to a header; may be empty
 }
 
 // DoctorReport has the findings of the node that answers, and how that node sees the caller.

@@ -112,7 +112,7 @@ type Sent struct {
 	SentAt Instant   `json:"sentAt"`
 }
 
-// ListMessages returns a page of a channel's messages, the newest first.
+// ListMessages returns a page of a channel's message history, the newest first.
 type ListMessages struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"`
@@ -265,7 +265,7 @@ type (
 	// reactionRemoved and reactionsCounted can take its place.
 	ReactionAdded struct {
 		MessageID            MessageID  `json:"messageId"`
-		Reaction             Reaction   `json:"reaction"` // with all users who chose this emoji
+		Reaction             Reaction   `json:"reaction"` // the reaction as it is now
 		ChannelID            *ChannelID `json:"channelId"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId"`
 		ParentMessageID      *MessageID `json:"parentMessageId"`

@@ -31,7 +31,7 @@ type SetupInstance struct {
 	DefaultCommunityName   *string `json:"defaultCommunityName" rule:"optional,name,max=100,string"`
 	CreateDefaultCommunity *bool   `json:"createDefaultCommunity" rule:"optional,bool"`
 	CreateInvite           *bool   `json:"createInvite" rule:"optional,bool"`      // a permanent one; absent: true
-	MembersMayInvite       *bool   `json:"membersMayInvite" rule:"optional,bool"`  // to the first community; absent: false
+	MembersMayInvite       *bool   `json:"membersMayInvite" rule:"optional,bool"`  // members may invite people to the first community
 	SetupToken             string  `json:"setupToken" rule:"trim,string,nonempty"` // from the server's setup link, or from GetOnboarding
 
 	Hash string `json:"-" cbor:"hash"` // argon2id hash of AdminPassword; the edge sets it and empties AdminPassword

@@ -39,13 +39,13 @@ type DebugSubscriptions struct {
 
 // Requests about push subscriptions. On a string, the rule atMost limits the number of characters.
 type (
-	// Subscribe makes a browser receive the caller's push messages. It replaces another user's subscription of that browser.
+	// Subscribe makes a browser or app receive the caller's push messages. It replaces another user's subscription of that endpoint.
 	Subscribe struct {
 		Endpoint  string           `json:"endpoint" rule:"atMost=2048,nonempty,string"`
 		Keys      SubscriptionKeys `json:"keys" rule:"object,strings=p256dh;auth"` // both keys must be strings
 		UserAgent *string          `json:"userAgent" rule:"optional,atMost=500,string"`
 	}
-	// Unsubscribe stops push messages to a browser of the caller.
+	// Unsubscribe stops push messages to a browser or app of the caller.
 	Unsubscribe struct {
 		Endpoint string `json:"endpoint" rule:"atMost=2048,nonempty,string"`
 	}

@@ -14,11 +14,11 @@ import (
 )
 
 // aboutSocket is the description of the native websocket.
-const aboutSocket = "Connect to `/ws` with the subprotocol `" + rookeryws.SubprotocolV2 + "`, send `hello`, and wait for `ready`. " +
+const aboutSocket = "Connect to `/ws` with the subprotocol `" + rookeryws.Subprotocol + "`, send `hello`, and wait for `ready`. " +
 	"A request names an operation in `op` and has its fields in `d`. The reply repeats the request's `id`, and has either `ok` or `err`. " +
 	"An event has its name in `ev` and its content in `d`. " +
-	"Frames are described as they are after decompression and the expansion of dittos. " +
-	"With `" + rookeryws.Subprotocol + "` there is neither, unless `hello` asks for it. " +
+	"With `" + rookeryws.SubprotocolV2 + "`, the same frames are compressed and their lists shortened (dittos), " +
+	"as the manual's page “The native WebSocket protocol” explains. The TypeScript package `rookery-client` handles that. " +
 	"Later releases may add fields, events and values of enums."
 
 // The tags of what belongs to no group of the REST API.

@@ -73,7 +73,11 @@ func OpenAPI(cfg Config) ([]byte, error) {
 }
 
 // about is the description of the whole API.
-const about = "Errors have the shape of the Error schema in /api/openapi.json, which lists every errorCode; a failed validation lists its texts in `message`. " +
+const about = "Send the `accessToken` of `POST /api/auth/login`, or a bot's token, as `Authorization: Bearer TOKEN`. " +
+	"With `X-Client-Type: app`, the routes under /api/auth return the refresh token in the body instead of a cookie, " +
+	"and `X-Device-Name` names the login. " +
+	"Errors have the shape of the Error schema in /api/openapi.json, which lists every errorCode; " +
+	"a failed validation lists its texts in `message`. " +
 	"If a request counts against rate limits and none refuses it, the response has the headers X-RateLimit-Limit-*, " +
 	"X-RateLimit-Remaining-* and X-RateLimit-Reset-*, where * is short, medium or long. " +
 	"GET answers have an ETag, HEAD is answered by the GET route."

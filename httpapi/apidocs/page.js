@@ -153,9 +153,11 @@ function show(asyncAPI, openAPI) {
 
 function filter() {
   const wanted = byId('filter').value.toLowerCase().split(/\s+/);
-  for (const e of document.querySelectorAll('.entry')) {
-    e.hidden = !e.kinds.includes(byId('kind').value) || !wanted.every((word) => e.words.includes(word));
-  }
+  const entries = [...document.querySelectorAll('.entry')];
+  const matching = (textOf) => entries.filter((e) => e.kinds.includes(byId('kind').value) && wanted.every((word) => textOf(e).includes(word)));
+  const byName = matching((e) => e.id.toLowerCase());
+  const shown = new Set(byName.length ? byName : matching((e) => e.words));
+  for (const e of entries) e.hidden = !shown.has(e);
   const sections = [...document.querySelectorAll('section')];
   for (const section of sections) section.hidden = !section.querySelector('.entry:not([hidden])');
   byId('nothing').hidden = !sections.length || sections.some((section) => !section.hidden);

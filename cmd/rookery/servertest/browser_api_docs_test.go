@@ -31,6 +31,7 @@ func TestAPIReferenceInBrowser(t *testing.T) {
 	for _, expression := range []string{
 		`!byId("message.send").hidden && byId("on.newMessage").hidden && byId("nothing").hidden`,
 		`byId("kind").value = "event", filter(), !byId("nothing").hidden`,
+		`byId("kind").value = "", byId("filter").value = "send message", filter(), !byId("message.send").hidden && byId("focus").hidden`,
 		`byId("kind").value = byId("filter").value = "", filter(), !byId("hello").hidden && !byId("file.upload").hidden`,
 		// The second round opens what the entries contain.
 		`[1, 2].forEach(() => document.querySelectorAll("main details").forEach((e) => { e.fill(); e.open = true; })), true`,
