@@ -496,7 +496,7 @@ export interface Operations {
   "message.forward": { in: ForwardMessage; out: Message };
   /** Returns a message by its ID. Needs the permission READ_MESSAGE. */
   "message.get": { in: GetMessage; out: Message };
-  /** Returns a page of a channel's messages, the newest first. Needs the permission READ_MESSAGE. */
+  /** Returns a page of a channel's message history, the newest first. Needs the permission READ_MESSAGE. */
   "message.list": { in: ListMessages; out: MessagePage };
   /** Returns a page of the messages of a DM or group DM, newest first. Needs the permission READ_MESSAGE. */
   "message.listGroup": { in: ListGroupMessages; out: MessagePage };
@@ -704,11 +704,11 @@ export interface Operations {
   "push.removeDevice": { in: RemovePushDevice; out: PushDone };
   /** Returns whether web push is enabled, and how many browsers the caller has subscribed. Not for bots. */
   "push.status": { in: Record<string, never>; out: PushStatus };
-  /** Makes a browser receive the caller's push messages. It replaces another user's subscription of that browser. Not for bots. */
+  /** Makes a browser or app receive the caller's push messages. It replaces another user's subscription of that endpoint. Not for bots. */
   "push.subscribe": { in: Subscribe; out: PushDone };
   /** Sends a test push message to all browsers of the caller. Not for bots. */
   "push.test": { in: Record<string, never>; out: PushTested };
-  /** Stops push messages to a browser of the caller. Not for bots. */
+  /** Stops push messages to a browser or app of the caller. Not for bots. */
   "push.unsubscribe": { in: Unsubscribe; out: PushDone };
   /** Quarantines a file of an entry in the server's queue of reports. Repeating it changes nothing. Needs the permission BAN_USER. Not for bots. */
   "quarantine.add": { in: QuarantineFile; out: null };
@@ -892,7 +892,7 @@ export interface Operations {
   "session.reauthChallenge": { in: Record<string, never>; out: PasskeyChallenge };
   /** Confirms the caller's identity with their password or a passkey. For the next 10 minutes, the session may call the operations that need a fresh login. Not for bots. */
   "session.reauthenticate": { in: Reauthenticate; out: Success };
-  /** Exchanges a DesktopCode for a session. Every failure has status 401 and uses up the code. */
+  /** Exchanges the code of a login through the browser for tokens. Every failure has status 401 and uses up the code. */
   "session.redeemDesktopCode": { in: RedeemDesktopCode; out: Tokens };
   /** Exchanges a refresh token for new tokens. Each refresh token works once: reusing it can end the login. Browsers send the token as a cookie. A socket has no cookies, so refresh tokens are in the request and the reply. The socket keeps its user and login. */
   "session.refresh": { in: Refresh; out: Tokens };
@@ -2087,7 +2087,7 @@ export interface BotOffer {
 /** A request to the Discord API that was refused. A repetition replaces it. */
 export interface BotRefusal {
   at: string;
-  /** Discord's; 0: none */
+  /** the error code of Discord's API; 0: none */
   code: number;
   /** the action that the request needs, if that may be the reason */
   permission: string;
@@ -2849,7 +2849,7 @@ export interface Component {
   minValues?: number;
   /** a text input, or a select menu in a modal, may stay empty */
   optional?: boolean;
-  /** of STRING_SELECT */
+  /** only for the type STRING_SELECT */
   options?: SelectOption[];
   /** of a select menu or a text input */
   placeholder?: string;
@@ -2884,7 +2884,7 @@ export interface ComponentInput {
   minValues?: number | null;
   /** a text input, or a select menu in a modal, may stay empty */
   optional?: boolean;
-  /** of STRING_SELECT */
+  /** only for the type STRING_SELECT */
   options?: SelectOptionInput[];
   /** of a select menu or a text input */
   placeholder?: string;
@@ -6822,7 +6822,7 @@ export interface ProveSecondFactor {
 /** Says why a client's address looks like that of a proxy. */
 export interface ProxyWarning {
   cause: "UNTRUSTED" | "NOT_FORWARDING";
-  /** of the client, according to a header; may be empty */
+  /** the client's IP address, according to a header; may be empty */
   reportedAddress: string;
 }
 
@@ -7144,7 +7144,7 @@ export interface ReactionAdded {
   directMessageGroupId: string | null;
   messageId: string;
   parentMessageId: string | null;
-  /** with all users who chose this emoji */
+  /** the reaction as it is now */
   reaction: Reaction;
   /** who added the reaction */
   userId: string;
@@ -8517,7 +8517,7 @@ export interface SetupInstance {
   defaultCommunityName?: string | null;
   instanceDescription?: string | null;
   instanceName: string;
-  /** to the first community; absent: false */
+  /** members may invite people to the first community */
   membersMayInvite?: boolean | null;
   /** from the server's setup link, or from `onboarding.status` */
   setupToken: string;
