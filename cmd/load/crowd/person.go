@@ -88,7 +88,7 @@ func (c *Crowd) Connect(ctx context.Context, v Visit) (*Person, error) {
 	s, err := c.dial(ctx, c.socketURL(v), fields{
 		"token": v.Token, "mode": "focused", "passive": true, "focus": v.focusedChannels(), "compressedPages": true,
 		"reactions": "counts", "dittos": true, "messageEndsTyping": true, "figures": false,
-		"client": fields{"name": "rookery-web", "version": "load"}, // the server lets only this client read without turning idle
+		"client": fields{"name": "rookery-web", "version": "1"}, // the server lets only this client read without turning idle
 	})
 	if err != nil {
 		return nil, err
