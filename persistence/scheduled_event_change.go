@@ -34,7 +34,7 @@ var (
 			e.cover_id AS "coverFile", e.status AS "eventStatus", e.starts_at AS "startsAt", e.ends_at AS "endsAt",
 			e.schedule ->> 'timeZone' AS "timeZone", e.schedule #> '{repeat,frequency}' AS repeat,
 			e.schedule #> '{repeat,interval}' AS "repeatInterval", e.schedule #> '{repeat,weekdays}' AS "repeatWeekdays",
-			e.schedule #> '{repeat,week}' AS "repeatWeek",
+			e.schedule #> '{repeat,week}' AS "repeatWeek", e.schedule #> '{repeat,lastDate}' AS "repeatLastDate",
 			jsonb_path_query_array(e.exceptions, '$[*] ? (!exists(@.isCanceled)).startsAt') AS "movedDates",
 			jsonb_path_query_array(e.exceptions, '$[*] ? (exists(@.isCanceled)).startsAt') AS "canceledDates"
 		FROM scheduled_event e WHERE e.id = target.id`)

@@ -34,6 +34,14 @@ type Repeat struct {
 	Interval  int    `json:"interval,omitempty"` // 2 is every other time
 	Weekdays  []int  `json:"weekdays,omitempty"` // 0 is Monday
 	Week      int    `json:"week,omitempty"`     // monthly: on the first to fifth such weekday, or with -1 the last; 0: on the same date
+	LastDate  string `json:"lastDate,omitempty"` // the last day on which an occurrence can start, such as 2027-05-18; absent: no end
+}
+
+func (s *Schedule) neededRevision() Revision {
+	if s != nil && s.Repeat != nil && s.Repeat.LastDate != "" {
+		return 8
+	}
+	return 0
 }
 
 // Occurrence is one date of an event.
@@ -44,7 +52,7 @@ type Occurrence struct {
 	IsCanceled    bool     `json:"isCanceled,omitempty"`
 }
 
-// ScheduledEvent takes place in a voice channel or at a location. Its texts are plain.
+// ScheduledEvent takes place in a voice channel or at a location. Its description is Markdown, and its other texts are plain.
 type ScheduledEvent struct {
 	ID          AnyID        `json:"id"`
 	CommunityID CommunityID  `json:"communityId"`

@@ -20,7 +20,7 @@ var (
 )
 
 // checkRepeat also refuses rules that might never match, for which the library would search until the year 9999.
-func checkRepeat(r protocol.Repeat) error {
+func checkRepeat(r protocol.Repeat, start time.Time) error {
 	frequency, isKnown := frequencies[r.Frequency]
 	allowsWeekdays := frequency == rrule.WEEKLY || frequency == rrule.DAILY && r.Interval <= 1 || r.Week != 0 && len(r.Weekdays) == 1
 	switch {
@@ -34,13 +34,27 @@ func checkRepeat(r protocol.Repeat) error {
 		return invalid("repeat.weekdays must be at most 7 numbers from 0 (Monday) to 6")
 	case len(r.Weekdays) > 0 && !allowsWeekdays:
 		return invalid("repeat.weekdays is for weekly repeats, and daily ones without an interval; with repeat.week it has one day")
+	case lastStart(r).Before(start):
+		return invalid("repeat.lastDate must be a date such as 2030-05-18, and not before the start")
 	}
 	return nil
 }
 
+// lastStart returns the latest wall time at which a repeat can start. It's zero if the last date is malformed.
+func lastStart(r protocol.Repeat) time.Time {
+	date, err := time.Parse(time.DateOnly, r.LastDate)
+	switch {
+	case r.LastDate == "" || date.After(horizon):
+		return horizon
+	case err != nil:
+		return time.Time{}
+	}
+	return date.Add(day - time.Second)
+}
+
 // repeats returns an iterator over the wall times of a checked rule. It may leave out those before from.
 func repeats(r protocol.Repeat, start, from time.Time) (rrule.Next, error) {
-	options := rrule.ROption{Freq: frequencies[r.Frequency], Interval: max(r.Interval, 1), Dtstart: start, Until: horizon}
+	options := rrule.ROption{Freq: frequencies[r.Frequency], Interval: max(r.Interval, 1), Dtstart: start, Until: lastStart(r)}
 	days := r.Weekdays
 	if r.Week != 0 && len(days) == 0 {
 		days = []int{(int(start.Weekday()) + 6) % 7}

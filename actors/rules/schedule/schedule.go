@@ -42,7 +42,7 @@ func parse(s protocol.Schedule) (series, error) {
 		parsed.timesExist = parsed.timesExist && exists
 	}
 	if err == nil && s.Repeat != nil {
-		err = checkRepeat(*s.Repeat)
+		err = checkRepeat(*s.Repeat, wallTime(parsed.start))
 	}
 	return parsed, err
 }

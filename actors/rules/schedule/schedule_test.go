@@ -23,6 +23,10 @@ func every(frequency string, interval, week int, days ...int) *protocol.Repeat {
 	return &protocol.Repeat{Frequency: frequency, Interval: interval, Week: week, Weekdays: days}
 }
 
+func dailyUntil(lastDate string) *protocol.Repeat {
+	return &protocol.Repeat{Frequency: "daily", LastDate: lastDate}
+}
+
 func inUTC(list []protocol.Occurrence) string {
 	var texts []string
 	for _, o := range list {
@@ -63,6 +67,11 @@ func TestOccurrences(t *testing.T) {
 		"February 29":  {plan("UTC", "2028-02-29T09:00", "", every("yearly", 1, 0)), "28-02-29 09:00, 32-02-29 09:00, 36-02-29 09:00"},
 		"start outside the rule": {plan("UTC", "2027-01-05T09:00", "", every("weekly", 2, 0, 0, 6)),
 			"27-01-05 09:00, 27-01-10 09:00, 27-01-18 09:00"},
+		"last date in the west": {plan(newYork, "2027-01-05T23:30", "", dailyUntil("2027-01-06")), "27-01-06 04:30, 27-01-07 04:30"},
+		"last date in the east": {plan(paris, "2027-01-05T00:00", "", dailyUntil("2027-01-06")), "27-01-04 23:00, 27-01-05 23:00"},
+		"only one date":         {plan("UTC", "2027-01-05T09:00", "", dailyUntil("2027-01-05")), "27-01-05 09:00"},
+		"longer than the interval": {plan("UTC", "2027-01-05T09:00", "2027-03-02T11:00", dailyUntil("2027-01-06")),
+			"27-01-05 09:00-11:00, 27-01-06 09:00-11:00"},
 	} {
 		if got, err := inUTC(Occurrences(c.schedule, nil, 0, 3)), Check(c.schedule); got != c.want || err != nil {
 			t.Errorf("%s: got %s (%v), want %s", name, got, err, c.want)
@@ -88,6 +97,8 @@ func TestCheckRefuses(t *testing.T) {
 			plan(paris, noon, "", every("daily", 53, 0)), plan(paris, noon, "", every("daily", 7, 0, 3)),
 			plan(paris, noon, "", every("weekly", 1, 0, 7)), plan(paris, noon, "", every("weekly", 1, 1)),
 			plan(paris, noon, "", every("monthly", 1, 6)), plan(paris, noon, "", every("monthly", 1, 0, 1)),
+			plan(paris, noon, "", dailyUntil("2027-05-31")), plan(paris, noon, "", dailyUntil("2027-06-31")),
+			plan(paris, noon, "", dailyUntil(noon)),
 		},
 	} {
 		for _, s := range schedules {

@@ -131,6 +131,12 @@ func TestLifecycle(t *testing.T) {
 		repeat  *protocol.Repeat
 		steps   []step
 	}{
+		"a series ends with its last date": {nil, &protocol.Repeat{Frequency: "daily", LastDate: "2030-03-30"}, []step{
+			{"03-29T12:00", skip("03-31T20:00"), "OCCURRENCE_NOT_FOUND"},
+			{"03-29T22:00", tick, "scheduled 03-30T20:00"},
+			{"03-30T20:00", tick, "active 03-30T20:00"},
+			{"03-30T22:00", tick, "completed 03-30T20:00"},
+		}},
 		"a location follows the clock": {nil, nil, []step{
 			{"03-29T19:59", tick, "scheduled 03-29T20:00"},
 			{"03-29T20:00", tick, "active 03-29T20:00"},

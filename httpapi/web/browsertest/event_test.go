@@ -81,6 +81,52 @@ func TestScheduledEvent(t *testing.T) {
 	oskar.See("Event unavailable")
 }
 
+// TestCourse enters the end of a whole course as the end of its first date, and gives it a time zone afterward.
+func TestCourse(t *testing.T) {
+	t.Parallel()
+	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	bea.SetTimeZone("UTC")
+	hasValue := func(label, value string) { bea.Until(fmt.Sprintf(`find("field", %q).value === %q`, label, value)) }
+	bea.Click("Events")
+	bea.Click("Create event")
+	bea.Fill("Description", "Bring **snacks**")
+	setField(bea, "Start", `"2060-12-19T18:00"`)
+	setField(bea, "End", `"2060-12-19T21:00"`)
+	bea.Until(`(find("field", "Start").focus(), true)`)
+	bea.Type("1205")
+	hasValue("Start", "2060-12-05T18:00")
+	hasValue("End", "2060-12-05T21:00")
+
+	choose(bea, "Repeat", "Every week on")
+	setField(bea, "End", `"2061-01-30T21:00"`)
+	fillAndSubmit(bea, "Event name", "Sailing course")
+	bea.Until(`document.activeElement.name === "end"`)
+	bea.See("Each date must end before the next one starts")
+	bea.Screenshot("event-overlap")
+	bea.Click("Repeat until Jan 30, 2061")
+	hasValue("End", "2060-12-05T21:00")
+	bea.ClickOn(`document.querySelector("input[aria-label=Wednesday] + span")`)
+	bea.Resize(webtest.Phone)
+	bea.Until(`(find("field", "Last date").scrollIntoView({ block: "center" }), true)`)
+	bea.Screenshot("event-course-phone")
+	bea.Resize(webtest.Desktop)
+	bea.Click("Create event")
+	bea.See("Until Jan 30, 2061")
+	bea.Until(`document.querySelector("main [role=group] :is(strong, b)")?.textContent === "snacks"`)
+
+	bea.Click("Manage event")
+	bea.Click("Edit event")
+	bea.See("UTC ignores daylight saving time")
+	setField(bea, "Time zone", `"Asia/Tokyo"`)
+	hasValue("Start", "2060-12-06T03:00")
+	bea.Screenshot("event-course")
+	bea.Click("Save")
+	bea.See("Every week on Monday and Thursday (Asia/Tokyo)")
+	seeTime(bea, "Wed, Dec 8, 2060, 6:00")
+	bea.Screenshot("event-course-page")
+}
+
 func createWeeklyEvent(p *webtest.Person, cover []byte) {
 	p.Click("Events")
 	p.Click("Create event")

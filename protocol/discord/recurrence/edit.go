@@ -30,20 +30,25 @@ func (edit Edit) Apply(e protocol.ScheduledEvent) (s protocol.Schedule, isChange
 		end = edit.End.OrZero()
 	}
 	start, end = start-start%1000, end-end%1000 // schedules have whole seconds
-	hasNewRule := edit.Rule.Given && !haveSameDays(edit.Rule.Value, RuleOf(s.Repeat, e.Current.OriginalStart.Time().In(zone)))
+	rule, oldRule := edit.Rule.Value, RuleOf(s.Repeat, e.Current.OriginalStart.Time().In(zone))
+	if rule != nil && oldRule != nil && rule.End == 0 { // libraries leave it out, because Discord doesn't let bots set it
+		rule = new(*rule)
+		rule.End = oldRule.End
+	}
+	hasNewRule := edit.Rule.Given && !haveSameDays(rule, oldRule)
 	if start == oldStart && end == oldEnd && !hasNewRule {
 		return s, false, nil
 	}
 	if hasNewRule {
 		s.Repeat = nil
 	}
-	if start == oldStart && (s.Repeat != nil || edit.Rule.Value != nil) { // one moved date must not move the series
+	if start == oldStart && (s.Repeat != nil || rule != nil) { // one moved date must not move the series
 		if start = discord.Time(e.Current.OriginalStart); end != 0 {
 			end += start - oldStart
 		}
 	}
-	if hasNewRule && edit.Rule.Value != nil {
-		s.Repeat, err = RepeatOf(*edit.Rule.Value, protocol.Instant(start).Time().In(zone))
+	if hasNewRule && rule != nil {
+		s.Repeat, err = RepeatOf(*rule, protocol.Instant(start).Time().In(zone))
 	}
 	s.TimeZone, s.Start, s.End = zone.String(), LocalTime(start, zone), LocalTime(end, zone)
 	return s, true, err

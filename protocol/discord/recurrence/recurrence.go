@@ -54,6 +54,9 @@ func RuleOf(r *protocol.Repeat, start time.Time) *discord.RecurrenceRule {
 	rule := &discord.RecurrenceRule{
 		Start: discord.Time(protocol.InstantOf(start)), Frequency: slices.Index(frequencies, r.Frequency), Interval: max(r.Interval, 1),
 	}
+	if last, err := time.Parse(time.DateOnly, r.LastDate); err == nil {
+		rule.End = discord.Time(protocol.InstantOf(time.Date(last.Year(), last.Month(), last.Day(), 23, 59, 59, 0, start.Location())))
+	}
 	switch {
 	case r.Week > 0 && len(r.Weekdays) == 1 && utc.Day() == start.Day():
 		rule.ByNWeekday = []discord.NthWeekday{{N: r.Week, Day: r.Weekdays[0]}}
@@ -78,6 +81,9 @@ func RepeatOf(rule discord.RecurrenceRule, start time.Time) (*protocol.Repeat, e
 		return nil, discord.Invalid("recurrence_rule"+field, why)
 	}
 	r := &protocol.Repeat{Frequency: frequencies[rule.Frequency], Interval: rule.Interval, Weekdays: shiftDays(rule.ByWeekday, utc, start)}
+	if rule.End != 0 {
+		r.LastDate = lastDate(rule.End, start)
+	}
 	for _, nth := range rule.ByNWeekday {
 		if nth == nthWeekday(utc) {
 			nth = nthWeekday(start)
@@ -89,12 +95,22 @@ func RepeatOf(rule discord.RecurrenceRule, start time.Time) (*protocol.Repeat, e
 	return r, nil
 }
 
+// lastDate returns the last day on which the start's time of day isn't after the end of a rule.
+func lastDate(end discord.Time, start time.Time) string {
+	local := protocol.Instant(end).Time().In(start.Location())
+	days := 0
+	if local.Format(time.TimeOnly) < start.Format(time.TimeOnly) {
+		days = -1
+	}
+	return time.Date(local.Year(), local.Month(), local.Day()+days, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+}
+
 // findFault says what a Repeat can't express.
 func findFault(r discord.RecurrenceRule, start time.Time) (field, why string) {
 	const yearly, monthly = 0, 1
 	switch {
-	case r.End != 0 || r.Count != nil || len(r.ByYearDay) > 0:
-		return "", "Must not have end, count or by_year_day."
+	case r.Count != nil || len(r.ByYearDay) > 0:
+		return "", "Must not have count or by_year_day."
 	case r.Frequency < 0 || r.Frequency >= len(frequencies):
 		return ".frequency", "Must be between 0 and 3."
 	case slices.ContainsFunc(r.ByWeekday, func(day int) bool { return day < 0 || day > 6 }):

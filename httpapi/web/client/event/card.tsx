@@ -1,5 +1,6 @@
-import { Bell, Check, Clock, type IconNode, MapPin, Repeat, Volume2 } from "lucide";
+import { Bell, CalendarCheck, Check, Clock, type IconNode, MapPin, Repeat, Volume2 } from "lucide";
 import type { ComponentChildren } from "preact";
+import { BotText } from "../markdown/bot-text";
 import { Link } from "../markdown/link";
 import { fileUrl } from "../parts/avatar";
 import { Button } from "../parts/button";
@@ -19,7 +20,7 @@ import { InterestedDialog } from "./interested";
 import { JoinButton } from "./join-button";
 import { mayManageEvent } from "./permission";
 import { describeRepeat } from "./repeat";
-import { formatOccurrence, ownTimeZone, zoneName } from "./time";
+import { formatDate, formatOccurrence, ownTimeZone, zoneName } from "./time";
 
 /** In CSS pixels. */
 const coverWidth = 680;
@@ -54,11 +55,7 @@ export function EventCard({ event, isFull, children }: Props) {
         </a>
       )}
       <Facts event={event} />
-      {isFull && event.description && (
-        <p class={css.description} dir="auto">
-          {withLinks(event.description)}
-        </p>
-      )}
+      {isFull && event.description && <BotText source={event.description} />}
       <FormActions>
         {(status === "active" || isDue) && <JoinButton event={event} />}
         {isDue && mayManageEvent(event) && (
@@ -97,6 +94,7 @@ function Facts({ event }: { event: ShownEvent }) {
           {timeZone !== ownTimeZone() && ` (${zoneName(timeZone)})`}
         </Fact>
       )}
+      {repeat?.lastDate && <Fact icon={CalendarCheck}>{text.event.until(formatDate(repeat.lastDate))}</Fact>}
       {channel && (
         <Fact icon={Volume2}>
           <a href={pathOf.channel(channel.communityId, channel.id)}>{channel.name}</a>
@@ -107,7 +105,7 @@ function Facts({ event }: { event: ShownEvent }) {
   );
 }
 
-/** An event's texts are plain, but the address of a map or a meeting should open with a click. */
+/** A location is plain text, but the address of a map or a meeting should open with a click. */
 const withLinks = (plain: string) =>
   plain.split(/(https?:\/\/[^\s<>]*[^\s<>.,;:!?)"'])/).map((part, i) =>
     i % 2 ? (

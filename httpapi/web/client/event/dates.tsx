@@ -18,16 +18,17 @@ import { mayManageEvent } from "./permission";
 import { formatOccurrence, localTimeOf, zoneName } from "./time";
 
 /** The next dates of a repeating event. */
-export const Dates = ({ event }: { event: ShownEvent }) => (
-  <section class={page.section}>
-    <h3>{text.event.dates}</h3>
-    <Rows>
-      {event.upcoming?.map((date) => (
-        <DateRow key={date.originalStart} event={event} date={date} />
-      ))}
-    </Rows>
-  </section>
-);
+export const Dates = ({ event }: { event: ShownEvent }) =>
+  event.upcoming && (
+    <section class={page.section}>
+      <h3>{text.event.dates}</h3>
+      <Rows>
+        {event.upcoming.map((date) => (
+          <DateRow key={date.originalStart} event={event} date={date} />
+        ))}
+      </Rows>
+    </section>
+  );
 
 interface Props {
   event: ShownEvent;
@@ -56,12 +57,17 @@ const setDate = ({ event, date }: Props, change: Partial<SetOccurrence>) =>
 
 function DateMenu({ anchor, onClose, ...props }: Props & MenuProps) {
   const { event, date } = props;
+  // Without its last remaining date, the event would have none. It can be canceled instead.
+  const isOnlyDate =
+    event.schedule.repeat?.lastDate &&
+    date.originalStart === event.current.originalStart &&
+    event.upcoming?.every((other) => other === date || other.isCanceled);
   return (
     <Menu label={formatOccurrence(date)} titled anchor={anchor} onClose={onClose}>
       <MenuItem icon={CalendarClock} onClick={() => openDialog(MoveDate, props)}>
         {text.event.moveDate}
       </MenuItem>
-      {!date.isCanceled && (
+      {!date.isCanceled && !isOnlyDate && (
         <MenuItem icon={CalendarX} onClick={() => setDate(props, { isCanceled: true }).catch(toastFailure)}>
           {text.event.skipDate}
         </MenuItem>

@@ -1,7 +1,8 @@
-import { useMemo, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
+import { Button } from "../parts/button";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextArea, TextField } from "../parts/field";
-import { Form, type Values } from "../parts/form";
+import { Form, FormActions, type Values } from "../parts/form";
 import * as page from "../parts/page.module.css";
 import { PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { SelectField } from "../parts/select";
@@ -15,12 +16,13 @@ import { go, pathOf } from "../state/route";
 import { sendOnce } from "../state/send-once";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { changesOf, type Draft, draftOf, keptRepeat, newDraft, requestOf } from "./draft";
+import { changesOf, type Draft, draftOf, endAsLastDate, newDraft, requestOf, scheduleOf } from "./draft";
 import * as css from "./event.module.css";
 import { explainPeriod, PeriodFields } from "./period-fields";
 import { mayHostIn } from "./permission";
-import { describeRepeat, repeatChoices } from "./repeat";
-import { asUtc, ownTimeZone, zoneName } from "./time";
+import { overlaps } from "./repeat";
+import { RepeatFields } from "./repeat-fields";
+import { dateOf, formatDate } from "./time";
 
 interface Props {
   communityId: string;
@@ -35,9 +37,18 @@ export function EditEvent({ communityId, event, onClose }: Props) {
   );
   const [initial] = useState(() => (event ? draftOf(event) : newDraft(channels[0]?.id)));
   const [draft, setDraft] = useState(initial);
-  const change = (fields: Partial<Draft>) => setDraft((before) => ({ ...before, ...fields }));
+  const change = (changes: Partial<Draft>) => setDraft((before) => ({ ...before, ...changes }));
   const cover = usePreview(draft.cover);
+  const fields = useRef<HTMLDivElement>(null);
+  const { repeat } = scheduleOf(draft);
+  const isTooLong = overlaps(draft, repeat);
+  const endsTooEarly = !!repeat?.lastDate && repeat.lastDate < dateOf(draft.start);
   const submit = async () => {
+    // The server accepts dates that overlap, so an event that has them can still be renamed.
+    if (endsTooEarly || (isTooLong && (!event || changesOf(draft, event).schedule))) {
+      fields.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
+      return;
+    }
     const coverId = await uploadPicture(draft.cover, communityId, "EVENT_COVER");
     change({ cover: coverId }); // another attempt needs no second upload
     await (event ? update(event, draft, coverId) : create(communityId, draft, coverId));
@@ -58,7 +69,7 @@ export function EditEvent({ communityId, event, onClose }: Props) {
     <Dialog title={event ? text.event.edit : text.event.create} wide onClose={onClose}>
       <Form submit={submit} explainFields={explainPeriod}>
         {({ errors, busy }) => (
-          <div class={page.form} data-unsaved={draft !== initial || undefined}>
+          <div ref={fields} class={page.form} data-unsaved={draft !== initial || undefined}>
             <TextField {...textField("name", errors)} required maxLength={maxEventName} autocomplete="off" />
             <div class={css.pair}>
               <SelectField
@@ -74,10 +85,23 @@ export function EditEvent({ communityId, event, onClose }: Props) {
             <PeriodFields
               period={{ start: draft.start, end: draft.end }}
               needsEnd={!draft.channelId}
-              errors={errors}
+              errors={isTooLong ? { ...errors, end: text.event.overlaps } : errors}
               onChange={change}
             />
-            <RepeatFields draft={draft} initial={initial} event={event} onChange={change} />
+            {isTooLong && (
+              <FormActions>
+                <Button onClick={() => change(endAsLastDate(draft))}>
+                  {text.event.useAsLastDate(formatDate(endAsLastDate(draft).lastDate))}
+                </Button>
+              </FormActions>
+            )}
+            <RepeatFields
+              draft={draft}
+              initial={initial}
+              event={event}
+              lastDateError={endsTooEarly ? text.event.lastDateTooEarly : errors.lastDate}
+              onChange={change}
+            />
             <TextArea {...textField("description", errors)} rows={3} maxLength={maxEventDescription} />
             <div class={css.pair}>
               <PictureField
@@ -109,41 +133,4 @@ async function create(communityId: string, draft: Draft, coverId: string | null)
 async function update(event: ScheduledEvent, draft: Draft, coverId: string | null) {
   const changes = { ...changesOf(draft, event), ...(coverId !== event.coverId && { coverId }) };
   if (Object.keys(changes).length > 0) await command("scheduledEvent.update", { ...eventFields(event), ...changes });
-}
-
-interface RepeatProps {
-  draft: Draft;
-  initial: Draft;
-  event?: ScheduledEvent;
-  onChange: (fields: Partial<Draft>) => void;
-}
-
-/** The time zone and the rule, which together decide the further dates. */
-function RepeatFields({ draft, initial, event, onChange }: RepeatProps) {
-  // The browser's list has only one name for each zone.
-  const zones = useMemo(
-    () => [...new Set([...Intl.supportedValuesOf("timeZone"), "UTC", ownTimeZone(), initial.timeZone])].sort(),
-    [initial],
-  );
-  const start = Number.isNaN(asUtc(draft.start).getTime()) ? initial.start : draft.start;
-  const rules = repeatChoices(start, draft.repeat);
-  if (initial.repeat === keptRepeat) rules[keptRepeat] = event?.schedule.repeat;
-  return (
-    <div class={css.pair}>
-      <SelectField
-        label={text.event.timeZone}
-        hint={text.event.timeZoneHint}
-        options={zones.map((value) => ({ value, name: zoneName(value) }))}
-        value={draft.timeZone}
-        onChange={(timeZone) => onChange({ timeZone })}
-      />
-      <SelectField
-        label={text.event.repeat}
-        hint={event?.exceptions && text.event.resetsDates}
-        options={Object.entries(rules).map(([value, rule]) => ({ value, name: describeRepeat(rule, start) }))}
-        value={draft.repeat}
-        onChange={(repeat) => onChange({ repeat })}
-      />
-    </div>
-  );
 }

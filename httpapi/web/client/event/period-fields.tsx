@@ -1,10 +1,11 @@
+import { useRef } from "preact/hooks";
 import { TextField } from "../parts/field";
 import type { Values } from "../parts/form";
 import type { Failure } from "../sdk/failure";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import * as css from "./event.module.css";
-import { type Period, startingAt } from "./time";
+import { isComplete, type Period, startingAt } from "./time";
 
 interface Props {
   period: Period;
@@ -13,28 +14,33 @@ interface Props {
   onChange: (period: Period) => void;
 }
 
-export const PeriodFields = ({ period, needsEnd, errors, onChange }: Props) => (
-  <div class={css.pair}>
-    <TextField
-      type="datetime-local"
-      name="start"
-      label={text.event.startTime}
-      required
-      value={period.start}
-      error={errors.start}
-      onInput={({ currentTarget }) => onChange(startingAt(period, currentTarget.value))}
-    />
-    <TextField
-      type="datetime-local"
-      name="end"
-      label={needsEnd ? text.event.endTime : text.event.optionalEndTime}
-      required={needsEnd}
-      value={period.end}
-      error={errors.end}
-      onInput={({ currentTarget }) => onChange({ ...period, end: currentTarget.value })}
-    />
-  </div>
-);
+export function PeriodFields({ period, needsEnd, errors, onChange }: Props) {
+  // The start is empty between two digits, as after the 0 of 05. The length comes from before that.
+  const measured = useRef(period);
+  if (isComplete(period.start) || period.end !== measured.current.end) measured.current = period;
+  return (
+    <div class={css.pair}>
+      <TextField
+        type="datetime-local"
+        name="start"
+        label={text.event.startTime}
+        required
+        value={period.start}
+        error={errors.start}
+        onInput={({ currentTarget }) => onChange(startingAt(measured.current, currentTarget.value))}
+      />
+      <TextField
+        type="datetime-local"
+        name="end"
+        label={needsEnd ? text.event.endTime : text.event.optionalEndTime}
+        required={needsEnd}
+        value={period.end}
+        error={errors.end}
+        onInput={({ currentTarget }) => onChange({ ...period, end: currentTarget.value })}
+      />
+    </div>
+  );
+}
 
 const fieldsByReason: Values = {
   EVENT_IN_PAST: "start",

@@ -26,7 +26,7 @@ interface CommonProps {
 }
 
 interface TextProps extends CommonProps {
-  type?: "text" | "password" | "email" | "search" | "number" | "datetime-local";
+  type?: "text" | "password" | "email" | "search" | "number" | "date" | "datetime-local";
   role?: "combobox";
   autocomplete?: string;
   inputMode?: "text" | "numeric" | "email";

@@ -7455,6 +7455,8 @@ export interface Repeat {
   frequency: "daily" | "weekly" | "monthly" | "yearly";
   /** 2 is every other time */
   interval?: number;
+  /** the last day on which an occurrence can start, such as 2027-05-18; absent: no end */
+  lastDate?: string;
   /** monthly: on the first to fifth such weekday, or with -1 the last; 0: on the same date */
   week?: number;
   /** 0 is Monday */
@@ -7466,6 +7468,8 @@ export interface RepeatInput {
   frequency?: "daily" | "weekly" | "monthly" | "yearly";
   /** 2 is every other time */
   interval?: number;
+  /** the last day on which an occurrence can start, such as 2027-05-18; absent: no end */
+  lastDate?: string;
   /** monthly: on the first to fifth such weekday, or with -1 the last; 0: on the same date */
   week?: number;
   /** 0 is Monday */
@@ -8053,7 +8057,7 @@ export interface ScheduleInput {
   timeZone?: string;
 }
 
-/** Takes place in a voice channel or at a location. Its texts are plain. */
+/** Takes place in a voice channel or at a location. Its description is Markdown, and its other texts are plain. */
 export interface ScheduledEvent {
   /** null: it takes place at `location` */
   channelId: string | null;

@@ -1,12 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
-import { changesOf, draftOf } from "../event/draft";
+import { changesOf, draftOf, endAsLastDate, inTimeZone, scheduleOf } from "../event/draft";
 import { linkedEvents } from "../event/linked";
-import { choiceOf, describeRepeat } from "../event/repeat";
+import { choiceOf, describeRepeat, overlaps } from "../event/repeat";
 import { localTimeOf, startingAt } from "../event/time";
 import type { Repeat, ScheduledEvent } from "../sdk/types";
 import { text } from "../text";
+
+const asSent = (value: unknown) => JSON.parse(JSON.stringify(value));
 
 test("a rule has words, and a choice in the form unless only bots can set it", () => {
   const fifthFriday = "2027-01-29T23:30";
@@ -15,6 +17,7 @@ test("a rule has words, and a choice in the form unless only bots can set it", (
     [{ frequency: "daily", weekdays: [4, 3, 2, 1, 0] }, "Every weekday (Monday to Friday)", "workdays"],
     [{ frequency: "daily", weekdays: [5, 6] }, "Every week on Saturday and Sunday"],
     [{ frequency: "weekly", interval: 2, weekdays: [4] }, "Every 2 weeks on Friday", "biweekly"],
+    [{ frequency: "weekly", weekdays: [4, 1] }, "Every week on Tuesday and Friday", "weekly"],
     [{ frequency: "monthly" }, "Every month on day 29", "sameDate"],
     [{ frequency: "monthly", week: 5 }, "Every month on the fifth Friday", "sameWeek"],
     [{ frequency: "monthly", week: -1 }, "Every month on the last Friday", "lastWeek"],
@@ -56,9 +59,68 @@ test("an edit sends only its changes, and keeps a rule that the form lacks", () 
   const draft = draftOf(event);
   assert.deepEqual(changesOf({ ...draft, name: "Splices" }, event), { name: "Splices" });
   assert.deepEqual(changesOf({ ...draft, channelId: "", location: "Pier" }, event), { location: "Pier" });
-  assert.deepEqual(changesOf({ ...draft, timeZone: "UTC" }, event), {
+  assert.deepEqual(asSent(changesOf(inTimeZone(draft, "UTC", event), event)), {
     schedule: { ...schedule, timeZone: "UTC", start: "2027-03-29T20:00", end: "2027-03-29T22:00" },
   });
+});
+
+test("a date can last until the next one starts", () => {
+  const start = "2027-02-01T18:00"; // a Monday
+  const rows: [Repeat, string][] = [
+    [{ frequency: "daily" }, "02-02"],
+    [{ frequency: "daily", weekdays: [0, 1, 2, 3, 4] }, "02-02"],
+    [{ frequency: "weekly" }, "02-08"],
+    [{ frequency: "weekly", weekdays: [0, 5] }, "02-03"],
+    [{ frequency: "weekly", interval: 2, weekdays: [0, 5] }, "02-06"],
+    [{ frequency: "monthly", weekdays: [0], week: 1 }, "03-01"],
+  ];
+  for (const [rule, day] of rows) {
+    const found = ["18:00", "18:01"].map((time) => overlaps({ start, end: `2027-${day}T${time}` }, rule));
+    assert.deepEqual(found, [false, true], JSON.stringify(rule));
+  }
+  assert.equal(overlaps({ start, end: "" }, { frequency: "daily" }), false);
+  assert.equal(overlaps({ start, end: "2028-02-01T18:00" }, undefined), false);
+});
+
+test("the end of a whole series becomes its last date", () => {
+  for (const [entered, end, lastDate] of [
+    ["2027-03-29T20:00", "2027-02-01T20:00", "2027-03-29"],
+    ["2027-03-30T02:00", "2027-02-02T02:00", "2027-03-29"],
+    ["2027-03-29T18:00", "", "2027-03-29"],
+  ] as const)
+    assert.deepEqual(endAsLastDate({ start: "2027-02-01T18:00", end: entered }), { end, lastDate });
+});
+
+test("a series in UTC keeps its moments in the time zone that it gets", () => {
+  const [timeZone, start, end] = ["America/Los_Angeles", "2027-06-07T19:00", "2027-06-07T21:00"];
+  const rows: [Repeat, Repeat][] = [
+    [{ frequency: "weekly", weekdays: [1] }, { frequency: "weekly" }],
+    [
+      { frequency: "weekly", weekdays: [0, 1], lastDate: "2027-08-01" },
+      { frequency: "weekly", weekdays: [0, 6], lastDate: "2027-07-31" },
+    ],
+    [
+      { frequency: "daily", weekdays: [1, 2, 3, 4, 5] },
+      { frequency: "daily", weekdays: [0, 1, 2, 3, 4] },
+    ],
+    [
+      { frequency: "weekly", interval: 3, weekdays: [1] },
+      { frequency: "weekly", interval: 3, weekdays: [0] },
+    ],
+    [
+      { frequency: "monthly", weekdays: [1], week: 2 },
+      { frequency: "monthly", weekdays: [0], week: 1 },
+    ],
+  ];
+  for (const [inUtc, repeat] of rows) {
+    const event = {
+      schedule: { timeZone: "UTC", start: "2027-06-08T02:00", end: "2027-06-08T04:00", repeat: inUtc },
+      current: { originalStart: "2027-06-08T02:00:00Z" },
+    } as ScheduledEvent;
+    const passing = inTimeZone(draftOf(event), "Asia/Tokyo", event);
+    assert.deepEqual(asSent(scheduleOf(inTimeZone(passing, timeZone, event))), { timeZone, start, end, repeat });
+    assert.equal(inTimeZone({ ...passing, start: "2027-06-08T10:00" }, timeZone, event).start, "2027-06-08T10:00");
+  }
 });
 
 test("the first three different links get cards, unless their author has hidden them", () => {

@@ -28,7 +28,8 @@ export function day(time: string): string {
 }
 
 /** Names a day of the week. 0 is Monday, on which the year 2024 began. */
-export const weekdayName = (weekday: number) => format({ weekday: "long" }).format(new Date(2024, 0, 1 + weekday, 12));
+export const weekdayName = (weekday: number, length: "long" | "short" = "long") =>
+  format({ weekday: length }).format(new Date(2024, 0, 1 + weekday, 12));
 
 /** Formats a date as "14 Mar 2026". */
 export const date = (time: string) => format({ dateStyle: "medium" }).format(new Date(time));

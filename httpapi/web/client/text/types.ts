@@ -538,6 +538,7 @@ export type Texts = {
       "repeatInterval": string;
       "repeatWeekdays": string;
       "repeatWeek": string;
+      "repeatLastDate": string;
       "movedDates": string;
       "canceledDates": string;
       "exemptChannelIds": string;
@@ -1922,6 +1923,13 @@ export type Texts = {
     "timeZone": string;
     "timeZoneHint": string;
     "repeat": string;
+    "weekdays": string;
+    "lastDate": string;
+    "until": (date: Value) => string;
+    "lastDateTooEarly": string;
+    "overlaps": string;
+    "useAsLastDate": (date: Value) => string;
+    "utcHint": string;
     "cover": string;
     "coverHint": string;
     "resetsDates": string;
