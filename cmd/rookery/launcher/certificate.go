@@ -8,10 +8,12 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"fmt"
+	"net"
+	"slices"
 	"time"
 )
 
-func newCertificate() (tls.Certificate, error) {
+func newCertificate(public publicAddress) (tls.Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return tls.Certificate{}, fmt.Errorf("create a key: %w", err)
@@ -21,6 +23,11 @@ func newCertificate() (tls.Certificate, error) {
 		Subject: pkix.Name{CommonName: "Rookery bot launcher " + rand.Text()}, DNSNames: discordHosts,
 		NotBefore: time.Now().AddDate(0, 0, -1), NotAfter: time.Now().AddDate(20, 0, 0), // must outlast the process
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}, BasicConstraintsValid: true,
+	}
+	if ip := net.ParseIP(public.Host); ip != nil {
+		template.IPAddresses = []net.IP{ip}
+	} else if public.Host != "" {
+		template.DNSNames = slices.Concat(discordHosts, []string{public.Host})
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {

@@ -11,6 +11,8 @@
 //
 //   - NO_PROXY can't say "all hosts but these", so a bridge in Go also sends its connections to other services to the
 //     proxy. They are tunneled unread, and only with a password that no other process has.
+//   - The server names its public HTTPS host for voice and files, because bots pass these addresses to programs outside the
+//     launcher. So the relay answers for that host too, and sends only these two kinds of request to --server.
 //   - The certificate is no authority, so it can't vouch for another host. Its key never leaves memory.
 //   - All users can read the launcher's files, because a bot may change its user, and Python silently skips a module that
 //     it can't read. So the files hold no secret.

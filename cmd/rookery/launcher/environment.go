@@ -19,17 +19,18 @@ var preload embed.FS
 
 // redirection is what the scripts in preload read. Every user of the machine can read its exported fields.
 type redirection struct {
-	Hosts       []string `json:"hosts"`
-	RelayPort   int      `json:"relayPort"`
-	Proxy       string   `json:"proxy"`
-	Certificate string   `json:"certificate"` // PEM
+	Hosts       []string      `json:"hosts"`
+	Public      publicAddress `json:"public"`
+	RelayPort   int           `json:"relayPort"`
+	Proxy       string        `json:"proxy"`
+	Certificate string        `json:"certificate"` // PEM
 
 	proxyWithPassword string
 }
 
-func newRedirection(relayPort int, proxy url.URL, certificate []byte) redirection {
+func newRedirection(relayPort int, public publicAddress, proxy url.URL, certificate []byte) redirection {
 	return redirection{
-		Hosts: discordHosts, RelayPort: relayPort, Proxy: "http://" + proxy.Host, proxyWithPassword: proxy.String(),
+		Hosts: discordHosts, Public: public, RelayPort: relayPort, Proxy: "http://" + proxy.Host, proxyWithPassword: proxy.String(),
 		Certificate: string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate})),
 	}
 }

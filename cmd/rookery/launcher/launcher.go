@@ -36,7 +36,8 @@ func ParseServer(address string) (*url.URL, error) {
 
 // Run runs the command until it ends. If that fails, the error is an ExitStatus.
 func Run(ctx context.Context, cfg Config) error {
-	if err := awaitServer(ctx, cfg); err != nil {
+	gatewayURL, err := awaitServer(ctx, cfg)
+	if err != nil {
 		return err
 	}
 	dir, err := newDirectory(cfg.Notices)
@@ -46,7 +47,7 @@ func Run(ctx context.Context, cfg Config) error {
 	defer func() { _ = os.RemoveAll(dir) }()
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // a bot needs the relay while it shuts down
 	defer stop()
-	relay := newRelay(cfg.Server, cfg.Notices)
+	relay := newRelay(cfg.Server, newPublicAddress(cfg.Server, gatewayURL), cfg.Notices)
 	redirection, err := listen(serving, relay, cfg.Notices)
 	if err != nil {
 		return err
@@ -73,7 +74,7 @@ func warnUnlessConnected(cfg Config, r *relay) {
 }
 
 // listen serves the relay and the proxy until ctx ends.
-func listen(ctx context.Context, relay http.Handler, notices *log.Logger) (redirection, error) {
+func listen(ctx context.Context, relay *relay, notices *log.Logger) (redirection, error) {
 	serve := func(handler http.Handler, secure *tls.Config) (*net.TCPAddr, error) {
 		listener, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
 		if err != nil {
@@ -87,7 +88,7 @@ func listen(ctx context.Context, relay http.Handler, notices *log.Logger) (redir
 		context.AfterFunc(ctx, func() { _ = server.Close() })
 		return listener.Addr().(*net.TCPAddr), nil
 	}
-	certificate, err := newCertificate()
+	certificate, err := newCertificate(relay.public)
 	if err != nil {
 		return redirection{}, err
 	}
@@ -96,10 +97,10 @@ func listen(ctx context.Context, relay http.Handler, notices *log.Logger) (redir
 		return redirection{}, err
 	}
 	credentials := url.UserPassword("bot", rand.Text())
-	proxyAddress, err := serve(&proxy{credentials, relay, relayAddress.String(), http.ProxyFromEnvironment}, nil)
+	proxyAddress, err := serve(&proxy{credentials, relay, relayAddress.String(), relay.public, http.ProxyFromEnvironment}, nil)
 	if err != nil {
 		return redirection{}, err
 	}
 	proxyURL := url.URL{Scheme: "http", User: credentials, Host: proxyAddress.String()}
-	return newRedirection(relayAddress.Port, proxyURL, certificate.Certificate[0]), nil
+	return newRedirection(relayAddress.Port, relay.public, proxyURL, certificate.Certificate[0]), nil
 }

@@ -31,7 +31,7 @@ func echoServer(t *testing.T) *url.URL {
 
 func TestRelay(t *testing.T) {
 	notices := log.New(io.Discard, "", 0)
-	r, err := listen(t.Context(), newRelay(echoServer(t), notices), notices)
+	r, err := listen(t.Context(), newRelay(echoServer(t), addressOf("chat.example.test"), notices), notices)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,6 +47,9 @@ func TestRelay(t *testing.T) {
 		{r.Proxy, "https://discord.com/api/v10/a%2Fb/%F0%9F%91%8D?x=1", "", "/api/v10/a%2Fb/%F0%9F%91%8D?x=1"},
 		{r.Proxy, "https://gateway.discord.gg/?v=9", "", "/gateway?v=9"},
 		{r.Proxy, "https://media.discordapp.net:443/emojis/1.png", "", "/api/cdn/emojis/1.png"},
+		{r.Proxy, "https://chat.example.test:443/gateway/voice/?v=8", "", "/gateway/voice/?v=8"},
+		{r.Proxy, "https://chat.example.test/api/cdn/emojis/1.png", "", "/api/cdn/emojis/1.png"},
+		{r.Proxy, "https://chat.example.test:8443/gateway/voice", "", "Proxy Authentication Required"},
 		{r.Proxy, "https://discord.com/", "localhost", "only Discord's hosts.\n"},
 		{r.proxyWithPassword, other.URL, "", "untouched"},
 		{"http://outer@" + chained.Listener.Addr().String(), other.URL, "", "untouched"},
@@ -67,8 +70,43 @@ func TestRelay(t *testing.T) {
 	}
 }
 
+func TestPublicAddress(t *testing.T) {
+	const local = "http://127.0.0.1:3000"
+	for _, c := range []struct {
+		server, gateway string
+		want            publicAddress
+	}{
+		{local, "wss://Chat.example.test/gateway", publicAddress{"chat.example.test", "443"}},
+		{local, "wss://[2001:db8::1]:8443/gateway", publicAddress{"2001:db8::1", "8443"}},
+		{"https://inner.example.test", "wss://chat.example.test/gateway", publicAddress{"chat.example.test", "443"}},
+		{"https://chat.example.test:443", "wss://chat.example.test/gateway", publicAddress{}},
+		{local, "ws://chat.example.test/gateway", publicAddress{}},
+		{local, "wss://*.example.test/gateway", publicAddress{}},
+		{local, "", publicAddress{}},
+	} {
+		server, _ := ParseServer(c.server)
+		if got := newPublicAddress(server, c.gateway); got != c.want {
+			t.Errorf("%+v: got %+v", c, got)
+		}
+	}
+}
+
+func TestRelayPassesOnOtherPublicPaths(t *testing.T) {
+	site := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, "site ", r.RequestURI) }))
+	defer site.Close()
+	r := newRelay(echoServer(t), addressOf(site.Listener.Addr().String()), log.Default())
+	r.passOn.Transport = site.Client().Transport
+	for path, want := range map[string]string{"/gateway/voice": "/gateway/voice", "/dashboard?a=1;b": "site /dashboard?a=1;b"} {
+		answer := httptest.NewRecorder()
+		r.ServeHTTP(answer, httptest.NewRequestWithContext(t.Context(), http.MethodGet, site.URL+path, nil))
+		if got := answer.Body.String(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestCertificateIsOnlyForDiscord(t *testing.T) {
-	pair, err := newCertificate()
+	pair, err := newCertificate(publicAddress{})
 	if err != nil {
 		t.Fatal(err)
 	}

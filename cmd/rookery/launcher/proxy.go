@@ -16,11 +16,12 @@ import (
 
 const dialTimeout = 30 * time.Second
 
-// proxy is what HTTPS_PROXY names. It leads Discord's hosts to the relay, and all others where they would go without it.
+// proxy is what HTTPS_PROXY names. It leads the relay's hosts there, and all others where they would go without it.
 type proxy struct {
 	credentials  *url.Userinfo
 	relay        http.Handler
 	relayAddress string
+	public       publicAddress
 	upstream     func(*http.Request) (*url.URL, error) // the operator's own proxy for a request, or nil
 }
 
@@ -29,15 +30,20 @@ func basicAuthorization(user *url.Userinfo) string {
 	return "Basic " + base64.StdEncoding.EncodeToString([]byte(user.Username()+":"+password))
 }
 
+func (p *proxy) isRelayed(host string) bool {
+	_, isDiscord := pathOf(host)
+	return isDiscord || p.public.matches(host)
+}
+
 func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	hasPassword := subtle.ConstantTimeCompare([]byte(r.Header.Get("Proxy-Authorization")), []byte(basicAuthorization(p.credentials))) == 1
-	switch _, isDiscord := pathOf(r.Host); {
-	case !hasPassword && !isDiscord: // the relay's own port needs no password either
+	switch isRelayed := p.isRelayed(r.Host); {
+	case !hasPassword && !isRelayed: // the relay's own port needs no password either
 		w.Header().Set("Proxy-Authenticate", `Basic realm="rookery"`)
 		w.WriteHeader(http.StatusProxyAuthRequired)
 	case r.Method == http.MethodConnect:
 		p.tunnel(w, r)
-	case isDiscord: // axios asks a proxy for an https URL instead of a tunnel
+	case isRelayed: // axios asks a proxy for an https URL instead of a tunnel
 		p.relay.ServeHTTP(w, r)
 	default:
 		(&httputil.ReverseProxy{Rewrite: func(p *httputil.ProxyRequest) { p.Out.URL.RawQuery = p.In.URL.RawQuery }}).ServeHTTP(w, r)
@@ -69,7 +75,7 @@ func (p *proxy) tunnel(w http.ResponseWriter, r *http.Request) {
 // dial connects to a host. If that is through the operator's proxy, the answer to CONNECT is still to be read.
 func (p *proxy) dial(ctx context.Context, host string) (conn net.Conn, isUpstream bool, err error) {
 	var upstream *url.URL
-	if _, isDiscord := pathOf(host); isDiscord {
+	if p.isRelayed(host) {
 		host = p.relayAddress
 	} else if upstream, err = p.upstream(&http.Request{URL: &url.URL{Scheme: "https", Host: host}}); err != nil {
 		return nil, false, err

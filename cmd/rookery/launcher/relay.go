@@ -23,16 +23,24 @@ func pathOf(host string) (path string, isDiscord bool) {
 	return path, isDiscord
 }
 
-// relay sends requests for Discord's hosts to the server.
+// relay sends requests for Discord's hosts to the server, and those for voice and files at its public address.
 type relay struct {
-	forward                               httputil.ReverseProxy
+	public                                publicAddress
+	forward, passOn                       httputil.ReverseProxy
 	hasRequested, hasConnected, isFailing atomic.Bool
 }
 
-func newRelay(server *url.URL, notices *log.Logger) *relay {
-	r := &relay{}
+func newRelay(server *url.URL, public publicAddress, notices *log.Logger) *relay {
+	r := &relay{public: public}
 	transport := http.DefaultTransport.(*http.Transport).Clone()
 	transport.MaxIdleConnsPerHost = transport.MaxIdleConns
+	r.passOn = httputil.ReverseProxy{
+		Transport: transport, ErrorLog: notices,
+		Rewrite: func(p *httputil.ProxyRequest) {
+			p.Out.URL.Scheme, p.Out.URL.Host = "https", p.In.Host
+			p.Out.URL.RawQuery = p.In.URL.RawQuery
+		},
+	}
 	r.forward = httputil.ReverseProxy{
 		Transport: transport, ErrorLog: notices,
 		Rewrite: func(p *httputil.ProxyRequest) {
@@ -62,10 +70,13 @@ func newRelay(server *url.URL, notices *log.Logger) *relay {
 }
 
 func (r *relay) ServeHTTP(w http.ResponseWriter, req *http.Request) {
-	if _, isDiscord := pathOf(req.Host); !isDiscord {
+	switch _, isDiscord := pathOf(req.Host); {
+	case isDiscord, r.public.matches(req.Host) && isForServer(req.URL.Path):
+		r.hasRequested.Store(true)
+		r.forward.ServeHTTP(w, req)
+	case r.public.matches(req.Host):
+		r.passOn.ServeHTTP(w, req)
+	default:
 		http.Error(w, "This relay serves only Discord's hosts.", http.StatusMisdirectedRequest)
-		return
 	}
-	r.hasRequested.Store(true)
-	r.forward.ServeHTTP(w, req)
 }

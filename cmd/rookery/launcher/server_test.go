@@ -25,7 +25,7 @@ func TestAwaitServer(t *testing.T) {
 		}))
 		t.Cleanup(server.Close)
 		address, _ := ParseServer(server.URL)
-		if err := awaitServer(t.Context(), Config{Server: address, Notices: log.New(io.Discard, "", 0)}); (err == nil) != waits {
+		if _, err := awaitServer(t.Context(), Config{Server: address, Notices: log.New(io.Discard, "", 0)}); (err == nil) != waits {
 			t.Errorf("after status %d: %v", first, err)
 		}
 	}

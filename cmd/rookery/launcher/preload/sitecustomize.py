@@ -1,4 +1,4 @@
-"""Loaded before a bot, this leads the requests of aiohttp for Discord's hosts to the launcher's proxy."""
+"""Loaded before a bot, this leads the requests of aiohttp for Discord's hosts and the server's public one to the launcher's proxy."""
 
 from __future__ import annotations
 
@@ -21,9 +21,15 @@ def redirect(session_class: Any) -> None:
     context = ssl.create_default_context(cadata=settings["certificate"])
     request = session_class._request
 
+    def is_server(target: Any) -> bool:
+        host, port = settings["public"]["host"], settings["public"]["port"]
+        return target.scheme in ("https", "wss") and target.hostname == host and str(target.port or 443) == port
+
     def redirected(session: Any, method: str, url: Any, **options: Any) -> Any:
-        host = urlsplit(str(url)).hostname or urlsplit(str(getattr(session, "_base_url", ""))).hostname
-        if host in settings["hosts"]:
+        target = urlsplit(str(url))
+        if not target.hostname:
+            target = urlsplit(str(getattr(session, "_base_url", "")))
+        if target.hostname in settings["hosts"] or is_server(target):
             options.update(proxy=settings["proxy"], proxy_auth=None, proxy_headers=None, ssl=context)
         return request(session, method, url, **options)
 
