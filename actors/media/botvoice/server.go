@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
@@ -39,6 +40,8 @@ type Server struct {
 	port port
 	ctx  context.Context // ends with Close
 	stop context.CancelFunc
+
+	sessions sync.Map // from a token to its *session
 }
 
 // New returns a Server.
@@ -86,13 +89,13 @@ func (s *Server) verify(token string) (c claims, isValid bool) {
 // upgrader accepts every origin, because the gateway accepts no cookies.
 var upgrader = websocket.Upgrader{CheckOrigin: func(*http.Request) bool { return true }}
 
-// Serve upgrades a request, and returns as soon as the session runs.
+// Serve upgrades a request, and returns as soon as the connection runs.
 func (s *Server) Serve(w http.ResponseWriter, r *http.Request) {
 	conn, err := upgrader.Upgrade(w, r, nil)
 	if err != nil {
 		return // Upgrade has answered
 	}
-	bot := &session{server: s, conn: conn, clientIP: clientIP(r)}
+	bot := &connection{server: s, conn: conn, clientIP: clientIP(r)}
 	release := protocol.PeerOf(r.Context()).CountSocket()
 	go func() {
 		defer release()

@@ -3,6 +3,10 @@ package servertest
 import (
 	"fmt"
 	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -24,6 +28,7 @@ type musicScene struct {
 	near, far  string // voice channels on the first and on the second node
 	bot        voiceUser
 	process    *libraryBot
+	sockets    chan net.Conn // the WebSockets that the process has opened
 }
 
 const (
@@ -57,8 +62,41 @@ func TestMusicBot(t *testing.T) {
 	s.testRemoval(elsewhere)
 }
 
+// The bot's network namespace has no way to the public host.
+func TestMusicBotWithPublicURL(t *testing.T) {
+	t.Parallel()
+	testenv.Program(t, "ffmpeg")
+	s := &musicScene{udpAddress: freeAddr(t)}
+	_, port, _ := net.SplitHostPort(s.udpAddress)
+	s.callScene = newCallScene(t, startCluster(t, pgtest.URL(t), 1, "--livekit-url", "", "--voice", "on", "--bot-voice-port", port,
+		"--public-url", "https://chat.example.test", "--media-address", "127.0.0.1", "--media-turn", "off"))
+	channel := s.newVoiceChannel(s.owner.Community, "lounge")
+	token := addLibraryBot(t, s.nodes[0].api(), s.owner, 0)
+	id, _, _ := protocol.ParseBotToken(token)
+	s.bot = voiceUser{id: id.String()}
+	s.startBot(token)
+	s.join("lounge", channel)
+}
+
+// cutSockets closes the TCP connections of the bot's WebSockets, as a failing proxy does.
+func (s *musicScene) cutSockets() {
+	for range len(s.sockets) {
+		_ = (<-s.sockets).Close()
+	}
+}
+
 func (s *musicScene) startBot(token string) {
-	s.process = startLibraryBot(s.t, s.nodes[0].url(), token, "", "node", "testdata/bots/music.js")
+	sockets := make(chan net.Conn, 100)
+	proxy := httptest.NewUnstartedServer(httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: s.nodes[0].addr}))
+	proxy.Config.ConnState = func(conn net.Conn, state http.ConnState) {
+		if state == http.StateHijacked {
+			sockets <- conn
+		}
+	}
+	proxy.Start()
+	s.t.Cleanup(proxy.Close)
+	s.sockets = sockets
+	s.process = startLibraryBot(s.t, proxy.URL, token, "", "node", "testdata/bots/music.js")
 	s.process.namespace.ServeUDP(s.t, s.udpAddress)
 	s.expect("ready")
 }
@@ -112,6 +150,10 @@ func (s *musicScene) testSound() {
 	s.denyEveryone(s.near)
 	browser.awaitState(bothTones)
 	browser.until(inBrowser + ".isSpeaking")
+
+	s.cutSockets() // the rest of the test shows that resumed sessions play, and are moderated
+	s.expect("gateway resumed", "voice resumed", "voice resumed")
+	browser.awaitState(bothTones)
 
 	s.tell("pause")
 	browser.awaitState(noTones)
@@ -178,6 +220,6 @@ func (s *musicScene) testRemoval(elsewhere string) {
 	s.join("far", s.far)
 	s.callAsOwner("POST", s.moderationPath("kick", s.bot), map[string]any{}, nil)
 	s.awaitLeft(s.far)
-	s.tell("crash")
+	s.tell("hangUp")
 	s.awaitLeft(elsewhere)
 }

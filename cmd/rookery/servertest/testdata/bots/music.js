@@ -12,18 +12,22 @@ player.play(voice.createAudioResource(encoder.stdout, { inputType: voice.StreamT
 
 let connection;
 const onDisconnected = (_, state) => console.log("closed", state.closeCode);
+const onDebug = (text) => text.includes('"op":9') && console.log("voice resumed");
 const commands = {
   join(name) {
     const { id: channelId, guild } = client.channels.cache.find((channel) => channel.name === name);
     // The library would hang up after a kick or a token reset, which the server must not rely on.
     const adapterCreator = (methods) => guild.voiceAdapterCreator({ ...methods, destroy: () => undefined });
-    connection = voice.joinVoiceChannel({ channelId, guildId: guild.id, adapterCreator, selfDeaf: false });
+    connection = voice.joinVoiceChannel({ channelId, guildId: guild.id, adapterCreator, selfDeaf: false, debug: true });
+    connection.off("debug", onDebug).on("debug", onDebug);
     connection.off("disconnected", onDisconnected).on("disconnected", onDisconnected).subscribe(player);
   },
   leave: () => connection.destroy(),
   pause: () => player.pause(),
   resume: () => player.unpause(),
-  crash: () => process.kill(process.pid, "SIGKILL"),
+  hangUp() {
+    for (const { state } of voice.getVoiceConnections().values()) state.networking?.destroy(); // without asking to leave
+  },
 };
 createInterface(process.stdin).on("line", (line) => {
   const [name, argument] = line.split(" ");
@@ -31,6 +35,7 @@ createInterface(process.stdin).on("line", (line) => {
 });
 
 client.on("clientReady", () => console.log("ready"));
+client.on("shardResume", () => console.log("gateway resumed"));
 client.on("raw", ({ t, d }) => t === "ROOKERY_ERROR" && console.log(d.message));
 client.on("voiceStateUpdate", (before, { id, channel }) => {
   if (id === client.user.id && before.channel !== channel) console.log("in", channel?.name ?? "no call");
