@@ -21,7 +21,7 @@ var (
 	selectCalendarEvents = query(`
 		SELECT ` + uncountedEventColumns + `, 0, coalesce(
 			(SELECT home.name || ' › ' || room.name FROM channel room JOIN community home ON home.id = room.community_id
-				WHERE room.id = e.channel_id), e.location)
+				WHERE room.id = e.channel_id), e.location), e.past_dates
 		FROM scheduled_event e
 		WHERE e.id = ANY (ARRAY (SELECT event_id FROM event_interest WHERE user_id = $1)) AND ` + seesEvent("$1") + `
 		ORDER BY CASE WHEN ` + isOpenEvent + ` THEN e.starts_at END NULLS LAST, e.starts_at DESC, e.id LIMIT $2`)
@@ -45,14 +45,14 @@ func (db *DB) RevokeCalendarFeed(ctx context.Context, user protocol.UserID) erro
 
 // CalendarEvents returns the events that a feed's user is interested in and sees: the next open ones, and then the latest others.
 // Location also names a channel, and Interested is 0.
-func (db *DB) CalendarEvents(ctx context.Context, secret string, limit int) ([]protocol.ScheduledEvent, error) {
+func (db *DB) CalendarEvents(ctx context.Context, secret string, limit int) ([]protocol.CalendarEvent, error) {
 	user, err := readRowOrError(ctx, db, "find calendar feed", protocol.ErrCalendarFeedNotFound, pgx.RowTo[protocol.UserID],
 		selectCalendarOwner, hashToken(secret))
 	if err != nil {
 		return nil, err
 	}
-	scan := func(row pgx.CollectableRow) (e protocol.ScheduledEvent, err error) {
-		err = row.Scan(append(eventFields(&e), &e.Location)...)
+	scan := func(row pgx.CollectableRow) (e protocol.CalendarEvent, err error) {
+		err = row.Scan(append(eventFields(&e.ScheduledEvent), &e.Location, &e.PastDates)...)
 		return e, err
 	}
 	return listRows(ctx, db, "list calendar events", scan, selectCalendarEvents, user, limit)

@@ -14,7 +14,8 @@ var mutesJSON = `(SELECT coalesce(jsonb_agg(jsonb_build_object('id', key, 'until
 
 // preferenceFields are arguments for json_build_object: the protocol.CommunityPreferences of the membership m.
 var preferenceFields = `'level', m.notification_level, 'suppressEveryone', m.suppress_everyone, 'suppressRoles', m.suppress_roles,
-	'hideMuted', m.hide_muted, 'mutes', ` + mutesJSON + `, 'position', m.list_position, 'folder', m.folder`
+	'hideMuted', m.hide_muted, 'mutes', ` + mutesJSON + `, 'position', m.list_position, 'folder', m.folder,
+	'eventsSeenAt', ` + iso("m.events_seen_at")
 
 const ownMembership = `m.user_id = $1 AND m.community_id = (SELECT id FROM community WHERE id = $2 AND deleted_at IS NULL)`
 
@@ -22,11 +23,13 @@ var (
 	selectPreferences = query(`
 		SELECT coalesce(json_agg(json_build_object('communityId', m.community_id, ` + preferenceFields + `) ORDER BY m.joined_at, m.id), '[]')
 		FROM membership m WHERE m.user_id = $1 AND ` + isLiveCommunity("m.community_id") + `
-			AND (m.suppress_everyone OR m.suppress_roles OR m.hide_muted OR num_nonnulls(m.notification_level, m.mutes, m.list_position) > 0)`)
+			AND (m.suppress_everyone OR m.suppress_roles OR m.hide_muted
+				OR num_nonnulls(m.notification_level, m.mutes, m.list_position, m.events_seen_at) > 0)`)
 
 	updatePreferences = query(`
 		UPDATE membership m SET notification_level = CASE WHEN $3 THEN $4 ELSE notification_level END,
-			suppress_everyone = coalesce($5, suppress_everyone), suppress_roles = coalesce($6, suppress_roles), hide_muted = coalesce($7, hide_muted)
+			suppress_everyone = coalesce($5, suppress_everyone), suppress_roles = coalesce($6, suppress_roles),
+			hide_muted = coalesce($7, hide_muted), events_seen_at = greatest($8, events_seen_at)
 		WHERE ` + ownMembership)
 
 	// muteChannel sets the mute of $5. It keeps only mutes that are in effect, of what the user can still hear from or
@@ -51,7 +54,8 @@ var (
 
 // UpdatePreferences returns ErrForbidden if the user is not a member.
 func (db *DB) UpdatePreferences(ctx context.Context, user protocol.UserID, p protocol.UpdatePreferences) error {
-	return db.changeNoise(ctx, user, updatePreferences, p.CommunityID, p.Level.Given, p.Level.Value, p.SuppressEveryone, p.SuppressRoles, p.HideMuted)
+	return db.changeNoise(ctx, user, updatePreferences, p.CommunityID, p.Level.Given, p.Level.Value,
+		p.SuppressEveryone, p.SuppressRoles, p.HideMuted, p.EventsSeenAt)
 }
 
 // SetChannelMute is SetMute for a channel or category. It ignores one that the user can't read.

@@ -8,12 +8,20 @@ import (
 
 const reminderRetention = notificationRetention
 
+// seesRemindedEvent returns an SQL condition: a user may get a reminder of a kind about the event e. Only the one about its deleted
+// channel is for those who would see the event if that were restored, and it ends when that happens.
+func seesRemindedEvent(user, kind string) string {
+	inTrash := RowExists(`FROM channel c WHERE c.id = e.channel_id AND isfinite(c.kept_until) AND ` + readsIfRestored(user))
+	return `(CASE WHEN ` + kind + ` = 'eventChannelDeleted' THEN ` + isLiveCommunity("e.community_id") + ` AND ` + inTrash + `
+		ELSE ` + seesEvent(user) + ` END)`
+}
+
 var (
 	// remindedEvent is an SQL expression: the protocol.RemindedEvent of the reminder r as JSON, or null unless its user sees it now.
 	remindedEvent = `(
 		SELECT json_build_object('communityId', e.community_id, 'channelId', e.channel_id, 'name', e.name,
 			'startsAt', ` + iso("r.starts_at") + `)
-		FROM scheduled_event e WHERE e.id = r.subject_id AND ` + seesEvent("r.user_id") + `)`
+		FROM scheduled_event e WHERE e.id = r.subject_id AND ` + seesRemindedEvent("r.user_id", "r.kind") + `)`
 
 	// reminderColumns are those of a protocol.Reminder, from the reminder r.
 	reminderColumns = `r.subject_id, r.kind, r.fired_at, r.read,

@@ -231,6 +231,10 @@ func TestEventReminderTiming(t *testing.T) {
 		move   = keep + `, rescheduled_at = coalesce(rescheduled_at, now()) + interval '1 second'`
 		cancel = move + `, status = 'canceled'`
 		skip   = move + `, exceptions = jsonb_build_array(jsonb_build_object('startsAt', starts_at, 'isCanceled', true))`
+
+		newPlace = `, location = location || 'x'`
+		relocate = keep + newPlace
+		begin    = keep + `, status = 'active', updated_at = starts_at + interval '1 minute'`
 	)
 	type step struct {
 		minute int
@@ -241,19 +245,26 @@ func TestEventReminderTiming(t *testing.T) {
 	soon := step{45, keep, 60, "Soon 60"}
 	r := newReminded(t)
 	for name, steps := range map[string][]step{
-		"once":               {{44, keep, 60, ""}, soon, {46, keep + `, name = 'renamed'`, 60, ""}},
-		"repeats":            {soon, {90, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
-		"moved afterward":    {soon, {46, move, 120, "Moved 120"}, {105, keep, 120, "Soon 120"}},
-		"moved a little":     {soon, {50, move, 62, "Moved 62"}, {56, keep, 62, ""}},
-		"edited repeatedly":  {{1, move, 70, "Moved 70"}, {2, move, 30, ""}, {3, move, 90, ""}, {6, keep, 90, "Moved 90"}},
-		"canceled":           {{1, move, 70, "Moved 70"}, {2, cancel, 70, "Canceled 70"}, {55, keep, 70, ""}},
-		"one date canceled":  {{1, skip, 200, "Canceled 60"}, {45, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
-		"moved to now":       {{1, move, 70, "Moved 70"}, {2, move, 4, "Moved 4"}},
-		"skipped late":       {{50, move, 62, "Moved 62"}, {51, skip, 200, "Canceled 62"}},
-		"canceled overdue":   {soon, {70, cancel, 60, "Canceled 60"}},
-		"down until started": {{61, keep, 60, ""}},
-		"stale change":       {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {81, keep, 80, ""}},
-		"late change":        {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {30, keep, 80, "Moved 80 without push"}},
+		"once":                {{44, keep, 60, ""}, soon, {46, keep + `, name = 'renamed'`, 60, ""}},
+		"repeats":             {soon, {90, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
+		"moved afterward":     {soon, {46, move, 120, "Moved 120"}, {105, keep, 120, "Soon 120"}},
+		"moved a little":      {soon, {50, move, 62, "Moved 62"}, {56, keep, 62, ""}},
+		"edited repeatedly":   {{1, move, 70, "Moved 70"}, {2, move, 30, ""}, {3, move, 90, ""}, {6, keep, 90, "Moved 90"}},
+		"canceled":            {{1, move, 70, "Moved 70"}, {2, cancel, 70, "Canceled 70"}, {55, keep, 70, ""}},
+		"one date canceled":   {{1, skip, 200, "Canceled 60"}, {45, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
+		"moved to now":        {{1, move, 70, "Moved 70"}, {2, move, 4, "Moved 4"}},
+		"skipped late":        {{50, move, 62, "Moved 62"}, {51, skip, 200, "Canceled 62"}},
+		"canceled overdue":    {soon, {70, cancel, 60, "Canceled 60"}},
+		"down until started":  {{61, keep, 60, ""}},
+		"stale change":        {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {81, keep, 80, ""}},
+		"late change":         {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {30, keep, 80, "Moved 80 without push"}},
+		"relocated":           {{1, relocate, 60, "Relocated 60"}, {2, relocate, 60, ""}, {6, keep, 60, "Relocated 60"}, soon},
+		"relocated late":      {{46, relocate, 60, "Relocated 60"}, {47, keep, 60, ""}, {70, relocate, 60, "Relocated 60"}},
+		"relocated and moved": {{1, move + newPlace, 70, "MovedAndRelocated 70"}, {7, keep, 70, ""}},
+		"relocated, canceled": {{1, cancel + newPlace, 60, "Canceled 60"}, {7, keep, 60, ""}},
+		"relocated, skipped":  {{1, skip + newPlace, 200, "Canceled 60"}, {6, keep, 200, "Relocated 200"}},
+		"started late":        {soon, {70, begin, 60, "Started 60"}, {71, begin, 60, ""}},
+		"started early":       {soon, {58, keep + `, status = 'active'`, 60, ""}},
 		"edit undone": {
 			{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {3, move, 70, ""}, {6, keep, 70, ""}, {55, keep, 70, "Soon 70"},
 		},
@@ -261,7 +272,7 @@ func TestEventReminderTiming(t *testing.T) {
 		r.replaceEvent(60)
 		for _, s := range steps {
 			r.exec(`UPDATE scheduled_event SET `+s.change, r.at(s.start))
-			if strings.HasPrefix(s.change, move) {
+			if s.change != keep {
 				r.exec(`UPDATE event_reminder SET changed_at = $1`, r.at(s.minute))
 			}
 			fired, pushes := r.fire(s.minute)
@@ -287,6 +298,41 @@ func TestArchivedChannelRemindsOfNoEvent(t *testing.T) {
 		r.exec(`UPDATE channel SET archived_at = ` + archivedAt)
 		if fired, _ := r.fire(45); len(fired) != want {
 			t.Errorf("archived at %s: %d reminders, want %d", archivedAt, len(fired), want)
+		}
+	}
+}
+
+// The channel of an event is deleted. Something changes before the reminder fires, or after it.
+func TestReminderOfDeletedChannel(t *testing.T) {
+	t.Parallel()
+	for change, want := range map[string]int{
+		`SELECT`:                               1,
+		`UPDATE channel SET is_private = true`: 0,
+		`UPDATE channel SET deleted_at = NULL, kept_until = NULL`: 0,
+		`UPDATE channel SET kept_until = NULL`:                    0,
+		`UPDATE community SET deleted_at = now()`:                 0,
+		`DELETE FROM membership`:                                  0,
+	} {
+		for _, isBefore := range []bool{true, false} {
+			t.Run(fmt.Sprint(change, " ", isBefore), func(t *testing.T) {
+				t.Parallel()
+				r := newReminded(t)
+				r.replaceEvent(60)
+				r.exec(`UPDATE channel SET deleted_at = now(), kept_until = now() + interval '1 day';
+					INSERT INTO event_reminder (event_id, pending_kind, changed_at)
+					SELECT id, 'eventChannelDeleted', now() FROM scheduled_event`)
+				if isBefore {
+					r.exec(change)
+				}
+				fired, pushes := r.fire(1)
+				r.exec(change)
+				if entries, pushed := len(r.inbox()), r.delivered(pushes, 1); entries != want || pushed != want {
+					t.Errorf("%d entries and %d pushes, want %d", entries, pushed, want)
+				}
+				if isBefore && len(fired) != want {
+					t.Errorf("fired %+v", fired)
+				}
+			})
 		}
 	}
 }

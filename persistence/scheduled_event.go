@@ -23,7 +23,7 @@ const (
 
 	// uncountedEventColumns and a count are the columns of eventFields.
 	uncountedEventColumns = `e.id, e.community_id, e.channel_id, e.location, e.creator_id, e.name, e.description, e.cover_id, e.schedule,
-		e.status, e.original_start, e.starts_at, e.ends_at, e.exceptions, e.sequence, e.updated_at`
+		e.status, e.original_start, e.starts_at, e.ends_at, e.exceptions, e.sequence, e.updated_at, e.created_at`
 	eventColumns = uncountedEventColumns + `, ` + countInterested
 )
 
@@ -31,7 +31,7 @@ func eventFields(e *protocol.ScheduledEvent) []any {
 	return []any{
 		&e.ID, &e.CommunityID, &e.ChannelID, &e.Location, &e.CreatorID, &e.Name, &e.Description, &e.CoverID, &e.Schedule,
 		&e.Status, &e.Current.OriginalStart, &e.Current.StartsAt, &e.Current.EndsAt, &e.Exceptions, &e.Sequence, &e.UpdatedAt,
-		&e.Interested,
+		&e.CreatedAt, &e.Interested,
 	}
 }
 

@@ -2,11 +2,18 @@ package persistence
 
 import (
 	"context"
+	"strconv"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
+
+// withCurrentDate is an SQL expression: the past dates of an event once its current one has passed. They can't be computed later,
+// because exceptions are dropped and the schedule can change.
+var withCurrentDate = `jsonb_path_query_array(coalesce(past_dates, '[]') || jsonb_build_object(
+	'originalStart', ` + iso("original_start") + `, 'startsAt', ` + iso("starts_at") + `, 'endsAt', ` + iso("ends_at") + `),
+	'$[last - ` + strconv.Itoa(protocol.MaxPastDates-1) + ` to last]')`
 
 var (
 	selectStoredEvent = query(`SELECT ` + eventColumns + `, e.call_seen_at FROM scheduled_event e WHERE e.community_id = $1 AND e.id = $2`)
@@ -25,7 +32,8 @@ var (
 	updateScheduledEvent = query(`
 		UPDATE scheduled_event SET channel_id = $2, location = $3, name = $4, description = $5, cover_id = $6, schedule = $7, status = $8,
 			original_start = $9, starts_at = $10, ends_at = $11, exceptions = $12, sequence = $13, updated_at = $14,
-			rescheduled_at = CASE WHEN $15 THEN $14::timestamptz ELSE rescheduled_at END
+			rescheduled_at = CASE WHEN $15 THEN $14::timestamptz ELSE rescheduled_at END,
+			past_dates = CASE WHEN starts_at <> $10 AND NOT $15 THEN ` + withCurrentDate + ` ELSE past_dates END
 		WHERE id = $1`)
 	deleteScheduledEvent = query(`DELETE FROM scheduled_event WHERE id = $1`)
 

@@ -71,7 +71,7 @@ var (
 		UNION ALL SELECT NULL, id FROM voice_room WHERE id IN (` + joinedGroups + `) LIMIT $2`
 
 	ownEvents = `
-		SELECT e.community_id, e.id, e.channel_id, e.name, e.status, e.starts_at FROM scheduled_event e
+		SELECT e.community_id, e.id, e.channel_id, e.name, e.status, e.starts_at, e.created_at FROM scheduled_event e
 		WHERE e.community_id = ANY (ARRAY (` + joinedCommunities + `)) AND ` + isOpenEvent + `
 			AND (e.channel_id IS NULL OR e.channel_id IN ` + readableArg + `)
 		ORDER BY e.community_id IS DISTINCT FROM $9, e.starts_at, e.id LIMIT $2`

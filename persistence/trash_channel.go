@@ -71,6 +71,7 @@ func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.Channe
 	b := &pgx.Batch{}
 	b.Queue(deleteVisitorInvite, id, nil)
 	b.Queue(trashChannel, id, now, readers, by)
+	b.Queue(announceDeletedChannel, id)
 	b.Queue(orphanForwardsFrom, []protocol.ChannelID{id})
 	return db.fencedBatch(ctx, lease, "delete channel", b)
 }

@@ -13,6 +13,8 @@ type CommunityPreferences struct {
 	Mutes            []ChannelMute `json:"mutes"`                          // only those that are in effect
 	Position         *int          `json:"position"`                       // among the user's communities; null: after the others
 	Folder           *string       `json:"folder"`                         // communities with the same name here share a folder
+
+	EventsSeenAt *Instant `json:"eventsSeenAt,omitempty"` // scheduled events that were created later are unread; absent: all are
 }
 
 // ChannelMute is a Mute of a channel, or of a category and whatever channels it has.
@@ -41,6 +43,9 @@ type (
 		SuppressEveryone *bool         `json:"suppressEveryone" rule:"optional,bool"`
 		SuppressRoles    *bool         `json:"suppressRoles" rule:"optional,bool"`
 		HideMuted        *bool         `json:"hideMuted" rule:"optional,bool"`
+
+		// EventsSeenAt is the createdAt of the newest scheduled event that the user has seen. It never moves back.
+		EventsSeenAt *Instant `json:"eventsSeenAt" rule:"optional,isoDate"`
 	}
 
 	// MuteChannel mutes the notifications of a channel or category for the caller.
@@ -82,6 +87,14 @@ var (
 	})
 )
 
-// EventPreferencesUpdated reports that the user's community levels, channel mutes, order or folders have changed. The user's own
-// devices get it, with all of these preferences. There is no event when a mute expires.
+// NeededRevision implements RevisionDependent.
+func (u *UpdatePreferences) NeededRevision() Revision {
+	if u.EventsSeenAt != nil {
+		return OpenCommunityRevision
+	}
+	return 0
+}
+
+// EventPreferencesUpdated reports that the user's community levels, channel mutes, order, folders or seen events have changed. The
+// user's own devices get it, with all of these preferences. There is no event when a mute expires.
 var EventPreferencesUpdated = DefineEvent[Preferences]("preferencesUpdated")

@@ -9,15 +9,21 @@ const (
 	ReminderEventSoon     = "eventSoon"
 	ReminderEventMoved    = "eventMoved"
 	ReminderEventCanceled = "eventCanceled" // the whole event, or its next occurrence
+
+	ReminderEventRelocated         = "eventRelocated" // it has another channel or location
+	ReminderEventMovedAndRelocated = "eventMovedAndRelocated"
+	ReminderEventStarted           = "eventStarted"        // later than planned
+	ReminderEventChannelDeleted    = "eventChannelDeleted" // the event is gone with it
 )
 
-// Reminder is an entry of the inbox about a saved message, or about a scheduled event that the user is interested in.
+// Reminder is an entry of the inbox about a saved message, or about a scheduled event that the user is interested in. Later
+// releases may add kinds.
 //
 // Its web push is sent to active users too, with the tag reminder-<id>-<firedAt in milliseconds>. The data has the type
 // REMINDER, kind, communityId, channelId, and either messageId and directMessageGroupId, or eventId and startsAt.
 type Reminder struct {
 	ID      AnyID          `json:"id"` // of the message or event; a reminder replaces an earlier one with the same ID
-	Kind    string         `json:"kind" enum:"message,eventSoon,eventMoved,eventCanceled"`
+	Kind    string         `json:"kind" enum:"message,eventSoon,eventMoved,eventCanceled,eventRelocated,eventMovedAndRelocated,eventStarted,eventChannelDeleted"`
 	FiredAt Instant        `json:"firedAt"`
 	IsRead  bool           `json:"isRead"`
 	Message *SavedContent  `json:"message"` // null for an event; otherwise as in SavedMessage

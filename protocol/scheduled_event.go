@@ -69,6 +69,7 @@ type ScheduledEvent struct {
 	Interested  int          `json:"interested"`           // number of interested members
 	Sequence    int          `json:"sequence"`             // rises with each edit
 	UpdatedAt   Instant      `json:"updatedAt"`
+	CreatedAt   Instant      `json:"createdAt"`
 }
 
 // IsOpen reports whether the event has yet to end.
@@ -90,4 +91,5 @@ type EventSummary struct {
 	Name      string     `json:"name"`
 	Status    string     `json:"status" enum:"scheduled,active"`
 	StartsAt  Instant    `json:"startsAt"`
+	CreatedAt Instant    `json:"createdAt"`
 }

@@ -13,15 +13,18 @@ import (
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
-// robotsClosed lets only the makers of link previews in, for the cards of invites.
-const robotsClosed = "User-agent: *\nDisallow: /\n" + robotsForCards
+// robotsForCalendars is needed because online calendars obey robots.txt. A feed's own header keeps it out of search engines.
+const robotsForCalendars = "Allow: /api/calendar-feed/\n"
+
+// robotsClosed lets only calendars in, and the makers of link previews, for the cards of invites.
+const robotsClosed = "User-agent: *\n" + robotsForCalendars + "Disallow: /\n" + robotsForCards
 
 const robotsOpen = `User-agent: *
 Disallow: /public/search/
 Allow: /public
 Allow: /sitemap.xml
 Allow: /icon
-Disallow: /
+` + robotsForCalendars + `Disallow: /
 ` + robotsForCards + "\nSitemap: %s/sitemap.xml\n"
 
 const robotsForCards = `

@@ -21,8 +21,8 @@ const (
 // Feed is the content of a file.
 type Feed struct {
 	Name   string
-	Origin string                    // the server's scheme and host, for links
-	Events []protocol.ScheduledEvent // at most MaxEvents
+	Origin string                   // the server's scheme and host, for links
+	Events []protocol.CalendarEvent // at most MaxEvents
 }
 
 // Encode returns the file.
@@ -31,11 +31,36 @@ func (f Feed) Encode(now protocol.Instant) string {
 	file.SetXWRCalName(plain(f.Name))
 	file.SetXPublishedTTL("PT1H")
 	for _, e := range f.Events {
-		for _, date := range datesOf(e, now, min(maxDatesPerEvent, maxDates/len(f.Events))) {
-			file.AddVEvent(f.entry(e, date))
+		share := maxDates / len(f.Events)
+		upcoming := datesOf(e.ScheduledEvent, now, min(maxDatesPerEvent, share-min(len(e.PastDates), share/2)))
+		entries := map[string]bool{} // a date that was held early is also among the upcoming ones, as canceled
+		add := func(date protocol.Occurrence, isPast bool) {
+			if entry := f.entry(e.ScheduledEvent, date, isPast); !entries[entry.Id()] {
+				entries[entry.Id()] = true
+				file.AddVEvent(entry)
+			}
+		}
+		for _, date := range e.PastDates[max(0, len(e.PastDates)+len(upcoming)-share):] {
+			if date.OriginalStart != e.Current.OriginalStart { // or it has been restored
+				add(date, true /* is past */)
+			}
+		}
+		for _, date := range upcoming {
+			add(date, false /* is past */)
 		}
 	}
+	if len(f.Events) == 0 {
+		addUTC(file)
+	}
 	return file.Serialize(ics.WithNewLineWindows)
+}
+
+// addUTC adds a component that calendar apps don't show, because RFC 5545 requires at least one.
+func addUTC(file *ics.Calendar) {
+	rule := file.AddTimezone("UTC").AddStandard()
+	rule.SetProperty(ics.ComponentPropertyDtStart, "19700101T000000")
+	rule.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetfrom), "+0000")
+	rule.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetto), "+0000")
 }
 
 // datesOf returns the current occurrence and the upcoming ones, including canceled ones that come before it.
@@ -52,9 +77,9 @@ func datesOf(e protocol.ScheduledEvent, now protocol.Instant, limit int) []proto
 	return dates
 }
 
-func (f Feed) entry(e protocol.ScheduledEvent, date protocol.Occurrence) *ics.VEvent {
+func (f Feed) entry(e protocol.ScheduledEvent, date protocol.Occurrence, isPast bool) *ics.VEvent {
 	uid := e.ID.String() // without the host, which can change
-	if e.Schedule.Repeat != nil {
+	if e.Schedule.Repeat != nil || isPast {
 		uid += date.OriginalStart.Time().Format("-20060102T150405Z")
 	}
 	entry := ics.NewEvent(uid)
@@ -65,7 +90,7 @@ func (f Feed) entry(e protocol.ScheduledEvent, date protocol.Occurrence) *ics.VE
 		entry.SetEndAt(date.EndsAt.Time())
 	}
 	entry.SetStatus(ics.ObjectStatusConfirmed)
-	if date.IsCanceled || e.Status == protocol.StatusCanceled {
+	if date.IsCanceled || e.Status == protocol.StatusCanceled && !isPast {
 		entry.SetStatus(ics.ObjectStatusCancelled)
 	}
 	entry.SetSummary(plain(e.Name))

@@ -1,6 +1,7 @@
 package calendar
 
 import (
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -16,7 +17,15 @@ import (
 
 // read checks the lines of a feed, and parses it with another library than the one that wrote it.
 func read(t rapid.TB, events ...protocol.ScheduledEvent) []ical.Event {
-	file := Feed{Name: events[0].Name, Origin: "https://chat.example", Events: events}.Encode(0)
+	return readWithPast(t, 0 /* now */, nil, events...)
+}
+
+func readWithPast(t rapid.TB, now protocol.Instant, past []protocol.Occurrence, events ...protocol.ScheduledEvent) []ical.Event {
+	feed := Feed{Name: events[0].Name, Origin: "https://chat.example"}
+	for _, e := range events {
+		feed.Events = append(feed.Events, protocol.CalendarEvent{ScheduledEvent: e, PastDates: past})
+	}
+	file := feed.Encode(now)
 	for line := range strings.SplitSeq(file, "\r\n") {
 		if len(line) > 75 || !utf8.ValidString(line) || strings.ContainsFunc(strings.ReplaceAll(line, "\t", ""), unicode.IsControl) {
 			t.Fatalf("invalid line %q", line)
@@ -63,6 +72,45 @@ func TestDatesKeepTheirUIDs(t *testing.T) {
 
 	e.Status, e.Sequence = protocol.StatusCanceled, 3
 	expect("3 20270320T190000Z"+off, "3 20270327T190100Z"+off, "3 20270403T180000Z"+off)
+}
+
+func TestEmptyFeedIsValid(t *testing.T) {
+	file, err := ical.NewDecoder(strings.NewReader(Feed{Name: "empty"}.Encode(0))).Decode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := ical.NewEncoder(io.Discard).Encode(file); err != nil || len(file.Events()) > 0 { // only the encoder validates
+		t.Errorf("%v in %v", err, file.Children)
+	}
+}
+
+func TestPastDatesStay(t *testing.T) {
+	e := weekly()
+	first := read(t, e)[0].Props.Get("UID").Value
+	dates := schedule.Occurrences(e.Schedule, nil, 0, protocol.MaxPastDates+1)
+	past := dates[:protocol.MaxPastDates]
+	e.Current = dates[protocol.MaxPastDates]
+	canceled, single, heldEarly := e, e, e
+	canceled.Status = protocol.StatusCanceled
+	single.Schedule.Repeat = nil
+	heldEarly.Exceptions = slices.Clone(past[:1])
+	heldEarly.Exceptions[0].IsCanceled = true
+	for name, e := range map[string]protocol.ScheduledEvent{"open": e, "canceled": canceled, "single": single, "held early": heldEarly} {
+		var statuses []string
+		for _, entry := range readWithPast(t, 0 /* now */, past, e) {
+			if entry.Props.Get("UID").Value == first {
+				statuses = append(statuses, entry.Props.Get("STATUS").Value)
+			}
+		}
+		if !slices.Equal(statuses, []string{"CONFIRMED"}) {
+			t.Errorf("%s: the first date is %v", name, statuses)
+		}
+	}
+	for events, want := range map[int]int{1: protocol.MaxPastDates + maxDatesPerEvent, 20: maxDates, MaxEvents: maxDates} {
+		if got := len(readWithPast(t, e.Current.StartsAt-1, past, slices.Repeat([]protocol.ScheduledEvent{e}, events)...)); got != want {
+			t.Errorf("%d events have %d dates, want %d", events, got, want)
+		}
+	}
 }
 
 func TestLargestFeed(t *testing.T) {

@@ -26,7 +26,8 @@ var (
 func New(req protocol.CreateEvent, creator protocol.UserID, now protocol.Instant) (protocol.ScheduledEvent, error) {
 	e := protocol.ScheduledEvent{
 		ID: req.ID, CommunityID: req.CommunityID, ChannelID: req.ChannelID, Location: req.Location, CreatorID: &creator,
-		Name: req.Name, Description: req.Description, CoverID: req.CoverID, Status: protocol.StatusScheduled, UpdatedAt: now,
+		Name: req.Name, Description: req.Description, CoverID: req.CoverID, Status: protocol.StatusScheduled,
+		CreatedAt: now, UpdatedAt: now,
 	}
 	if err := setSchedule(&e, req.Schedule, now); err != nil {
 		return e, err

@@ -71,6 +71,14 @@ func eventBody(words locales.Push, reminderKind string) string {
 		return words.EventMoved()
 	case protocol.ReminderEventCanceled:
 		return words.EventCanceled()
+	case protocol.ReminderEventRelocated:
+		return words.EventRelocated()
+	case protocol.ReminderEventMovedAndRelocated:
+		return words.EventMovedAndRelocated()
+	case protocol.ReminderEventStarted:
+		return words.EventStarted()
+	case protocol.ReminderEventChannelDeleted:
+		return words.EventChannelDeleted()
 	}
 	return ""
 }

@@ -52,6 +52,33 @@ func TestCalendarFeedFollowsEvents(t *testing.T) {
 	expect(nil)
 }
 
+// The first date is moved and then held, the second is skipped, and then the series gets another time.
+func TestCalendarFeedKeepsPastDates(t *testing.T) {
+	t.Parallel()
+	stage := sharedStage(t)
+	s := stage.newCommunity(t, personaOf('A'))
+	_, asAdmin := s.connectAs(t, stage.nodes[0], "me", nil)
+	url := stage.nodes[0].url() + asAdmin("calendarFeed.create", `{}`).Get("path").Str
+	s.vars["planned"] = asAdmin("scheduledEvent.create", `{"communityId":"$community","channelId":"$voice","name":"Row",
+		"schedule":{"timeZone":"UTC","start":"2090-07-01T20:00","repeat":{"frequency":"weekly"}}}`).Get("id").Str
+	const event = `{"communityId":"$community","eventId":"$planned",`
+	asAdmin("scheduledEvent.setInterest", event+`"isInterested":true}`)
+	asAdmin("scheduledEvent.setOccurrence", event+`"originalStart":"2090-07-01T20:00:00Z","start":"2090-07-01T21:00"}`)
+	asAdmin("scheduledEvent.update", event+`"status":"active"}`)
+	asAdmin("scheduledEvent.update", event+`"status":"completed"}`)
+	asAdmin("scheduledEvent.setOccurrence", event+`"originalStart":"2090-07-08T20:00:00Z","isCanceled":true}`)
+	asAdmin("scheduledEvent.update", event+`"schedule":{"timeZone":"UTC","start":"2090-08-01T10:00","repeat":{"frequency":"weekly"}}}`)
+	file, err := ical.NewDecoder(strings.NewReader(fetch(t, "GET", url, "").body)).Decode()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range []string{"20900701T210000Z CONFIRMED", "20900801T100000Z CONFIRMED"} {
+		if p := file.Events()[i].Props; p.Get("DTSTART").Value+" "+p.Get("STATUS").Value != want {
+			t.Errorf("date %d is %v, want %s", i, p, want)
+		}
+	}
+}
+
 func TestCalendarFeedEnds(t *testing.T) {
 	t.Parallel()
 	stage := sharedStage(t)

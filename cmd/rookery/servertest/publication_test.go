@@ -20,7 +20,8 @@ func TestPublication(t *testing.T) {
 	t.Parallel()
 	database := pgtest.URL(t)
 	stage := newStage(t, database, startCluster(t, database, 2, "--public-url", publicOrigin, "--link-previews", "off")...)
-	if robots := visit(t, stage.nodes[0], "/robots.txt").body; !strings.HasPrefix(robots, "User-agent: *\nDisallow: /\n") {
+	const closed = "User-agent: *\nAllow: /api/calendar-feed/\nDisallow: /\n"
+	if robots := visit(t, stage.nodes[0], "/robots.txt").body; !strings.HasPrefix(robots, closed) {
 		t.Errorf("nothing is published, but robots.txt is %q", robots)
 	}
 	for name, check := range map[string]func(publicForum){
@@ -184,7 +185,7 @@ func checkVisitorHeaders(f publicForum) {
 		}
 	}
 	f.expect(questionPage, `<link rel="canonical" href="`+publicOrigin+questionPage+`">`, `og:image" content="`+publicOrigin+"/public/files/")
-	f.expect("/robots.txt", "Allow: /public", "Sitemap: "+publicOrigin+"/sitemap.xml")
+	f.expect("/robots.txt", "Allow: /public", "Allow: /api/calendar-feed/\nDisallow: /\n", "Sitemap: "+publicOrigin+"/sitemap.xml")
 }
 
 // Zulip showed profile fields (CVE-2026-115574), and exported private attachments as public (CVE-2022-31134).

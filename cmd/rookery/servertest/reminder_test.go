@@ -52,9 +52,14 @@ func (s *reminderStage) saveNew(text string) (id string) {
 // planEvent creates an event in an hour that the owner is interested in.
 func (s *reminderStage) planEvent(name string) (path string) {
 	s.t.Helper()
+	return s.planEventAt(name, "location", "Park")
+}
+
+func (s *reminderStage) planEventAt(name, field, place string) (path string) {
+	s.t.Helper()
 	var event struct{ ID string }
 	path = "/api/events/community/" + s.setup.Community
-	s.call("POST", path, map[string]any{"name": name, "location": "Park", "schedule": dailyScheduleIn(time.Hour)}, &event)
+	s.call("POST", path, map[string]any{"name": name, field: place, "schedule": dailyScheduleIn(time.Hour)}, &event)
 	path += "/" + event.ID
 	s.call("PUT", path+"/interest", map[string]any{"isInterested": true}, nil)
 	return path
@@ -124,6 +129,36 @@ func TestReminderFlow(t *testing.T) {
 	s.expectTotals(0, 4)
 	s.call("DELETE", "/api/saved-messages/"+id, nil, nil)
 	s.awaitEvent("savedMessageRemoved", id)
+	expectCleanLogs(t, n)
+}
+
+func TestRemindersOfPlaceAndLateStart(t *testing.T) {
+	t.Parallel()
+	browser, certificate := startPushBrowser(t)
+	database := pgtest.URL(t)
+	n := startNode(t, "--database-url", database, "--push-private", variablePrefix+"SSL_CERT_FILE="+certificate)
+	s := newReminderStage(t, database, n, browser)
+	planInChannel := func(name string) (path, channel string) {
+		var created struct{ ID string }
+		s.call("POST", "/api/channels", map[string]any{
+			"communityId": s.setup.Community, "name": name, "type": "VOICE", "isPrivate": true,
+		}, &created)
+		return s.planEventAt(name, "channelId", created.ID), created.ID
+	}
+	s.call("PATCH", s.planEvent("Quiz"), map[string]any{"location": "Pub"}, nil)
+	late, _ := planInChannel("Choir")
+	s.exec(`UPDATE scheduled_event SET starts_at = now() - interval '10 minutes' WHERE name = 'Choir'`)
+	s.call("PATCH", late, map[string]any{"status": "active"}, nil)
+	_, channel := planInChannel("Chess")
+	s.call("DELETE", "/api/channels/"+channel, nil, nil)
+	runJob(t, s.db, "reminder.fire")
+	bodies := map[string]string{"Quiz": "New location", "Choir": "Started", "Chess": "Canceled because its channel was deleted"}
+	for title, body := range bodies {
+		if p := browser.awaitPush(title); p["body"] != body {
+			t.Errorf("push %v, want the body %q", p, body)
+		}
+	}
+	s.expectTotals(3, 3)
 	expectCleanLogs(t, n)
 }
 

@@ -127,6 +127,30 @@ func TestCourse(t *testing.T) {
 	bea.Screenshot("event-course-page")
 }
 
+func TestNewEventIsUnread(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	general := bea.PathOf("general")
+	community := path.Base(path.Dir(general))
+	const isUnread = `find("control", "Events, ")`
+	for _, name := range []string{"Regatta", "Picnic"} {
+		webtest.Ask[any](bea, "POST", "/api/events/community/"+community, map[string]any{
+			"name": name, "location": "Lake",
+			"schedule": map[string]any{"timeZone": "UTC", "start": "2060-05-01T10:00", "end": "2060-05-01T12:00"},
+		})
+		bea.Until(isUnread)
+		bea.Open(general)
+		bea.Click("Events, ")
+		bea.See(name)
+		bea.Click("general")
+		bea.Until("!" + isUnread)
+	}
+	bea.Open(general)
+	bea.Until(`find("control", "Events")?.innerText.includes("2") && !` + isUnread)
+}
+
 func createWeeklyEvent(p *webtest.Person, cover []byte) {
 	p.Click("Events")
 	p.Click("Create event")

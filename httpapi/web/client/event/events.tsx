@@ -24,10 +24,12 @@ import { EditEvent } from "./edit";
 import { FeedDialog } from "./feed";
 import { ManageButton } from "./manage";
 import { mayCreateEvents } from "./permission";
+import { useMarkSeen } from "./seen";
 
 /** The page with the events of a community, or with one of them. */
 export function Events({ communityId, openId }: { communityId: string; openId?: string }) {
   useEffect(focusNewScreen, [openId]);
+  useMarkSeen(communityId, openId);
   return (
     <>
       <header class={frame.head}>

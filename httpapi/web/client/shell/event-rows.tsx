@@ -1,7 +1,7 @@
 import { Calendar } from "lucide";
 import { JoinButton } from "../event/join-button";
 import { Icon } from "../parts/icon";
-import { eventsIn } from "../state/event";
+import { eventsIn, unreadEventsIn } from "../state/event";
 import { pathOf, route } from "../state/route";
 import { text } from "../text";
 import * as css from "./channels.module.css";
@@ -13,12 +13,15 @@ const maxRunning = 2;
 export function EventRows({ communityId }: { communityId: string }) {
   const events = eventsIn(communityId).value ?? [];
   const running = events.filter(({ status }) => status === "active").slice(-maxRunning);
+  const isOpen = "events" in route.value;
+  const isUnread = !isOpen && unreadEventsIn(communityId).length > 0;
   return (
     <div>
       <a
-        class={css.channel}
+        class={`${css.channel} ${isUnread ? css.unread : ""}`}
         href={pathOf.events(communityId)}
-        aria-current={"events" in route.value ? "page" : undefined}
+        aria-label={isUnread ? `${text.event.events}, ${text.common.unread}` : undefined}
+        aria-current={isOpen ? "page" : undefined}
       >
         <Icon of={Calendar} />
         <span class={css.name}>{text.event.events}</span>

@@ -2,6 +2,7 @@ import { maxStartEvents } from "../sdk/limits";
 import type { Channel, EventSummary, ScheduledEvent } from "../sdk/types";
 import { on, read } from "../wire/connection";
 import { crowdDelay, permissionsIn } from "./community-permission";
+import { preferencesIn } from "./community-preference";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { resource } from "./loader";
 
@@ -17,6 +18,12 @@ const summaries = resource<readonly Summary[]>({
 
 /** The open events of a community that the user can see. */
 export const eventsIn = (communityId: string) => summaries.at(communityId);
+
+/** The open events that were created after the newest one that the user has seen, on any device. */
+export function unreadEventsIn(communityId: string) {
+  const seenAt = preferencesIn(communityId)?.eventsSeenAt ?? "";
+  return (eventsIn(communityId).value ?? []).filter(({ createdAt }) => createdAt > seenAt);
+}
 
 export const isOpenEvent = ({ status }: Summary) => status === "scheduled" || status === "active";
 
