@@ -11,6 +11,7 @@ require (
 	github.com/andybalholm/brotli v1.2.3
 	github.com/arran4/golang-ical v0.3.8
 	github.com/asynkron/protoactor-go v0.0.0-20260118094027-288962e52f3f
+	github.com/blevesearch/snowballstem v0.9.0
 	github.com/bluenviron/mediacommon/v2 v2.4.1
 	github.com/caddyserver/certmagic v0.25.6
 	github.com/cespare/xxhash/v2 v2.3.0

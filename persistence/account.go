@@ -135,14 +135,14 @@ var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)
 
 	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text:
-	//   - $1 is a LIKE pattern with the folded text, and $3 one with the text in lower case. '%%' means no text.
+	//   - $1 is a regular expression for the folded text, or empty. $3 is a LIKE pattern with the text in lower case.
 	//   - $2 has hashes of pieces of the text, for the index on name_parts. Accounts without folded_name are not in it.
 	selectAdminUsers = query(`
 		SELECT ` + adminUserColumns + ` FROM app_user u
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))
 			AND ($6::boolean IS NULL OR u.banned = $6) AND ($7 = '' OR u.role = $7)
-			AND ($1 = '%%' OR ` + nameContains + `
-				OR ((u.name_parts @> $2 OR u.folded_name IS NULL) AND lower(u.email) LIKE $3))
+			AND ($1 = '' OR ` + nameContains + `
+				OR ((` + hasNamePieces + ` OR u.folded_name IS NULL) AND lower(u.email) LIKE $3))
 		ORDER BY u.created_at DESC, u.id DESC LIMIT $4`)
 
 	// lockOwners locks and returns the account $1 and all owners of the instance. If the last two owners are demoted at

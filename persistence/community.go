@@ -278,7 +278,7 @@ func (db *DB) Communities(ctx context.Context, limit int) ([]protocol.Community,
 func (db *DB) CommunityPage(ctx context.Context, text string, after protocol.CommunityID,
 	limit int) ([]protocol.CommunityStats, error) {
 	var matching []protocol.CommunityID // nil: all communities
-	if text = fulltext.FoldName(text); text != "" {
+	if text = fulltext.ComparableName(text); text != "" {
 		var err error
 		if matching, err = db.communitiesNamed(ctx, text); err != nil {
 			return nil, TranslateError(err, "look for communities by name")
@@ -297,7 +297,7 @@ func (db *DB) communitiesNamed(ctx context.Context, text string) ([]protocol.Com
 	var id protocol.CommunityID
 	var name string
 	_, err := pgx.ForEachRow(rows, []any{&id, &name}, func() error {
-		if strings.Contains(fulltext.FoldName(name), text) {
+		if strings.Contains(fulltext.ComparableName(name), text) {
 			found = append(found, id)
 		}
 		return nil

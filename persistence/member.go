@@ -35,22 +35,22 @@ var (
 		WHERE m.community_id = $1 AND (m.joined_at, m.id) > (coalesce($2, '-infinity'::timestamptz), $3::uuid) ORDER BY m.joined_at, m.id LIMIT $4`)
 
 	// searchMembersByName returns up to $5 members of the community $6 whose names contain a text, starting after the
-	// user $4. $1 to $3 are search patterns for the text (nameArgs). For an empty text, $1 is '%%' and everybody matches.
+	// user $4. $1 to $3 are search patterns for the text (nameArgs). For an empty text, $1 is empty and everybody matches.
 	// It has a UNION, because Postgres would use no index for an OR of conditions on two tables.
 	//
 	// In a large community, two letters match thousands of users. The first few of them usually fill the page ("early").
 	searchMembersByName = query(`
 		WITH early AS (
 			SELECT m.id FROM (
-				SELECT u.id FROM app_user u WHERE $1 <> '%%' AND ` + nameContains + ` AND ` + afterUser + `
+				SELECT u.id FROM app_user u WHERE $1 <> '' AND ` + nameContains + ` AND ` + afterUser + `
 					AND EXISTS (SELECT FROM membership WHERE community_id = $6 ORDER BY user_id OFFSET 2000)
 				ORDER BY ` + byUsername + ` LIMIT 4 * $5::bigint
 			) AS u JOIN membership m ON m.user_id = u.id AND m.community_id = $6
 		)
 		SELECT ` + membershipColumns + `, ` + publicUserColumns + `
 		FROM (SELECT id FROM early
-			UNION ` + membersWhere(`(SELECT count(*) FROM early) < $5 AND ($1 = '%%' OR `+nameContains+`)`) + `
-			UNION ` + membersWhere(`$1 <> '%%' AND m.nickname IS NOT NULL AND m.folded_nickname LIKE $1`) + `) AS found
+			UNION ` + membersWhere(`(SELECT count(*) FROM early) < $5 AND ($1 = '' OR `+nameContains+`)`) + `
+			UNION ` + membersWhere(`$1 <> '' AND m.nickname IS NOT NULL AND m.folded_nickname ~ $1`) + `) AS found
 		JOIN membership m ON m.id = found.id JOIN app_user u ON u.id = m.user_id
 		ORDER BY ` + byUsername + ` LIMIT $5`)
 

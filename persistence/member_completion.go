@@ -45,6 +45,7 @@ func (db *DB) CompleteMembers(ctx context.Context, community protocol.CommunityI
 	}
 	const candidates = 100 // so that "lee" finds Bruce Lee among many Kathleens
 	others, err := db.SearchMembers(ctx, community, text, protocol.UserID{}, max(limit, candidates))
+	prefix = fulltext.ComparableName(text)
 	atWordStart := slices.DeleteFunc(slices.Clone(others), func(m protocol.Membership) bool { return !hasWordWith(prefix, m) })
 	for _, other := range append(atWordStart, others...) {
 		if len(list) < limit && !slices.ContainsFunc(list, func(m protocol.Membership) bool { return m.ID == other.ID }) {
@@ -55,7 +56,7 @@ func (db *DB) CompleteMembers(ctx context.Context, community protocol.CommunityI
 }
 
 func hasWordWith(prefix string, m protocol.Membership) bool {
-	names := fulltext.FoldName(m.User.Username + " " + protocol.ValueOr(m.User.DisplayName, "") + " " + protocol.ValueOr(m.Nickname, ""))
-	words := strings.FieldsFunc(names, func(r rune) bool { return !unicode.IsLetter(r) })
+	names := m.User.Username + " " + protocol.ValueOr(m.User.DisplayName, "") + " " + protocol.ValueOr(m.Nickname, "")
+	words := strings.FieldsFunc(fulltext.ComparableName(names), func(r rune) bool { return !unicode.IsLetter(r) })
 	return slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, prefix) })
 }

@@ -27,3 +27,16 @@ func TestSearchInLargeCommunity(t *testing.T) {
 		t.Errorf("got %v, want %v", names, want)
 	}
 }
+
+func TestNicknamesMatchWithEqualLetters(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.exec(`WITH u AS (INSERT INTO app_user (id, username, password_hash) VALUES (gen_random_uuid(), 'fan', 'x') RETURNING id)
+		INSERT INTO membership (id, user_id, community_id, nickname, folded_nickname)
+		SELECT id, id, $1, 'فاطمة ゲーム', 'فاطمة ゲーム' FROM u`, protocol.CommunityID{1})
+	for _, part := range []string{"فاطمه", "فاطمة", "げーむ"} {
+		if list, err := r.db.CompleteMembers(t.Context(), protocol.CommunityID{1}, part, 5); err != nil || len(list) != 1 {
+			t.Errorf("%q finds %d members, %v", part, len(list), err)
+		}
+	}
+}

@@ -183,8 +183,8 @@ func sanctionListQuery(table, columns, reason, condition string) string {
 				coalesce($3, '00000000-0000-0000-0000-000000000000'))` + newestFirst + `)`
 	}
 	hasName := strings.NewReplacer("$1", "$6", "$2", "$7", "$3", "$8").Replace(nameContains)
-	return sanctionQuery(table, columns, `b.id IN (`+pageWhere(`$6 = '%%' OR `+reason+` ILIKE $8`)+`
-		UNION `+pageWhere(`$6 <> '%%' AND b.user_id IN (SELECT u.id FROM app_user u WHERE `+hasName+`)`)+`)`+newestFirst)
+	return sanctionQuery(table, columns, `b.id IN (`+pageWhere(`$6 = '' OR `+reason+` ILIKE $8`)+`
+		UNION `+pageWhere(`$6 <> '' AND b.user_id IN (SELECT u.id FROM app_user u WHERE `+hasName+`)`)+`)`+newestFirst)
 }
 
 // isCurrentBan is an SQL condition: the ban b applies at the time $2.

@@ -132,8 +132,7 @@ type search struct {
 	sql           searchStatements
 	filters       []any // the request's filters, such as the author: $1 to $8 of the statements in sql
 
-	terms         searchTerms // the keys to look up in the index, such as hashes of three letters of the query
-	termsVersion0 searchTerms // the same for segments that an earlier release has built, which have other keys
+	terms map[int]*searchTerms // the keys to look up in the index, by the version of the segment
 
 	started     time.Time
 	softTimeout time.Duration
@@ -158,14 +157,13 @@ type hit struct {
 
 // newSearch prepares a search. The caller must set its tx and softTimeout.
 func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.AnyID) *search {
-	s := &search{
+	return &search{
 		request: q, query: query, conversations: conversations, wanted: q.Offset + q.Limit, started: time.Now(),
+		terms:   map[int]*searchTerms{fulltext.Version: new(q.terms(query))},
 		isHit:   map[messageKey]struct{}{},
 		sql:     searches.forPlace(protocol.InGroup(q.Group)), // the statements for channels if q.Group is zero
 		filters: []any{q.Authors, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, nullIfEmpty(q.FileType), q.HasLink, q.Pinned, q.Mentions},
 	}
-	s.terms, s.termsVersion0 = q.terms(query), q.terms(fulltext.ParseVersion0(q.Query))
-	return s
 }
 
 func (s *search) run(ctx context.Context) (result SearchResult, err error) {

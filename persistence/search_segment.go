@@ -57,10 +57,10 @@ func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	var version int
 	err = row.Scan(&seg.conversation, &seg.firstSeq, &seg.length, &seg.shards, &seg.oldest, &seg.newest, &version)
 	seg.whole.newest, seg.part.newest = seg.newest, seg.newest
-	seg.terms = &s.terms
-	if version == 0 { // an earlier release built the segment, and indexed other terms for the same text
-		seg.terms = &s.termsVersion0 // the terms that such a release makes of the query
+	if s.terms[version] == nil { // another release built the segment, and indexed other terms for the same text
+		s.terms[version] = new(s.request.terms(fulltext.ParseForVersion(s.request.Query, version)))
 	}
+	seg.terms = s.terms[version]
 	return seg, err
 }
 

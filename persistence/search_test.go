@@ -318,28 +318,37 @@ func TestRebuildSegments(t *testing.T) {
 	}
 }
 
-// Searches find messages in segments of version 0. After the segments were built again, searches find the messages by
+// Searches find messages in segments of earlier versions. After the segments were built again, searches find the messages by
 // the rules of the present version.
-func TestSegmentsOfVersion0(t *testing.T) {
+func TestSegmentsOfEarlierVersions(t *testing.T) {
 	t.Parallel()
+	for version, fold := range []func(string) string{fulltext.FoldVersion0, fulltext.FoldVersion2, fulltext.FoldVersion2} {
+		t.Run(fmt.Sprint(version), func(t *testing.T) {
+			t.Parallel()
+			checkSegmentsOfVersion(t, version, fold)
+		})
+	}
+}
+
+func checkSegmentsOfVersion(t *testing.T, version int, fold func(string) string) {
 	s := newSearchModel(t)
 	for i := range 200 {
 		s.add(fmt.Sprint("hello ", i))
 	}
-	s.add("łódź οδος")
+	s.add("łódź οδος فاطمة ゲーム ошибку configurações كتاب")
 	for range 80 {
 		s.add("and so on")
 	}
 	s.index()
-	// Replace the index by what version 0 would have built.
+	// Replace the index by what that version would have built.
 	var first int64
 	var builder fulltext.Builder
 	for _, m := range s.all {
-		builder.Add(int(m.seq-1), fulltext.AppendTerms(nil, fulltext.FoldVersion0(m.text)))
+		builder.Add(int(m.seq-1), fulltext.AppendTerms(nil, fold(m.text)))
 	}
 	shards := builder.Build()
 	s.exec(`DELETE FROM search_shard`)
-	s.exec(`UPDATE search_segment SET version = 0, shards = $1`, len(shards))
+	s.exec(`UPDATE search_segment SET version = $2, shards = $1`, len(shards), version)
 	if err := s.db.Pool().QueryRow(t.Context(), `SELECT first_seq FROM search_segment`).Scan(&first); err != nil || first != 1 {
 		t.Fatalf("the first segment begins at %d, %v", first, err)
 	}
@@ -354,16 +363,16 @@ func TestSegmentsOfVersion0(t *testing.T) {
 		}
 		return len(list)
 	}
-	for _, query := range []string{"łódź", "οδος", "hello 7"} {
+	for _, query := range []string{"łódź", "οδος", "hello 7", "فاطمة", "ゲーム", "ошибка", "configuração", "الكتاب"} {
 		if countFound(query) == 0 {
-			t.Errorf("%q is not found in a segment of version 0", query)
+			t.Errorf("%q is not found in the old segment", query)
 		}
 	}
 	s.index()
-	if n := s.count(`SELECT count(*) FROM search_segment WHERE version = 0`); n != 0 {
-		t.Errorf("%d segments are still of version 0", n)
+	if n := s.count(`SELECT count(*) FROM search_segment WHERE version = $1`, version); n != 0 {
+		t.Errorf("%d segments are still of the old version", n)
 	}
-	for _, query := range []string{"łódź", "lodz", "οδος", "ΟΔΟΣ", "hello 7"} {
+	for _, query := range []string{"łódź", "lodz", "οδος", "ΟΔΟΣ", "hello 7", "فاطمه", "げーむ", "ゲーム", "ошибка"} {
 		if countFound(query) == 0 {
 			t.Errorf("%q is not found in a segment of this version", query)
 		}

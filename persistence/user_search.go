@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence/fulltext"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/letters"
 )
 
 // searchWindow is the maximum number of users with a matching name that a search reads. A search can leave out the members
@@ -23,11 +24,15 @@ const byUsername = `u.username COLLATE "C"`
 //   - name_parts has hashes of their pieces, for an index. A piece is a substring of one to three characters.
 
 // nameContains is an SQL condition: the username or the display name of the user u contains a text. nameArgs makes $1 to $3:
-//   - $1 is a LIKE pattern with the folded text. It is '%%' if the text is empty.
-//   - $2 has hashes of pieces of the text. With them, the index on name_parts finds candidates for the LIKE.
+//   - $1 is a regular expression for the folded text, with all variants of its letters. It is empty if the text is.
+//   - $2 has hashes of pieces of the text. With them, the index on name_parts finds candidates for $1.
 //   - $3 is a LIKE pattern in lower case, for users whose folded names are not stored yet.
-const nameContains = `(u.name_parts @> $2::integer[] AND u.folded_name LIKE $1
+const nameContains = `(` + hasNamePieces + ` AND u.folded_name ~ $1
 	OR u.folded_name IS NULL AND lower(u.username || E'\n' || coalesce(u.display_name, '')) LIKE $3)`
+
+// hasNamePieces is a part of nameContains. The first four elements of $2 (letters.MaxSpellings) are NameQuery.OneOf,
+// filled up with nulls. The others are NameQuery.AllOf.
+const hasNamePieces = `u.name_parts @> ($2::integer[])[5:] AND (($2::integer[])[1] IS NULL OR u.name_parts && ($2::integer[])[:4])`
 
 // afterUser is an SQL condition: the user u comes after the user $4 in the order of byUsername, or $4 is null.
 const afterUser = `($4::uuid IS NULL OR ` + byUsername + ` > (SELECT username FROM app_user WHERE id = $4))`
@@ -47,7 +52,7 @@ var (
 	// out nobody unless the caller $7 is a member too, or an instance owner ($8).
 	searchUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM (
-			SELECT ` + publicUserColumns + ` FROM app_user u WHERE NOT u.placeholder AND ($1 = '%%' OR ` + nameContains + `) AND ` + afterUser + `
+			SELECT ` + publicUserColumns + ` FROM app_user u WHERE NOT u.placeholder AND ($1 = '' OR ` + nameContains + `) AND ` + afterUser + `
 				AND ($8 OR NOT ` + isApplicant + `) -- only owners find applicants
 			ORDER BY ` + byUsername + ` LIMIT ` + searchWindow + `
 		) AS u
@@ -91,9 +96,16 @@ func (db *DB) SearchUsers(ctx context.Context, s UserSearch) ([]protocol.PublicU
 // nameArgs returns the arguments $1 to $3 of nameContains, after a QueryExecMode, which pgx does not count as an argument.
 // That mode makes Postgres plan the query for each call, because the best plan depends on how rare the text is.
 func nameArgs(part string) []any {
-	folded := fulltext.FoldName(part)
+	q := fulltext.ParseName(part)
+	pieces := make([]*int32, letters.MaxSpellings)
+	for i := range q.OneOf {
+		pieces[i] = &q.OneOf[i]
+	}
+	for i := range q.AllOf {
+		pieces = append(pieces, &q.AllOf[i])
+	}
 	unfolded := strings.ToLower(strings.TrimSpace(part))
-	return []any{pgx.QueryExecModeDescribeExec, containsPattern(folded), fulltext.PiecesOf(folded), containsPattern(unfolded)}
+	return []any{pgx.QueryExecModeDescribeExec, q.Pattern, pieces, containsPattern(unfolded)}
 }
 
 var likeEscapes = strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`)

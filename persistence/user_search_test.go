@@ -93,6 +93,8 @@ func TestSearchUsers(t *testing.T) {
 	run(t, db, `UPDATE app_user SET display_name = U&'Ju\0308rgen Gro\00DF' WHERE username = 'jurg'`)
 	run(t, db, `UPDATE app_user SET display_name = 'Łukasz Große' WHERE username = 'gross'`)
 	run(t, db, `UPDATE app_user SET display_name = '李小明' WHERE username = 'ming'`)
+	run(t, db, `UPDATE app_user SET display_name = 'فاطـمة' WHERE username = 'bob_1'`)
+	run(t, db, `UPDATE app_user SET display_name = 'ドラえもん (x+y)' WHERE username = 'bobx1'`)
 	fold()
 	check("letters", []testCase{
 		{persistence.UserSearch{Part: "jurgen", Limit: 9}, []string{"jurg"}},
@@ -100,6 +102,11 @@ func TestSearchUsers(t *testing.T) {
 		{persistence.UserSearch{Part: "Ju\u0308rgen", Limit: 9}, []string{"jurg"}},
 		{persistence.UserSearch{Part: "Groß ", Limit: 9}, []string{"gross", "jurg"}},
 		{persistence.UserSearch{Part: "lukasz", Limit: 9}, []string{"gross"}},
+		{persistence.UserSearch{Part: "فاطمه", Limit: 9}, []string{"bob_1"}},
+		{persistence.UserSearch{Part: "どらエモン", Limit: 9}, []string{"bobx1"}},
+		{persistence.UserSearch{Part: "とら", Limit: 9}, []string{}},
+		{persistence.UserSearch{Part: "(x+", Limit: 9}, []string{"bobx1"}},
+		{persistence.UserSearch{Part: "***=[.", Limit: 9}, []string{}},
 		{persistence.UserSearch{Part: "明", Limit: 9}, []string{"ming"}},
 		{persistence.UserSearch{Part: "小明", Limit: 9}, []string{"ming"}},
 	})
@@ -132,7 +139,14 @@ func TestPeopleSearchReadsFewRows(t *testing.T) {
 	if list, err := db.SearchMembers(t.Context(), nest, "zoe", protocol.UserID{}, 10); err != nil || len(list) != 1 {
 		t.Fatal(len(list), err)
 	}
-	for sql, args := range persistence.PeopleSearches("zoe", nest) {
+	for _, part := range []string{"zoe", "たなか", "فاطمه"} {
+		checkNameIndexIsUsed(t, db, part, nest)
+	}
+}
+
+func checkNameIndexIsUsed(t *testing.T, db *persistence.DB, part string, nest protocol.CommunityID) {
+	t.Helper()
+	for sql, args := range persistence.PeopleSearches(part, nest) {
 		rows, err := db.Pool().Query(t.Context(), "EXPLAIN "+sql, args...)
 		if err != nil {
 			t.Fatal(err)
@@ -142,7 +156,7 @@ func TestPeopleSearchReadsFewRows(t *testing.T) {
 			t.Fatal(err)
 		}
 		if plan := strings.Join(lines, "\n"); !strings.Contains(plan, "app_user_name_parts_idx") {
-			t.Errorf("the search does not use the index of names:\n%s", plan)
+			t.Errorf("the search for %q does not use the index of names:\n%s", part, plan)
 		}
 	}
 }

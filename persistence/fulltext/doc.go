@@ -11,13 +11,13 @@
 // and the characters of scripts without spaces, such as Chinese, are called dense: a word may begin at any of them. They
 // have terms for single characters and for pairs. A run is a word, or a sequence of dense characters.
 //
-// Fold normalises texts for every search: it removes case, accents and invisible characters. Names of people are folded
-// too, but indexed by all pieces of up to three letters (AppendPieces), because users search for any part of a name.
+// Fold normalises texts for every search: it removes case, accents, invisible characters and variants of letters. Names
+// of people are indexed by all pieces of up to three letters (AppendPieces), because users search for any part of a name.
 //
 // # Versions
 //
 // Version is raised when the terms of a text change. The index consists of segments, and each records the version that
-// built it. Segments of version 0 are searched with the terms of that version (ParseVersion0) until they are rebuilt.
+// built it. Older segments are searched with the terms of their version (ParseForVersion) until they are rebuilt.
 //
 // # Concurrency
 //
@@ -33,7 +33,9 @@
 //   - Words of one or two letters match only the beginning of a word, because otherwise they would match nearly every
 //     text.
 //   - Other forms of an English word match too, and words such as "the" are ignored if the query has others. Existing
-//     clients rely on these rules, too. There are none for other languages.
+//     clients rely on these rules, too.
+//   - The index has no stems, because the language of a message is unknown. It finds the texts with the root of a
+//     query's word, and Match compares stems in each language of the word's script (form.go).
 //   - Words with dots between them, such as 1.2.3 or node.js, count as one word. A phrase between quotation marks
 //     matches only whole words in the same order.
 package fulltext

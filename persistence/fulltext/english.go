@@ -4,19 +4,12 @@ import "strings"
 
 // stopWords are frequent English words, and the letters after the apostrophe of words such as "it's" and "don't". A
 // query ignores them if it has other words.
-var stopWords = func() map[string]bool {
-	const words = `i me my myself we our ours ourselves you your yours yourself yourselves he him his himself she her hers
-		herself it its itself they them their theirs themselves what which who whom this that these those am is are was were
-		be been being have has had having do does did doing a an the and but if or because as until while of at by for with
-		about against between into through during before after above below to from up down in out on off over under again
-		further then once here there when where why how all any both each few more most other some such no nor not only own
-		same so than too very s t can will just don should now`
-	set := map[string]bool{}
-	for w := range strings.FieldsSeq(words) {
-		set[w] = true
-	}
-	return set
-}()
+var stopWords = setOf(`i me my myself we our ours ourselves you your yours yourself yourselves he him his himself she her hers
+	herself it its itself they them their theirs themselves what which who whom this that these those am is are was were
+	be been being have has had having do does did doing a an the and but if or because as until while of at by for with
+	about against between into through during before after above below to from up down in out on off over under again
+	further then once here there when where why how all any both each few more most other some such no nor not only own
+	same so than too very s t can will just don should now`)
 
 // endings are removed from an English word to find its stem. stemOf removes only the first match, so their order matters.
 var endings = []string{"ings", "ing", "edly", "ed", "es", "s", "ly", "e"}

@@ -7,11 +7,34 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/rookery-chat/rookery/protocol/letters"
 )
 
 // Fold normalises a text for searching. It removes differences that users do not type or do not see: case, accents,
-// strokes such as that of ł, full-width forms such as Ａ, vowel signs of Arabic and Hebrew, and invisible characters.
+// strokes such as that of ł, full-width forms such as Ａ, vowel signs of Arabic and Hebrew, invisible characters, and
+// variants of a letter such as katakana and hiragana.
 func Fold(s string) string {
+	if isASCII(s) {
+		return strings.ToLower(s)
+	}
+	return withoutVariants(FoldVersion2(s))
+}
+
+func withoutVariants(s string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r < 0x600: // saves time: Arabic is the first script with variants
+			return r
+		case r == letters.Tatweel:
+			return -1 // drops the character
+		}
+		return letters.Usual(r)
+	}, s)
+}
+
+// FoldVersion2 is what Fold was in versions 1 and 2 of the index: it keeps the variants of letters.
+func FoldVersion2(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
 	}
@@ -23,19 +46,13 @@ func Fold(s string) string {
 			continue
 		}
 		r = unicode.ToLower(unicode.ToUpper(r)) // ToUpper first, because σ and ς have the same capital
-		if base := baseLetters[r]; base != "" {
+		if base := letters.Plain(r); base != "" {
 			b = append(b, base...)
 		} else if !isIgnoredMark(r) && !isInvisible(r) {
 			b = utf8.AppendRune(b, r)
 		}
 	}
 	return norm.NFC.String(string(b))
-}
-
-// baseLetters has replacements for letters that Unicode does not decompose, such as ł and æ. The values are what users
-// type if their keyboard lacks the letter.
-var baseLetters = map[rune]string{
-	'ß': "ss", 'ł': "l", 'ø': "o", 'đ': "d", 'ð': "d", 'ħ': "h", 'ŧ': "t", 'æ': "ae", 'œ': "oe", 'þ': "th",
 }
 
 // isInvisible reports characters that only change how others are displayed: format characters such as joiners

@@ -1,6 +1,7 @@
 package fulltext_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -195,7 +196,7 @@ func FuzzFind(f *testing.F) {
 func TestEarlierVersionFindsTheSame(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ query, text string }{{"łódź", "Łódź"}, {"οδος", "η οδος"}, {"ody", "od"}, {"hello", "Hello"}} {
-		part, _ := fulltext.ParseVersion0(c.query).Terms()
+		part, _ := fulltext.ParseForVersion(c.query, 0).Terms()
 		termsOfText := fulltext.AppendTerms(nil, fulltext.FoldVersion0(c.text))
 		for _, term := range part {
 			if fulltext.Parse(c.query).Match(fulltext.Fold(c.text)) != fulltext.NoMatch && !slices.Contains(termsOfText, term) {
@@ -205,17 +206,21 @@ func TestEarlierVersionFindsTheSame(t *testing.T) {
 	}
 }
 
-// A name that contains the searched part has all pieces of that part.
+// A NameQuery finds exactly the stored names that contain the text, and they have its pieces.
 func TestPieces(t *testing.T) {
 	t.Parallel()
-	text := rapid.StringOfN(rapid.SampledFrom([]rune("abc éß東 ł")), 0, 9, -1)
+	character := rapid.SampledFrom([]rune("abc éß東 ł.[かカهةم\u0640"))
 	rapid.Check(t, func(t *rapid.T) {
-		name, query := fulltext.FoldName(text.Draw(t, "name")), fulltext.FoldName(text.Draw(t, "query"))
-		piecesOfName := fulltext.AppendPieces(nil, name)
-		for _, hash := range fulltext.PiecesOf(query) {
-			if strings.Contains(name, query) && !slices.Contains(piecesOfName, hash) {
-				t.Fatalf("%q lacks a piece of %q", name, query)
-			}
+		name, part := rapid.StringOfN(character, 0, 9, -1).Draw(t, "name"), rapid.StringOfN(character, 0, 3, -1).Draw(t, "part")
+		q, stored := fulltext.ParseName(part), fulltext.FoldName(name)
+		want := strings.Contains(fulltext.ComparableName(name), fulltext.ComparableName(part))
+		if got := regexp.MustCompile(q.Pattern).MatchString(stored); got != want {
+			t.Fatalf("%q matches %q: %t", q.Pattern, stored, got)
+		}
+		has := func(piece int32) bool { return slices.Contains(fulltext.AppendPieces(nil, stored), piece) }
+		lacks := func(piece int32) bool { return !has(piece) }
+		if want && (slices.ContainsFunc(q.AllOf, lacks) || len(q.OneOf) > 0 && !slices.ContainsFunc(q.OneOf, has)) {
+			t.Fatalf("%q lacks a piece of %q", name, part)
 		}
 	})
 }

@@ -1,8 +1,10 @@
 package fulltext
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -32,21 +34,28 @@ type word struct {
 	text string // words with dots between them, such as 1.2.3, are one word
 	kind charKind
 	stem stem // the beginning that all forms of an English word share, such as "walk" for "walking"; may be zero
+
+	forms []wordForms // in other languages
 }
 
 // Parse parses a query. Text between quotation marks is a phrase.
-func Parse(text string) Query { return parseFolded(Fold(text)) }
+func Parse(text string) Query { return ParseForVersion(text, Version) }
 
-// ParseVersion0 parses a query for index segments of version 0. Use only the Terms of the result.
-func ParseVersion0(text string) Query { return parseFolded(FoldVersion0(text)) }
-
-func parseFolded(folded string) Query {
+// ParseForVersion parses a query for the index segments of a version. For an earlier one, use only the Terms of the result.
+func ParseForVersion(text string, version int) Query {
+	fold := Fold
+	switch version {
+	case 0:
+		fold = FoldVersion0
+	case 1, 2:
+		fold = FoldVersion2
+	}
 	var q Query
-	outsidePhrases := q.takePhrases(folded) // fills q.phrases
+	hasAccents := strings.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(unicode.Latin, r) })
+	outsidePhrases := q.takePhrases(fold(text)) // fills q.phrases
 	for _, r := range runsWithDots(outsidePhrases) {
-		w := word{text: r.text, kind: r.kind, stem: stemOf(r.text)}
-		if len(q.words) < maxWords && !slices.Contains(q.words, w) {
-			q.words = append(q.words, w)
+		if len(q.words) < maxWords && !slices.ContainsFunc(q.words, func(w word) bool { return w.text == r.text }) {
+			q.words = append(q.words, word{text: r.text, kind: r.kind, stem: stemOf(r.text), forms: formsOf(Fold(r.text), hasAccents)})
 		}
 	}
 	withoutStopWords := slices.DeleteFunc(slices.Clone(q.words), func(w word) bool { return stopWords[w.text] })
@@ -103,13 +112,26 @@ func (w word) terms() (required, ifWhole []Term) {
 		ofPart, optional := wordTerms(part, lettersMayPrecede && isFirst, isLast /* lettersMayFollow */)
 		required, ifWhole = append(required, ofPart...), append(ifWhole, optional...)
 	}
-	if s := w.stem.text; s != "" {
-		// "walking" also matches "walked". So of wal, alk, lki, kin and ing, only wal and alk, from the stem, are required.
-		termsOfStem := len(s) - 2 // n letters have n-2 trigrams; a stem has at least three letters, all ASCII
-		ifWhole = append(ifWhole, required[termsOfStem:]...)
-		required = required[:termsOfStem]
+	// "walking" also matches "walked". So of wal, alk, lki, kin and ing, only wal and alk, from the root, are required.
+	root := w.root()
+	if before, _, found := strings.Cut(w.text, root); found && root != w.text { // an earlier version may spell the root otherwise
+		first := utf8.RuneCountInString(before)
+		end := first + utf8.RuneCountInString(root) - 2 // n letters have n-2 trigrams; a root has at least three letters
+		ifWhole = slices.Concat(ifWhole, required[:first], required[end:])
+		required = required[first:end]
 	}
 	return required, ifWhole
+}
+
+// root returns the part of the word that its forms in all languages have. If there are several roots, they all begin the word.
+func (w word) root() string {
+	shortest := cmp.Or(w.stem.text, w.text)
+	for _, f := range w.forms {
+		if len(f.root) < len(shortest) {
+			shortest = f.root
+		}
+	}
+	return shortest
 }
 
 // denseTerms returns a term for each pair of neighbours, or one for a lone character.
@@ -180,7 +202,7 @@ func (q Query) Match(folded string) Match {
 
 func (w word) match(text string) Match {
 	match := w.find(text)
-	if match == NoMatch && w.stem.isIn(text) {
+	if match == NoMatch && (w.stem.isIn(text) || slices.ContainsFunc(w.forms, func(f wordForms) bool { return f.isIn(text) })) {
 		return PartMatch
 	}
 	return match

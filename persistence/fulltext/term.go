@@ -1,9 +1,6 @@
 package fulltext
 
-import (
-	"hash/fnv"
-	"strings"
-)
+import "hash/fnv"
 
 // Term is the hash of three characters of a text, or of a Tag. Different characters may have the same hash.
 type Term uint32
@@ -58,46 +55,15 @@ func AppendTerms(list []Term, folded string) []Term {
 }
 
 // Version is the version of the index. Raise it when a message gets other terms: segments of lower versions are then
-// built again. Segments of version 1 lack the names of files.
-const Version = 2
+// built again. Segments of version 1 lack the names of files, and those of version 2 tell variants of letters apart.
+const Version = 3
 
-// AppendIndexed appends the terms with which a text is indexed.
-func AppendIndexed(list []Term, text string) []Term { return AppendTerms(list, Fold(text)) }
-
-// FoldName folds a name or a part of one. It also removes spaces at both ends and repeated spaces inside.
-func FoldName(name string) string { return strings.Join(strings.Fields(Fold(name)), " ") }
-
-// AppendPieces appends the hashes of all pieces of a folded name: all substrings of one to three characters.
-func AppendPieces(list []int32, folded string) []int32 {
-	a, b := edge, edge // the two characters before c
-	for _, c := range folded {
-		list = append(list, hashPiece(edge, edge, c))
-		if b != edge {
-			list = append(list, hashPiece(edge, b, c))
-		}
-		if a != edge {
-			list = append(list, hashPiece(a, b, c))
-		}
-		a, b = b, c
+// AppendIndexed appends the terms with which a text is indexed. They include those of version 2, which nodes of release
+// 1.0.0 look up in segments of any version.
+func AppendIndexed(list []Term, text string) []Term {
+	withVariants := FoldVersion2(text)
+	if folded := withoutVariants(withVariants); folded != withVariants {
+		list = AppendTerms(list, folded)
 	}
-	return list
+	return AppendTerms(list, withVariants)
 }
-
-// PiecesOf returns the hashes to search for: every name that contains part has these pieces. part must be folded.
-func PiecesOf(part string) []int32 {
-	list := []int32{} // nil would be NULL in SQL
-	r := []rune(part)
-	switch len(r) {
-	case 1:
-		return append(list, hashPiece(edge, edge, r[0]))
-	case 2:
-		return append(list, hashPiece(edge, r[0], r[1]))
-	}
-	for i := 0; i+2 < len(r); i++ { // "anna" has the pieces "ann" and "nna"
-		list = append(list, hashPiece(r[i], r[i+1], r[i+2]))
-	}
-	return list
-}
-
-// hashPiece returns a signed number, because Postgres has no unsigned ones.
-func hashPiece(a, b, c rune) int32 { return int32(termOf(a, b, c)) } //nolint:gosec // the overflow is intended

@@ -76,6 +76,8 @@ func TestTexts(t *testing.T) {
 		"real Greek":            {words("to", "kai"), nil, texts{"ΤΟ ΚΑΙ", "το νερό και το wifi"}},
 		"Russian rule":          {words("дурак", "ёж", "мой", "сор"), texts{"ДУРАК", "дypaк", "еж", "мои\u0306", "дура\u0301к"}, texts{"дураки", "мои", "a cop"}},
 		"Greek rule":            {words("κακός"), texts{"ΚΑΚΟΣ", "κaκoς"}, texts{"άκακος"}},
+		"equal letters":         {words("げーむ", "バカ", "فاطمه", "علی", "madur"), texts{"ゲーム", "ｹﾞｰﾑ", "فاطمة", "علي", "maður"}, texts{"ばかり"}},
+		"katakana in patterns":  {patterns(`^\p{Katakana}{3}$`, `[ァ-ヶ]{5}`), texts{"テスト", "あアイウエオ"}, texts{"てすと"}},
 		"without spaces":        {allowing(words("バカ", "笨蛋", "โง่"), "バカンス"), texts{"お前はバカだ", "ﾊﾞｶ", "你是笨\u200b蛋吗", "คนโง่มาก"}, texts{"ハカ", "夏のバカンス"}},
 		"other scripts":         {words("바보", "कम", "كلب"), texts{"이 바보!", "कम है", "كَلْب", "كـلـب"}, texts{"바보트", "काम", "कमी"}},
 		"allowed words":         {allowing(words("*ass*", "ano", "free gift"), "class*", "año", "free"), texts{"class ass", "ano", "free gift", "classass", "é año áno"}, texts{"Classic", "é un año"}},

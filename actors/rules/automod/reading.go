@@ -8,6 +8,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/rookery-chat/rookery/protocol/letters"
 )
 
 // normalizer turns texts into readings, and keeps its buffers for the next text.
@@ -103,7 +105,7 @@ const maxDecomposition = 9
 
 // appendPlain appends the ordinary form of r, such as a for ａ, 𝐚 and ⓐ. from is the text that begins with r.
 func appendPlain(out []byte, r rune, from string) []byte {
-	const blankBraille, tatweel = '\u2800', '\u0640'
+	const blankBraille = '\u2800'
 	switch {
 	case r >= ' ' && r <= '~':
 		return append(out, byte(r))
@@ -113,7 +115,7 @@ func appendPlain(out []byte, r rune, from string) []byte {
 		return append(out, "ss"...)
 	case plainPunctuation(r) != 0:
 		return append(out, plainPunctuation(r))
-	case r == tatweel, isInvisible(r):
+	case r == letters.Tatweel, isInvisible(r):
 		return out
 	}
 	plain := norm.NFKC.PropertiesString(from).Decomposition()
@@ -169,13 +171,13 @@ func inDisplayOrder(text string) string {
 	return b.String()
 }
 
-// optionalSpellings has letters that writers or keyboard layouts exchange, but that Unicode's decompositions don't connect.
-var optionalSpellings = pairs("ёѐѝς"+"șț"+"یىکٱةہە", "ееиσ"+"şţ"+"ييكاههه")
+// optionalSpellings has signs that writers or keyboard layouts exchange or omit. Other accents count in an entry.
+var optionalSpellings = pairs("ёѐѝς"+"șț", "ееиσ"+"şţ")
 
 // lower also drops the signs that are optional: Greek has no accents in capitals, and Arabic is often typed without hamza.
 var lower = tabulated(func(r rune) rune {
 	if r = unicode.ToLower(r); unicode.In(r, unicode.Greek, unicode.Arabic) {
-		r = baseLetter(r)
+		r = letters.Usual(baseLetter(r))
 	}
 	return replace(optionalSpellings, r)
 })
@@ -196,18 +198,32 @@ func asciiDigit(r rune) rune {
 	return '0' + (r-zero)%10
 }
 
-var strokedLetters = pairs("øłđħŧƀɨƒ", "oldhtbif")
+// rareStrokedLetters serve as disguises, so package letters lacks them.
+var rareStrokedLetters = pairs("ƀɨƒ", "bif")
 
-// simplify replaces Latin letters by their base letters and all digits by ASCII ones, and reports whether it found any.
+// simpleLatin keeps letters such as æ, because a reading replaces one character by one.
+var simpleLatin = tabulated(func(r rune) rune {
+	r = unicode.ToLower(baseLetter(r))
+	if plain := letters.Plain(r); len(plain) == 1 {
+		return rune(plain[0])
+	}
+	return replace(rareStrokedLetters, r)
+})
+
+// simplify replaces Latin letters by their base letters, katakana by hiragana and all digits by ASCII ones, and reports
+// whether it found any. Entries aren't simplified, so バカ doesn't block the common word ばかり.
 func simplify(text []rune) (isChanged bool) {
 	for i, r := range text {
 		switch {
 		case r < utf8.RuneSelf:
 		case isLatin(r):
-			text[i] = replace(strokedLetters, unicode.ToLower(baseLetter(r)))
+			text[i] = simpleLatin(r)
 			isChanged = isChanged || text[i] != unicode.ToLower(r)
 		case isDigit(r):
 			text[i], isChanged = asciiDigit(r), true
+		case isUnspaced(r):
+			text[i] = letters.Usual(r)
+			isChanged = isChanged || text[i] != r
 		}
 	}
 	return isChanged

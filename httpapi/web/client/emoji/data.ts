@@ -21,13 +21,8 @@ export const emoji = loadable<readonly Emoji[]>({ subject: "emoji", load: () => 
 /** The Unicode group of parts such as skin tones, which are no emoji by themselves. */
 const componentGroup = 2;
 
-/** Like `fold`, but katakana become hiragana, and keep the marks that tell パン from ハン. */
-const foldWords = (text: string) =>
-  text
-    .normalize("NFKC")
-    .toLowerCase()
-    .replace(/[^ -~\u3040-\u9fff]+/g, fold)
-    .replace(/[ァ-ヶ]/g, (katakana) => String.fromCharCode(katakana.charCodeAt(0) - 0x60));
+/** Like `fold`, but fast enough for the names of all emoji. */
+const foldWords = (text: string) => text.toLowerCase().replace(/[^ -~\u4e00-\u9fff]+/g, fold);
 
 async function load() {
   const [list, codes] = await Promise.all([

@@ -14,6 +14,7 @@ import { TimeoutMark } from "../parts/timeout-mark";
 import { toast, toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
 import type { Newcomer, RaidProtection } from "../sdk/types";
+import { fold } from "../state/match";
 import { mayInCommunity } from "../state/permission";
 import { nameOf } from "../state/user";
 import { text } from "../text";
@@ -174,7 +175,7 @@ function moveFocus(event: KeyboardEvent) {
 
 const matches = ({ user, lastMessage, inviteCode }: Newcomer, query: string) =>
   [user.username, user.displayName, lastMessage, inviteCode].some((text) =>
-    text?.toLowerCase().includes(query.trim().toLowerCase()),
+    fold(text ?? "").includes(fold(query.trim())),
   );
 
 const Account = memo(({ of: row }: { of: Newcomer }) => {

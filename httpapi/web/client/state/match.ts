@@ -1,29 +1,35 @@
+import letters from "equal-letters";
+
 /** A text without accents and capitals. `originalIndexes` says where each character comes from. */
 interface Folded {
   text: string;
   originalIndexes: number[];
 }
 
-const plainLetters: Record<string, string> = {
-  ß: "ss",
-  æ: "ae",
-  œ: "oe",
-  ø: "o",
-  ł: "l",
-  đ: "d",
-  ð: "d",
-  þ: "th",
-  ı: "i",
-};
+/** The server's table of equal letters. Package protocol/letters explains it. */
+const equalLetters = new Map(Object.entries(letters.plain));
+for (const [variants, usual] of Object.entries(letters.variants)) {
+  for (const [i, variant] of [...variants].entries()) equalLetters.set(variant, usual.charAt(i));
+}
 
-/** Removes accents and capitals, and remembers where each character comes from. */
+/** A character with the mark that tells パ from ハ, which can be a character of its own. */
+const characters = /.[\u3099\u309a\uff9e\uff9f]?/gsu;
+const ignored = /(?![\u3099\u309a])[\p{M}\p{Cf}]|\u0640/gu;
+
+function foldCharacter(character: string) {
+  const plain = character.normalize("NFKD").replace(ignored, "").toLowerCase();
+  const folded = plain.replace(/[^ -~]/g, (letter) => equalLetters.get(letter) ?? letter);
+  // Korean stays in parts, so that a half-typed syllable matches.
+  return /[\u3099\u309a]/.test(folded) ? folded.normalize() : folded;
+}
+
+/** Like `fold`, and remembers where each character comes from. */
 function foldWithIndexes(original: string): Folded {
   const originalIndexes: number[] = [];
   let text = "";
   let index = 0;
-  for (const character of original) {
-    const plain = character.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
-    const folded = plainLetters[plain] ?? plain;
+  for (const character of original.match(characters) ?? []) {
+    const folded = foldCharacter(character);
     for (let i = 0; i < folded.length; i++) originalIndexes.push(index);
     text += folded;
     index += character.length;
@@ -32,7 +38,7 @@ function foldWithIndexes(original: string): Folded {
   return { text, originalIndexes };
 }
 
-/** Removes accents and capitals: "Café" becomes "cafe". */
+/** Removes accents, capitals and variants of letters: "Café" becomes "cafe", and ゲーム becomes げーむ. */
 export const fold = (text: string) => foldWithIndexes(text).text;
 
 /** Whether a text begins in Thai, Lao, Korean, Japanese or Chinese, where a word or a given name needs no space before it. */
@@ -95,9 +101,25 @@ export function rankByName<T>(typed: string, candidates: readonly T[], namesOf: 
 /** Shorter words are marked only at the beginning of a word. */
 const minLengthInside = 3;
 
-/** Finds the words of a search in a text. The results are in order and do not overlap. */
-export function placesOf(original: string, words: string[]): [from: number, to: number][] {
+const withoutArabicArticle = (word: string) => word.replace(/^(?:[وفبك]?ال|لل)(?=...)/, "");
+
+/** Guesses which form of a word the server has found in a folded text: the one that shares the longest beginning. */
+function formIn(text: string, word: string) {
+  if (text.includes(word) || startsAnywhere(word)) return word;
+  const bare = withoutArabicArticle(word);
+  const wordsOfText = text.match(/[\p{L}\p{N}]+/gu) ?? [];
+  const minLength = Math.max(/^[a-z]/.test(bare) ? 4 : 3, bare.length / 2);
+  for (let length = bare.length; length >= minLength; length--) {
+    const form = wordsOfText.find((other) => withoutArabicArticle(other).startsWith(bare.slice(0, length)));
+    if (form) return form;
+  }
+  return word;
+}
+
+/** Finds the words of a search, or other forms of them, in a text. The results are in order and do not overlap. */
+export function placesOf(original: string, searched: string[]): [from: number, to: number][] {
   const { text, originalIndexes } = foldWithIndexes(original);
+  const words = searched.map((word) => formIn(text, word));
   const places: [number, number][] = [];
   for (let place = 0; place < text.length; place++) {
     const isInsideWord = /[\p{L}\p{N}]/u.test(text[place - 1] ?? "");

@@ -7,7 +7,7 @@ import { emoji, findEmoji } from "../emoji/data";
 import { initials } from "../parts/tile";
 import { isNamed } from "../people/named";
 import { loader } from "../state/loader";
-import { placesOf, rankByName } from "../state/match";
+import { fold, placesOf, rankByName } from "../state/match";
 import { loadTexts } from "../text";
 
 async function setBrowserLanguage(tag: string) {
@@ -45,6 +45,35 @@ test("names and words are found without accents, and inside text without spaces"
   }
   assert.ok(isNamed(names, "lodz"));
   assert.deepEqual(placesOf("明日東京で", ["東京"]), [[2, 4]]);
+});
+
+test("equal letters fold alike", () => {
+  const rows = {
+    げーむ: "ゲーム",
+    ぱん: "ﾊﾟﾝ",
+    فاطمه: "فاطمة",
+    علی: "علي",
+    محمد: "محـــمد",
+    οδος: "ΟΔΟΣ",
+    hamrun: "Ħamrun",
+  };
+  for (const [typed, name] of Object.entries(rows)) assert.equal(fold(typed), fold(name), typed);
+  assert.ok(fold("パン") !== fold("ハン"));
+});
+
+test("a search result marks the form that it has", () => {
+  const rows: [query: string, text: string, marked?: string][] = [
+    ["ошибка", "нашёл ошибку тут", "ошибку"],
+    ["configuração", "as configurações", "configurações"],
+    ["الكتاب", "هذا كتاب", "كتاب"],
+    ["げーむ", "新しいｹﾞｰﾑだ", "ｹﾞｰﾑ"],
+    ["planning", "planning a planet", "planning"],
+    ["there", "the end"],
+  ];
+  for (const [query, text, marked] of rows) {
+    const found = placesOf(text, [fold(query)]).map(([from, to]) => text.slice(from, to));
+    assert.deepEqual(found, marked ? [marked] : [], query);
+  }
 });
 
 test("emoji are found as people type their names", async () => {
