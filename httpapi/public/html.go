@@ -12,7 +12,7 @@ import (
 // htmlOf renders parsed text. A template would take many times as long as the parser. Every text must go through escape.
 func htmlOf(nodes []markdown.Node) template.HTML {
 	var b strings.Builder
-	writeNodes(&b, nodes)
+	writeNodes(&b, markdown.WithDirections(nodes))
 	return template.HTML(b.String())
 }
 

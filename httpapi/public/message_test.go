@@ -40,6 +40,8 @@ func TestContent(t *testing.T) {
 		"<tr><th>a</th><th>b</th></tr><tr><td>": {plain("| a | b |\n|---|---|\n| c | d |")},
 		"<code>&lt;b&gt;":                       {plain("```go\n<b>\n```")},
 		`rel="nofollow ugc">a</a>`:              {plain("[a](https://example.com)")},
+		`ugc">https://example.com</a>获取`:        {plain("请访问https://example.com获取更多")},
+		"<div>\u200fMinecraft رائعة":            {plain("Minecraft رائعة")},
 		"14 November 2023":                      {plain("<t:1700000000:D>")},
 		">*a* *a* ":                             {plain(strings.Repeat("*a* ", maxMessageCost))},
 		"@Ada":                                  {{Type: protocol.SpanUser, Text: secret, UserID: &protocol.UserID{2}}},

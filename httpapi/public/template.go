@@ -27,6 +27,7 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"postPath":    postPath,
 	"timestamp":   timestamp,
 	"htmlOf":      htmlOf,
+	"directed":    markdown.WithDirection,
 	"maxQuery":    func() int { return maxQuery },
 	"contact":     contact,
 }).ParseFS(sources, "*.html"))

@@ -1,12 +1,15 @@
 package markdown
 
 import (
+	"cmp"
+	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
 // addressStops are the characters that end an address, apart from spaces.
-const addressStops = "<>\"`„“”«»‹›…，。、！？；：（）「」【】"
+const addressStops = "<>\"`„“”«»‹›…，。、！？；：（）「」【】『』《》〈〉〔〕〖〗〘〙〝〞〟［］｛｝＜＞＂｢｣｡､．"
 
 // readAddress reads an address that stands in the text without brackets. It ends where a reader sees it end.
 func (s *scan) readAddress(match []string) (Node, bool) {
@@ -38,8 +41,11 @@ func (s *scan) readAddress(match []string) (Node, bool) {
 	return link, true
 }
 
+// addressEnd also finds the end of a host in text without spaces. No top-level domain mixes ASCII with such text, but other
+// labels and paths do: www.abc中文.com, /wiki/Tシャツ.
 func (s *scan) addressEnd(from int) int {
-	brackets := 0
+	brackets, isInHost := 0, true
+	hostEnd := 0 // if not 0, where the host ends unless more of it follows
 	for i, char := range s.source[from:] {
 		at := from + i
 		switch char {
@@ -51,10 +57,38 @@ func (s *scan) addressEnd(from int) int {
 		rest := s.source[at:]
 		if brackets < 0 || isSpace(char) || strings.ContainsRune(addressStops, char) || strings.HasPrefix(rest, "||") ||
 			(strings.HasPrefix(rest, atomStart) && !s.continuesAddress(at)) {
-			return at
+			return cmp.Or(hostEnd, at)
+		}
+		switch {
+		case !isInHost:
+		case strings.ContainsRune("/?#", char), hostEnd > 0 && beginsAddress(rest):
+			if hostEnd > 0 {
+				return hostEnd
+			}
+			isInHost = false
+		case char == '@', char == '%', char == '.' && unicode.IsLetter(firstRune(rest[1:])):
+			hostEnd = 0 // AutoMod must see the host at which a browser would arrive
+		case hostEnd == 0 && isASCIIWord(char) && beginsUnspacedText(rest[1:]):
+			hostEnd = at + 1
 		}
 	}
-	return len(s.source)
+	return cmp.Or(hostEnd, len(s.source))
+}
+
+func isASCIIWord(r rune) bool { return r < utf8.RuneSelf && isWord(r) }
+
+func beginsUnspacedText(text string) bool {
+	if text != "" && strings.IndexByte(",;:!(", text[0]) >= 0 {
+		text = text[1:]
+	}
+	first := firstRune(text)
+	return first >= utf8.RuneSelf && !isWord(first) && !strings.HasPrefix(text, atomStart)
+}
+
+func beginsAddress(text string) bool {
+	return slices.ContainsFunc([]string{"www.", "http://", "https://"}, func(start string) bool {
+		return len(text) >= len(start) && strings.EqualFold(text[:len(start)], start)
+	})
 }
 
 // continuesAddress reports whether the atom at an index is part of the address before it, as in example.org/@channel.

@@ -25,7 +25,7 @@ func extractCode(source string, found *atoms) string {
 			return b.String() + source[written:]
 		}
 		at = start + len(run)
-		if len(run) > longestFence || unclosed[run] {
+		if len(run) > longestFence || unclosed[run] || (run == "`" && isEyebrow(source, start)) {
 			continue
 		}
 		isBlock := len(run) > 2

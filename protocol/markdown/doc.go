@@ -3,14 +3,14 @@
 // in httpapi/web/client/grammar. Both are tested against testdata/cases.json, so change them together.
 //
 // The dialect is Discord's, plus tables, --- for a rule, and ~~~ as a fence. Unlike on Discord, a character stays where
-// it is evidently not markup: 2*3*4, ^_^, a || b || c, C:\Users\anna\.ssh, and the numbers of a list.
+// it is evidently not markup: 2*3*4, (*^▽^*), a || b || c, C:\Users\anna\.ssh, and the numbers of a list.
 //
 // Parse works in three steps:
 //
 //  1. code.go replaces code by atoms. Mentions are atoms from the start. No later rule looks into an atom.
 //  2. block.go divides the lines into blocks, with a table of rules.
-//  3. inline.go reads the text of each block, with a table of rules. mark.go pairs marks such as **, and address.go
-//     finds the end of a link.
+//  3. inline.go reads the text of each block, with a table of rules. mark.go pairs marks such as **, face.go keeps
+//     kaomoji, and address.go finds the end of a link.
 //
 // A new kind of markup is a Type and a row in one of the tables.
 //

@@ -5,6 +5,7 @@ import (
 	"math"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 )
 
 // scan is the state of parseInline.
@@ -40,7 +41,8 @@ func init() {
 	)
 	pattern := func(expression string) *regexp.Regexp { return regexp.MustCompile(`^(?:` + expression + `)`) }
 	for _, rule := range []inlineRule{
-		{`\`, 16, pattern(`\\_\(ツ\)_`), func(_ *scan, match []string) (Node, bool) { return textNode(match[0]), true }},
+		{`\_*`, 16, pattern(`\\_\(ツ\)_|_\(:[3з]」∠\)_|\*\^[^\n|]?\^\*`), (*scan).readText}, // faces with marks outside parentheses
+		{`(` + "（"[:1], longestFace, facePattern, (*scan).readFace},
 		{`\`, 1, pattern(`\\`), (*scan).readPath},
 		{`\`, 2, pattern(`\\([[:punct:]])`), (*scan).readEscape},
 		{`\` + atomStart[:1], 24, pattern(`(\\?)(` + atomStart + `\d+` + atomEnd + `)`), (*scan).readAtom},
@@ -48,7 +50,7 @@ func init() {
 		{`<`, all, pattern(`(?i)` + bracketed), (*scan).readBracketedLink},
 		{`<`, 24, pattern(`<t:(-?\d{1,11})(?::([tTdDfFRsS]))?>`), (*scan).readTime},
 		{`hHwW`, 16, pattern(`(?i)(https?://|www\.)[\pL\pN\[]`), (*scan).readAddress},
-		{`:`, 66, pattern(`:([a-z\d+-][a-z\d_+-]*):`), (*scan).readEmoji},
+		{`:`, maxEmojiName*utf8.UTFMax + 2, pattern(`:([\pL\pN+-][\pL\pM\pN_+-]*):`), (*scan).readEmoji},
 		{`*_~|`, 1, pattern(`.`), (*scan).readMarks},
 	} {
 		for _, start := range []byte(rule.starts) {
@@ -95,6 +97,8 @@ func (s *scan) add(n Node) {
 		s.nodes = append(s.nodes, n)
 	}
 }
+
+func (*scan) readText(match []string) (Node, bool) { return textNode(match[0]), true }
 
 var (
 	drive = regexp.MustCompile(`(?:^|\W)[A-Za-z]:$`)
@@ -162,11 +166,13 @@ func (*scan) readTime(match []string) (Node, bool) {
 	return Node{Type: Time, Text: match[1], Detail: cmp.Or(match[2], "f")}, true
 }
 
+const maxEmojiName = 64 // characters
+
 func (s *scan) readEmoji(match []string) (Node, bool) {
 	name, before := match[1], lastRune(s.source[:s.at])
 	followsEmoji := len(s.nodes) > 0 && s.nodes[len(s.nodes)-1].Type == Emoji
-	// 10:100:5, a:b:c and std::x::y have no emoji.
+	// 10:100:5, a:b:c, std::x::y and 链接:https://example.org have no emoji.
 	isText := isWord(firstRune(s.source[s.end:])) || ((isDigit(before) || before == ':') && !followsEmoji) ||
-		(isWord(before) && len(name) < 2)
+		(isWord(before) && len(name) < 2) || strings.HasPrefix(s.source[s.end:], "//") || utf8.RuneCountInString(name) > maxEmojiName
 	return Node{Type: Emoji, Text: name}, !isText
 }

@@ -39,16 +39,19 @@ func ParseLiteral(spans ...Span) (blocks []Node) {
 	return blocks
 }
 
-var literalAddress = regexp.MustCompile(`(?i)\b(?:https?://|www\.)[^` + spaces + `<>]+`)
+var addressStart = regexp.MustCompile(`(?i)\b(https?://|www\.)[\pL\pN\[]`)
 
 // withLinks returns a text in which the addresses are links.
 func withLinks(text string) (nodes []Node) {
 	position := 0
-	for _, found := range literalAddress.FindAllStringIndex(text, -1) {
-		// The rule for addresses knows where one ends, for example before a period.
-		if link := parseInline(text[found[0]:found[1]], nil, false)[0]; link.Type == Link {
-			nodes = append(nodes, textNode(text[position:found[0]]), link)
-			position = found[0] + len(link.Children[0].Text)
+	for _, found := range addressStart.FindAllStringSubmatchIndex(text, -1) {
+		s := scan{source: text, at: found[0]}
+		if s.at < position {
+			continue
+		}
+		if link, ok := s.readAddress([]string{text[s.at:found[1]], text[s.at:found[3]]}); ok {
+			nodes = append(nodes, textNode(text[position:s.at]), link)
+			position = s.end
 		}
 	}
 	return mergeTexts(append(nodes, textNode(text[position:])))

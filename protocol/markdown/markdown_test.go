@@ -76,6 +76,23 @@ func TestCases(t *testing.T) {
 	}
 }
 
+func TestDirections(t *testing.T) {
+	t.Parallel()
+	for _, c := range load[testCase](t, "directions.json") {
+		if got := show(markdown.WithDirections(parse(c.Source))); got != *c.Tree {
+			t.Errorf("%q:\ngot  %q\nwant %q", c.Source, got, *c.Tree)
+		}
+	}
+}
+
+func TestLiteralLinks(t *testing.T) {
+	t.Parallel()
+	const want = "<paragraph>*<link http://a.org>http://a.org</>和<link http://b.org/www.c>http://b.org/www.c</>』*</>"
+	if got := show(markdown.ParseLiteral(markdown.Span{Text: "*http://a.org和http://b.org/www.c』*"})); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // sources draws texts that are dense with markup. Each letter q is text wherever it stands.
 var sources = rapid.Custom(func(t *rapid.T) string {
 	piece := rapid.SampledFrom([]string{

@@ -59,9 +59,20 @@ func appendAddresses(list []address, reading string) []address {
 			beforeDot, _, _ := strings.Cut(word, ".")
 			word = word[strings.LastIndexAny(beforeDot, `:/\?#=&+~`)+1:]
 		}
-		list = append(list, parseAddress(word))
+		a := parseAddress(word)
+		a.host = withoutParticle(a.host)
+		list = append(list, a)
 	}
 	return list
+}
+
+// withoutParticle removes what Korean attaches to a name, as in example.org에서. No top-level domain mixes the two scripts.
+func withoutParticle(host string) string {
+	name := strings.TrimRightFunc(host, func(r rune) bool { return unicode.Is(unicode.Hangul, r) })
+	if name == "" || strings.HasSuffix(name, ".") {
+		return host
+	}
+	return name
 }
 
 // siteList has paths by host. An entry includes the subdomains of its host, and everything below its path.

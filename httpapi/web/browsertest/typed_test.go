@@ -37,6 +37,12 @@ func TestTypedAndPastedText(t *testing.T) {
 			return range.getBoundingClientRect().left; };
 		return code && leftOf(0) < leftOf(5);
 	})(document.querySelector("main code")?.firstChild)`)
+	bea.Say("Minecraft لعبة رائعة")
+	bea.Until(`((text) => {
+		const leftOf = (index) => { const range = new Range(); range.setStart(text, index); range.setEnd(text, index + 1);
+			return range.getBoundingClientRect().left; };
+		return text && leftOf(1) > leftOf(text.length - 1);
+	})([...document.querySelectorAll("main p")].find((p) => p.innerText.includes("Minecraft"))?.firstChild)`)
 	bea.Say("@silent /me waves")
 	bea.Until(`document.querySelector("main p:has(+ small) em")?.innerText === "waves"`)
 	bea.Until(`[...document.querySelectorAll("main p")].some((p) => p.innerText.startsWith("\tQ1"))`)

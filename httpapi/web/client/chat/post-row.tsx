@@ -1,4 +1,5 @@
 import { Ellipsis, MessageSquare } from "lucide";
+import { withDirection } from "../grammar/direction";
 import { excerptWithEmoji } from "../markdown/excerpt";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { IconButton } from "../parts/button";
@@ -56,7 +57,7 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
             dir="auto"
             onClick={open}
           >
-            {message.extra?.thread?.name || text.forum.untitled}
+            {withDirection(message.extra?.thread?.name || text.forum.untitled)}
           </a>
           {isNew && <span class={css.new}>{text.chat.new}</span>}
         </h2>

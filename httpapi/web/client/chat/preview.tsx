@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { shownSize } from "../attachment/size";
 import { Cover, isCovered } from "../attachment/spoiler";
 import { viewPictures } from "../attachment/viewer";
+import { withDirection } from "../grammar/direction";
 import { Link } from "../markdown/link";
 import { fileUrl, previewUrl } from "../parts/avatar";
 import { IconButton } from "../parts/button";
@@ -64,11 +65,11 @@ export function Preview({ embed, message }: { embed: Embed; message: Message }) 
             {[site, author].map((name) => name && name !== host && [" · ", <bdi key={name}>{name}</bdi>])}
           </p>
           <h3 class={card.title} dir="auto">
-            <Link to={link}>{title || link}</Link>
+            <Link to={link}>{withDirection(title || link)}</Link>
           </h3>
           {description && (
             <p class={css.description} dir="auto">
-              {description}
+              {withDirection(description)}
             </p>
           )}
         </div>

@@ -60,7 +60,7 @@ export function expandShorthand(draft: readonly DraftSpan[], hasFiles: boolean):
 }
 
 // biome-ignore lint/complexity/useRegexLiterals: the compiler does not know this flag yet
-const reaction = new RegExp("^\\+(:[\\w+\\-]+:|\\p{RGI_Emoji}\\uFE0F?)\\s*$", "v");
+const reaction = new RegExp("^\\+(:[\\p{L}\\p{M}\\p{N}_+\\-]+:|\\p{RGI_Emoji}\\uFE0F?)\\s*$", "v");
 
 /** The emoji of "+:fire:", or of "+🔥", which is what choosing a suggestion leaves. */
 export const typedReaction = (draft: readonly DraftSpan[]) => reaction.exec(plainText(draft))?.[1];

@@ -59,7 +59,7 @@ const fenceFor = (code: string, fence: string): string => (code.includes(fence) 
 
 const inlineCode = (code: string) => (code.includes("`") ? `\`\` ${code} \`\`` : `\`${code}\``);
 
-const marks = /[*_~|`[<]|\\(?=[!-/:-@[-`{-~])|:(?=[a-z\d+-][\w+-]*:)/g;
+const marks = /[*_~|`[<]|\\(?=[!-/:-@[-`{-~])|:(?=[\p{L}\p{N}+-][\p{L}\p{M}\p{N}_+-]*:)/gu;
 
 const escapeMarks = (text: string, before: string) =>
   (

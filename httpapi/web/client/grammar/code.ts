@@ -1,3 +1,4 @@
+import { isEyebrow } from "./face";
 import { addAtom, expandAtoms, isWord, type Node } from "./tree";
 
 /** Longer runs of backticks are text. This limits how often a search for a closing fence can fail. */
@@ -12,6 +13,7 @@ export function extractCode(source: string, atoms: Node[]): string {
   for (let found = openers.exec(source); found; found = openers.exec(source)) {
     const { 0: run, index } = found;
     if (run[0] === "\\" || run.length > longestFence || unclosed.has(run)) continue;
+    if (run === "`" && isEyebrow(source, index)) continue;
     const from = index + run.length;
     const isBlock = run.length > 2;
     const end = isBlock ? findFence(source, run, from) : findInlineEnd(source, run, from);

@@ -1,4 +1,5 @@
 import { readAddress } from "./address";
+import { faceShape, isFace } from "./face";
 import { mergeTexts, readMarks, type Scan } from "./mark";
 import { expandAtoms, isWord, type Node, textNode } from "./tree";
 
@@ -9,11 +10,14 @@ import { expandAtoms, isWord, type Node, textNode } from "./tree";
 type Rule = [pattern: RegExp, read: (match: string[], scan: Scan) => Node | undefined];
 
 /** The first characters of all rules. */
-const starts = /[\\\uFDD0[<:*_~|]|https?:|www\./gi;
+const starts = /[\\\uFDD0[<:*_~|(（]|https?:|www\./gi;
 
 const rules: Rule[] = [
-  // The arms of ¯\_(ツ)_/¯, and a Windows path without the marks at its end.
-  [/\\_\(ツ\)_|(?<=(?:^|\W)[A-Za-z]:)\\(?:[^\s|\uFDD0]*[^\s|\uFDD0*_~])?/y, ([all = ""]) => textNode(all)],
+  // Faces with marks outside parentheses, such as the arms of ¯\_(ツ)_/¯.
+  [/\\_\(ツ\)_|_\(:[3з]」∠\)_|\*\^[^\n|]?\^\*/uy, ([all = ""]) => textNode(all)],
+  [faceShape, ([all = ""]) => (isFace(all) ? textNode(all) : undefined)],
+  // A Windows path without the marks at its end.
+  [/(?<=(?:^|\W)[A-Za-z]:)\\(?:[^\s|\uFDD0]*[^\s|\uFDD0*_~])?/y, ([all = ""]) => textNode(all)],
   // A backslash escapes only what could be markup in its place.
   [
     /\\([*_~|`[\]<@#:]|\\(?=[!-/:-@[-`{-~\uFDD0])|(?<=\]\\)\(|(?<=(?:^|\n) *\\)[-+>]|(?<=(?:^|\n)\d+\\)[.)])/y,
@@ -28,7 +32,7 @@ const rules: Rule[] = [
   [/<((?:https?:\/\/|mailto:)[^\s<>]+)>/iy, ([, address], scan) => link(scan, address, true)],
   [/<t:(-?\d{1,11})(?::([tTdDfFRsS]))?>/y, ([, text, detail = "f"]) => ({ type: "time", text, detail })],
   [/(?:https?:\/\/|www\.)(?=[\p{L}\p{N}[])/iuy, (_, scan) => (scan.isLabel ? undefined : readAddress(scan))],
-  [/:([a-z\d+-][a-z\d_+-]{0,63}):/y, readEmoji],
+  [/:([\p{L}\p{N}+-][\p{L}\p{M}\p{N}_+-]{0,63}):(?!\/\/)/uy, readEmoji],
   [/\*+|_+|~+|\|+/y, ([run = ""], scan) => readMarks(run, scan)],
 ];
 
@@ -70,6 +74,7 @@ function readEmoji([, text = ""]: string[], { source, at, end, nodes }: Scan): N
   const before = source[at - 1] ?? "";
   const followsEmoji = nodes.at(-2)?.type === "emoji" && !nodes.at(-1)?.text;
   // 10:100:5, a:b:c and std::x::y have no emoji.
-  const isText = isWord(source[end]) || (/[\d:]/.test(before) && !followsEmoji) || (isWord(before) && text.length < 2);
+  const isShort = /^\p{ASCII}$/u.test(text);
+  const isText = isWord(source[end]) || (/[\d:]/.test(before) && !followsEmoji) || (isWord(before) && isShort);
   return isText ? undefined : { type: "emoji", text };
 }

@@ -1,5 +1,5 @@
-import { parseInline } from "./inline";
-import { mergeTexts } from "./mark";
+import { readAddress } from "./address";
+import { mergeTexts, type Scan } from "./mark";
 import { type Node, textNode } from "./tree";
 
 /** What the parser needs of a span. */
@@ -51,12 +51,15 @@ export function parseLiteral(spans: readonly Span[]): Node[] {
 }
 
 /** A text in which the addresses are links. */
-export const withLinks = (text: string) =>
-  mergeTexts(
-    text.split(/\b((?:https?:\/\/|www\.)[^\s<>]+)/i).flatMap((piece, i) => {
-      const link = i % 2 === 1 && parseInline(piece, [])[0]; // knows where an address ends, such as before a period
-      return link && link.type === "link"
-        ? [link, textNode(piece.slice(link.children?.[0]?.text?.length))]
-        : textNode(piece);
-    }),
-  );
+export function withLinks(source: string): Node[] {
+  const nodes: Node[] = [];
+  let position = 0;
+  for (const { 0: start, index: at } of source.matchAll(/\b(?:https?:\/\/|www\.)(?=[\p{L}\p{N}[])/giu)) {
+    const scan: Scan = { source, atoms: [], isLabel: false, nodes: [], openers: [], at, end: at + start.length };
+    const link = at >= position && readAddress(scan);
+    if (!link) continue;
+    nodes.push(textNode(source.slice(position, at)), link);
+    position = scan.end;
+  }
+  return mergeTexts([...nodes, textNode(source.slice(position))]);
+}

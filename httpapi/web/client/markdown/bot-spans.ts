@@ -2,7 +2,7 @@ import type { SpanInput } from "../sdk/types";
 import { plainSpan } from "../state/draft-span";
 import { text } from "../text";
 
-const reference = /<(@!?|@&|#|a?:\w{1,32}:)([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{15,20})>/g;
+const reference = /<(@!?|@&|#|a?:[\p{L}\p{M}\p{N}_]{1,32}:)([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{15,20})>/gu;
 
 /**
  * The spans of a text in an embed or a modal. It has mentions as IDs in angle brackets, which notify no one. A number

@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { AnyEmoji, EmojiImage } from "../emoji/image";
+import { withDirections } from "../grammar/direction";
 import { parse } from "../grammar/parse";
 import type { Node } from "../grammar/tree";
 import { text } from "../text";
@@ -49,7 +50,7 @@ export function beginningOf(tree: Node[], multiple = 1): Node[] | undefined {
 /** The text of a message with its mentions. */
 export function Markdown({ spans }: { spans: Spans }) {
   const [open, setOpen] = useState(false);
-  const tree = useMemo(() => parse(spans), [spans]);
+  const tree = useMemo(() => withDirections(parse(spans)), [spans]);
   const beginning = beginningOf(tree, 1.3) && beginningOf(tree); // a few lines more are not worth a button
   if (tree.length === 0) return null;
   // A single paragraph gets no <div>, so that the word "edited" can follow it in the same line.

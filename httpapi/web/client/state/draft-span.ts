@@ -46,7 +46,7 @@ export const draftFrom = (spans: readonly Span[], labelOf: (mention: Span) => st
           ...(emojiId && { emojiId }),
           ...(span.channelId && { channelId: span.channelId }),
         };
-      const pieces = (text ?? "").replace(/\r\n?/g, "\n").split(/([@#][^\s@#][\p{L}\p{N}_]*)/u); // like a text box
+      const pieces = (text ?? "").replace(/\r\n?/g, "\n").split(/([@#＠＃][^\s@#＠＃][\p{L}\p{N}_]*)/u); // like a text box
       return pieces.map((piece, i) => (i % 2 === 0 ? plainSpan(piece) : { ...plainSpan(piece), isLiteral: true }));
     }),
   );

@@ -70,7 +70,7 @@ export function previewMentions(where: Conversation, draft: readonly DraftSpan[]
 }
 
 const mayHaveNames = (draft: readonly DraftSpan[]) =>
-  draft.some((span) => isTyped(span) && /[@#]\S/.test(span.text ?? ""));
+  draft.some((span) => isTyped(span) && /[@#＠＃]\S/.test(span.text ?? ""));
 
 /** The spans to send for a draft. It fails if a name can't be looked up now, because the person would not be notified. */
 export async function resolveMentions(where: Conversation, draft: readonly DraftSpan[]): Promise<SpanInput[]> {
@@ -88,9 +88,15 @@ export async function resolveMentions(where: Conversation, draft: readonly Draft
       await loaded(lookup);
     }
   }
-  const spans = previewMentions(where, draft, names);
+  const spans = previewMentions(where, draft, names).map(withPlainSign);
   return spans.length > 0 ? spans : [plainSpan("")]; // the server wants a span even if there are only files
 }
+
+/** The server and other clients expect "@" or "#" at the start of a mention. */
+const withPlainSign = (span: SpanInput): SpanInput =>
+  span.type?.endsWith("MENTION") && span.text
+    ? { ...span, text: span.text.replace(/^[＠＃]/, (sign) => sign.normalize("NFKC")) }
+    : span;
 
 async function loaded<T>(source: Loadable<T>) {
   source.value; // loads it again if it is too old

@@ -9,7 +9,7 @@ import { userOf } from "./user";
 export function mentionText(span: Span | SpanInput, shownIn: string | null = openCommunity.value ?? null): string {
   const { type, userId, communityId, specialKind } = span;
   if (type === "EMOJI") return textOfSpan(span);
-  const written = textOfSpan(span).replace(/^[@#]/, "");
+  const written = textOfSpan(span).replace(/^[@#＠＃]/, "");
   if (type === "CHANNEL_MENTION") return `#${channelOf(span.channelId ?? "")?.name ?? written}`;
   // The field `communityId` may also contain the id of a channel.
   if (type === "COMMUNITY_MENTION")

@@ -9,7 +9,10 @@ import { nameOf } from "./user";
 /** Only this many "@" and "#" of a message can begin a mention. A message can't have more spans anyway. */
 const maxSigns = 100;
 
-/** Returns the mention with which a text begins. */
+/** Turns the full-width characters of East Asian keyboards into ASCII. The length stays the same. */
+const narrow = (text: string) => text.replace(/[\u3000！-～]/g, (char) => char.normalize("NFKC"));
+
+/** Returns the mention with which a text begins. The text has no full-width characters. */
 type Matcher = (text: string) => SpanInput | undefined;
 
 /** The spans of a draft as they are sent: with what `match` finds, but without mentions in code and links. */
@@ -17,7 +20,8 @@ function withMatches(draft: readonly DraftSpan[], match: Matcher): SpanInput[] {
   const spans: SpanInput[] = [];
   let signs = 0;
   for (const span of draft) {
-    const text = span.text ?? "";
+    const typed = span.text ?? "";
+    const text = narrow(typed);
     let end = 0; // of the last mention in the text
     for (const { index } of isTyped(span) ? text.matchAll(/[@#](?=\S)/g) : []) {
       const before = text[index - 1] ?? " ";
@@ -25,10 +29,11 @@ function withMatches(draft: readonly DraftSpan[], match: Matcher): SpanInput[] {
       const isInside = index < end || isWord(before) || /[@#=]/.test(before) || (before === "/" && index > end + 1);
       const mention = !isInside && signs++ < maxSigns && match(text.slice(index));
       if (!mention) continue;
-      spans.push(plainSpan(text.slice(end, index)), mention);
-      end = index + (mention.text?.length ?? 0);
+      mention.text = typed.slice(index, index + (mention.text?.length ?? 0));
+      spans.push(plainSpan(typed.slice(end, index)), mention);
+      end = index + mention.text.length;
     }
-    spans.push(span.type === "PLAINTEXT" ? plainSpan(text.slice(end)) : span);
+    spans.push(span.type === "PLAINTEXT" ? plainSpan(typed.slice(end)) : span);
   }
   return withoutHidden(spans);
 }
@@ -52,7 +57,7 @@ function bestMatch(text: string, known: readonly Mentionable[]): SpanInput | und
   for (const { label, user, span } of known) {
     for (const name of user ? [`@${user.username}`, label, `@${nameOf(user)}`] : namesOf(label)) {
       const typed = text.slice(0, name.length);
-      if (typed.toLowerCase() !== name.toLowerCase() || continuesName(text, name.length)) continue;
+      if (typed.toLowerCase() !== narrow(name).toLowerCase() || continuesName(text, name.length)) continue;
       const rank = !user
         ? span.aliasId || span.roleId
           ? 1
@@ -62,7 +67,7 @@ function bestMatch(text: string, known: readonly Mentionable[]): SpanInput | und
           : name === label
             ? 0
             : -0.5;
-      const score = name.length * 8 + (typed === name ? 4 : 0) + (user || name === label ? rank : 0);
+      const score = name.length * 8 + (typed === narrow(name) ? 4 : 0) + (user || name === label ? rank : 0);
       if (score > best.score) best = { score, span: { ...span, text: typed }, userId: user?.id };
       else if (score === best.score && user?.id !== best.userId) best.span = undefined;
     }
@@ -72,11 +77,29 @@ function bestMatch(text: string, known: readonly Mentionable[]): SpanInput | und
 
 const namesOf = (label: string) => (label[0] === "#" ? [label, `#${bareName(label)}`] : [label]);
 
+/**
+ * What follows a name without a space: honorifics, particles, and words with which a request begins. Other letters may
+ * belong to the name of someone else, as 明 does in @李明.
+ */
+const afterName = [
+  /^(?:さん|さま|くん|ちゃん|[様君氏殿はをへ]|先生|先輩|選手|部長|課長|社長|チャンネル)/,
+  /^(?:[你您请請的里裡]|老师|老師|同学|同學|谢谢|謝謝|麻烦|麻煩|频道|頻道)/,
+  /^(?:[님씨께]|에게|한테|에서|선배|선생|채널|(?:[아야이가은는을를도의에와과랑형]|이랑|으?로|언니|오빠|누나)(?!\p{L}))/u,
+  /^(?:ครับ|ค่ะ|คะ)/,
+];
+
+/** Whether the letter at an index belongs to the name before it, in a script without spaces. */
+function continuesUnspacedName(text: string, at: number): boolean {
+  const pair = text.slice(at - 1, at + 1);
+  if (isWord(pair[0]) || !/^[\p{L}\p{M}]\p{L}|\p{L}\p{M}/u.test(pair)) return false;
+  const beginsParticle = /[\p{sc=Han}\p{sc=Katakana}ー]\p{sc=Hiragana}/u.test(pair);
+  return !beginsParticle && !afterName.some((pattern) => pattern.test(text.slice(at)));
+}
+
 /** Whether a name goes on at an index, as @ann does in @anna, @ann-kathrin and @ann@example.org. */
 function continuesName(text: string, at: number): boolean {
   const next = text[at] ?? "";
-  const isInScriptWithoutSpaces = /\p{L}{2}/u.test(`${text[at - 1]}${next}`) && !isWord(text[at - 1]);
-  return isWord(next) || isInScriptWithoutSpaces || (/[_./@-]/.test(next) && isWord(text[at + 1]));
+  return isWord(next) || continuesUnspacedName(text, at) || (/[_./@-]/.test(next) && isWord(text[at + 1]));
 }
 
 /** The index after the word or the single other character at an index. */

@@ -3,7 +3,10 @@ import { test } from "node:test";
 import fc from "fast-check";
 import "./browser";
 import cases from "../../../../protocol/markdown/testdata/cases.json";
+import directions from "../../../../protocol/markdown/testdata/directions.json";
 import slowParts from "../../../../protocol/markdown/testdata/slow.json";
+import { withDirections } from "../grammar/direction";
+import { withLinks } from "../grammar/literal";
 import { endsInOpenFence, parse } from "../grammar/parse";
 import { allNodes, type Node } from "../grammar/tree";
 import { emojiByName } from "../markdown/emoji";
@@ -37,6 +40,17 @@ test("the cases that the server's parser is tested with", async () => {
     const wanted = tree === undefined ? source : line;
     if (wanted !== undefined) assert.deepEqual([source, excerpt(spans)], [source, wanted]);
   }
+});
+
+test("lines get the direction of their words", () => {
+  for (const { source, tree } of directions) assert.equal(show(withDirections(parse(spansOf(source)))), tree);
+});
+
+test("literal text has the same links", () => {
+  assert.equal(
+    show(withLinks("*http://a.org和http://b.org/www.c』*")),
+    "*<link http://a.org>http://a.org</>和<link http://b.org/www.c>http://b.org/www.c</>』*",
+  );
 });
 
 const marks = ["*", "**", "***", "_", "__", "~~", "||", "||", "|", "`", "``", "```", "~~~", "\\", "(", ")", "[", "]"];

@@ -9,6 +9,11 @@ test("a mention doesn't decide the direction of a draft", () => {
   const cases: [string, string?][] = [
     ["@bea مرحبا", "rtl"],
     ["#عام is quiet", "ltr"],
+    ["Minecraft لعبة رائعة", "rtl"],
+    ["שלום\nLinux זה טוב", "rtl"],
+    ["https://example.org مرحبا", "rtl"],
+    ["The word שלום means peace"],
+    ["Hello\nمرحبا بكم"],
     ["@bea hello"],
     ["مرحبا @bea"],
     ["@bea"],
@@ -22,5 +27,6 @@ test("a mention doesn't decide the direction of an excerpt", () => {
   const after = (words: string) =>
     excerpt([{ type: "SPECIAL_MENTION", specialKind: "here", text: "@here" }, plainSpan(words)]);
   assert.equal(after(" مرحبا"), "\u200f@here مرحبا");
+  assert.equal(after(" Minecraft رائعة"), "\u200f@here Minecraft رائعة");
   assert.equal(after(" hello"), "@here hello");
 });

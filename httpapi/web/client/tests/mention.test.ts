@@ -21,6 +21,7 @@ const user = (username: string, displayName: string | null = null) => ({
 const users = [
   ...[user("ben"), user("fake", "ben"), user("jo1", "Jo"), user("jo2", "Jo Marie"), user("li", "李")],
   ...[user("sam1", "Sam"), user("sam2", "Sam"), user("a_b_")],
+  ...[user("tanaka", "田中"), user("minsu", "민수"), user("sakura", "さくら"), user("mara"), user("mara.lopez")],
 ];
 const quay = { kind: "channel", id: "quay" } as const;
 const known = mentionablesWith(quay, users);
@@ -42,6 +43,12 @@ test("typed names become mentions", () => {
     ["@Jo Marie and @jo and @Jo Maria", "{@Jo Marie=jo2} and {@jo=jo1} and {@Jo=jo1} Maria"],
     ["@everyone @Here @channel.", "{@everyone=channel} {@Here=here} {@channel=channel}."],
     ["@ben/@jo1 @a_b_ 你好@ben你好 @李。", "{@ben=ben}/{@jo1=jo1} {@a_b_=a_b_} 你好{@ben=ben}你好 {@李=li}。"],
+    ["＠田中　お願いします", "{＠田中=tanaka}　お願いします"],
+    ["@田中さん、明日は＠田中が（＠ｂｅｎ）", "{@田中=tanaka}さん、明日は{＠田中=tanaka}が（{＠ｂｅｎ=ben}）"],
+    ["@さくらちゃん @田中様 请@李老师看", "{@さくら=sakura}ちゃん {@田中=tanaka}様 请{@李=li}老师看"],
+    ["@민수님이 @민수야!", "{@민수=minsu}님이 {@민수=minsu}야!"],
+    ["@田中村 @さくらこ @민수진 @민수아빠 ＠ｂｅｎｎｙ ｍｅ＠ｂｅｎ"],
+    ["@mara.lopez. @mara. @mara.other", "{@mara.lopez=mara.lopez}. {@mara=mara}. @mara.other"],
     ["@Sam @sam2", "@Sam {@sam2=sam2}"],
     ["@benny @ben-hur @ben_2 @ben@example.org me@ben @李明 @nobody"],
     ["https://example.org/@channel/videos https://example.org/?a=1&@here example.org/@channel @here/there"],
@@ -127,7 +134,7 @@ test("names are looked up before a message is sent, also among many similar ones
       if (ok) queueMicrotask(() => socket.receive({ id, ok }));
     };
   });
-  sendMessage(quay, [plainSpan("@Ben @Jo Marie @jo, @crew @Harbor pilots in #Quay")]);
+  sendMessage(quay, [plainSpan("＠Ben @Jo Marie @jo, @crew @Harbor pilots in ＃Quay")]);
   socket.receive({ ev: "ready", d: { session: "s", user: { id: "bea" } } });
   const { spans } = await request;
   assert.equal(
