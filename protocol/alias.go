@@ -36,7 +36,7 @@ type (
 	// escaped as \\, in the tag.
 	CreateAlias struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-		Name        string      `json:"name" rule:"name,pattern=^[a-zA-Z0-9_-]+$|Group name can only contain letters\\, numbers\\, underscores\\, and hyphens,max=50|Group name must not exceed 50 characters,min=1|Group name must not be empty,string"`
+		Name        string      `json:"name" rule:"name,groupName|Group name can only contain letters\\, numbers\\, underscores\\, and hyphens,max=50|Group name must not exceed 50 characters,min=1|Group name must not be empty,string"`
 		MemberIDs   []UserID    `json:"memberIds" rule:"optional,array,eachUUID,arrayMax=1000"`
 
 		ID AliasGroupID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
@@ -48,7 +48,7 @@ type (
 	// RenameAlias changes the name of an alias group.
 	RenameAlias struct {
 		GroupID AliasGroupID `path:"groupId" json:"groupId" rule:"pathUUID"`
-		Name    string       `json:"name" rule:"name,pattern=^[a-zA-Z0-9_-]+$|Group name can only contain letters\\, numbers\\, underscores\\, and hyphens,max=50|Group name must not exceed 50 characters,min=1|Group name must not be empty,string"`
+		Name    string       `json:"name" rule:"name,groupName|Group name can only contain letters\\, numbers\\, underscores\\, and hyphens,max=50|Group name must not exceed 50 characters,min=1|Group name must not be empty,string"`
 	}
 	// DeleteAlias deletes an alias group.
 	DeleteAlias GetAlias

@@ -1,20 +1,31 @@
 package protocol
 
 import (
-	"regexp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 // Limits of custom emoji. Their files are limited by the resource type FileEmoji.
 const (
 	MaxEmoji     = 2000 // per community, still and animated ones together
+	MaxEmojiName = 32   // characters
 	MaxEmojiSide = 1024 // pixels; a small file can hold a huge picture, and readers' devices decode hundreds at once
 )
 
-var emojiName = regexp.MustCompile(`^[a-z0-9_]{2,32}$`)
+// IsEmojiName reports whether a custom emoji can have this name.
+func IsEmojiName(name string) bool {
+	first, _ := utf8.DecodeRuneInString(name)
+	return len(name) >= 2 && // in bytes, so one character beyond ASCII is enough
+		utf8.RuneCountInString(name) <= MaxEmojiName && !unicode.IsMark(first) &&
+		!strings.ContainsFunc(name, func(r rune) bool { return !FitsEmojiName(r) })
+}
 
-// IsEmojiName reports whether a custom emoji can have this name. The rules of CreateEmoji and RenameEmoji repeat the pattern.
-func IsEmojiName(name string) bool { return emojiName.MatchString(name) }
+// FitsEmojiName reports whether the name of a custom emoji can contain a character.
+func FitsEmojiName(r rune) bool {
+	isInvisible := unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
+	return r == '_' || unicode.In(r, unicode.L, unicode.M, unicode.Nd) && unicode.ToLower(r) == r && !isInvisible
+}
 
 const customReactionPrefix = "custom:"
 
@@ -32,6 +43,9 @@ func ParseCustomReaction(emoji string) (id EmojiID, isCustom bool) {
 
 // CustomEmoji is an image that members can use in the messages and reactions of their community. Messages refer to it by its ID and
 // keep that ID when it is deleted, so clients show the text of a span whose emoji they don't find.
+//
+// Its name has 2 to 32 letters, marks, digits or underscores of any script, without capitals, in Unicode NFC. One character is
+// enough if it is not ASCII.
 type CustomEmoji struct {
 	ID          EmojiID     `json:"id"`
 	CommunityID CommunityID `json:"communityId"`
@@ -49,17 +63,31 @@ type ListEmoji struct {
 // CreateEmoji adds a custom emoji. Upload its file first, with the resource type CUSTOM_EMOJI and the community's ID.
 type CreateEmoji struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	Name        string      `json:"name" rule:"pattern=^[a-z0-9_]{2\\,32}$|name must have 2 to 32 lowercase letters\\, digits or underscores,string"`
+	Name        string      `json:"name" rule:"nfc,emojiName,string"` // with the characters that CustomEmoji describes
 	FileID      FileID      `json:"fileId" rule:"uuid"`
 
 	ID EmojiID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
+// NeededRevision implements RevisionDependent.
+func (c *CreateEmoji) NeededRevision() Revision { return revisionOfEmojiName(c.Name) }
+
 // RenameEmoji changes the name of a custom emoji. Earlier messages keep showing it.
 type RenameEmoji struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	EmojiID     EmojiID     `path:"emojiId" json:"emojiId" rule:"pathUUID"`
-	Name        string      `json:"name" rule:"pattern=^[a-z0-9_]{2\\,32}$|name must have 2 to 32 lowercase letters\\, digits or underscores,string"`
+	Name        string      `json:"name" rule:"nfc,emojiName,string"` // with the characters that CustomEmoji describes
+}
+
+// NeededRevision implements RevisionDependent.
+func (r *RenameEmoji) NeededRevision() Revision { return revisionOfEmojiName(r.Name) }
+
+// revisionOfEmojiName holds back names beyond ASCII, whose spans older nodes would turn into text.
+func revisionOfEmojiName(name string) Revision {
+	if utf8.RuneCountInString(name) < len(name) {
+		return 8
+	}
+	return 0
 }
 
 // DeleteEmoji deletes a custom emoji with its file.

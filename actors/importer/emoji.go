@@ -1,9 +1,10 @@
 package importer
 
 import (
-	"regexp"
 	"strings"
 	"time"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
@@ -12,15 +13,18 @@ import (
 // maxEmojiBytes exceeds the limit of uploads, because Mattermost allows larger emoji.
 const maxEmojiBytes = 1 << 20
 
-var notInEmojiName = regexp.MustCompile(`[^a-z0-9_]`)
-
 // EmojiName returns the valid name that is closest to the name of an emoji on another server.
 func EmojiName(name string) string {
-	name = notInEmojiName.ReplaceAllString(strings.ToLower(name[:min(len(name), maxKey)]), "_")
-	if len(name) < 2 {
-		return "emoji_" + name
+	name = strings.Map(func(r rune) rune {
+		if protocol.FitsEmojiName(r) {
+			return r
+		}
+		return '_'
+	}, norm.NFC.String(strings.ToLower(protocol.Truncate(name, maxKey))))
+	if name = protocol.Truncate(name, protocol.MaxEmojiName); protocol.IsEmojiName(name) {
+		return name
 	}
-	return name[:min(len(name), importdb.MaxEmojiName)]
+	return protocol.Truncate("emoji_"+name, protocol.MaxEmojiName)
 }
 
 func (w *recordWriter) addEmoji(location string, e Emoji) error {

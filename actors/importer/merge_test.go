@@ -174,6 +174,25 @@ func TestSlackKeepsEverything(t *testing.T) {
 	wantRows(t, to, selectContents, "[:our_big_logo:] :other: <t:1700000000:R> https://a.test/?a&b preview:Page [our_big_logo]")
 }
 
+func TestNamesInOtherScripts(t *testing.T) {
+	t.Parallel()
+	from, err := slack.Open(t.Context(), slack.Config{Path: archivetest.Files{
+		"channels.json": `[{"id": "C1", "name": "general"}]`, "users.json": `[{"id": "U1", "name": "mara.lópez"}]`,
+		"emojis/了解.png": pngImage, "emojis/草.png": pngImage, "emojis/Да・нет.png": pngImage, "emojis/x.png": pngImage,
+		"general/2024-01-01.json": `[{"user": "U1", "ts": "1704067200.000100", "reactions": [{"name": "草", "users": ["U1"]}],
+			"text": "注意:はい:了解:です :Да・нет: :x:"}]`,
+	}.Folder(t, "export")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer from.Close()
+	to := newTargetWithOwner(t)
+	run(t, to, from)
+	wantRows(t, to, selectContents, "注意:はい[:了解:]です [:да_нет:] ❌ [草]")
+	wantRows(t, to, `SELECT name FROM custom_emoji WHERE name LIKE 'emoji%'`, "emoji_x")
+	wantRows(t, to, `SELECT username FROM app_user WHERE placeholder`, "mara.lopez-imported")
+}
+
 func TestMattermostKeepsEmoji(t *testing.T) {
 	t.Parallel()
 	from, err := mattermost.Open(t.Context(), mattermost.Config{Path: archivetest.Files{

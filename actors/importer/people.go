@@ -52,25 +52,6 @@ func optionalText(field, text string, limit int, changes *[]string) *string {
 	return &text
 }
 
-// cleanWord reduces a name to the characters that usernames and group names allow: ASCII letters, digits, _ and -. If
-// fewer than two characters remain, it returns fallback.
-func cleanWord(name string, limit int, fallback string) string {
-	word := strings.Map(func(r rune) rune {
-		switch {
-		case r >= 'a' && r <= 'z', r >= 'A' && r <= 'Z', r >= '0' && r <= '9', r == '_', r == '-':
-			return r
-		case r == ' ', r == '.':
-			return '_'
-		}
-		return -1
-	}, name)
-	word = strings.Trim(word[:min(len(word), limit)], "_")
-	if len(word) < 2 {
-		return fallback
-	}
-	return word
-}
-
 // placeholderSuffix ends the usernames of placeholders, so that the names stay free for people who register.
 const placeholderSuffix = "-imported"
 
@@ -97,7 +78,7 @@ func (w *recordWriter) addUser(location string, u User) error {
 	id := w.idOf("app_user", u.Key)
 	var changes []string
 	maxLength, fallback := maxUsername-len(placeholderSuffix), id.String()[:8]
-	username := cleanWord(strings.ToLower(u.Username), maxLength, fallback) + placeholderSuffix
+	username := cmp.Or(names.ToUsername(protocol.Truncate(u.Username, maxKey), maxLength), fallback) + placeholderSuffix
 	display := cleanName(cmp.Or(u.DisplayName, u.Username), maxDisplayName, username, &changes)
 	about, createdAt := optionalText("description", u.About, maxAbout, &changes), w.creationTime(u.CreatedAt, &changes)
 	added := w.addRow(importdb.Users, location, KindUser, u.Key, id, changes,
@@ -231,7 +212,7 @@ func (w *recordWriter) addMembership(location string, community Key, user protoc
 
 func (w *recordWriter) addAliasGroup(location string, g AliasGroup) {
 	id := w.idOf("alias_group", g.Key)
-	name := cleanWord(g.Name, maxAlias, "group-"+id.String()[:8])
+	name := cmp.Or(names.ToGroupName(protocol.Truncate(g.Name, maxKey), maxAlias), "group-"+id.String()[:8])
 	var changes []string
 	if name != g.Name {
 		changes = append(changes, "its name is not valid here: changed")

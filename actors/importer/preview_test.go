@@ -41,7 +41,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 		"users: the time of its creation is impossible":     importer.User{Key: "early", CreatedAt: time.Unix(1, 0)},
 		"communities: its description is too long":          importer.Community{Key: "long", Name: "Long", Description: long},
 		"direct conversations: its name is too long":        importer.Conversation{Key: "long", Name: long},
-		"groups of users: its name is not valid":            importer.AliasGroup{Key: "g", Community: "c", Name: "Café"},
+		"groups of users: its name is not valid":            importer.AliasGroup{Key: "g", Community: "c", Name: "Café!"},
 		"files: avatar or icon: its content is missing":     importer.User{Key: "faceless", Avatar: &importer.File{Path: "none"}},
 		"channels: its community does not exist":            importer.Channel{Key: "lost", Community: "none", Name: "lost"},
 		"pins: this import has not added its message":       importer.Pin{Message: "none"},

@@ -270,6 +270,8 @@ func (r rule) applyTo(schema object) {
 		schema["format"] = "email"
 	case "language":
 		schema["maxLength"] = protocol.MaxLanguageTag
+	case "emojiName":
+		schema["maxLength"] = protocol.MaxEmojiName
 	case "pattern":
 		schema["pattern"] = r.argument
 	case "queryInt": // its argument is the default

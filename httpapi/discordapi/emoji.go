@@ -31,7 +31,6 @@ func (r *request) readEmoji() (body emojiRequest, err error) {
 	if err = r.read(&body); err == nil && len(body.Roles) > 0 {
 		err = discord.Unsupported("emoji that only some roles may use")
 	}
-	body.Name = strings.ToLower(body.Name)
 	return body, err
 }
 
@@ -42,6 +41,13 @@ func otherEmojiNames(o *translate.Outline, except protocol.AnyID) (names []strin
 		}
 	}
 	return names
+}
+
+// isCurrentName reports whether a bot repeats the name that it was given, which must not replace one in another script.
+func isCurrentName(o *translate.Outline, id protocol.AnyID, name string) bool {
+	return slices.ContainsFunc(o.Native.Emoji, func(e protocol.CustomEmoji) bool {
+		return protocol.AnyID(e.ID) == id && e.Name != name && discord.EmojiName(e.Name) == name
+	})
 }
 
 func (r *request) emojiNow(id protocol.AnyID) (any, error) {
@@ -84,7 +90,7 @@ func createEmoji(r *request) (any, error) {
 		return nil, err
 	}
 	var created protocol.CustomEmoji
-	err = emojiNaming.use(body.Name, otherEmojiNames(o, protocol.AnyID{}), func(name string) (err error) {
+	err = emojiNaming.use(strings.ToLower(body.Name), otherEmojiNames(o, protocol.AnyID{}), func(name string) (err error) {
 		fields := translate.Fields{"communityId": r.community, "name": name, "fileId": file}
 		created, err = translate.Do[protocol.CustomEmoji](r.View, protocol.EmojiCreate, fields)
 		return err
@@ -99,8 +105,8 @@ func renameEmoji(r *request) (any, error) {
 	body, errBody := r.readEmoji()
 	id, errID := r.id("emoji", discord.KindEmoji)
 	o, err := r.outline()
-	if err = cmp.Or(errBody, errID, err); err == nil && body.Name != "" {
-		err = emojiNaming.use(body.Name, otherEmojiNames(o, id), func(name string) error {
+	if err = cmp.Or(errBody, errID, err); err == nil && body.Name != "" && !isCurrentName(o, id, body.Name) {
+		err = emojiNaming.use(strings.ToLower(body.Name), otherEmojiNames(o, id), func(name string) error {
 			return do(r, protocol.EmojiRename, translate.Fields{"communityId": r.community, "emojiId": id, "name": name})
 		})
 	}

@@ -17,7 +17,7 @@ type naming struct {
 var (
 	channelNaming = naming{"-", 100}
 	roleNaming    = naming{" ", 50}
-	emojiNaming   = naming{"_", 32}
+	emojiNaming   = naming{"_", protocol.MaxEmojiName}
 )
 
 // maxNameAttempts bounds how often other requests may take a name first.

@@ -10,11 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// MaxEmojiName is the longest name that protocol.IsEmojiName accepts.
-const MaxEmojiName = 32
-
 // Emoji need their pictures. Until an import brings the picture, an emoji is refused, and messages show its name.
-var Emoji = newCheckedTable("custom_emoji", freeName("_", MaxEmojiName), []rowCheck{
+var Emoji = newCheckedTable("custom_emoji", freeName("_", protocol.MaxEmojiName), []rowCheck{
 	atMost(protocol.MaxEmoji, "custom_emoji", "its community has too many", "community_id"),
 	hasCommunityFile(protocol.FileEmoji, "its image is missing or not valid"),
 }, column("name", "text"), reference("community_id", "community", mustExist), reference("file_id", "file", mustBeImported),

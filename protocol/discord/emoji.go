@@ -1,6 +1,8 @@
 package discord
 
 import (
+	"fmt"
+	"hash/crc32"
 	"regexp"
 	"unicode/utf8"
 
@@ -40,4 +42,25 @@ func QualifiedEmoji(text string) (qualified string, isEmoji bool) {
 		}
 		return match + "\uFE0F"
 	}), true
+}
+
+// EmojiName returns the name that bots get for a custom emoji. Their libraries accept only 2 to 32 ASCII letters, digits and
+// underscores, so other characters are written as code points: 草 is U8349. The capital U keeps such a name apart from all others.
+func EmojiName(name string) string {
+	if utf8.RuneCountInString(name) == len(name) {
+		return name
+	}
+	var spelled []byte
+	for _, r := range name {
+		if r < utf8.RuneSelf {
+			spelled = utf8.AppendRune(spelled, r)
+		} else {
+			spelled = fmt.Appendf(spelled, "U%04X", r)
+		}
+	}
+	if len(spelled) > protocol.MaxEmojiName {
+		checksum := fmt.Sprintf("U%08X", crc32.ChecksumIEEE(spelled))
+		return string(spelled[:protocol.MaxEmojiName-len(checksum)]) + checksum
+	}
+	return string(spelled)
 }

@@ -23,3 +23,14 @@ func TestQualifiedEmoji(t *testing.T) {
 		}
 	}
 }
+
+func TestEmojiName(t *testing.T) {
+	for name, want := range map[string]string{"party": "party", "草": "U8349", "café_2": "cafU00E9_2", "𠮷": "U20BB7"} {
+		if got := EmojiName(name); got != want {
+			t.Errorf("%s is %s, want %s", name, got, want)
+		}
+	}
+	if a, b := EmojiName("ありがとうございます"), EmojiName("ありがとうございました"); a == b || len(a) != 32 || len(b) != 32 {
+		t.Errorf("long names are %s and %s", a, b)
+	}
+}

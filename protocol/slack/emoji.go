@@ -75,7 +75,8 @@ func Reaction(name string) string {
 }
 
 // emojiInText matches :wave:, :wave::skin-tone-3: and :handshake::skin-tone-2-3:. Group 1 omits the outer colons.
-var emojiInText = regexp.MustCompile(`^:([\w+'-]+(?:::skin-tone-[2-6](?:-[2-6])?)?):`)
+// The names of custom emoji can be in any script, with its punctuation.
+var emojiInText = regexp.MustCompile(`^:((?:[\w+'-]|[^[:ascii:]\pZ])+(?:::skin-tone-[2-6](?:-[2-6])?)?):`)
 
 const longestName = 120 // bytes; longer texts would slow down the search
 

@@ -3,6 +3,7 @@ package validate
 import (
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -52,7 +53,7 @@ var notShown = map[string]bool{
 	"report.message threadName": true, // a boolean
 	"user.register username":    true, "onboarding.setup adminUsername": true, "session.login username": true,
 	"replay.start roomName": true, "voice.token name": true, "voice.tokenGroup name": true, "import.create fileName": true, "import.semaphore fileName": true,
-	"emoji.create name": true, "emoji.rename name": true, // only ASCII letters, digits and _ are allowed
+	"emoji.create name": true, "emoji.rename name": true, // only visible letters, digits and _ are allowed
 }
 
 // textOf returns the text in a string, a *string or a protocol.Patch.
@@ -67,4 +68,45 @@ func textOf(v reflect.Value) string {
 		v = v.Elem()
 	}
 	return v.String()
+}
+
+func TestCharactersOfNames(t *testing.T) {
+	t.Parallel()
+	emoji := [2][]string{
+		{"ok", "草", "了解", "ㅋㅋ", "ошибка", "شكرا", "नमस्ते", "cafe\u0301", "𠮷", strings.Repeat("草", 32)},
+		{"", "x", "Ok", "Ёж", "草 草", "a:b", "a-b", "🎉", "\u0301a", "\u3164", "a\ufe0f", "a\u200db", strings.Repeat("草", 33)},
+	}
+	groups := [2][]string{{"a", "Dev-Team_2", "運営", "Modérateurs", "टीम"}, {"", "a b", "a.b", "@a", "🎉"}}
+	for _, row := range []struct {
+		op    *protocol.Operation
+		field string
+		names [2][]string // valid and invalid
+	}{
+		{&protocol.EmojiCreate.Operation, "name", emoji}, {&protocol.EmojiRename.Operation, "name", emoji},
+		{&protocol.AliasCreate.Operation, "name", groups},
+		{&protocol.UserRegister.Operation, "username", [2][]string{
+			{"mara.lopez", "M.a.r-a_", ".mara", "mara."}, {".", "..", "mara..lopez", "Mara López", "田中", "mara@example.org", "a/b"},
+		}},
+	} {
+		fields := NewDecoder(row.op).fields
+		f := &fields[slices.IndexFunc(fields, func(f field) bool { return f.name == row.field })]
+		for i, list := range row.names {
+			for _, name := range list {
+				if failed := f.rules.failures(f.name, textValue(name)); (failed == nil) != (i == 0) {
+					t.Errorf("%s with %+q: %v", row.op.Name, name, failed)
+				}
+			}
+		}
+	}
+}
+
+func TestNewEmojiNamesWaitForUpgrade(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]protocol.Revision{"party": 0, "草": 8, "café": 8} {
+		for _, req := range []protocol.RevisionDependent{&protocol.CreateEmoji{Name: name}, &protocol.RenameEmoji{Name: name}} {
+			if got := req.NeededRevision(); got != want {
+				t.Errorf("%T of %s needs revision %d, want %d", req, name, got, want)
+			}
+		}
+	}
 }

@@ -205,6 +205,15 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 		return rule{name: "isDateString", message: field + " must be a valid ISO 8601 date string", passes: isISODate}
 	case "pattern":
 		return rule{name: "matches", message: field + " must match " + arg + " regular expression", passes: matches(regexp.MustCompile(arg))}
+	case "username":
+		return rule{name: "matches", passes: func(v jsonValue) bool { return names.IsUsername(v.Str) },
+			message: "Username can only contain letters, numbers, underscores, hyphens, and single periods"}
+	case "groupName":
+		return rule{name: "matches", passes: func(v jsonValue) bool { return names.IsGroupName(v.Str) },
+			message: field + " can only contain letters, numbers, underscores, and hyphens"}
+	case "emojiName":
+		return rule{name: "matches", passes: func(v jsonValue) bool { return protocol.IsEmojiName(v.Str) },
+			message: field + " must have 2 to 32 lowercase letters, digits or underscores, or one that is not ASCII"}
 	case "spans":
 		return rule{failures: spanFailures}
 	}

@@ -6,11 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/mail"
-	"regexp"
 	"slices"
 	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/names"
@@ -18,7 +15,6 @@ import (
 
 // Lengths in characters.
 const (
-	minUsername    = 2
 	maxUsername    = 25 // of 32, which leaves room for a suffix
 	maxDisplayName = 32
 	maxEmail       = 254
@@ -127,21 +123,10 @@ func (c Claims) Profile(issuer string) protocol.SSOProfile {
 	return p
 }
 
-var (
-	accents       = regexp.MustCompile(`\pM`)
-	notInUsername = regexp.MustCompile(`[^a-z0-9_-]+`)
-	spellInASCII  = strings.NewReplacer("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ı", "i")
-)
-
 // toUsername returns "" if too little of the name is left.
 func toUsername(name string) string {
 	name, _, _ = strings.Cut(name, "@")
-	name = spellInASCII.Replace(accents.ReplaceAllString(strings.ToLower(norm.NFKD.String(name)), ""))
-	name = strings.Trim(notInUsername.ReplaceAllString(name, "_"), "_")
-	if len(name) < minUsername {
-		return ""
-	}
-	return name[:min(len(name), maxUsername)]
+	return names.ToUsername(name, maxUsername)
 }
 
 // cleanText returns one line of at most limit visible characters.

@@ -55,7 +55,7 @@ func TestWithheldGroups(t *testing.T) {
 
 func TestProfile(t *testing.T) {
 	for claims, want := range map[string][3]string{ // username, display name, email address
-		`{"preferred_username": "Zoë.Straße@corp", "name": " Zoë\u200b  S "}`: {"zoe_strasse", "Zoë S", ""},
+		`{"preferred_username": "Zoë.Straße@corp", "name": " Zoë\u200b  S "}`: {"zoe.strasse", "Zoë S", ""},
 		`{"name": "山田", "email": "ya@example.org", "email_verified": "true"}`: {"ya", "山田", "ya@example.org"},
 		`{"name": "ab@example.org", "email": "ab@example.org"}`:               {"ab", "ab", ""},
 		`{"preferred_username": 7, "email": "x", "email_verified": true}`:     {"user", "", ""},
@@ -66,7 +66,7 @@ func TestProfile(t *testing.T) {
 	}
 }
 
-var validUsername = regexp.MustCompile(`^[a-z0-9_-]{2,25}$`)
+var validUsername = regexp.MustCompile(`^[a-z0-9_.-]{2,25}$`)
 
 func fitsAnAccount(p protocol.SSOProfile) bool {
 	stored := p.DisplayName + p.AccountName + p.Email + p.UnverifiedEmail

@@ -119,7 +119,7 @@ func TestArrival(t *testing.T) {
 
 	mia := m.arrive(fake.Mia)
 	m.expectChannels(mia.AccessToken, "Porch general help staff")
-	m.expectRow("mia_k Queen Bee", `SELECT u.username || ' ' || s.nickname FROM message m JOIN app_user u ON u.id = m.author_id
+	m.expectRow("mia.k Queen Bee", `SELECT u.username || ' ' || s.nickname FROM message m JOIN app_user u ON u.id = m.author_id
 		JOIN membership s ON s.user_id = u.id WHERE m.pinned AND u.id = $1`, mia.ID)
 	m.do(mia.AccessToken, "PATCH", "/account/password", map[string]any{"newPassword": load.Password}, &mia)
 	m.refused(protocol.ErrDiscordClaimed.Reason, m.try("", "POST", "/auth/sso/erase", m.authorizeErasure(fake.Mia), nil))

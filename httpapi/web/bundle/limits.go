@@ -45,7 +45,7 @@ var limits = map[string]int64{
 	"maxCommunityRules":       maximumOf[protocol.UpdateJoining]("Rules"),
 	"maxDisplayName":          maximumOf[protocol.UpdateProfile]("DisplayName"),
 	"maxEmoji":                protocol.MaxEmoji,
-	"maxEmojiName":            maximumOf[protocol.CreateEmoji]("Name"),
+	"maxEmojiName":            protocol.MaxEmojiName,
 	"maxEmojiSide":            protocol.MaxEmojiSide,
 	"maxEventDescription":     protocol.MaxEventDescription,
 	"maxEventLocation":        protocol.MaxEventLocation,
@@ -129,8 +129,8 @@ func clientLimits() string {
 	return file.String()
 }
 
-// maximumRule matches a rule such as max=32 or pattern=^[a-z]{2,32}$, and captures the 32.
-var maximumRule = regexp.MustCompile(`^(?:max=|atMost=|arrayMax=|pattern=\^\[[^]]+\]\{\d+,)(\d+)`)
+// maximumRule matches a rule such as max=32, and captures the 32.
+var maximumRule = regexp.MustCompile(`^(?:max=|atMost=|arrayMax=)(\d+)`)
 
 // maximumOf returns the greatest length or value that the rules of a request's field allow. It panics if they have none.
 func maximumOf[Request any](field string) int64 {

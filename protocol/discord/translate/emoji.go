@@ -29,7 +29,8 @@ func partialEmoji(reaction string, ids IDs, labels map[protocol.AnyID]discord.La
 		return discord.PartialEmoji{Name: name}
 	}
 	label := labels[protocol.AnyID(id)]
-	return discord.PartialEmoji{ID: ids.Of(discord.KindEmoji, id), Name: cmp.Or(label.Name, "deleted"), Animated: label.IsAnimated}
+	name := discord.EmojiName(cmp.Or(label.Name, "deleted"))
+	return discord.PartialEmoji{ID: ids.Of(discord.KindEmoji, id), Name: name, Animated: label.IsAnimated}
 }
 
 // ReactionOf reverses PartialEmoji.

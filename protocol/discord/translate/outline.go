@@ -140,7 +140,8 @@ func (o *Outline) Emojis() (discord.List[discord.Emoji], error) {
 	list := make([]discord.Emoji, len(ids))
 	for i, e := range o.Native.Emoji {
 		list[i] = discord.Emoji{
-			ID: o.IDs.Of(discord.KindEmoji, e.ID), Name: e.Name, Animated: labels[ids[i]].IsAnimated, RequireColons: true, Available: true,
+			ID: o.IDs.Of(discord.KindEmoji, e.ID), Name: discord.EmojiName(e.Name), Animated: labels[ids[i]].IsAnimated,
+			RequireColons: true, Available: true,
 		}
 	}
 	return list, err

@@ -46,7 +46,8 @@ func tagOfSpan(s *protocol.Span, ids IDs, emoji map[protocol.AnyID]discord.Label
 		return discord.Tag{Kind: discord.TagChannel, ID: id}
 	default:
 		label := emoji[ref.ID]
-		return discord.Tag{Kind: discord.TagEmoji, ID: id, Name: cmp.Or(label.Name, strings.Trim(orZero(s.Text), ":")), IsAnimated: label.IsAnimated}
+		name := discord.EmojiName(cmp.Or(label.Name, strings.Trim(orZero(s.Text), ":")))
+		return discord.Tag{Kind: discord.TagEmoji, ID: id, Name: name, IsAnimated: label.IsAnimated}
 	}
 }
 

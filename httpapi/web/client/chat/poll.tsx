@@ -32,7 +32,9 @@ export function PollCard({ message }: { message: Message }) {
 /** A question has no Markdown, but it may name emoji, such as ":smile:". */
 const withEmoji = (question: string) =>
   render(
-    question.split(/(?<!\w):([\w+-]+):(?!\w)/).map((part, i) => ({ type: i % 2 ? "emoji" : "text", text: part })),
+    question
+      .split(/(?<!\w):([\p{L}\p{M}\p{Nd}_+-]+):(?!\w)/u)
+      .map((part, i) => ({ type: i % 2 ? "emoji" : "text", text: part })),
     { spans: [] },
   );
 

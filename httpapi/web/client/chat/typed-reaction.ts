@@ -11,7 +11,7 @@ import { text } from "../text";
 export async function reactToNewest(messages: MessageWindow, typed: string, communityId?: string): Promise<boolean> {
   const lastRow = messages.rows.peek().findLast((row) => !row.deletedAt && !isPrivate(row));
   const newest = messages.atEnd.peek() && (lastRow ?? (messages.parent && thread.peek()?.parent));
-  const emoji = typed.startsWith(":") ? await emojiNamed(typed.toLowerCase(), communityId) : typed;
+  const emoji = typed.startsWith(":") ? await emojiNamed(typed.toLowerCase().normalize(), communityId) : typed;
   if (!newest || !emoji) {
     toast(newest ? text.message.unknownEmoji(typed) : text.message.nothingToReactTo, "error");
     return false;

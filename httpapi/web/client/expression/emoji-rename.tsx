@@ -26,7 +26,7 @@ export function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; onClose: (
               defaultValue={emoji.name}
               error={errors.name}
               required
-              pattern="\w{2,32}"
+              pattern="(?!\w$)[\p{L}\p{Nd}_][\p{L}\p{M}\p{Nd}_]*"
               title={text.emoji.nameHint}
               maxLength={maxEmojiName}
               autocomplete="off"

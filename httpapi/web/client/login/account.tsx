@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
@@ -12,6 +13,7 @@ import { explain, explainRule } from "../text/failure";
 import { destinationOf } from "./destination";
 import { register } from "./entry";
 import { ProviderLogin } from "./sso";
+import { minUsername, suggestUsername, usernamePattern } from "./username";
 
 /** The error messages for the fields of a new account, from a refused request to register or to set up the server. */
 export function explainAccount(failure: Failure): Values {
@@ -33,23 +35,50 @@ const formFields: Record<string, string> = {
   adminPassword: "password",
 };
 
+/** The field for a new username. It offers a valid one for a name such as "Mara López", which becomes the display name. */
+function UsernameField({ errors }: { errors: Values }) {
+  const [typed, setTyped] = useState("");
+  const [number] = useState(() => 1000 + Math.floor(Math.random() * 9000));
+  const [fixedErrors, setFixedErrors] = useState<Values>();
+  const suggestion = suggestUsername(typed, number);
+  const accept = (username: string, form: HTMLFormElement | null) => {
+    const field = (name: string) => form?.elements.namedItem(name) as HTMLInputElement;
+    field("username").value = username;
+    if (!/.[@＠]/.test(typed)) field("displayName").value ||= typed.trim(); // an email address is private
+    field("password").focus();
+    setTyped(username);
+    setFixedErrors(errors);
+  };
+  return (
+    <>
+      <TextField
+        name="username"
+        label={text.login.username}
+        hint={text.login.usernameHint}
+        error={errors === fixedErrors ? undefined : errors.username}
+        autocomplete="username"
+        autocapitalize="none"
+        spellcheck={false}
+        required
+        minLength={minUsername}
+        maxLength={maxUsername}
+        pattern={usernamePattern}
+        title={text.login.nameShape}
+        onInput={(event) => setTyped(event.currentTarget.value)}
+      />
+      {suggestion && (
+        <Button onClick={(event) => accept(suggestion, event.currentTarget.form)}>
+          {text.login.useUsername(suggestion)}
+        </Button>
+      )}
+    </>
+  );
+}
+
 /** The fields for the names and the password of a new account. */
 export const AccountFields = ({ errors }: { errors: Values }) => (
   <>
-    <TextField
-      name="username"
-      label={text.login.username}
-      hint={text.login.usernameHint}
-      error={errors.username}
-      autocomplete="username"
-      autocapitalize="none"
-      spellcheck={false}
-      required
-      minLength={3}
-      maxLength={maxUsername}
-      pattern="[A-Za-z0-9_\-]+"
-      title={text.login.nameShape}
-    />
+    <UsernameField errors={errors} />
     <TextField
       name="displayName"
       label={text.login.displayName}

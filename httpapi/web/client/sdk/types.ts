@@ -3123,6 +3123,7 @@ export interface CreateDiscordImport {
 export interface CreateEmoji {
   communityId: string;
   fileId: string;
+  /** with the characters that CustomEmoji describes */
   name: string;
 }
 
@@ -7272,6 +7273,7 @@ export interface RegisterUser {
   code?: string | null;
   email?: string | null;
   password: string;
+  /** Has ASCII letters, digits, underscores, hyphens and periods, but no two periods in a row. It is stored in lowercase. */
   username: string;
 }
 
@@ -7428,6 +7430,7 @@ export interface RenameCategory {
 export interface RenameEmoji {
   communityId: string;
   emojiId: string;
+  /** with the characters that CustomEmoji describes */
   name: string;
 }
 

@@ -31,7 +31,7 @@ export function customEmoji(key: string, communityId = openCommunity.value): Cus
   if (!all) return failure && null;
   if (!indexes.has(all))
     indexes.set(all, new Map(all.flatMap((one) => [reactionOf(one.id), typedAs(one)].map((key) => [key, one]))));
-  return indexes.get(all)?.get(key) ?? null;
+  return indexes.get(all)?.get(key.normalize()) ?? null;
 }
 
 export const keepEmoji = ({ emoji }: Pick<EmojiChanged, "emoji">) =>

@@ -1,10 +1,14 @@
-import { isWord } from "../grammar/tree";
 import { maxSpans } from "../sdk/limits";
 import type { SpanInput } from "../sdk/types";
 import { isTyped } from "./draft-span";
 import { withoutHidden } from "./typed-mention";
 
-const typedEmoji = /:[a-z\d_]{2,32}:/;
+/** The server's rule for the name of a custom emoji. One character is enough if it isn't ASCII. */
+export const emojiName = /(?!\p{M}|\w(?![\p{L}\p{M}\p{Nd}_]))[\p{Ll}\p{Lm}\p{Lo}\p{M}\p{Nd}_]{1,32}/u;
+const typedEmoji = new RegExp(`:${emojiName.source}:`, "u");
+
+/** Only ASCII counts, because Chinese and Japanese have no spaces around an emoji. */
+const isWord = (character = "") => /[a-z\d]/i.test(character);
 
 export const mayHaveEmoji = (spans: readonly SpanInput[]) =>
   spans.some((span) => isTyped(span) && typedEmoji.test(span.text ?? ""));
@@ -21,11 +25,11 @@ export function withEmoji(spans: readonly SpanInput[], find: (typed: string) => 
       const text = span.text ?? "";
       const parts: SpanInput[] = [];
       let end = 0; // of the last emoji in the text
-      for (const { index, 1: typed = "" } of text.matchAll(new RegExp(`(?=(${typedEmoji.source}))`, "g"))) {
+      for (const { index, 1: typed = "" } of text.matchAll(new RegExp(`(?=(${typedEmoji.source}))`, "gu"))) {
         const before = index > end ? text[index - 1] : "";
         // 10:100:5 and std::vector::size have no emoji.
         const isInside = index < end || before === ":" || (isWord(before) && isWord(text[index + typed.length]));
-        const emojiId = !isInside && room >= 2 && find(typed);
+        const emojiId = !isInside && room >= 2 && find(typed.normalize());
         if (!emojiId) continue;
         parts.push({ ...span, text: text.slice(end, index) }, { type: "EMOJI", text: typed, emojiId });
         end = index + typed.length;

@@ -8,7 +8,8 @@ import type { Span, SpanInput } from "../sdk/types";
 import { draftFrom, plainSpan, withText } from "../state/draft-span";
 import { withEmoji } from "../state/typed-emoji";
 
-const find = (typed: string) => ([":party:", ":100:", ":_a_:"].includes(typed) ? typed.slice(1, -1) : undefined);
+const find = (typed: string) =>
+  [":party:", ":100:", ":_a_:", ":草:", ":é:"].includes(typed) ? typed.slice(1, -1) : undefined;
 const show = (spans: readonly SpanInput[]) =>
   spans.map(({ type, text, emojiId }) => (type === "EMOJI" ? `{${emojiId}}` : text)).join("");
 
@@ -18,6 +19,7 @@ test("typed custom emoji become spans", () => {
     ["yes:party: :party::party:!", "yes{party} {party}{party}!"],
     ["**:party:** ||:_a_:||", "**{party}** ||{_a_}||"],
     [":other::party: :other: :party:", ":other::party: :other: {party}"],
+    ["これは:草:です、:party:だ :e\u0301:", "これは{草}です、{party}だ {é}"],
     ["at 10:100:5 in std::party::x"],
     ["`:party:` and \\:party:"],
     ["```\n:party:\n```"],
@@ -51,11 +53,16 @@ test("emoji are named after their files", () => {
     ["logo@2x.png.webp", "logo"],
     ["4821-thinking.png", "thinking"],
     ["100_points.png", "100_points"],
-    [":Grüße:.gif", "grusse"],
+    [":Grüße:.gif", "grüße"],
     ["don't.jpg", "dont"],
     ["1043567890123456789.webp", "1043567890123456789"],
     [`${"a".repeat(31)}-b.png`, "a".repeat(31)],
-    ["猫.png"],
+    ["草.png", "草"],
+    ["Привет, мир!.png", "привет_мир"],
+    ["か\u3099んは\u3099れ.png", "がんばれ"],
+    ["नमस्ते.png", "नमस्ते"],
+    [`${"𠮷".repeat(33)}.png`, "𠮷".repeat(32)],
+    ["❤️.png"],
     ["x.png"],
   ];
   for (const [file, name] of rows) assert.equal(nameFromFile(file), name);

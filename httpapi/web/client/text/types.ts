@@ -2840,6 +2840,7 @@ export type Texts = {
     "username": string;
     "usernameOrEmail": string;
     "usernameHint": string;
+    "useUsername": (name: Value) => string;
     "displayName": string;
     "displayNameHint": string;
     "displayNameNotSaved": string;
