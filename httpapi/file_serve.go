@@ -63,9 +63,6 @@ func originalOf(grant *protocol.FileGrant) storedFile {
 	if inline {
 		disposition = "inline"
 	}
-	if strings.HasPrefix(mimeType, "text/") { // by default browsers expect Latin-1
-		mimeType += "; charset=utf-8"
-	}
 	return storedFile{
 		storage: f.StorageType, path: grant.Path, size: f.Size, errMissing: protocol.ErrFileNotFound,
 		mimeType: mimeType, tag: `"` + f.Checksum + `"`, cacheControl: fileCacheControl,
@@ -123,6 +120,9 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	if err != nil {
 		return f.storageError(err)
 	}
+	if err := f.declareCharset(cleaned); err != nil {
+		return f.storageError(err)
+	}
 	h["Content-Type"], h["Etag"], h["Cache-Control"] = []string{f.mimeType}, []string{f.tag}, []string{f.cacheControl}
 	if f.mimeType != "application/pdf" { // Safari shows an empty page instead of a PDF in a sandbox
 		h["Content-Security-Policy"] = []string{"sandbox"} // no scripts
@@ -148,7 +148,7 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent, error) {
 	ctx := x.r.Context()
 	// A bucket cannot open a file after its end; http.ServeContent will refuse that range with 416.
-	if start >= f.size || f.mayHaveMetadata {
+	if start >= f.size || f.mayHaveMetadata || f.isText() {
 		start = 0
 	}
 	reader, err := s.cfg.Blobs.Open(ctx, f.storage, f.path, start, f.size)
