@@ -52,6 +52,19 @@ func DirectionOf(tag string) string {
 	return "ltr"
 }
 
+// Tags lists the folders that have texts or a language.json. Weblate adds a language without that file.
+func Tags(folders fs.FS) (tags []string) {
+	for _, pattern := range []string{"*/language.json", "*/server/*.json", "*/client/*.json"} {
+		names, _ := fs.Glob(folders, pattern) // fails only for a bad pattern
+		for _, name := range names {
+			tag, _, _ := strings.Cut(name, "/")
+			tags = append(tags, tag)
+		}
+	}
+	slices.Sort(tags)
+	return slices.Compact(tags)
+}
+
 func load(folders fs.FS) (languages, error) {
 	english, err := loadLanguage(folders, "en")
 	if err != nil {
@@ -59,9 +72,8 @@ func load(folders fs.FS) (languages, error) {
 	}
 	english.english = english
 	all := languages{english}
-	descriptions, _ := fs.Glob(folders, "*/language.json") // fails only for a bad pattern
-	for _, description := range descriptions {
-		if tag := path.Dir(description); tag != english.Tag {
+	for _, tag := range Tags(folders) {
+		if tag != english.Tag {
 			l, err := loadLanguage(folders, tag)
 			if err != nil {
 				return nil, err

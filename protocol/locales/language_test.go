@@ -18,7 +18,7 @@ func samples(t testing.TB) languages {
 		"de": `{"n_zero":"nie","pair":"{{b}} und {{a}}"}`, "ja": `{"pair":""}`, "he": `{"n_two":"two","n_other":"other"}`,
 		"ar": forms, "es": forms, "es-419": forms, "fr": forms, "pt-BR": forms, "ru": forms, "zh-Hans": forms,
 	} {
-		folders[tag+"/language.json"], folders[tag+"/server/t.json"] = &fstest.MapFile{}, &fstest.MapFile{Data: []byte(texts)}
+		folders[tag+"/server/t.json"] = &fstest.MapFile{Data: []byte(texts)}
 	}
 	all, err := load(folders)
 	if err != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -8,8 +9,11 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+	"unicode"
 
 	"github.com/evanw/esbuild/pkg/api"
+	"golang.org/x/text/language"
+	"golang.org/x/text/language/display"
 
 	"github.com/rookery-chat/rookery/httpapi/web/linker"
 )
@@ -36,9 +40,10 @@ func writeLanguageModules(clientDir string, folders fs.FS) (map[string]string, e
 		return nil, err
 	}
 	var texts, emoji strings.Builder
-	for _, language := range languages {
-		fmt.Fprintf(&texts, `%q: () => import("texts/%[1]s"),`, language.Code)
-		fmt.Fprintf(&emoji, `%q: () => import(%q),`, language.Code, emojiNames(clientDir, language.Code))
+	for i, l := range languages {
+		languages[i].Name = cmp.Or(l.Name, ownName(l.Code))
+		fmt.Fprintf(&texts, `%q: () => import("texts/%[1]s"),`, l.Code)
+		fmt.Fprintf(&emoji, `%q: () => import(%q),`, l.Code, emojiNames(clientDir, l.Code))
 	}
 	list, err := json.Marshal(languages)
 	return map[string]string{
@@ -46,6 +51,19 @@ func writeLanguageModules(clientDir string, folders fs.FS) (map[string]string, e
 		"texts": "export const textLoaders = {" + texts.String() + "};",
 		"emoji": "export const emojiLoaders = {" + emoji.String() + "};",
 	}, err
+}
+
+// ownName returns the name of a language in that language. It's here and not in the linker, to keep its tables out of the server.
+func ownName(code string) string {
+	name := []rune(display.Self.Name(language.Make(code)))
+	if len(name) == 0 {
+		return code
+	}
+	name[0] = unicode.ToTitle(name[0])
+	if strings.Contains(code, "-") { // variants may share a name
+		return fmt.Sprintf("%s (%s)", string(name), code)
+	}
+	return string(name)
 }
 
 // emojiNames returns the import path of the emoji names that are closest to a language.

@@ -1,9 +1,9 @@
 package linker
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
-	"path"
 	"slices"
 
 	"github.com/rookery-chat/rookery/protocol/locales"
@@ -25,15 +25,15 @@ type Language struct {
 	MachineTranslated bool   `json:"machineTranslated"`
 }
 
-// Languages lists the languages that have a folder.
+// Languages lists the languages that have a folder. One without a language.json has no name.
 func Languages(folders fs.FS) ([]Language, error) {
-	names, _ := fs.Glob(folders, "*/language.json") // fails only for a bad pattern
-	list := make([]Language, len(names))
-	for i, name := range names {
-		if err := readJSON(folders, name, &list[i]); err != nil {
+	tags := locales.Tags(folders)
+	list := make([]Language, len(tags))
+	for i, tag := range tags {
+		if err := readJSON(folders, tag+"/language.json", &list[i]); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
-		list[i].Code = path.Dir(name)
+		list[i].Code = tag
 	}
 	return list, nil
 }

@@ -101,7 +101,7 @@ const folders = [
   ["iw", {}, "iw: Rename the folder to he"],
   ["french", {}, "french: Name the folder"],
   ["fr copy", {}, "fr copy: Name the folder"],
-  ["fr", { "es/client/chat.json": plain }, "es/language.json: This file is missing"],
+  ["fr", { "es/client/chat.json": plain }],
   ["fr", { "fr/language.json": { ...description, name: " " } }, "fr/language.json: name:"],
   ["fr", { "fr/language.json": { name: "Français" } }, "fr/language.json: machineTranslated:"],
   ["fr", { "fr/language.json": { ...description, dir: "ltr" } }, "fr/language.json: dir:"],

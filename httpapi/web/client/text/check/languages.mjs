@@ -39,8 +39,6 @@ export function checkLanguages(root, only = []) {
  */
 function checkLanguage(root, tag, english, reportIn) {
   const files = filesIn(join(root, tag));
-  if (!files.includes("language.json"))
-    reportIn("language.json")("", "This file is missing. Start from the English one.");
   for (const file of files) {
     if (file === "language.json") {
       const description = readObject(join(root, tag, file), reportIn(file));
