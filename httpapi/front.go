@@ -121,8 +121,8 @@ func (s *Server) serveWeb(x *exchange) error {
 	case s.cfg.Web.HasFile(path):
 		s.cfg.Web.ServeFile(x.w, x.r)
 		return nil
-	case s.cfg.Web.IsBuiltIn() && !public.LinkedMessage(x.r.URL).IsZero():
-		return s.serveMessageLink(x)
+	case s.cfg.Web.IsBuiltIn() && !public.Linked(x.r.URL).IsZero():
+		return s.serveCopiedLink(x)
 	case opensPage(x.r):
 		return s.serveClient(x)
 	case web.IsPage(path): // /index.html, which service workers request without asking for text/html

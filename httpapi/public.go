@@ -89,14 +89,14 @@ func (s *Server) sendPublicFile(x *exchange, grant *protocol.FileGrant, network 
 	return s.sendFile(x, f)
 }
 
-// serveMessageLink answers a link that a member has copied. A browser gets the web client, because only that can tell
+// serveCopiedLink answers a member's link to a channel or message. A browser gets the web client, because only that can tell
 // members from visitors: the cookie of a login isn't sent with a link from another site.
-func (s *Server) serveMessageLink(x *exchange) error {
+func (s *Server) serveCopiedLink(x *exchange) error {
 	var card public.Response
 	call := operation.Call{Name: "public page", Caller: protocol.Caller{Address: addressText(x.address)}}
 	if len(s.cookieValues(x.r, refreshCookie)) == 0 {
 		if _, err := s.cfg.Service.Count(x.r.Context(), &call, protocol.RateVisitor); err == nil {
-			card, _ = s.public.Card(x.r.Context(), public.LinkedMessage(x.r.URL)) // the client works without it
+			card, _ = s.public.Card(x.r.Context(), public.Linked(x.r.URL)) // the client works without it
 		}
 	}
 	switch {

@@ -16,7 +16,7 @@ const (
 	cardWait       = 250 * time.Millisecond // for the visitors' share; a member may be waiting for the web client
 )
 
-var linkPath = regexp.MustCompile(`^/(?:c/[\w-]{36}/[\w-]{36}|public/posts)(?:/([\w-]{36}))?/?$`)
+var linkPath = regexp.MustCompile(`^/(?:c/[\w-]{36}/([\w-]{36})|public/posts)(?:/([\w-]{36}))?/?$`)
 
 // LinkedMessage returns the message that an address of the web client or of a public post names, or the zero ID. It ignores
 // the host, because imports and a server's former addresses leave links with other hosts.
@@ -26,32 +26,56 @@ func LinkedMessage(u *url.URL) protocol.MessageID {
 		return protocol.MessageID{}
 	}
 	parse := parseID[protocol.MessageID]
-	return cmp.Or(parse(u.Fragment), parse(match[1]), parse(u.Query().Get("thread")))
+	return cmp.Or(parse(u.Fragment), parse(match[2]), parse(u.Query().Get("thread")))
 }
 
-// Card returns the path of a public message as Location, and as Body the elements for the head of another page that
-// describe its post.
-func (s *Site) Card(ctx context.Context, id protocol.MessageID) (Response, error) {
+// Linked is like LinkedMessage, but returns the channel if the address names no message in it.
+func Linked(u *url.URL) protocol.AnyID {
+	match := linkPath.FindStringSubmatch(u.Path)
+	if match == nil {
+		return protocol.AnyID{}
+	}
+	return cmp.Or(protocol.AnyID(LinkedMessage(u)), parseID[protocol.AnyID](match[1]))
+}
+
+// Card returns the path of a public channel or message as Location, and as Body the elements for the head of another page
+// that describe the channel or the message's post.
+func (s *Site) Card(ctx context.Context, id protocol.AnyID) (Response, error) {
 	if s.Origin == "" {
 		return Response{}, errNotFound
 	}
 	ctx, cancel := context.WithTimeout(ctx, cardWait)
 	defer cancel()
 	return s.withinShare(ctx, func(ctx context.Context) (Response, error) {
-		p, err := s.pageOf(ctx, protocol.AnyID(id))
+		p, err := s.pageOf(ctx, id)
+		if err == nil {
+			err = p.describe(ctx, id)
+		}
 		if err != nil {
 			return Response{}, err
 		}
-		posts, err := p.postsOf(ctx, []protocol.MessageID{id})
-		if p.Post = posts[id]; p.Post == nil {
-			return Response{}, cmp.Or[error](err, errNotFound)
-		}
-		p.Title, p.Description, p.Image, p.Canonical = p.Post.Title, p.Post.Summary(), p.imageOf(p.Post), s.Origin+postPath(p.Post.ID)
-		p.Next = postPath(id)
 		card, err := render("card", p)
 		card.Location = p.Next
 		return card, err
 	})
+}
+
+// describe fills in the card of the page's channel, or of a message in it.
+func (p *page) describe(ctx context.Context, id protocol.AnyID) error {
+	if p.Channel.ID == protocol.ChannelID(id) {
+		p.describeChannel()
+		p.Next = channelPath(p.Channel.ID)
+		p.Canonical = p.site.Origin + p.Next
+		return nil
+	}
+	linked := protocol.MessageID(id)
+	posts, err := p.postsOf(ctx, []protocol.MessageID{linked})
+	if p.Post = posts[linked]; p.Post == nil {
+		return cmp.Or[error](err, errNotFound)
+	}
+	p.Title, p.Description, p.Image = p.Post.Title, p.Post.Summary(), p.imageOf(p.Post)
+	p.Canonical, p.Next = p.site.Origin+postPath(p.Post.ID), postPath(linked)
+	return nil
 }
 
 // postsOf returns the post of each message that is public in this community.

@@ -65,7 +65,7 @@ func (s *Site) index(ctx context.Context) (Response, error) {
 // list shows the posts of the channel. subpath is empty or names a tag.
 func (p *page) list(ctx context.Context, subpath, cursor string) (Response, error) {
 	path := channelPath(p.Channel.ID)
-	p.Title, p.Description = p.Channel.Name, markdown.Line(markdown.Parse(markdown.Span{Text: p.Channel.Topic}))
+	p.describeChannel()
 	if subpath != "" {
 		i := slices.IndexFunc(p.Channel.Tags, func(tag protocol.ForumTag) bool { return subpath == "tags/"+tag.ID.String() })
 		if i < 0 {
@@ -97,6 +97,10 @@ func (p *page) list(ctx context.Context, subpath, cursor string) (Response, erro
 		p.Next = path + "?after=" + cursorKey(p.site.Key()).seal(next)
 	}
 	return render("list", p)
+}
+
+func (p *page) describeChannel() {
+	p.Title, p.Description = p.Channel.Name, markdown.Line(markdown.Parse(markdown.Span{Text: p.Channel.Topic}))
 }
 
 // readFirstPage puts the guidelines and the pinned posts above the newest ones.

@@ -112,6 +112,17 @@ func checkCopiedLinks(f publicForum) {
 		f.reply("me", publicOrigin+forum+"/"+id)
 		f.expect(questionPage, id+"</a>", "!/public/posts/"+id)
 	}
+	page := f.expand("/public/channels/$forum")
+	if got, body := f.visit(forum).Header.Get("Location"), f.visit(forum, asBrowser).body; got != page || !strings.Contains(body, "url="+page) {
+		f.t.Errorf("the forum's link leads to %q, and a browser gets %s", got, body)
+	}
+	f.as("me", `DELETE /api/channels/$forum/publication {}`)
+	for _, link := range []string{forum, forum + "/$answer", "/c/$community/$second"} {
+		expectSameResponse(f.t, link, f.visit(link, asBrowser), f.visit("/c/$community/$photo", asBrowser))
+		if status := f.visit(link).StatusCode; status != 404 {
+			f.t.Errorf("%s isn't published, but has the status %d", link, status)
+		}
+	}
 }
 
 func checkPublicSearch(f publicForum) {

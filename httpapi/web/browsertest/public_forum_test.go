@@ -62,6 +62,8 @@ func TestHelpForum(t *testing.T) {
 	bea.Until(`fetch("/public/posts/` + post + `").then((r) => r.text()).then((page) => page.includes("QAPage"))`)
 
 	visitor := server.NewVisitor(t, webtest.Phone)
+	visitor.StartOpening(channel)
+	visitor.Until(`location.pathname === "/public/channels/` + forum + `"`)
 	visitor.StartOpening(link)
 	visitor.See("Accepted answer")
 	inspect(visitor, "help-public")
