@@ -115,7 +115,10 @@ func (u *upload) check() (*protocol.File, error) {
 	if storedSize > u.allowance.Remaining { // StoreFile checks it again, because other uploads may have used the quota
 		return nil, protocol.ErrQuota(u.allowance.Remaining)
 	}
-	if err := protocol.CheckResourceLimits(resourceType, u.mimeType, receivedSize); err != nil { // limits of resourceType
+	if err := u.convertHEIC(resourceType); err != nil {
+		return nil, err
+	}
+	if err := protocol.CheckResourceLimits(resourceType, u.mimeType, u.received.n); err != nil { // limits of resourceType
 		return nil, err
 	}
 	switch {
@@ -126,7 +129,7 @@ func (u *upload) check() (*protocol.File, error) {
 	}
 	uploader := u.x.Caller.UserID
 	f := &protocol.File{
-		ID: protocol.NewRandomID[protocol.FileID](), Filename: u.name, Size: storedSize,
+		ID: protocol.NewRandomID[protocol.FileID](), Filename: u.name, Size: u.size,
 		MimeType: u.mimeType, FileType: protocol.FileTypeOf(u.mimeType), Checksum: hex.EncodeToString(u.checksum.Sum(nil)),
 		UploadedByID: &uploader, UploadedAt: protocol.InstantOf(u.s.now()), StorageType: u.s.cfg.Blobs.NewFileStorageType(),
 		ResourceType: resourceType, UserID: grant.UserID, CommunityID: grant.CommunityID, MessageID: grant.MessageID,

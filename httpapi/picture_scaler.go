@@ -177,20 +177,11 @@ func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, 
 	if err := s.blobs.CheckRoom(original.storage, original.size); err != nil { // or each request would scale it in vain
 		return 0, err
 	}
-	if original.isHEIC {
-		select {
-		case s.heicSlot <- struct{}{}:
-			defer func() { <-s.heicSlot }()
-		case <-ctx.Done():
-			return 0, ctx.Err()
-		}
+	release, err := s.acquire(ctx, original.isHEIC)
+	if err != nil {
+		return 0, err
 	}
-	select {
-	case s.slot <- struct{}{}:
-		defer func() { <-s.slot }()
-	case <-ctx.Done():
-		return 0, ctx.Err()
-	}
+	defer release()
 	in, err := s.blobs.Open(ctx, original.storage, original.path, 0 /* offset */, original.size)
 	if err != nil {
 		return 0, err
@@ -214,6 +205,26 @@ func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, 
 		content = nil
 	}
 	return int64(len(content)), s.store(ctx, original.storage, path, content)
+}
+
+// acquire waits until a picture may be scaled.
+func (s *pictureScaler) acquire(ctx context.Context, isHEIC bool) (release func(), err error) {
+	leaveQueue := func() {}
+	if isHEIC {
+		select {
+		case s.heicSlot <- struct{}{}:
+			leaveQueue = func() { <-s.heicSlot }
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	select {
+	case s.slot <- struct{}{}:
+		return func() { <-s.slot; leaveQueue() }, nil
+	case <-ctx.Done():
+		leaveQueue()
+		return nil, ctx.Err()
+	}
 }
 
 // store writes a file to the storage. If that fails, no incomplete file remains.

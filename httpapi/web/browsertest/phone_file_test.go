@@ -42,3 +42,27 @@ func TestFilesFromPhones(t *testing.T) {
 	bea.ClickOn(`document.querySelector("img[alt='IMG_1.HEIC']")`)
 	bea.Until(`document.querySelector("dialog img")?.naturalHeight === 1000`)
 }
+
+// TestHEICAsPicture chooses a photo that Chromium can't decode in each kind of field.
+func TestHEICAsPicture(t *testing.T) {
+	t.Parallel()
+	mediatest.RequireFFmpeg(t)
+	photo, err := os.ReadFile("../../../persistence/filecheck/picture/testdata/index-last.heic")
+	if err != nil {
+		t.Fatal(err)
+	}
+	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	settings := path.Dir(bea.PathOf("general")) + "/settings/"
+	bea.Open("/settings/profile")
+	bea.Attach("Change avatar", "IMG_1.HEIC", photo)
+	bea.Until(`document.querySelector("dialog canvas")?.getContext("2d").getImageData(9, 9, 1, 1).data[3] > 0`)
+	bea.Click("Use image")
+	bea.Until(`document.querySelector("[aria-label='Remove avatar']") !== null`)
+	bea.Open(settings + "emoji")
+	bea.Attach("", "boat.heic", photo)
+	bea.See(":boat:")
+	bea.Open(settings + "overview")
+	bea.Attach("Choose icon", "misnamed.jpg", photo)
+	bea.Until(`document.querySelector("img[src^='blob:']")?.naturalWidth === 500`)
+}

@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { maxEmoji } from "../sdk/limits";
 import type { CustomEmoji } from "../sdk/types";
 import { customEmojiIn, keepEmoji } from "../state/emoji";
+import { convertIfHeic } from "../state/heic";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
@@ -59,7 +60,8 @@ type Result = Pick<EmojiUpload, "state" | "problem">;
 
 const failed = (reason: unknown): Result => ({ state: "failed", problem: explain(reason) });
 
-async function add({ communityId, file, mayBeNumbered }: EmojiUpload): Promise<Result> {
+async function add({ communityId, file: chosen, mayBeNumbered }: EmojiUpload): Promise<Result> {
+  const file = await convertIfHeic(chosen);
   const existing = (await customEmojiIn(communityId).settled()) ?? [];
   const isTaken = (name: string) => existing.some((emoji) => emoji.name === name);
   const wanted = nameFromFile(file.name);

@@ -1,6 +1,9 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Failure } from "../sdk/failure";
+import { convertIfHeic } from "../state/heic";
 import { onKeys } from "../state/key";
 import { text } from "../text";
+import { explain } from "../text/failure";
 import { Button } from "./button";
 import * as css from "./crop.module.css";
 import { Dialog, DialogActions } from "./dialog";
@@ -40,10 +43,17 @@ export function Crop({ title, file, width, height, round, onDone, onClose }: Pro
   const [section, setSection] = useState<Section>({ zoom: 1, x: 0, y: 0 });
 
   useEffect(() => {
-    createImageBitmap(file).then(setImage, () => {
-      toast(text.form.noPicture, "error");
-      onClose();
-    });
+    let isOpen = true;
+    convertIfHeic(file)
+      .then((picture) => createImageBitmap(picture))
+      .then(setImage, (reason) => {
+        if (!isOpen) return;
+        toast(reason instanceof Failure ? explain(reason) : text.form.noPicture, "error");
+        onClose();
+      });
+    return () => {
+      isOpen = false;
+    };
   }, [file]);
   useEffect(() => () => image?.close(), [image]);
 

@@ -1,10 +1,12 @@
 import { ImageUp } from "lucide";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { convertIfHeic } from "../state/heic";
 import { text } from "../text";
 import { upload } from "../wire/transfer";
 import { Button } from "./button";
 import { FileButton } from "./file-button";
 import * as css from "./picture.module.css";
+import { toastFailure } from "./toast";
 
 /** The id of a stored picture, a new picture from the user's device, or null for none. */
 export type Picture = string | File | null;
@@ -41,23 +43,34 @@ interface Props {
 }
 
 /** The buttons that choose and remove a picture. */
-export const PictureField = ({ label, button, hint, picture, onChange }: Props) => (
-  <div class={css.field}>
-    <b>{label}</b>
-    <div>
-      <FileButton
-        icon={ImageUp}
-        accept="image/png,image/jpeg,image/gif,image/webp"
-        onFiles={([file]) => file && onChange(file)}
-      >
-        {button}
-      </FileButton>
-      {picture && (
-        <Button kind="quiet" onClick={() => onChange(null)}>
-          {text.form.removePicture}
-        </Button>
-      )}
+export function PictureField({ label, button, hint, picture, onChange }: Props) {
+  const [isConverting, setIsConverting] = useState(false);
+  const latestOnChange = useRef(onChange); // the form may change during a conversion
+  latestOnChange.current = onChange;
+  const choose = async (file: File) => {
+    setIsConverting(/\.hei[cf]$/i.test(file.name)); // other files take no time, so the button keeps the focus
+    await convertIfHeic(file).then((chosen) => latestOnChange.current(chosen), toastFailure);
+    setIsConverting(false);
+  };
+  return (
+    <div class={css.field}>
+      <b>{label}</b>
+      <div>
+        <FileButton
+          icon={ImageUp}
+          accept="image/png,image/jpeg,image/gif,image/webp,.heic,.heif"
+          disabled={isConverting}
+          onFiles={([file]) => file && choose(file)}
+        >
+          {button}
+        </FileButton>
+        {picture && (
+          <Button kind="quiet" onClick={() => onChange(null)}>
+            {text.form.removePicture}
+          </Button>
+        )}
+      </div>
+      <small>{hint}</small>
     </div>
-    <small>{hint}</small>
-  </div>
-);
+  );
+}
