@@ -20,6 +20,7 @@ const maxStemmedPerText = 16
 // wordForms matches the forms that a word of a query has in one language.
 type wordForms struct {
 	language *language
+	word     string
 	stem     string
 	bare     string // the word without the language's vowels at its end
 	root     string // the part of the word that all matching forms have, by which the index finds them
@@ -40,7 +41,7 @@ func formsOf(word string, queryHasAccents bool) (list []wordForms) {
 		stem := l.stem(word)
 		root := l.rootOf(word, stem)
 		if length := utf8.RuneCountInString(stem); length >= minRoot && utf8.RuneCountInString(root) >= minRoot {
-			list = append(list, wordForms{l, stem, strings.TrimRight(word, l.vowels), root, queryHasAccents || length >= minDistinctStem})
+			list = append(list, wordForms{l, word, stem, strings.TrimRight(word, l.vowels), root, queryHasAccents || length >= minDistinctStem})
 		}
 	}
 	return list
@@ -84,6 +85,7 @@ func (f wordForms) isIn(text string) bool {
 			continue
 		}
 		if bare := strings.TrimRight(r.text, f.language.vowels); bare == f.bare || bare == f.stem || f.language.stem(r.text) == f.stem {
+			f.isDistinct = f.isDistinct || f.language.respelled(r.text) == f.language.respelled(f.word) // imagem, imagens
 			return f.fitsLanguageOf(text)
 		}
 		if stemmed++; stemmed == maxStemmedPerText {

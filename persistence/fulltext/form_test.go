@@ -29,12 +29,14 @@ func TestFormsFindEachOther(t *testing.T) {
 			"ошибка ошибку ошибки ошибкой ошибками", "новый новая новое новых", "игра игры игру игрой", "сообщение сообщения сообщений",
 			"работать работает работали", "канал каналы канала", "الكتاب كتاب بالكتاب", "مدرسة المدرسة مدرسه", "لاعب اللاعبون اللاعبين",
 			"configuração configurações configuracao configurar", "mensagem mensagens", "Nachricht Nachrichten",
+			"الإعدادات إعدادات", "البطولة بطولة", "الوظيفة وظيفة", "الكرة كرة", "سيارة سيارات السيارات", "والكتاب كتاب",
 			"فاطمه فاطمة", "علی علي على", "کتاب كتاب", "محمد محـــمد", "げーむ ゲーム ｹﾞｰﾑ",
 		},
-		"und": {"Haus Häuser Häusern", "spielen spiele Spiel", "Einstellung Einstellungen", "schnell schnellen schnelles"},
-		"les": {"journal journaux", "installer installé installées installez", "premier première", "heureux heureuse"},
-		"uma": {"botão botões", "opção opções", "canal canais", "jogador jogadores", "falar falando falamos"},
-		"los": {"canción canciones", "configuración configuraciones", "hablar hablamos hablando", "bonito bonitas"},
+		"tô vendo as": {"configuração configurações", "imagem imagens"},
+		"und":         {"Haus Häuser Häusern", "spielen spiele Spiel", "Einstellung Einstellungen", "schnell schnellen schnelles"},
+		"les":         {"journal journaux", "installer installé installées installez", "premier première", "heureux heureuse"},
+		"uma":         {"botão botões", "opção opções", "canal canais", "jogador jogadores", "falar falando falamos"},
+		"los":         {"canción canciones", "configuración configuraciones", "hablar hablamos hablando", "bonito bonitas"},
 	} {
 		for _, row := range rows {
 			for query := range strings.FieldsSeq(row) {

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/blevesearch/snowballstem"
 	"github.com/blevesearch/snowballstem/arabic"
@@ -18,6 +19,8 @@ import (
 type language struct {
 	script  *unicode.RangeTable
 	stemmer func(*snowballstem.Env) bool
+	// article matches what is attached before a word, and captures the rest. The stemmer removes it only from some words.
+	article *regexp.Regexp
 	// respellings prepare a word for the stemmer. They restore the signs that Fold removes from endings, and make a few
 	// frequent plurals regular. Only the first that matches applies.
 	respellings []respelling
@@ -37,7 +40,10 @@ type respelling struct {
 func respell(ending, to string) respelling { return respelling{regexp.MustCompile(ending + "$"), to} }
 
 var languages = []language{
-	{script: unicode.Arabic, stemmer: arabic.Stem, respellings: []respelling{respell("ه", "ة")}},
+	{
+		script: unicode.Arabic, stemmer: arabic.Stem, article: regexp.MustCompile(`^(?:[وفبك]?ال|لل)(.{3,})`),
+		respellings: []respelling{respell("ه", "ة"), respell("(...)ات", "${1}ة")},
+	},
 	{
 		script: unicode.Cyrillic, stemmer: russian.Stem, vowels: "аеиоуыьюя",
 		respellings: []respelling{respell("([аеиоуыя])и(те|ся|тесь)?", "${1}й$2")},
@@ -68,7 +74,7 @@ var languages = []language{
 }
 
 // frequentEnglishWords show that a text is in English. They are rare in the other languages.
-var frequentEnglishWords = setOf(`the and is are of to i you we they it that this with for have not my your be but what can just`)
+var frequentEnglishWords = setOf(`the and is are of i you we they it that this with have not my your be but what can just`)
 
 func setOf(words string) map[string]bool {
 	set := map[string]bool{}
@@ -80,15 +86,25 @@ func setOf(words string) map[string]bool {
 
 // stem returns the folded stem of a folded word.
 func (l *language) stem(word string) string {
+	if l.article != nil {
+		word = l.article.ReplaceAllString(word, "$1")
+	}
+	env := snowballstem.NewEnv(l.respelled(word))
+	l.stemmer(env)
+	stem := Fold(env.Current())
+	if l.article != nil && utf8.RuneCountInString(stem) < minRoot { // the word is still found with and without the article
+		return word
+	}
+	return stem
+}
+
+func (l *language) respelled(word string) string {
 	for _, r := range l.respellings {
 		if r.ending.MatchString(word) {
-			word = r.ending.ReplaceAllString(word, r.to)
-			break
+			return r.ending.ReplaceAllString(word, r.to)
 		}
 	}
-	env := snowballstem.NewEnv(word)
-	l.stemmer(env)
-	return Fold(env.Current())
+	return word
 }
 
 func (l *language) canSpell(word string) bool {
