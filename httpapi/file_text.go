@@ -8,7 +8,7 @@ import (
 )
 
 // maxTextSample is how many bytes at the start of a text file decide its charset.
-const maxTextSample = 1 << 20
+const maxTextSample = 64 << 10
 
 func (f *storedFile) isText() bool { return strings.HasPrefix(f.mimeType, "text/") }
 
@@ -22,31 +22,29 @@ func (f *storedFile) declareCharset(content io.Reader) error {
 	if _, err := io.ReadFull(content, sample); err != nil {
 		return err
 	}
-	charset, isCertain := charsetOf(sample, f.size > maxTextSample)
-	if charset != "" {
+	if charset := charsetOf(sample, f.size > maxTextSample); charset != "" {
 		f.mimeType += "; charset=" + charset
-	}
-	if !isCertain {
+	} else {
 		f.disposition = strings.Replace(f.disposition, "inline", "attachment", 1)
 	}
 	return nil
 }
 
 // charsetOf returns the Unicode charset of a text that begins with sample, or "" if it has another.
-func charsetOf(sample []byte, hasMore bool) (charset string, isCertain bool) {
+func charsetOf(sample []byte, hasMore bool) string {
 	switch {
 	case bytes.HasPrefix(sample, []byte("\xff\xfe\x00\x00")): // UTF-32, which browsers take for UTF-16
-		return "", false
+		return ""
 	case bytes.HasPrefix(sample, []byte("\xff\xfe")), bytes.HasPrefix(sample, []byte("\xfe\xff")):
-		return "utf-16", true
+		return "utf-16"
 	case bytes.Contains(sample, []byte{0}), bytes.Contains(sample, []byte("\x1b$")): // UTF-16 and ISO-2022 can be valid UTF-8
-		return "", false
+		return ""
 	}
 	for n := 1; hasMore && n < utf8.UTFMax && !utf8.Valid(sample); n++ { // the last character may be cut off
 		sample = sample[:len(sample)-1]
 	}
 	if !utf8.Valid(sample) {
-		return "", false
+		return ""
 	}
-	return "utf-8", !hasMore || utf8.RuneCount(sample) < len(sample) // most charsets can begin with ASCII
+	return "utf-8"
 }

@@ -22,7 +22,7 @@ func TestTextIsReadableOrDownload(t *testing.T) {
 		{"UTF-32", "\xff\xfe\x00\x00\xe5\x65\x00\x00", unknown, "attachment"},
 		{"Shift_JIS", japanese, unknown, "attachment"},
 		{"late Shift_JIS", strings.Repeat("log\n", 9999) + japanese, unknown, "attachment"},
-		{"Shift_JIS after the sample", strings.Repeat("log\n", maxTextSample/4) + japanese, utf8, "attachment"},
+		{"long ASCII", strings.Repeat("log\n", maxTextSample), utf8, "inline"},
 		{"ISO-2022-JP", "\x1b$BF|K\\8l\x1b(B", unknown, "attachment"},
 		{"GBK", "\xc4\xe3\xba\xc3", unknown, "attachment"},
 		{"EUC-KR", "\xbe\xc8\xb3\xe7", unknown, "attachment"},

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"io"
+	"log/slog"
 	"path"
 	"strings"
 
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -29,7 +31,10 @@ func (u *upload) convertHEIC(resourceType string) error {
 	}
 	converted, err := u.readAsJPEG(width)
 	switch {
+	case errors.Is(err, picture.ErrFormat):
+		return nil
 	case errors.Is(err, picture.ErrNotConverted):
+		u.x.log(slog.LevelWarn, "a HEIC photo could not be converted; its upload was refused", err)
 		return nil
 	case errors.Is(err, context.DeadlineExceeded):
 		return errManyUploads
@@ -51,15 +56,24 @@ func (u *upload) convertHEIC(resourceType string) error {
 func (u *upload) readAsJPEG(width int) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(u.x.r.Context(), scaleTimeout)
 	defer cancel()
-	release, err := u.s.pictures.acquire(ctx, true /* isHEIC */)
-	if err != nil {
-		return nil, err
-	}
-	defer release()
 	in, err := u.s.cfg.Blobs.Open(ctx, u.s.cfg.Blobs.NewFileStorageType(), u.path, 0 /* offset */, u.size)
 	if err != nil {
 		return nil, err
 	}
 	defer in.Close()
+	if _, _, err := picture.HEICSize(in); err != nil {
+		return nil, picture.ErrFormat
+	}
+	if _, err := u.s.cfg.Service.Limiter().Hit(ctx, "convert|"+u.x.Caller.UserID.String(), ratelimit.Conversions); err != nil {
+		return nil, err
+	}
+	release, err := u.s.pictures.acquire(ctx, true /* isHEIC */)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	if _, err := in.Seek(0, io.SeekStart); err != nil {
+		return nil, err
+	}
 	return picture.ConvertHEIC(ctx, in, width)
 }

@@ -69,6 +69,8 @@ var (
 	RefundedRegistrations = []Limit{{"long", 300, time.Hour}}
 	// HelpSearches limit the searches of the manual from one network.
 	HelpSearches = []Limit{{"long", 300, time.Minute}}
+	// Conversions limit the HEIC photos of one user that are converted during their upload. Each holds up other previews.
+	Conversions = []Limit{{"long", 30, 10 * time.Minute}}
 	// Upgrades limit the upgrades to websockets from one network.
 	Upgrades = []Limit{{"short", 500, time.Second}, {"medium", 1000, 10 * time.Second}, {"long", 2000, time.Minute}}
 	// LoginAttempts limit the attempts at one account from one network. A successful login resets their counters.

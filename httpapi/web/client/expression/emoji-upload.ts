@@ -61,7 +61,7 @@ type Result = Pick<EmojiUpload, "state" | "problem">;
 const failed = (reason: unknown): Result => ({ state: "failed", problem: explain(reason) });
 
 async function add({ communityId, file: chosen, mayBeNumbered }: EmojiUpload): Promise<Result> {
-  const file = await convertIfHeic(chosen);
+  const file = await convertIfHeic(chosen, "png");
   const existing = (await customEmojiIn(communityId).settled()) ?? [];
   const isTaken = (name: string) => existing.some((emoji) => emoji.name === name);
   const wanted = nameFromFile(file.name);

@@ -44,7 +44,7 @@ export function Crop({ title, file, width, height, round, onDone, onClose }: Pro
 
   useEffect(() => {
     let isOpen = true;
-    convertIfHeic(file)
+    convertIfHeic(file, "png")
       .then((picture) => createImageBitmap(picture))
       .then(setImage, (reason) => {
         if (!isOpen) return;
