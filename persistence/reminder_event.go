@@ -25,7 +25,8 @@ var (
 		WHERE CASE
 			WHEN p.round_kind IS NOT NULL OR p.pending_kind = 'eventChannelDeleted' THEN true
 			WHEN p.former_start IS NOT NULL OR p.pending_kind IS NOT NULL
-				THEN e.status = 'canceled' OR p.paused_until IS NULL OR p.paused_until <= $1 OR least(e.starts_at, p.former_start) <= $2
+				THEN e.status = 'canceled' OR p.paused_until IS NULL OR p.paused_until <= $1
+					OR least(e.starts_at, p.former_start) <= $2 AND (e.status, p.pending_kind) IS DISTINCT FROM ('active', 'eventRelocated')
 			ELSE ` + startsSoon + ` AND p.reminded_start IS DISTINCT FROM e.starts_at
 				AND NOT ` + RowExists(`FROM channel WHERE id = e.channel_id AND archived_at IS NOT NULL`) + `
 				AND ` + RowExists(`FROM event_interest WHERE event_id = e.id`) + ` END`

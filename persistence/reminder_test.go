@@ -264,7 +264,10 @@ func TestEventReminderTiming(t *testing.T) {
 		"relocated, canceled": {{1, cancel + newPlace, 60, "Canceled 60"}, {7, keep, 60, ""}},
 		"relocated, skipped":  {{1, skip + newPlace, 200, "Canceled 60"}, {6, keep, 200, "Relocated 200"}},
 		"started late":        {soon, {70, begin, 60, "Started 60"}, {71, begin, 60, ""}},
-		"started early":       {soon, {58, keep + `, status = 'active'`, 60, ""}},
+		"relocated, running": {
+			{58, keep + `, status = 'active'`, 60, ""}, {61, relocate, 60, "Relocated 60"}, {62, relocate, 60, ""}, {66, keep, 60, "Relocated 60"},
+		},
+		"started early": {soon, {58, keep + `, status = 'active'`, 60, ""}},
 		"edit undone": {
 			{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {3, move, 70, ""}, {6, keep, 70, ""}, {55, keep, 70, "Soon 70"},
 		},

@@ -23,7 +23,8 @@ var (
 	// trashChannel doesn't keep the empty channels of bots, some of which create one for every call.
 	trashChannel = query(`
 		UPDATE channel SET deleted_at = $2, former_readers = $3, deleter_id = $4, ` + endPublication + `, kept_until = CASE
-			WHEN created_by_bot IS NULL OR EXISTS (SELECT FROM message WHERE channel_id = $1) THEN ` + endOfTrashPeriod + ` END
+			WHEN created_by_bot IS NULL OR EXISTS (SELECT FROM message WHERE channel_id = $1)
+				OR EXISTS (SELECT FROM scheduled_event e WHERE e.channel_id = $1 AND ` + isOpenEvent + `) THEN ` + endOfTrashPeriod + ` END
 		WHERE id = $1`)
 
 	// orphanForwardsFrom has the content of the channels $1 removed from the forwards in all other places.

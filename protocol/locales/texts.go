@@ -718,12 +718,28 @@ func (w Push) EventCanceled() string {
 	return w.l.text("push.event.canceled")
 }
 
+func (w Push) EventChannelDeleted() string {
+	return w.l.text("push.event.channelDeleted")
+}
+
 func (w Push) EventMoved() string {
 	return w.l.text("push.event.moved")
 }
 
+func (w Push) EventMovedAndRelocated() string {
+	return w.l.text("push.event.movedAndRelocated")
+}
+
+func (w Push) EventRelocated() string {
+	return w.l.text("push.event.relocated")
+}
+
 func (w Push) EventSoon() string {
 	return w.l.text("push.event.soon")
+}
+
+func (w Push) EventStarted() string {
+	return w.l.text("push.event.started")
 }
 
 func (w Push) Mentioned(name string) string {

@@ -17,7 +17,7 @@ type Content struct {
 	Extra *protocol.MessageExtra
 	Files []protocol.Attachment
 	Label string   // a plain text that is no message: the name of a member, or a reaction
-	Texts []string // plain texts in which readers may follow links: those of a scheduled event
+	Texts []string // those of a scheduled event, which clients show as Markdown or as typed
 
 	RepeatedIn int   // channels in which the author has recently sent the message; 0: not counted
 	Print      Print // by which they were counted
@@ -53,7 +53,10 @@ func (s *shown) add(c *Content) {
 	s.addSpans(c.Spans)
 	s.addPlain(c.Label)
 	for _, text := range c.Texts {
-		s.addPlain(text)
+		s.addText(rules.Text{Format: rules.TextMarkdown, Value: text})
+		if !slices.Contains(s.texts, text) {
+			s.addPlain(text)
+		}
 		s.addLinksOf(text)
 	}
 	rules.EachText(c.Extra, c.Files, s.addText)

@@ -1,6 +1,7 @@
 package calendar
 
 import (
+	"cmp"
 	"net/url"
 	"strings"
 	"unicode"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/rules/schedule"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
 // Limits of a file. Its events share maxDates equally.
@@ -31,6 +33,7 @@ func (f Feed) Encode(now protocol.Instant) string {
 	file.SetXWRCalName(plain(f.Name))
 	file.SetXPublishedTTL("PT1H")
 	for _, e := range f.Events {
+		e.Description = withoutStyles(e.Description)
 		share := maxDates / len(f.Events)
 		upcoming := datesOf(e.ScheduledEvent, now, min(maxDatesPerEvent, share-min(len(e.PastDates), share/2)))
 		entries := map[string]bool{} // a date that was held early is also among the upcoming ones, as canceled
@@ -100,6 +103,18 @@ func (f Feed) entry(e protocol.ScheduledEvent, date protocol.Occurrence, isPast 
 		entry.SetURL(link)
 	}
 	return entry
+}
+
+// withoutStyles removes marks such as **, which calendar apps would show. A text without styles stays as it was typed.
+func withoutStyles(description string) string {
+	if !strings.ContainsAny(description, "*_~`") {
+		return description
+	}
+	var text strings.Builder
+	for _, run := range markdown.Runs(markdown.Parse(markdown.Span{Text: description}), false /* force */) {
+		text.WriteString(run.Text)
+	}
+	return cmp.Or(text.String(), description)
 }
 
 // plain turns everything that a parser may take for the end of a line into \n, the only one that the library escapes. It drops

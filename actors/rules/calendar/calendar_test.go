@@ -145,10 +145,20 @@ func TestTextsStayText(t *testing.T) {
 	})
 }
 
+func TestDescriptionHasNoStyles(t *testing.T) {
+	for typed, want := range map[string]string{"Bring **snacks**\nand `cash`": "Bring snacks\nand cash", "2*3  a_b": "2*3  a_b"} {
+		if got, _ := read(t, protocol.ScheduledEvent{Description: typed})[0].Props.Text("DESCRIPTION"); got != want {
+			t.Errorf("%q becomes %q, want %q", typed, got, want)
+		}
+	}
+}
+
 func FuzzText(f *testing.F) {
 	f.Add("a\\\r\nEND:VEVENT\xff")
 	f.Fuzz(func(t *testing.T, text string) {
 		text = text[:min(len(text), utf8.UTFMax*protocol.MaxEventDescription)]
-		expectText(t, text, plain(text))
+		if withoutStyles(text) == text {
+			expectText(t, text, plain(text))
+		}
 	})
 }

@@ -83,6 +83,9 @@ func eventBody(words locales.Push, reminderKind string) string {
 	return ""
 }
 
+// minEventTTL is how long the news of an event is worth delivering after its start.
+const minEventTTL = 15 * time.Minute
+
 func reminderPayload(words locales.Push, r protocol.Reminder) payload {
 	data := map[string]any{"type": "REMINDER", "kind": r.Kind}
 	p := payload{Tag: fmt.Sprintf("reminder-%s-%d", r.ID, r.FiredAt), Data: data, urgency: webpush.UrgencyHigh}
@@ -90,7 +93,7 @@ func reminderPayload(words locales.Push, r protocol.Reminder) payload {
 		data["communityId"], data["channelId"] = e.CommunityID, e.ChannelID
 		data["eventId"], data["startsAt"] = r.ID, e.StartsAt
 		p.Title, p.Body = protocol.Shorten(e.Name, maxText), eventBody(words, r.Kind)
-		p.ttl = min(max(0, e.StartsAt.Time().Sub(r.FiredAt.Time())), defaultTTL)
+		p.ttl = min(max(minEventTTL, e.StartsAt.Time().Sub(r.FiredAt.Time())), defaultTTL)
 		return p
 	}
 	m := r.Message

@@ -1,7 +1,9 @@
 import { Bell, CalendarCheck, Check, Clock, type IconNode, MapPin, Repeat, Volume2 } from "lucide";
 import type { ComponentChildren } from "preact";
+import { withDirection } from "../grammar/direction";
+import { withLinks } from "../grammar/literal";
 import { BotText } from "../markdown/bot-text";
-import { Link } from "../markdown/link";
+import { render } from "../markdown/render";
 import { fileUrl } from "../parts/avatar";
 import { Button } from "../parts/button";
 import { FormActions } from "../parts/form";
@@ -47,11 +49,11 @@ export function EventCard({ event, isFull, children }: Props) {
       {status !== "scheduled" && <b class={css[status]}>{text.event.statuses[status]}</b>}
       {isFull ? (
         <h2 class={css.name} dir="auto">
-          {name}
+          {withDirection(name)}
         </h2>
       ) : (
         <a class={css.name} href={path} dir="auto">
-          {name}
+          {withDirection(name)}
         </a>
       )}
       <Facts event={event} />
@@ -100,22 +102,13 @@ function Facts({ event }: { event: ShownEvent }) {
           <a href={pathOf.channel(channel.communityId, channel.id)}>{channel.name}</a>
         </Fact>
       )}
-      {event.location && <Fact icon={MapPin}>{withLinks(event.location)}</Fact>}
+      {event.location && <Fact icon={MapPin}>{linked(event.location)}</Fact>}
     </>
   );
 }
 
 /** A location is plain text, but the address of a map or a meeting should open with a click. */
-const withLinks = (plain: string) =>
-  plain.split(/(https?:\/\/[^\s<>]*[^\s<>.,;:!?)"'])/).map((part, i) =>
-    i % 2 ? (
-      <Link key={i} to={part}>
-        {part}
-      </Link>
-    ) : (
-      part
-    ),
-  );
+const linked = (plain: string) => render(withLinks(plain), { spans: [] });
 
 const Fact = ({ icon, children }: { icon: IconNode; children: ComponentChildren }) => (
   <p class={css.fact}>

@@ -107,7 +107,7 @@ export function shiftRepeat(repeat: Repeat, oldStart: string, start: string): Re
   return {
     ...repeat,
     ...(weekdays && { weekdays: weekdays.map((day) => (day + days + 7) % 7).sort() }),
-    ...(week && { week: week < 0 && isInLastWeek(date) ? week : weekOf(date) }),
+    ...(week && { week: (week < 0 && isInLastWeek(date)) || weekOf(date) > 4 ? -1 : weekOf(date) }),
     ...(lastDate && { lastDate: addDays(lastDate, days) }),
   };
 }
