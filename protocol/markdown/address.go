@@ -2,6 +2,7 @@ package markdown
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -66,7 +67,7 @@ func (s *scan) addressEnd(from int) int {
 				return hostEnd
 			}
 			isInHost = false
-		case char == '@', char == '%', char == '.' && unicode.IsLetter(firstRune(rest[1:])):
+		case char == '@', char == '%' && percentEncoded.MatchString(rest), char == '.' && unicode.IsLetter(firstRune(rest[1:])):
 			hostEnd = 0 // AutoMod must see the host at which a browser would arrive
 		case hostEnd == 0 && isASCIIWord(char) && beginsUnspacedText(rest[1:]):
 			hostEnd = at + 1
@@ -74,6 +75,8 @@ func (s *scan) addressEnd(from int) int {
 	}
 	return cmp.Or(hostEnd, len(s.source))
 }
+
+var percentEncoded = regexp.MustCompile(`^%[[:xdigit:]]{2}`)
 
 func isASCIIWord(r rune) bool { return r < utf8.RuneSelf && isWord(r) }
 

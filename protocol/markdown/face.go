@@ -22,11 +22,10 @@ func isFace(text string) bool {
 	letters, signs, hasEyes := 0, 0, false
 	chars := []rune(text)
 	for i := 1; i < len(chars)-1; i++ {
+		hasEyes = hasEyes || strings.ContainsRune("_ω▽∀", chars[i]) && chars[i-1] == chars[i+1]
 		switch char := chars[i]; {
-		case char == '_':
-			hasEyes = hasEyes || chars[i-1] == chars[i+1]
-		case strings.ContainsRune(`*~+=,.!?"，。！？、`, char):
-		case strings.ContainsRune("ωﾟﾉ", char), unicode.In(char, unicode.S, unicode.Po, unicode.Pd):
+		case strings.ContainsRune(`_*~+=,.!?"，。！？、`, char):
+		case strings.ContainsRune("ωﾟﾉˊˋ", char), unicode.In(char, unicode.S, unicode.Po, unicode.Pd):
 			signs++
 		case unicode.In(char, unicode.L, unicode.N):
 			letters++

@@ -85,7 +85,7 @@ func TestCharactersOfNames(t *testing.T) {
 		{&protocol.EmojiCreate.Operation, "name", emoji}, {&protocol.EmojiRename.Operation, "name", emoji},
 		{&protocol.AliasCreate.Operation, "name", groups},
 		{&protocol.UserRegister.Operation, "username", [2][]string{
-			{"mara.lopez", "M.a.r-a_", ".mara", "mara."}, {".", "..", "mara..lopez", "Mara López", "田中", "mara@example.org", "a/b"},
+			{"mara.lopez", "M.a.r-a_", ".mara"}, {"mara.", ".", "..", "mara..lopez", "Mara López", "田中", "mara@example.org", "a/b"},
 		}},
 	} {
 		fields := NewDecoder(row.op).fields

@@ -77,6 +77,7 @@ func TestTexts(t *testing.T) {
 		"Russian rule":          {words("дурак", "ёж", "мой", "сор"), texts{"ДУРАК", "дypaк", "еж", "мои\u0306", "дура\u0301к"}, texts{"дураки", "мои", "a cop"}},
 		"Greek rule":            {words("κακός"), texts{"ΚΑΚΟΣ", "κaκoς"}, texts{"άκακος"}},
 		"equal letters":         {words("げーむ", "バカ", "فاطمه", "علی", "madur"), texts{"ゲーム", "ｹﾞｰﾑ", "فاطمة", "علي", "maður"}, texts{"ばかり"}},
+		"katakana and accents":  {words("エロsite"), texts{"エロsíte"}, nil},
 		"katakana in patterns":  {patterns(`^\p{Katakana}{3}$`, `[ァ-ヶ]{5}`), texts{"テスト", "あアイウエオ"}, texts{"てすと"}},
 		"without spaces":        {allowing(words("バカ", "笨蛋", "โง่"), "バカンス"), texts{"お前はバカだ", "ﾊﾞｶ", "你是笨\u200b蛋吗", "คนโง่มาก"}, texts{"ハカ", "夏のバカンス"}},
 		"other scripts":         {words("바보", "कम", "كلب"), texts{"이 바보!", "कम है", "كَلْب", "كـلـب"}, texts{"바보트", "काम", "कमी"}},
@@ -194,10 +195,18 @@ func TestRepeats(t *testing.T) {
 	}
 }
 
+func TestEventTextsAreReadBothWays(t *testing.T) {
+	for text, want := range map[string]string{"scam": "scam", "sc**a**m": "scam\n\nsc**a**m"} {
+		if got := (&Content{Texts: []string{text}}).Text(); got != want {
+			t.Errorf("%q reads %q, want %q", text, got, want)
+		}
+	}
+}
+
 func TestFingerprints(t *testing.T) {
 	for text, isShort := range map[string]bool{
 		"thanks": true, "Thank you so much! 🎉": true, ":partying_parrot: :partying_parrot:": true,
-		"t.me/x": false, "www.a.example": false, "Claim your free prize": false,
+		":поздравляю_с_праздником:": true, "t.me/x": false, "www.a.example": false, "Claim your free prize": false,
 	} {
 		if got := Fingerprint(message(text)).IsShort; got != isShort {
 			t.Errorf("%q is short: %v", text, got)

@@ -15,7 +15,7 @@ type Print struct {
 	IsShort bool   // the message has only a few words or emoji, and no link or file
 }
 
-var emojiName = regexp.MustCompile(`:[\w+-]+:`)
+var emojiName = regexp.MustCompile(`:[\w+-]+:|:[\pL\pM\pN_]{1,32}:`)
 
 // Fingerprint hashes only letters, because spammers vary numbers, emoji and mentions, but in links the digits too. If a message
 // with files has a short text or none, the sizes of the files count instead, which stay the same when they are uploaded again.

@@ -18,7 +18,7 @@ import (
 // written. The others replace look-alikes or remove accents, always one character by one, so that the nth character is the
 // same place in all of them.
 type normalizer struct {
-	readings [5][]byte
+	readings [6][]byte
 	count    int
 
 	decomposed, composed []byte
@@ -45,6 +45,9 @@ func (n *normalizer) read(text string) [][]byte {
 		n.add(n.replaced)
 	}
 	if simplify(n.replaced) {
+		n.add(n.replaced)
+	}
+	if toHiragana(n.replaced) {
 		n.add(n.replaced)
 	}
 	return n.readings[:n.count]
@@ -210,8 +213,7 @@ var simpleLatin = tabulated(func(r rune) rune {
 	return replace(rareStrokedLetters, r)
 })
 
-// simplify replaces Latin letters by their base letters, katakana by hiragana and all digits by ASCII ones, and reports
-// whether it found any. Entries aren't simplified, so バカ doesn't block the common word ばかり.
+// simplify replaces Latin letters by their base letters and all digits by ASCII ones, and reports whether it found any.
 func simplify(text []rune) (isChanged bool) {
 	for i, r := range text {
 		switch {
@@ -221,7 +223,15 @@ func simplify(text []rune) (isChanged bool) {
 			isChanged = isChanged || text[i] != unicode.ToLower(r)
 		case isDigit(r):
 			text[i], isChanged = asciiDigit(r), true
-		case isUnspaced(r):
+		}
+	}
+	return isChanged
+}
+
+// toHiragana reports whether it has replaced any katakana. Entries keep theirs, so バカ doesn't block the common word ばかり.
+func toHiragana(text []rune) (isChanged bool) {
+	for i, r := range text {
+		if isUnspaced(r) {
 			text[i] = letters.Usual(r)
 			isChanged = isChanged || text[i] != r
 		}

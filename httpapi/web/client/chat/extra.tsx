@@ -1,6 +1,7 @@
 import { Forward } from "lucide";
 import { Fragment } from "preact";
 import { Components } from "../command/components";
+import { withDirection } from "../grammar/direction";
 import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import type { Attachment, Forwarded, Message, Sticker } from "../sdk/types";
@@ -48,7 +49,7 @@ export function Extra({ message, above }: Props) {
         <ForwardedFrom from={extra.forwarded} />
         {extra.forwarded.title && (
           <p dir="auto" class={css.title}>
-            {extra.forwarded.title}
+            {withDirection(extra.forwarded.title)}
           </p>
         )}
       </>

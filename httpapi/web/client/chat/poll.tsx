@@ -1,5 +1,6 @@
 import { Check } from "lucide";
 import { useState } from "preact/hooks";
+import { withDirection } from "../grammar/direction";
 import { render } from "../markdown/render";
 import { openConfirm } from "../parts/confirm";
 import { Icon } from "../parts/icon";
@@ -32,7 +33,7 @@ export function PollCard({ message }: { message: Message }) {
 /** A question has no Markdown, but it may name emoji, such as ":smile:". */
 const withEmoji = (question: string) =>
   render(
-    question
+    withDirection(question)
       .split(/(?<!\w):([\p{L}\p{M}\p{Nd}_+-]+):(?!\w)/u)
       .map((part, i) => ({ type: i % 2 ? "emoji" : "text", text: part })),
     { spans: [] },

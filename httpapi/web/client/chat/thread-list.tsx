@@ -1,5 +1,6 @@
 import { X } from "lucide";
 import { useLayoutEffect } from "preact/hooks";
+import { withDirection } from "../grammar/direction";
 import { excerptWithEmoji } from "../markdown/excerpt";
 import { Avatar } from "../parts/avatar";
 import { MessageBoundary } from "../parts/boundary";
@@ -67,7 +68,7 @@ function ThreadRow({ message }: { message: Message }) {
   return (
     <li>
       <button type="button" class={css.thread} aria-description={staff?.description} onClick={open}>
-        {message.extra?.thread?.name && <b dir="auto">{message.extra.thread.name}</b>}
+        {message.extra?.thread?.name && <b dir="auto">{withDirection(message.extra.thread.name)}</b>}
         <span class={css.line}>
           <Avatar user={author ?? deletedUser()} size="tiny" />
           <b dir="auto">{message.extra?.name || nameHere(author)}</b>

@@ -1,5 +1,6 @@
 import { Bell, BellOff, CircleCheck, Ellipsis, Lock, Pencil, X } from "lucide";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { withDirection } from "../grammar/direction";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
@@ -76,7 +77,7 @@ export function Thread({ parentId, replyId, communityId }: Props) {
       <header class={css.head}>
         <div class={css.title}>
           <h2 dir="auto" title={title}>
-            {title}
+            {withDirection(title)}
           </h2>
           {channel && !isPost && (
             <small>

@@ -85,7 +85,7 @@ export const findEntities = async (where: Conversation, wanted: Wanted, name: st
 
 /** The same for a component. While a search runs, it has those of the previous results that still fit. */
 export function useEntities(where: Conversation, wanted: Wanted | undefined, typed: string): Entity[] {
-  const name = typed.replace(/^[@#]/, "").trim();
+  const name = typed.replace(/^[@#＠＃]/, "").trim();
   const key = wanted && takesUsers(wanted) ? `@${name}` : "";
   const users = useLoad("members", key, () => loadUsers(where, wanted, name)).value ?? [];
   return wanted ? matching(where, wanted, takesUsers(wanted) ? users : [], name) : [];

@@ -92,7 +92,7 @@ export type FindEntities = (option: CommandOption, name: string) => Promise<read
 async function entityValue(typed: TypedOption, find: FindEntities): Promise<Checked> {
   const id = chosenValue(typed) ?? /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.exec(typed.text)?.[0];
   if (id) return id;
-  const name = typed.text.replace(/^[@#]/, "").toLowerCase();
+  const name = typed.text.replace(/^[@#＠＃]/, "").toLowerCase();
   const found = await find(typed.option, name);
   const byUsername = found.filter(({ user }) => user?.username.toLowerCase() === name);
   const byName = found.filter((one) => one.name.toLowerCase() === name);

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { withDirection } from "../grammar/direction";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { TextArea, TextField } from "../parts/field";
@@ -157,7 +158,7 @@ function PreviewCard({ id, name, description, avatar, banner }: CardProps) {
       <div class={css.about}>
         {avatarUrl ? <img class={css.avatar} src={avatarUrl} alt="" /> : <Tile community={{ id, name }} size="large" />}
         <b>{name}</b>
-        {description && <p dir="auto">{description}</p>}
+        {description && <p dir="auto">{withDirection(description)}</p>}
       </div>
     </section>
   );

@@ -45,7 +45,7 @@ export function findPrefix(before: string): TypedPrefix | undefined {
     /(?<![@#:/])([@#＠＃])(?!\p{M})([\p{L}\p{N}\p{M}_.-]*(?: [\p{L}\p{N}\p{M}_.-]+)?)$/u.exec(before) ??
     /(?<!\S)(#)([^\s\p{M}\p{ASCII}]\S*)$/u.exec(before) ?? // a channel such as 🤣┃memes
     // After text, a colon is punctuation, as in 注意：猫. Enter must send that, not choose an emoji.
-    /(?<![\p{L}\p{N}:/])(:|(?<!\S)：)([\p{L}\p{N}\p{M}_+-]{2,}|\p{sc=Han})$/u.exec(before);
+    /(?<![\p{L}\p{N}:/])(:|(?<!\S)：)([\p{L}\p{N}\p{M}_+-]{2,}|[\u3041-\u9fff\uac00-\ud7a3])$/u.exec(before);
   if (!found || isWord(before[found.index - 1])) return undefined;
   return { sign: found[1]?.normalize("NFKC") ?? "", word: found[2] ?? "", from: found.index };
 }

@@ -63,7 +63,7 @@ function convert(node: Node, context: Context): string {
   if (node instanceof Text) return escapeMarks(context.keepsNewlines ? node.data : node.data.replace(/[\t\r\n]/g, " "));
   if (!(node instanceof Element) || styleOf(node, "display") === "none") return "";
   if (node.matches("br")) return "\n";
-  if (node.matches("img")) return /^(:\w+:|\P{L}+)$/u.exec(node.getAttribute("alt") ?? "")?.[0] ?? ""; // only emoji
+  if (node.matches("img")) return /^(:[\p{L}\p{M}\p{N}_]+:|\P{L}+)$/u.exec(node.getAttribute("alt") ?? "")?.[0] ?? ""; // only emoji
   if (styleOf(node, "mso-list") === "Ignore" || node.matches("[data-marker]")) return "";
   if (isCode(node)) return convertCode(node, context);
   const added = marksOf(node).filter((mark) => !context.marks.includes(mark));

@@ -46,7 +46,14 @@ export type Section = "goTo" | "people" | "actions";
 const maxHits: Record<Section, number> = { goTo: 7, people: 5, actions: 4 };
 
 /** If the text begins with one of these signs, only this section is shown. */
-export const signs: Record<string, Section> = { "#": "goTo", "@": "people", ">": "actions" };
+export const signs: Record<string, Section> = {
+  "#": "goTo",
+  "＃": "goTo",
+  "@": "people",
+  "＠": "people",
+  ">": "actions",
+  "＞": "actions",
+};
 
 const channelsAndCommunities = (): Candidate[] =>
   (communities.value ?? []).flatMap((community) => [

@@ -18,7 +18,7 @@ const anyName = names.join("|");
 
 /** Matches a phrase, in which nothing is a filter, or else a filter. A value with spaces needs quotation marks. */
 const phraseOrFilter = new RegExp(
-  `["“„][^"“”]*["“”]|(?<=^|\\s)-?(${anyName}):(?: +(?! |-?(?:${anyName}):))?(?:[@#]?["“„]([^"“”]*)["“”]?|[@#]?(\\S*))`,
+  `["“„][^"“”]*["“”]|(?<=^|\\s)-?(${anyName}):(?: +(?! |-?(?:${anyName}):))?(?:[@#＠＃]?["“„]([^"“”]*)["“”]?|[@#＠＃]?(\\S*))`,
   "gi",
 );
 

@@ -8,7 +8,7 @@ const lastOfHost = /[A-Za-z\d][,;:!(]?([^\p{ASCII}\uFDD0])/uy;
 const afterHost = /[/?#]/y;
 const nextAddress = /www\.|https?:\/\//iy;
 /** Shows that the host goes on. AutoMod must see the host at which a browser would arrive. */
-const moreOfHost = /[@%]|\.\p{L}/uy;
+const moreOfHost = /@|%[\dA-Fa-f]{2}|\.\p{L}/uy;
 
 /** Reads an address that stands in the text without brackets. It ends where a reader sees it end. */
 export function readAddress(scan: Scan): Node | undefined {

@@ -31,6 +31,7 @@ function withMarkedLines(nodes: readonly Node[]): Node[] {
     words += text;
     return text;
   });
+  if (!rightToLeft.test(words)) return [...nodes];
   const marks = words.split("\n").map(markFor).reverse();
   const first = textNode(marks.pop() ?? "");
   return mergeTexts([first, ...mapTexts(nodes, (text) => text.replace(/\n/g, () => `\n${marks.pop()}`))]);

@@ -3,9 +3,9 @@ export const faceShape = /[(（][^()（）|\\:\n\uFDD0]{3,14}[)）]/uy;
 
 /** Whether a match of `faceShape` is a kaomoji such as (*^▽^*) or (*T_T*), and no emphasis such as (*a*). */
 export function isFace(text: string): boolean {
-  const letters = text.match(/(?![ωﾟﾉ])[\p{L}\p{N}]/gu)?.length ?? 0;
-  const signs = text.match(/(?![*~+=,.!?"，。！？、])[\p{S}\p{Po}\p{Pd}ωﾟﾉ]/gu)?.length ?? 0;
-  return !/\*\*|~~/.test(text) && ((signs >= 2 && letters <= 1) || (/(.)_\1/u.test(text) && letters <= 2));
+  const letters = text.match(/(?![ωﾟﾉˊˋ])[\p{L}\p{N}]/gu)?.length ?? 0;
+  const signs = text.match(/(?![*~+=,.!?"，。！？、])[\p{S}\p{Po}\p{Pd}ωﾟﾉˊˋ]/gu)?.length ?? 0;
+  return !/\*\*|~~/.test(text) && ((signs >= 2 && letters <= 1) || (/(.)[_ω▽∀]\1/u.test(text) && letters <= 2));
 }
 
 /** Whether the backtick at an index belongs to a face such as (´・ω・`). */

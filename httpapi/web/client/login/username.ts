@@ -3,7 +3,7 @@ import { fold } from "../state/match";
 
 export const minUsername = 3;
 /** The server's rule for the characters of a username. Phone keyboards add spaces, which are trimmed. */
-export const usernamePattern = String.raw`(?!.*\.\.)\s*[\w.\-]+\s*`;
+export const usernamePattern = String.raw`(?!.*\.\.)\s*[\w.\-]*[\w\-]\s*`;
 
 const cyrillic = "абвгдеёжзийклмнопрстуфхцчшщъыьэюяєіїґ";
 const inLatin = "a,b,v,g,d,e,e,zh,z,i,y,k,l,m,n,o,p,r,s,t,u,f,kh,ts,ch,sh,shch,,y,,e,yu,ya,ye,i,yi,g".split(",");

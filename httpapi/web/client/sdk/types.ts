@@ -1236,7 +1236,7 @@ export interface Events {
   "pollVoteUpdated": PollVoteUpdated;
   /** Reports that the user has marked one or all posts of a forum as read. The user's own devices get it. A post is a message with extra.thread, so its other changes arrive as events about messages. */
   "postRead": PostRead;
-  /** Reports that the user's community levels, channel mutes, order or folders have changed. The user's own devices get it, with all of these preferences. There is no event when a mute expires. */
+  /** Reports that the user's community levels, channel mutes, order, folders or seen events have changed. The user's own devices get it, with all of these preferences. There is no event when a mute expires. */
   "preferencesUpdated": Preferences;
   /** Reports how many members of a community are online. Only a socket with a window of the member list gets it, unless that window is compact. */
   "presence.count": OnlineCount;
@@ -2700,6 +2700,8 @@ export interface CommunityPermissions {
 /** A member's own settings for a community. They end with the membership. */
 export interface CommunityPreferences {
   communityId: string;
+  /** scheduled events that were created later are unread; absent: all are */
+  eventsSeenAt?: string;
   /** communities with the same name here share a folder */
   folder: string | null;
   /** clients leave muted channels out of their list */
@@ -3899,6 +3901,7 @@ export interface EvasionHint {
 /** What the first screen needs of an open event. */
 export interface EventSummary {
   channelId: string | null;
+  createdAt: string;
   id: string;
   name: string;
   startsAt: string;
@@ -7273,7 +7276,7 @@ export interface RegisterUser {
   code?: string | null;
   email?: string | null;
   password: string;
-  /** Has ASCII letters, digits, underscores, hyphens and periods, but no two periods in a row. It is stored in lowercase. */
+  /** Has ASCII letters, digits, underscores, hyphens and periods, but no period at the end or after another. It is stored in lowercase. */
   username: string;
 }
 
@@ -7295,7 +7298,7 @@ export interface RemindedEvent {
   startsAt: string;
 }
 
-/** An entry of the inbox about a saved message, or about a scheduled event that the user is interested in. */
+/** An entry of the inbox about a saved message, or about a scheduled event that the user is interested in. Later releases may add kinds. */
 export interface Reminder {
   /** null for a message */
   event: RemindedEvent | null;
@@ -7303,7 +7306,7 @@ export interface Reminder {
   /** of the message or event; a reminder replaces an earlier one with the same ID */
   id: string;
   isRead: boolean;
-  kind: "message" | "eventSoon" | "eventMoved" | "eventCanceled";
+  kind: "message" | "eventSoon" | "eventMoved" | "eventCanceled" | "eventRelocated" | "eventMovedAndRelocated" | "eventStarted" | "eventChannelDeleted";
   /** null for an event; otherwise as in SavedMessage */
   message: SavedContent | null;
 }
@@ -8067,6 +8070,7 @@ export interface ScheduledEvent {
   communityId: string;
   /** the file of the cover picture */
   coverId: string | null;
+  createdAt: string;
   /** null: the account was deleted */
   creatorId: string | null;
   /** the running or next occurrence, or else the last */
@@ -8557,6 +8561,7 @@ export interface ShownEvent {
   communityId: string;
   /** the file of the cover picture */
   coverId: string | null;
+  createdAt: string;
   /** null: the account was deleted */
   creatorId: string | null;
   /** the running or next occurrence, or else the last */
@@ -9493,6 +9498,8 @@ export interface UpdateNotificationSettings {
 }
 
 export interface UpdatePreferences {
+  /** The createdAt of the newest scheduled event that the user has seen. It never moves back. */
+  eventsSeenAt?: string | null;
   hideMuted?: boolean | null;
   id: string;
   level?: "all" | "mentions" | "none" | null;

@@ -1,3 +1,4 @@
+import { isWord } from "../grammar/tree";
 import { maxSpans } from "../sdk/limits";
 import type { SpanInput } from "../sdk/types";
 import { isTyped } from "./draft-span";
@@ -6,9 +7,6 @@ import { withoutHidden } from "./typed-mention";
 /** The server's rule for the name of a custom emoji. One character is enough if it isn't ASCII. */
 export const emojiName = /(?!\p{M}|\w(?![\p{L}\p{M}\p{Nd}_]))[\p{Ll}\p{Lm}\p{Lo}\p{M}\p{Nd}_]{1,32}/u;
 const typedEmoji = new RegExp(`:${emojiName.source}:`, "u");
-
-/** Only ASCII counts, because Chinese and Japanese have no spaces around an emoji. */
-const isWord = (character = "") => /[a-z\d]/i.test(character);
 
 export const mayHaveEmoji = (spans: readonly SpanInput[]) =>
   spans.some((span) => isTyped(span) && typedEmoji.test(span.text ?? ""));

@@ -20,7 +20,7 @@ test("typed custom emoji become spans", () => {
     ["**:party:** ||:_a_:||", "**{party}** ||{_a_}||"],
     [":other::party: :other: :party:", ":other::party: :other: {party}"],
     ["これは:草:です、:party:だ :e\u0301:", "これは{草}です、{party}だ {é}"],
-    ["at 10:100:5 in std::party::x"],
+    ["at 10:100:5 in std::party::x, ключ:party:значение"],
     ["`:party:` and \\:party:"],
     ["```\n:party:\n```"],
     ["https://example.org/:party:/x"],

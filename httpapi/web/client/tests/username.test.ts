@@ -9,6 +9,7 @@ test("an invalid username gets a suggestion", () => {
     ["mara..lopez", "mara.lopez"],
     ["mara@example.org", "mara"],
     ["@mara", "mara"],
+    ["mara.", "mara"],
     ["ｍａｒａ", "mara"],
     ["Юлия Жукова", "yuliya.zhukova"],
     ["田中 Taro", "taro"],

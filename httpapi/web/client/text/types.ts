@@ -4405,6 +4405,10 @@ export type Texts = {
       "message": string;
       "eventSoon": string;
       "eventMoved": string;
+      "eventRelocated": string;
+      "eventMovedAndRelocated": string;
+      "eventStarted": string;
+      "eventChannelDeleted": string;
       "eventCanceled": string;
     };
   };
