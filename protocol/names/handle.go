@@ -21,7 +21,9 @@ var (
 
 // IsUsername reports whether the characters of a name fit a new account. No period may follow another, as on Discord, or
 // come last: "ann." would get the mention in "Thanks, @ann."
-func IsUsername(name string) bool { return username.MatchString(name) && !strings.Contains(name+".", "..") }
+func IsUsername(name string) bool {
+	return username.MatchString(name) && !strings.Contains(name+".", "..")
+}
 
 // ToUsername returns the closest username of at most limit characters, or "" if too little of the name is left.
 func ToUsername(name string, limit int) string {

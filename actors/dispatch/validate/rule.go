@@ -207,7 +207,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 		return rule{name: "matches", message: field + " must match " + arg + " regular expression", passes: matches(regexp.MustCompile(arg))}
 	case "username":
 		return rule{name: "matches", passes: func(v jsonValue) bool { return names.IsUsername(v.Str) },
-			message: "Username can only contain letters, numbers, underscores, hyphens, and single periods"}
+			message: "Username can only contain letters, numbers, underscores, hyphens, and periods between them"}
 	case "groupName":
 		return rule{name: "matches", passes: func(v jsonValue) bool { return names.IsGroupName(v.Str) },
 			message: field + " can only contain letters, numbers, underscores, and hyphens"}
