@@ -10,6 +10,8 @@ const (
 	// faceShape matches short text in parentheses. It excludes what makes spoilers, escapes, emoji, mentions and code.
 	faceShape   = `[(（][^()（）|\\:\n` + atomStart + `]{3,14}[)）]`
 	longestFace = 64 // bytes
+	// faceWithMarks matches faces with marks outside parentheses: arms, pompoms, and the first star of sparkles.
+	faceWithMarks = `\\_\(ツ\)_|_\(:[3з]」∠\)_|\*\^[^\n|]?\^\*|\*\\\(\^[^\n|]\^\)/\*|\*[:.｡･ﾟ゜]\.?[｡･ﾟ゜]`
 )
 
 var facePattern = regexp.MustCompile(`^` + faceShape)

@@ -41,7 +41,7 @@ func init() {
 	)
 	pattern := func(expression string) *regexp.Regexp { return regexp.MustCompile(`^(?:` + expression + `)`) }
 	for _, rule := range []inlineRule{
-		{`\_*`, 16, pattern(`\\_\(ツ\)_|_\(:[3з]」∠\)_|\*\^[^\n|]?\^\*`), (*scan).readText}, // faces with marks outside parentheses
+		{`\_*`, 16, pattern(faceWithMarks), (*scan).readText},
 		{`(` + "（"[:1], longestFace, facePattern, (*scan).readFace},
 		{`\`, 1, pattern(`\\`), (*scan).readPath},
 		{`\`, 2, pattern(`\\([[:punct:]])`), (*scan).readEscape},

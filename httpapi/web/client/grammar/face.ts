@@ -1,6 +1,9 @@
 /** Short text in parentheses, without what makes spoilers, escapes, emoji, mentions and code. */
 export const faceShape = /[(（][^()（）|\\:\n\uFDD0]{3,14}[)）]/uy;
 
+/** Faces with marks outside parentheses: arms, pompoms, and the first star of sparkles. */
+export const faceWithMarks = /\\_\(ツ\)_|_\(:[3з]」∠\)_|\*\^[^\n|]?\^\*|\*\\\(\^[^\n|]\^\)\/\*|\*[:.｡･ﾟ゜]\.?[｡･ﾟ゜]/uy;
+
 /** Whether a match of `faceShape` is a kaomoji such as (*^▽^*) or (*T_T*), and no emphasis such as (*a*). */
 export function isFace(text: string): boolean {
   const letters = text.match(/(?![ωﾟﾉˊˋ])[\p{L}\p{N}]/gu)?.length ?? 0;

@@ -1,5 +1,5 @@
 import { readAddress } from "./address";
-import { faceShape, isFace } from "./face";
+import { faceShape, faceWithMarks, isFace } from "./face";
 import { mergeTexts, readMarks, type Scan } from "./mark";
 import { expandAtoms, isWord, type Node, textNode } from "./tree";
 
@@ -13,8 +13,7 @@ type Rule = [pattern: RegExp, read: (match: string[], scan: Scan) => Node | unde
 const starts = /[\\\uFDD0[<:*_~|(（]|https?:|www\./gi;
 
 const rules: Rule[] = [
-  // Faces with marks outside parentheses, such as the arms of ¯\_(ツ)_/¯.
-  [/\\_\(ツ\)_|_\(:[3з]」∠\)_|\*\^[^\n|]?\^\*/uy, ([all = ""]) => textNode(all)],
+  [faceWithMarks, ([all = ""]) => textNode(all)],
   [faceShape, ([all = ""]) => (isFace(all) ? textNode(all) : undefined)],
   // A Windows path without the marks at its end.
   [/(?<=(?:^|\W)[A-Za-z]:)\\(?:[^\s|\uFDD0]*[^\s|\uFDD0*_~])?/y, ([all = ""]) => textNode(all)],
