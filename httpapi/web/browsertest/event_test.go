@@ -105,6 +105,7 @@ func TestCourse(t *testing.T) {
 	bea.See("Each date must end before the next one starts")
 	bea.Screenshot("event-overlap")
 	bea.Click("Repeat until Jan 30, 2061")
+	bea.Until(`document.activeElement.name === "lastDate"`)
 	hasValue("End", "2060-12-05T21:00")
 	bea.ClickOn(`document.querySelector("input[aria-label=Wednesday] + span")`)
 	bea.Resize(webtest.Phone)
@@ -142,9 +143,14 @@ func TestNewEventIsUnread(t *testing.T) {
 		})
 		bea.Until(isUnread)
 		bea.Open(general)
-		bea.Click("Events, ")
-		bea.See(name)
-		bea.Click("general")
+		if name == "Picnic" {
+			bea.Click("Heron & Hull: menu")
+			bea.Click("Mark as read")
+		} else {
+			bea.Click("Events, ")
+			bea.See(name)
+			bea.Click("general")
+		}
 		bea.Until("!" + isUnread)
 	}
 	bea.Open(general)

@@ -10,12 +10,14 @@ import { MuteMenu } from "./mute-menu";
 
 interface MarkReadProps {
   conversations: readonly { id: string }[];
-  mark: () => Promise<void>;
+  hasUnreadEvents?: boolean;
+  mark: () => Promise<unknown>;
 }
 
 /** The menu entry that marks conversations as read, if any of them is unread. */
-export function MarkReadItem({ conversations, mark }: MarkReadProps) {
-  if (!conversations.some(({ id }) => unreadOf(id).messages + unreadOf(id).mentions > 0)) return null;
+export function MarkReadItem({ conversations, hasUnreadEvents, mark }: MarkReadProps) {
+  if (!hasUnreadEvents && !conversations.some(({ id }) => unreadOf(id).messages + unreadOf(id).mentions > 0))
+    return null;
   return (
     <MenuItem icon={CheckCheck} onClick={() => mark().catch(toastFailure)}>
       {text.notice.markAsRead}

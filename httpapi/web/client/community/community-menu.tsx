@@ -13,6 +13,7 @@ import { ChooseViewedRole } from "../role/view-as-role";
 import { firstPage } from "../settings/community-pages";
 import { channelsIn } from "../state/channel";
 import { communityOf } from "../state/community";
+import { markEventsSeen, unreadEventsIn } from "../state/event";
 import { joiningOf } from "../state/joining";
 import { me } from "../state/me";
 import { selfAssignableRoles } from "../state/member-role";
@@ -35,7 +36,11 @@ export function CommunityMenu({
   const firstSettingsPage = firstPage(communityId);
   return (
     <Menu label={name} titled {...menu}>
-      <MarkReadItem conversations={channels} mark={() => markCommunityRead(communityId, channels)} />
+      <MarkReadItem
+        conversations={channels}
+        hasUnreadEvents={unreadEventsIn(communityId).length > 0}
+        mark={() => Promise.all([markCommunityRead(communityId, channels), markEventsSeen(communityId)])}
+      />
       {mayInvite(communityId) && (
         <MenuItem icon={UserPlus} onClick={() => openInvite(communityId)}>
           {text.invite.invite}

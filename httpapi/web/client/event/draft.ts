@@ -105,6 +105,15 @@ export function inTimeZone(draft: Draft, timeZone: string, event?: ScheduledEven
   return { ...draft, ...(hasOwnRule ? { timeZone, start: converted.start, end: converted.end } : converted) };
 }
 
+/** Whether a zone puts a series from UTC on another day, where no rule has the same dates: day 1 becomes day 31 or 30. */
+export function mayLoseDates(draft: Draft, event?: ScheduledEvent): boolean {
+  if (event?.schedule.timeZone !== "UTC" || event.schedule.repeat?.frequency !== "monthly") return false;
+  const schedule = remainingSchedule(event);
+  const { start } = fromUtc(schedule, draft.timeZone);
+  const days = [start, schedule.start].map((time) => asUtc(time).getUTCDate());
+  return days[0] !== days[1] && (!!schedule.repeat?.week || Math.max(...days) > 28);
+}
+
 /** Corrects an end that was meant as the end of the whole series. Equal times of day give no length. */
 export function endAsLastDate({ start, end }: Period): Pick<Draft, "end" | "lastDate"> {
   const [from, to] = [start.slice(10), end.slice(10)];

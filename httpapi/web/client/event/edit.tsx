@@ -90,7 +90,12 @@ export function EditEvent({ communityId, event, onClose }: Props) {
             />
             {isTooLong && (
               <FormActions>
-                <Button onClick={() => change(endAsLastDate(draft))}>
+                <Button
+                  onClick={({ currentTarget }) => {
+                    currentTarget.form?.querySelector<HTMLElement>("[name=lastDate]")?.focus(); // this button goes away
+                    change(endAsLastDate(draft));
+                  }}
+                >
                   {text.event.useAsLastDate(formatDate(endAsLastDate(draft).lastDate))}
                 </Button>
               </FormActions>

@@ -6,7 +6,7 @@ import { useId } from "../parts/use-id";
 import type { ScheduledEvent } from "../sdk/types";
 import { text } from "../text";
 import { weekdayName } from "../text/format";
-import { type Draft, inTimeZone, keptRepeat } from "./draft";
+import { type Draft, inTimeZone, keptRepeat, mayLoseDates } from "./draft";
 import * as css from "./event.module.css";
 import { describeRepeat, hasWeekdays, repeatChoices, weekdayOf } from "./repeat";
 import { asUtc, isComplete, ownTimeZone, zoneName } from "./time";
@@ -41,7 +41,7 @@ export function RepeatFields({ draft, initial, event, lastDateError, onChange }:
       />
       <SelectField
         label={text.event.repeat}
-        hint={event?.exceptions && text.event.resetsDates}
+        hint={mayLoseDates(draft, event) ? text.event.mayLoseDates : event?.exceptions && text.event.resetsDates}
         options={Object.entries(rules).map(([value, rule]) => ({ value, name: describeRepeat(rule, start) }))}
         value={draft.repeat}
         onChange={(repeat) => onChange({ repeat })}

@@ -1,6 +1,6 @@
 import { maxStartEvents } from "../sdk/limits";
 import type { Channel, EventSummary, ScheduledEvent } from "../sdk/types";
-import { on, read } from "../wire/connection";
+import { command, on, read } from "../wire/connection";
 import { crowdDelay, permissionsIn } from "./community-permission";
 import { preferencesIn } from "./community-preference";
 import { hasInitialData, onInitialData } from "./initial-data";
@@ -23,6 +23,12 @@ export const eventsIn = (communityId: string) => summaries.at(communityId);
 export function unreadEventsIn(communityId: string) {
   const seenAt = preferencesIn(communityId)?.eventsSeenAt ?? "";
   return (eventsIn(communityId).value ?? []).filter(({ createdAt }) => createdAt > seenAt);
+}
+
+export async function markEventsSeen(communityId: string) {
+  const times = unreadEventsIn(communityId).map(({ createdAt }) => createdAt);
+  const eventsSeenAt = times.sort().at(-1);
+  if (eventsSeenAt) await command("preference.update", { id: communityId, eventsSeenAt });
 }
 
 export const isOpenEvent = ({ status }: Summary) => status === "scheduled" || status === "active";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
-import { changesOf, draftOf, endAsLastDate, inTimeZone, scheduleOf } from "../event/draft";
+import { changesOf, draftOf, endAsLastDate, inTimeZone, mayLoseDates, scheduleOf } from "../event/draft";
 import { linkedEvents } from "../event/linked";
 import { choiceOf, describeRepeat, overlaps } from "../event/repeat";
 import { localTimeOf, startingAt } from "../event/time";
@@ -120,6 +120,24 @@ test("a series in UTC keeps its moments in the time zone that it gets", () => {
     const passing = inTimeZone(draftOf(event), "Asia/Tokyo", event);
     assert.deepEqual(asSent(scheduleOf(inTimeZone(passing, timeZone, event))), { timeZone, start, end, repeat });
     assert.equal(inTimeZone({ ...passing, start: "2027-06-08T10:00" }, timeZone, event).start, "2027-06-08T10:00");
+  }
+});
+
+test("the form warns if a monthly series from UTC has other dates in its new zone", () => {
+  const rows: [string, Repeat, boolean][] = [
+    ["2027-02-01T01:00", { frequency: "monthly" }, true],
+    ["2027-02-03T01:00", { frequency: "monthly", weekdays: [2], week: 1 }, true],
+    ["2027-02-03T01:00", { frequency: "monthly" }, false],
+    ["2027-02-01T18:00", { frequency: "monthly", weekdays: [0], week: 1 }, false],
+    ["2027-02-01T01:00", { frequency: "weekly" }, false],
+  ];
+  for (const [start, repeat, warns] of rows) {
+    const event = {
+      schedule: { timeZone: "UTC", start, repeat },
+      current: { originalStart: `${start}:00Z` },
+    } as ScheduledEvent;
+    assert.equal(mayLoseDates(draftOf(event), event), false);
+    assert.equal(mayLoseDates(inTimeZone(draftOf(event), "America/New_York", event), event), warns, start);
   }
 });
 
