@@ -143,8 +143,9 @@ func TestDocumentHasEveryOperation(t *testing.T) {
 	}
 	raw = regexp.MustCompile(`"description":"(\\.|[^"\\])*",|,"description":"(\\.|[^"\\])*"`).ReplaceAll(raw, nil)
 	for _, want := range []string{
+		`"username":{"maxLength":32,"minLength":2,"type":"string"}`, // rules
+
 		`"lastSeen":{"format":"date-time","type":["string","null"]}`,                                                                                      // nullable, but required
-		`"username":{"maxLength":32,"minLength":2,"type":"string"}`,                                                                                       // rules
 		`{"name":"limit","in":"query","schema":{"default":50,"type":"integer"}}`,                                                                          // query parameter
 		`{"name":"channelId","in":"path","required":true,"schema":{"format":"uuid","type":"string"}}`,                                                     // path parameter
 		`"accessToken":{"type":"string"},"isNewAccount":{"type":"boolean"},"refreshToken":{"type":"string"}},"required":["accessToken"],"type":"object"}`, // omitempty

@@ -66,7 +66,8 @@ func TestHEICAsPicture(t *testing.T) {
 	} {
 		a := server.upload(uploadForm("IMG_1.HEIC", "image/heic", photo, resourceType))
 		var f protocol.File
-		if err := json.Unmarshal([]byte(a.body), &f); err != nil || a.status != 201 || f.MimeType != "image/jpeg" || f.Filename != "IMG_1.jpg" {
+		if err := json.Unmarshal([]byte(a.body), &f); err != nil || a.status != 201 ||
+			f.MimeType != "image/jpeg" || f.Filename != "IMG_1.jpg" {
 			t.Fatalf("%s: %d %s", resourceType, a.status, a.body)
 		}
 		if _, err := server.db.Pool().Exec(t.Context(), `UPDATE file SET resource_type = 'USER_AVATAR'`); err != nil { // visible to all
@@ -74,7 +75,8 @@ func TestHEICAsPicture(t *testing.T) {
 		}
 		body := call(t, server.addr, "GET", "/api/file/"+f.ID.String(), "", withToken).body
 		c, err := jpeg.DecodeConfig(strings.NewReader(body))
-		if err != nil || c.Width != want || strings.Contains(body, "52.5N") || fmt.Sprintf("%x", sha256.Sum256([]byte(body))) != f.Checksum {
+		if err != nil || c.Width != want || strings.Contains(body, "52.5N") ||
+			fmt.Sprintf("%x", sha256.Sum256([]byte(body))) != f.Checksum {
 			t.Errorf("%s: %d pixels, %v: %q", resourceType, c.Width, err, body)
 		}
 	}

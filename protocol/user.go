@@ -44,7 +44,8 @@ type RegisterUser struct {
 	// Code is the code of an invite. It is optional while registration is open. It can also be the token of a ClaimLink: then the
 	// person takes over a placeholder.
 	Code string `json:"code" rule:"trim,optional,string"`
-	// Username has ASCII letters, digits, underscores, hyphens and periods, but no period at the end or after another. It is stored in lowercase.
+	// Username has ASCII letters, digits, underscores, hyphens and periods, but no period at the end or after another.
+	// It is stored in lowercase.
 	Username string  `json:"username" rule:"trim,username,max=32|Username must be at most 32 characters,min=2|Username must be at least 2 characters,string"`
 	Password string  `json:"password" rule:"nfc,max=128|Password must be at most 128 characters,min=8|Password must be at least 8 characters,string"`
 	Email    *string `json:"email" rule:"trim,optionalBlank,email"`

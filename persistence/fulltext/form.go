@@ -41,7 +41,9 @@ func formsOf(word string, queryHasAccents bool) (list []wordForms) {
 		stem := l.stem(word)
 		root := l.rootOf(word, stem)
 		if length := utf8.RuneCountInString(stem); length >= minRoot && utf8.RuneCountInString(root) >= minRoot {
-			list = append(list, wordForms{l, word, stem, strings.TrimRight(word, l.vowels), root, queryHasAccents || length >= minDistinctStem})
+			list = append(list, wordForms{
+				l, word, stem, strings.TrimRight(word, l.vowels), root, queryHasAccents || length >= minDistinctStem,
+			})
 		}
 	}
 	return list

@@ -103,7 +103,8 @@ func TestValidationTexts(t *testing.T) {
 		{"invite, beyond the column", &protocol.InviteCreate.Operation, `{"maxUses":4294967296,"communityIds":[]}`, []string{"maxUses must be an integer number"}},
 		{"invite, exponent is an integer", &protocol.InviteCreate.Operation, `{"maxUses":1e1,"communityIds":[]}`, nil},
 		{"register, custom texts", &protocol.UserRegister.Operation, `{"code":"c","username":"a b","password":"x"}`, []string{
-			"Username can only contain letters, numbers, underscores, hyphens, and periods between them", "Password must be at least 8 characters"}},
+			"Username can only contain letters, numbers, underscores, hyphens, and periods between them",
+			"Password must be at least 8 characters"}},
 		{"register, blank email", &protocol.UserRegister.Operation, `{"code":"c","username":"ada","password":"longenough","email":""}`, nil},
 		{"register, bad email", &protocol.UserRegister.Operation, `{"code":"c","username":"ada","password":"longenough","email":"x"}`, []string{"email must be an email"}},
 		{"register, invisible character in email", &protocol.UserRegister.Operation,

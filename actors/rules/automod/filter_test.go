@@ -92,7 +92,8 @@ func TestTexts(t *testing.T) {
 				"https://good.example.a.example", "https://notgood.example", "https://gооd.example", `https://a.example\@good.example`,
 				"https://code.example/ours/../theirs", "https://code.example/ourselves", "https://good.example,.a.example", "http://2130706433", "http://[::1]/",
 				"看https://a.example获取", "https://good.example中a.example", "https://good.example中@a.example", "https://good.example中%2ea",
-				"https://good.example和https://a.example", "链接:https://a.example", "https://good.example에서.a.example", "https://good.example．a.example",
+				"https://good.example和https://a.example", "链接:https://a.example", "https://good.example에서.a.example",
+				"https://good.example．a.example",
 			},
 			texts{
 				"see main.go, e.g. v1.2", "(https://good.example).", "<https://docs.GOOD.example:8443/a?b=c>", "https://code.example/ours/x", "awww.nice",

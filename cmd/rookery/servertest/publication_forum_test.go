@@ -113,7 +113,8 @@ func checkCopiedLinks(f publicForum) {
 		f.expect(questionPage, id+"</a>", "!/public/posts/"+id)
 	}
 	page := f.expand("/public/channels/$forum")
-	if got, body := f.visit(forum).Header.Get("Location"), f.visit(forum, asBrowser).body; got != page || !strings.Contains(body, "url="+page) {
+	body := f.visit(forum, asBrowser).body
+	if got := f.visit(forum).Header.Get("Location"); got != page || !strings.Contains(body, "url="+page) {
 		f.t.Errorf("the forum's link leads to %q, and a browser gets %s", got, body)
 	}
 	f.as("me", `DELETE /api/channels/$forum/publication {}`)

@@ -23,7 +23,8 @@ func TestUsernameSuggestion(t *testing.T) {
 	mara.Click("Join")
 	mara.Say("Hola")
 	bea.See("Mara López")
-	if user := webtest.Ask[struct{ DisplayName string }](bea, "GET", "/api/users/username/mara.lopez", nil); user.DisplayName != "Mara López" {
+	user := webtest.Ask[struct{ DisplayName string }](bea, "GET", "/api/users/username/mara.lopez", nil)
+	if user.DisplayName != "Mara López" {
 		t.Errorf("the display name is %q", user.DisplayName)
 	}
 }
