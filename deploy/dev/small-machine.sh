@@ -1,6 +1,6 @@
 #!/bin/bash
-# Runs a new server and its Postgres on one core in a cgroup, and fails unless they survive a busy minute: see "Smallest
-# machine" in deploy/docs/scaling.md. It needs root, curl, jq, ffmpeg and port 3900.
+# Runs a new server and its Postgres on one core in a cgroup, and fails unless they survive a busy minute: see "A small
+# machine" in deploy/docs/benchmark.md. It needs root, curl, jq, ffmpeg and port 3900.
 #   deploy/dev/small-machine.sh ROOKERY CGROUP-DIRECTORY
 set -euo pipefail
 rookery=$1 cgroup=$2 address=127.0.0.1:3900 token=''
