@@ -125,6 +125,11 @@ func checkReleasedData(t *testing.T, r release) {
 	if err := json.Unmarshal(shiftTimes(r.readGzip(t, "answers.json.gz"), age), &answers); err != nil {
 		t.Fatal(err)
 	}
+	for _, was := range answers {
+		if was.Path == discord.EventReady { // the bot was online, and goes offline soon after the start unless it reconnects
+			readAsBot(t, n, was.As, was.Path)
+		}
+	}
 	tokens := map[string]string{}
 	for _, was := range answers {
 		if strings.HasPrefix(was.Path, discordPrefix) || was.Path[0] != '/' {
