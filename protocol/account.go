@@ -21,7 +21,7 @@ type DeleteOwnAccount struct {
 	CurrentPassword string `json:"currentPassword"`
 }
 
-// EraseOwnAccount deletes the caller's account with all its messages, their files and the replies to them. Its sessions end
+// EraseOwnAccount deletes the caller's account with all its messages and their files. Others' replies stay. Its sessions end
 // immediately. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then, administrators see
 // deletingSince.
 type EraseOwnAccount DeleteOwnAccount

@@ -85,7 +85,7 @@ type SetUserRole struct {
 // DeleteUser deletes the account of another user.
 type DeleteUser GetAccount
 
-// EraseUser deletes another user's account with all its messages, their files and the replies to them. Only instance owners can do
+// EraseUser deletes another user's account with all its messages and their files. Others' replies stay. Only instance owners can do
 // this. Without a fresh login, the account goes to the trash, and its messages stay until it is purged. The account's logins end at
 // once. A job then deletes at least about 100,000 messages an hour, and the account at the end. Until then administrators see
 // `deletingSince`.
