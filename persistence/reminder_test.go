@@ -265,7 +265,7 @@ func TestEventReminderTiming(t *testing.T) {
 		"relocated, skipped":  {{1, skip + newPlace, 200, "Canceled 60"}, {6, keep, 200, "Relocated 200"}},
 		"started late":        {soon, {70, begin, 60, "Started 60"}, {71, begin, 60, ""}},
 		"relocated, running": {
-			{58, keep + `, status = 'active'`, 60, ""}, {61, relocate, 60, "Relocated 60"}, {62, relocate, 60, ""},
+			soon, {58, keep + `, status = 'active'`, 60, ""}, {61, relocate, 60, "Relocated 60"}, {62, relocate, 60, ""},
 			{66, keep, 60, "Relocated 60"},
 		},
 		"started early": {soon, {58, keep + `, status = 'active'`, 60, ""}},

@@ -190,7 +190,7 @@ func TestNamesInOtherScripts(t *testing.T) {
 	run(t, to, from)
 	wantRows(t, to, selectContents, "注意:はい[:了解:]です [:да_нет:] ❌ [草]")
 	wantRows(t, to, `SELECT name FROM custom_emoji WHERE name LIKE 'emoji%'`, "emoji_x")
-	wantRows(t, to, `SELECT username FROM app_user WHERE placeholder`, "mara.lopez-imported")
+	wantRows(t, to, `SELECT username FROM app_user WHERE username LIKE 'mara%'`, "mara.lopez-imported")
 }
 
 func TestMattermostKeepsEmoji(t *testing.T) {

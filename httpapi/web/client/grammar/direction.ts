@@ -1,6 +1,7 @@
-import { rightToLeft } from "../text/compile";
 import { mergeTexts } from "./mark";
 import { type Node, textNode } from "./tree";
+
+export const rightToLeft = /[\u0590-\u08ff\u202b\u202e\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 /**
  * Whether a line reads from right to left, although browsers conclude the opposite from its first letter. Two in five words

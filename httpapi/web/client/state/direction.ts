@@ -1,5 +1,4 @@
-import { needsMark } from "../grammar/direction";
-import { rightToLeft } from "../text/compile";
+import { needsMark, rightToLeft } from "../grammar/direction";
 import { plainText } from "./draft";
 import type { DraftSpan } from "./draft-span";
 

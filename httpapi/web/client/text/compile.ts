@@ -1,3 +1,5 @@
+import { rightToLeft } from "../grammar/direction";
+
 type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
 type Value = string | number;
 
@@ -12,8 +14,6 @@ interface Conventions {
   direction: "ltr" | "rtl";
   formatNumber: (value: number) => string;
 }
-
-export const rightToLeft = /[\u0590-\u08ff\u202b\u202e\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 /** Keeps a text from reordering the words around it. */
 const isolate = (text: string) => `\u2068${text}\u2069`;
