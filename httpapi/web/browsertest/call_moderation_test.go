@@ -67,7 +67,6 @@ func TestCallModeration(t *testing.T) {
 	oskar.RunOnLoad(leftJustNow + alertProbes + recordPlayback + ";" + fakeMicrophone)
 	oskar.Open("/call")
 	bea.See("Raised hands")
-	bea.SeeNot("oskar raised their hand") // toasts are outside the landmarks
 	checkAccessibility(t, bea, screen{name: "raised hands"})
 	oskar.Screenshot("hand-raised")
 	bea.Click("Invite to speak: oskar")

@@ -59,7 +59,7 @@ func TestCallResumes(t *testing.T) {
 	bea.Click("Turn camera off")
 	bea.Click("Share again")
 	bea.See("Your replay restarted")
-	bea.ClickOn(`document.querySelector("[popover=manual] button")`)
+	bea.Click("Dismiss message")
 
 	server.Kill()
 	isUpgraded.Store(true)

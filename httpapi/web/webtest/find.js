@@ -46,10 +46,7 @@
       const e = find(kind, name);
       e?.scrollIntoView({ block: "nearest" });
       const box = e?.getClientRects()[0]; // the first line of a link that has several
-      const center = box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-      const toast = center && document.elementFromPoint(center.x, center.y)?.closest("[popover=manual]:has(+ [role=status])");
-      if (toast?.hasAttribute("data-region") && !toast.contains(e)) toast.querySelector("button + button").click(); // Undo stays for long
-      return toast && !toast.contains(e) ? undefined : center; // a toast would take the click, and leaves by itself
+      return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     };
     const before = isSettled() && measure();
     const now = before && (await settled()) && measure();

@@ -4,6 +4,7 @@ import { createPortal } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { isCanceled } from "../sdk/failure";
 import { combinationOf } from "../state/key";
+import { narrow } from "../state/panel";
 import { keyNamesOf } from "../state/shortcut";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -31,7 +32,8 @@ const close = (id: number) => {
 };
 
 function open(message: string, isError: boolean, topic?: string, path?: string) {
-  toasts.value = [...toasts.value, { id: ++lastId, message, isError, topic, path }];
+  const others = toasts.value.filter((toast) => toast.undo || toast.message !== message);
+  toasts.value = [...others, { id: ++lastId, message, isError, topic, path }];
   return lastId;
 }
 
@@ -69,36 +71,52 @@ export function toastFailure(reason: unknown) {
   if (!isCanceled(reason)) toast(explain(reason), "error");
 }
 
-/** The messages that are shown now. */
+/** The place for toasts in a sidebar, whose list gets shorter for them. */
+export const ToastDock = () => <div class={css.dock} />;
+
+/**
+ * Puts the toasts where they cover nothing: in the dock, or else in a strip at the top of the window, for which the page
+ * and dialogs make room.
+ */
+function arrange(container: HTMLElement, list: HTMLElement) {
+  // No one can reach a button outside of a modal dialog.
+  const dialog = [...document.querySelectorAll("dialog:modal")].at(-1);
+  const dock = !narrow.peek() && !document.fullscreenElement && document.querySelector(`.${css.dock}`);
+  const parent = dialog || dock || document.body;
+  if (container.parentNode !== parent) parent.append(container);
+  const isStrip = parent !== dock && list.hasChildNodes();
+  list.popover = isStrip ? "manual" : null;
+  if (isStrip && !list.matches(":popover-open")) list.showPopover();
+  const height = `${isStrip ? list.offsetHeight : 0}px`;
+  document.documentElement.style.setProperty("--l-toasts", height);
+  // The page behind a dialog stays in place if the toasts will return to the dock.
+  document.documentElement.style.setProperty("--l-page-top", dock ? "0px" : height);
+}
+
+/** The messages that are shown now, the newest first. */
 export function Toasts() {
   const list = useRef<HTMLDivElement>(null);
   const shown = toasts.value;
   const [container] = useState(() => Object.assign(document.createElement("div"), { className: css.container }));
   useLayoutEffect(() => {
-    const hasUndo = shown.some(({ undo }) => undo);
-    const raise = () => {
-      // No one can reach a button outside of a modal dialog.
-      const parent = (hasUndo && [...document.querySelectorAll("dialog:modal")].at(-1)) || document.body;
-      if (container.parentNode !== parent) parent.append(container);
-      else if (container.contains(document.activeElement)) return;
-      // The popover that was opened last lies on top. So it opens again, because a dialog may cover it.
-      list.current?.hidePopover();
-      if (shown.length > 0) list.current?.showPopover();
+    const update = () => list.current && arrange(container, list.current);
+    update();
+    if (shown.length === 0) return;
+    const changes = new MutationObserver(update);
+    changes.observe(document.body, { subtree: true, childList: true, attributeFilter: ["open"] });
+    addEventListener("resize", update);
+    return () => {
+      changes.disconnect();
+      removeEventListener("resize", update);
     };
-    raise();
-    const dialogs = new MutationObserver((changes) => {
-      if (!container.isConnected || changes.some(({ attributeName }) => attributeName)) raise();
-    });
-    if (hasUndo) dialogs.observe(document.body, { subtree: true, childList: true, attributeFilter: ["open"] });
-    return () => dialogs.disconnect();
   }, [shown]);
   // Screen readers notice only changes that follow the move to a dialog.
   const [announced, setAnnounced] = useState<Toast>();
   useEffect(() => setAnnounced(shown.at(-1)), [shown]);
   return createPortal(
     <>
-      <div ref={list} popover="manual" class={css.toasts} data-region={shown.some(({ undo }) => undo) || undefined}>
-        {shown.map(({ id, message, isError, path, undo }) => (
+      <div ref={list} class={css.toasts} data-region={shown.some(({ undo }) => undo) ? "last" : undefined}>
+        {[...shown].reverse().map(({ id, message, isError, path, undo }) => (
           <p key={id} class={isError ? css.error : css.info}>
             {path ? (
               <a href={path} onClick={() => close(id)}>
@@ -108,7 +126,7 @@ export function Toasts() {
               <span>{message}</span>
             )}
             {undo && <UndoButton id={id} undo={undo} />}
-            <IconButton icon={X} label={text.common.close} onClick={() => close(id)} />
+            <IconButton icon={X} label={text.common.dismissToast} onClick={() => close(id)} />
           </p>
         ))}
       </div>

@@ -20,10 +20,12 @@ const ownStops = (region: HTMLElement) =>
 /** Whether all controls of a region belong to regions inside it. */
 const isOnlyFrame = (region: HTMLElement) => !!region.querySelector(regionSelector) && ownStops(region).length === 0;
 
-/** The parts of the page between which F6 moves. */
+/** The parts of the page between which F6 moves. A toast's Undo comes last, so it follows the text box. */
 function regions(): HTMLElement[] {
   const cover = coveringPanel();
-  return [...document.querySelectorAll<HTMLElement>(regionSelector)].filter(
+  const rankOf = (region: HTMLElement) => Number(region.dataset.region === "last");
+  const all = [...document.querySelectorAll<HTMLElement>(regionSelector)].sort((a, b) => rankOf(a) - rankOf(b));
+  return all.filter(
     (region) =>
       region.checkVisibility() && !isOnlyFrame(region) && (!cover || cover.contains(region) || region.matches("nav")),
   );

@@ -4,6 +4,7 @@ import { VoiceButtons } from "../call/keys";
 import { Avatar } from "../parts/avatar";
 import { IconButton } from "../parts/button";
 import { openMenu } from "../parts/open";
+import { ToastDock } from "../parts/toast";
 import { Groups } from "../people/groups";
 import { call } from "../state/call";
 import { communityHere } from "../state/community";
@@ -30,6 +31,7 @@ export function Sidebar() {
       ) : (
         <Groups openId={currentRoute.at === "group" ? currentRoute.groupId : undefined} />
       )}
+      <ToastDock />
       {call.value && <CallBar />}
       <OwnProfile />
     </nav>

@@ -1325,6 +1325,7 @@ export type Texts = {
   "common": {
     "cancel": string;
     "close": string;
+    "dismissToast": string;
     "save": string;
     "delete": string;
     "back": string;
@@ -1932,6 +1933,7 @@ export type Texts = {
     "utcHint": string;
     "cover": string;
     "coverHint": string;
+    "mayLoseDates": string;
     "resetsDates": string;
     "never": string;
     "workdays": string;
@@ -3015,6 +3017,7 @@ export type Texts = {
     "timedOutUntil": (time: Value) => string;
     "kick": string;
     "ban": string;
+    "moderate": string;
     "removeMessage": string;
     "memberPage": string;
     "bannedTitle": (community: Value) => string;
@@ -4430,6 +4433,36 @@ export type Texts = {
     "unbanTitle": (name: Value) => string;
     "restore": string;
     "restoreHint": (time: Value) => string;
+  };
+  "settings": {
+    "account": string;
+    "app": string;
+    "community": string;
+    "server": string;
+    "people": string;
+    "moderation": string;
+    "general": string;
+    "emojiAndSounds": string;
+    "reportsAndBans": string;
+    "safety": string;
+    "storageAndBackups": string;
+    "tabsOf": (page: Value) => string;
+    "keywords": {
+      "avatar": string;
+      "bio": string;
+      "factor": string;
+      "sessions": string;
+      "directMessages": string;
+      "theme": string;
+      "textSize": string;
+      "speaker": string;
+      "camera": string;
+      "inputMode": string;
+      "owner": string;
+      "registration": string;
+      "fileSize": string;
+      "slowMode": string;
+    };
   };
   "sound": {
     "lead": string;
