@@ -195,6 +195,7 @@ func TestCommands(t *testing.T) {
 	bea.See("/tmp is full")
 	bea.Until(`[...document.querySelectorAll("[data-message]")].at(-2).textContent.includes("Only you can see this")`)
 	webtest.Eval[any](bea, `[...document.querySelectorAll("[data-message]")].at(-1).dispatchEvent(new MouseEvent("contextmenu", { bubbles: true }))`)
+	bea.Click("Commands")
 	bea.See("Translate")
 	bea.Screenshot("command-menu")
 	bea.Click("Translate")

@@ -48,8 +48,10 @@ func TestContextMenus(t *testing.T) {
 	bea.Click("general")
 	bea.See("Is the kettle on?")
 	bea.RightClick("oskar")
-	expectEntries(t, bea, "Kick")
+	expectEntries(t, bea, "Moderate", "Kick", "Ban")
 	bea.Screenshot("menu-member")
+	bea.Click("Moderate")
+	bea.See("Kick")
 	bea.Click("View profile")
 	bea.See("@oskar")
 	bea.Press("Escape")
@@ -73,7 +75,7 @@ func TestContextMenus(t *testing.T) {
 	oskar.Click("Conversation options")
 	oskar.Click("Members")
 	oskar.LongPress("bea")
-	expectEntries(t, oskar, "Add friend", "Kick", "Ban", "Edit roles")
+	expectEntries(t, oskar, "Add friend", "Moderate", "Edit roles")
 	oskar.Screenshot("menu-member-phone")
 	oskar.Click("Message")
 	oskar.Until(`location.pathname.startsWith("/dm/")`)
@@ -97,6 +99,69 @@ func TestContextMenus(t *testing.T) {
 	bea.Until(noMenu)
 	bea.RightClick("announcements")
 	bea.SeeNot("Mark as read")
+}
+
+// expectLayout waits until the topmost menu has these entries, with "|" for a divider.
+func expectLayout(p *webtest.Person, entries string) {
+	p.Until(`[...[...document.querySelectorAll("[role=menu]:popover-open")].at(-1)?.children ?? []]
+		.filter((e) => e.matches("button, hr") && e.checkVisibility())
+		.map((e) => e.innerText.trim() || "|").join(" ") === "` + entries + `"`)
+}
+
+// TestMessageMenu checks the groups and submenus for each kind of user, by mouse, keyboard and touch.
+func TestMessageMenu(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
+	bea.Say("Tea is ready")
+	oskar.Say("Is the kettle on?")
+	const ofOthers = "| Reply Reply in thread Forward | Copy text Copy link Pin More | Moderate"
+	const sanctions = "Select messages Delete as moderator | Warn Time out Kick Ban"
+
+	menu(oskar, "Tea is ready")
+	expectLayout(oskar, "| Reply Reply in thread Forward | Copy text Copy link More | Report message")
+	menu(bea, "Tea is ready")
+	expectLayout(bea, "| Reply Reply in thread Forward Edit | Copy text Copy link Pin More | Delete")
+	bea.Press("Escape")
+
+	// There's no room below the pointer. The menu must not end at it.
+	webtest.Eval[bool](bea, `[...document.querySelectorAll("[data-message]")].at(-1)
+		.dispatchEvent(new MouseEvent("contextmenu", { bubbles: true, cancelable: true, clientX: 500, clientY: innerHeight - 120 }))`)
+	expectLayout(bea, ofOthers)
+	bea.Until(`find("control", "Moderate").getBoundingClientRect().top > innerHeight - 60`)
+	bea.Press("ArrowUp")
+	bea.Press("ArrowRight")
+	expectLayout(bea, sanctions)
+	bea.Screenshot("menu-message")
+	checkAccessibility(t, bea, screen{name: "submenu", part: menuPart})
+	bea.Press("ArrowDown")
+	bea.Until(`document.activeElement === find("control", "Delete as moderator")`)
+	for _, key := range []string{"ArrowLeft", "Escape"} {
+		bea.Press(key)
+		expectLayout(bea, ofOthers)
+		bea.Until(`document.activeElement === find("control", "Moderate")`)
+		bea.Press("Enter")
+		expectLayout(bea, sanctions)
+	}
+	bea.Click("Kick")
+	bea.See("Kick oskar")
+	bea.Click("Cancel")
+	bea.Until(noMenu)
+
+	bea.Resize(webtest.Phone)
+	menu(bea, "Is the kettle on?")
+	bea.Screenshot("menu-message-phone")
+	bea.Click("Moderate")
+	expectLayout(bea, sanctions+" | Back")
+	bea.Screenshot("submenu-phone")
+	bea.Click("Back")
+	expectLayout(bea, ofOthers)
+	bea.Click("More")
+	expectLayout(bea, "Save for later Remind me Mark unread Report message | Back")
+	bea.Click("Save for later")
+	bea.Until(noMenu + ` && sees("Message saved")`)
 }
 
 // TestNewcomerOnPhone follows a user who signs up, joins a second community by its link, is mentioned, swipes through

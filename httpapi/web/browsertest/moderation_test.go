@@ -27,6 +27,7 @@ func TestModerateMessages(t *testing.T) {
 	bea.See("🤡")
 
 	menu(bea, "first spam")
+	bea.Click("Moderate")
 	bea.Click("Select messages")
 	bea.See("1 selected")
 	bea.ClickOn(`[...document.querySelectorAll("[data-message]")].find((row) => row.innerText.includes("second spam"))?.querySelector("input")`)
@@ -48,6 +49,7 @@ func TestModerateMessages(t *testing.T) {
 	bea.SeeNot("selected")
 
 	menu(bea, "The kettle is on")
+	bea.Click("More")
 	bea.Click("Remove reactions")
 	bea.Click("Remove oskar's 👎")
 	oskar.SeeNot("👎")
@@ -64,6 +66,7 @@ func TestModerateMessages(t *testing.T) {
 	bea.Open(general)
 	bea.Until("!!" + mark)
 	menu(bea, "last spam")
+	bea.Click("Moderate")
 	bea.Click("Time out")
 	bea.See("oskar is already timed out until")
 	bea.Screenshot("second-timeout")

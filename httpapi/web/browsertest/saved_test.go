@@ -22,9 +22,11 @@ func TestSavedMessages(t *testing.T) {
 	phone.See("No saved messages yet")
 
 	menu(bea, "boathouse")
+	bea.Click("More")
 	bea.Click("Save for later")
 	phone.See("blue bucket")
 	menu(bea, "regatta")
+	bea.Click("More")
 	bea.Click("Remind me")
 	bea.See("Next Monday")
 	checkAccessibility(t, bea, screen{name: "reminder", part: dialog})
@@ -61,7 +63,7 @@ func TestSavedMessages(t *testing.T) {
 		INSERT INTO river.river_job (kind, args, max_attempts, queue) VALUES ('reminder.fire', '{}', 10, '`+queue+`');
 		SELECT pg_notify('river.river_insert', '{"queue":"`+queue+`"}')`)
 	bea.Until(`document.title.startsWith("(2)") && find("control", "Remind me") && !find("control", "Change reminder")`)
-	bea.Open("/inbox") // without the toasts, which would cover a row
+	bea.Go("/inbox")
 	bea.See("Event starting ·")
 	checkAccessibility(t, bea, screen{name: "reminders", part: pane})
 	bea.Screenshot("saved-inbox")
@@ -88,6 +90,7 @@ func TestSavedMessages(t *testing.T) {
 	phone.Click("Remove from saved")
 	phone.SeeNot("This message was deleted")
 	menu(bea, "boathouse")
+	bea.Click("More")
 	bea.Click("Remove from saved")
 	phone.See("No saved messages yet")
 }

@@ -76,6 +76,7 @@ func TestUnreadOnAllDevices(t *testing.T) {
 	oskar.See("Bring the rope.")
 	other.Until(unread(""))
 	webtest.Eval[bool](oskar, `document.querySelector("[data-message]").dispatchEvent(new MouseEvent("contextmenu", { bubbles: true, clientX: 600, clientY: 300 }))`)
+	oskar.Click("More")
 	oskar.Click("Mark unread")
 	other.Until(unread(", 2 unread"))
 	other.Open("/friends") // after a reload the count comes from the server

@@ -73,6 +73,7 @@ func TestUndoToast(t *testing.T) {
 
 	bea.Fill("Message", "")
 	menu(bea, question)
+	bea.Click("Moderate")
 	bea.Click("Delete as moderator")
 	bea.Click("Cancel")
 	bea.Type("Yes")
@@ -80,6 +81,7 @@ func TestUndoToast(t *testing.T) {
 
 	webtest.Eval[any](bea, `[...document.querySelectorAll("[data-message]")].at(-1).focus() ?? true`)
 	menu(bea, question)
+	bea.Click("Moderate")
 	bea.Click("Delete as moderator")
 	bea.See("For 14 days, this can be undone")
 	bea.ClickOn(submit)
@@ -90,6 +92,7 @@ func TestUndoToast(t *testing.T) {
 	oskar.See(question)
 
 	menu(bea, question)
+	bea.Click("Moderate")
 	bea.Click("Select messages")
 	bea.Click("Delete messages")
 	bea.ClickOn(submit)
@@ -109,6 +112,7 @@ func TestUndoToast(t *testing.T) {
 	}
 	bea.See("🤡")
 	menu(bea, question)
+	bea.Click("Moderate")
 	bea.Click("Remove reactions")
 	bea.Click("Remove oskar's 👎")
 	oskar.SeeNot("👎")
@@ -130,6 +134,7 @@ func TestUndoToast(t *testing.T) {
 	const isInSidebar = `document.querySelector("[data-channel] a[title*=kettle]")`
 	bea.Until(isInSidebar)
 	bea.RightClick("oskar")
+	bea.Click("Moderate")
 	bea.Click("Ban")
 	bea.Click("1 hour")
 	bea.ClickOn(submit)
@@ -161,6 +166,7 @@ func TestUndoActions(t *testing.T) {
 	for _, message := range []string{"Tide tables", "Old gossip", "Mooring fees", "Regatta dates"} {
 		bea.Post(general, message)
 		menu(oskar, message)
+		oskar.Click("Moderate")
 		oskar.Click("Delete as moderator")
 		oskar.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
 		oskar.SeeNot(message)

@@ -78,6 +78,7 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
       >
         {text.call.profile}
       </MenuItem>
+      <hr />
       {channel && (
         <ModerationItems channel={channel} userId={user.id} onRequest={finish} onMove={() => setMoving(true)} />
       )}

@@ -63,6 +63,7 @@ export function ManageChannelItems({ channel }: { channel: Channel }) {
         </MenuItem>
       )}
       {mayInCommunity("UPDATE_CHANNEL", channel.communityId) && <MoveItems item={channel} />}
+      <hr />
       {mayChange && (
         <MenuItem
           icon={channel.archivedAt ? ArchiveRestore : Archive}

@@ -22,6 +22,7 @@ import {
 import { textBoxFor } from "../composer/focus";
 import { pickEmoji } from "../emoji/picker";
 import { sourceText } from "../markdown/excerpt";
+import { RemoveMessage } from "../moderation/remove-message";
 import { RemoveReactions } from "../moderation/remove-reactions";
 import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
@@ -42,6 +43,7 @@ import { listOf, toggleSelected } from "../state/selection";
 import { answerId, thread } from "../state/thread";
 import { changeThread, channelAround, mayChangeThread } from "../state/thread-name";
 import { markUnreadFrom } from "../state/unread";
+import { isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { confirmDelete } from "./delete-message";
@@ -50,6 +52,8 @@ import { confirmDelete } from "./delete-message";
 export interface MessageAction {
   icon: IconNode;
   label: string;
+  /** Where the menu has the action. "more" and "moderate" are submenus. */
+  group: "react" | "respond" | "keep" | "more" | "moderate" | "last";
   /** The key for the action while the message has the focus. */
   key?: string;
   danger?: boolean;
@@ -59,14 +63,14 @@ export interface MessageAction {
   run: (anchor: Element) => void;
 }
 
-/** The actions that the user may do with a message, in the order of the menu. */
+/** The actions that the user may do with a message, in their order within each group. */
 export function actionsFor(message: Message, messages: MessageWindow, communityId?: string): MessageAction[] {
   const own = message.authorId !== null && message.authorId === me.value?.id;
   const channel = communityId === undefined ? undefined : { id: messages.conversation.id, communityId };
   // In direct messages every member may write, and nobody may moderate.
   const allowed = (permission: Action) => !channel || may(permission, channel);
   const mayModerate = channel && may("DELETE_ANY_MESSAGE", channel);
-  // Users who may delete any message have another entry in the menu, which asks for a reason (moderation/moderate.tsx).
+  // Users who may delete any message have another entry in the menu, which asks for a reason.
   const mayDelete = channel && may("DELETE_MESSAGE", channel) && !mayModerate;
   const isInThread = messages.parent !== undefined;
   const isLockedOut = isInThread && thread.value?.parent.extra?.thread?.locked && !allowed("MANAGE_THREADS");
@@ -75,6 +79,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
     allowed("CREATE_REACTION") && {
       icon: SmilePlus,
       label: text.chat.react,
+      group: "react",
       key: "E",
       inToolbar: true,
       run: (anchor) => react(message, anchor),
@@ -83,6 +88,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       mayWrite && {
         icon: Reply,
         label: text.chat.reply,
+        group: "respond",
         key: "R",
         inToolbar: true,
         run: (anchor) => startReply(message, messages, anchor),
@@ -91,6 +97,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       allowed("REPLY_IN_THREADS") && {
         icon: MessagesSquare,
         label: text.chat.replyInThread,
+        group: "respond",
         key: "T",
         inToolbar: true,
         run: () => {
@@ -101,6 +108,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
     canForward(message) && {
       icon: ForwardIcon,
       label: text.chat.forward,
+      group: "respond",
       key: "F",
       run: () => openDialogOnDemand(async () => (await import("./forward")).Forward, { message }),
     },
@@ -112,15 +120,29 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       allowed(message.parentMessageId ? "REPLY_IN_THREADS" : "CREATE_MESSAGE") && {
         icon: Pencil,
         label: text.chat.edit,
+        group: "respond",
         inToolbar: true,
         run: () => startEdit(message.id),
       },
-    { icon: Copy, label: text.chat.copyText, key: "C", run: () => copyAndConfirm(sourceText(message.spans)) },
-    { icon: Link, label: text.chat.copyLink, key: "L", run: () => copyAndConfirm(linkTo(message, communityId)) },
+    {
+      icon: Copy,
+      label: text.chat.copyText,
+      group: "keep",
+      key: "C",
+      run: () => copyAndConfirm(sourceText(message.spans)),
+    },
+    {
+      icon: Link,
+      label: text.chat.copyLink,
+      group: "keep",
+      key: "L",
+      run: () => copyAndConfirm(linkTo(message, communityId)),
+    },
     message.parentMessageId === null &&
       allowed(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE") && {
         icon: message.pinned ? PinOff : Pin,
         label: message.pinned ? text.chat.unpin : text.chat.pin,
+        group: "keep",
         key: "P",
         run: () => setPinned(message, !message.pinned).catch(toastFailure),
       },
@@ -128,6 +150,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
     {
       icon: AlarmClock,
       label: text.saved.remindMe,
+      group: "more",
       run: () =>
         openDialogOnDemand(async () => (await import("../notice/remind-dialog")).RemindDialog, {
           messageId: message.id,
@@ -136,6 +159,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
     !isInThread && {
       icon: MailOpen,
       label: text.chat.markUnread,
+      group: "more",
       key: "U",
       run: () => {
         markUnreadFrom(messages.conversation, message.id).catch(toastFailure);
@@ -143,28 +167,42 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       },
     },
     mayModerate &&
-      message.reactions.length > 0 && {
-        icon: Eraser,
-        label: text.chat.removeReactions,
-        run: () => openDialog(RemoveReactions, { messageId: message.id }),
-      },
-    mayModerate &&
       (!isInThread || message.parentMessageId !== null) && {
         icon: ListChecks,
         label: text.chat.selectMessages,
+        group: own ? "more" : "moderate",
         key: "X",
         run: () => toggleSelected(listOf(message), message.id),
+      },
+    mayModerate &&
+      message.reactions.length > 0 && {
+        icon: Eraser,
+        label: text.chat.removeReactions,
+        group: own ? "more" : "moderate",
+        run: () => openDialog(RemoveReactions, { messageId: message.id }),
+      },
+    mayModerate &&
+      !own &&
+      hasAuthor(message) && {
+        icon: Trash2,
+        label: text.moderation.removeMessage,
+        group: "moderate",
+        key: "Delete",
+        danger: true,
+        run: () => openDialog(RemoveMessage, { message }),
       },
     !own &&
       !message.extra?.thread?.emptied && {
         icon: Flag,
         label: text.chat.report,
+        group: mayModerate ? "more" : "last",
         run: () => openDialog(ReportDialog, { about: { message }, communityId }),
       },
     (own || mayDelete) &&
       !(message.extra?.thread?.emptied && message.replyCount > 0) && {
         icon: Trash2,
         label: text.chat.deleteMessage,
+        group: "last",
         key: "Delete",
         danger: true,
         run: () => confirmDelete(message),
@@ -180,6 +218,7 @@ function answerAction({ id, parentMessageId }: Message): MessageAction | undefin
   return {
     icon: isAccepted ? CircleDashed : CircleCheck,
     label: isAccepted ? text.forum.unacceptAnswer : text.forum.acceptAnswer,
+    group: "respond",
     inToolbar: true,
     run: () => changeThread(post, isAccepted ? { solved: false } : { answerId: id }).catch(toastFailure),
   };
@@ -189,8 +228,11 @@ function saveAction({ id }: Message): MessageAction {
   const [label, change, confirmation] = savedIds.value?.includes(id)
     ? [text.saved.remove, removeSaved, text.saved.wasRemoved]
     : [text.saved.save, saveMessage, text.saved.wasSaved];
-  return { icon: Bookmark, label, run: () => change(id).then(() => toast(confirmation), toastFailure) };
+  return { icon: Bookmark, label, group: "more", run: () => change(id).then(() => toast(confirmation), toastFailure) };
 }
+
+export const hasAuthor = (message: Message): message is Message & { authorId: string } =>
+  !!message.authorId && !isDeleted(message.authorId);
 
 const canForward = ({ extra }: Message) =>
   !(extra?.poll || extra?.announces || extra?.forwarded?.deleted || extra?.thread?.emptied);

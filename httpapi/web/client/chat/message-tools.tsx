@@ -1,23 +1,23 @@
 import { signal, useComputed } from "@preact/signals";
 import { Ellipsis } from "lucide";
 import { createPortal } from "preact";
-import { CommandItems } from "../command/menu";
+import { CommandSubmenu } from "../command/menu";
 import { AnyEmoji, emojiLabel } from "../emoji/image";
 import { quickEmoji } from "../emoji/recent";
-import { ModerationItems } from "../moderation/moderate";
+import { ModerateSubmenu } from "../moderation/moderate";
 import { IconButton } from "../parts/button";
 import { CopyId } from "../parts/copy-id";
-import { Menu, MenuItem } from "../parts/menu";
+import { Icon } from "../parts/icon";
+import { Menu, MenuItem, Submenu } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import type { Message } from "../sdk/types";
 import { isPrivate } from "../state/bot-answer";
 import { editing } from "../state/editing";
 import { toggleReaction } from "../state/reaction";
 import { shownMessage } from "../state/thread";
-import { isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import { actionsFor } from "./message-action";
+import { actionsFor, hasAuthor, type MessageAction } from "./message-action";
 import * as css from "./message-tools.module.css";
 
 // All messages share one toolbar and one menu.
@@ -80,7 +80,7 @@ function Toolbar({ target }: { target: MessageInList }) {
   return (
     <div class={css.place}>
       <div class={css.tools} role="toolbar" aria-label={text.chat.message}>
-        {actions.some(({ key }) => key === "E") && (
+        {actions.some(({ group }) => group === "react") && (
           <>
             <QuickReactions message={message} />
             <i />
@@ -128,42 +128,59 @@ function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Elemen
     withMenu.value = undefined;
   };
   if (!message) return null;
-  const actions = actionsFor(message, target.messages, target.communityId);
+  const { messages, communityId } = target;
+  const actions = actionsFor(message, messages, communityId);
+  const react = actions.find(({ group }) => group === "react");
+  const choose = (action: MessageAction) => () => {
+    close();
+    action.run(target.row);
+  };
+  const itemsOf = (group: MessageAction["group"]) =>
+    actions
+      .filter((action) => action.group === group)
+      .map((action) => (
+        <MenuItem key={action.label} icon={action.icon} danger={action.danger} onClick={choose(action)}>
+          <span class={css.label}>{action.label}</span>
+          {action.key && <kbd class={css.key} data-key={action.key === "Delete" ? text.chat.deleteKey : action.key} />}
+        </MenuItem>
+      ));
   return (
     <Menu anchor={anchor} label={text.chat.message} onClose={close}>
-      {actions.some(({ key }) => key === "E") && (
+      {react && (
         <div class={css.row}>
           <QuickReactions message={message} onDone={close} />
+          <button
+            type="button"
+            role="menuitem"
+            class={css.quick}
+            aria-label={react.label}
+            title={react.label}
+            onClick={choose(react)}
+          >
+            <Icon of={react.icon} />
+          </button>
         </div>
       )}
-      {actions.map(({ icon, label, key, danger, run }) => (
-        <MenuItem
-          key={label}
-          icon={icon}
-          danger={danger}
-          onClick={() => {
-            close();
-            run(target.row);
-          }}
-        >
-          <span class={css.label}>{label}</span>
-          {key && <kbd class={css.key} data-key={key === "Delete" ? text.chat.deleteKey : key} />}
-        </MenuItem>
-      ))}
-      {!isPrivate(message) && <CopyId kind="message" id={message.id} communityId={target.communityId} />}
-      {target.communityId && message.authorId && !isDeleted(message.authorId) && (
-        <ModerationItems
-          communityId={target.communityId}
-          userId={message.authorId}
-          message={{ ...message, channel: { id: message.channelId ?? "", communityId: target.communityId } }}
-        />
-      )}
-      <CommandItems
+      <hr />
+      {itemsOf("respond")}
+      <hr />
+      {itemsOf("keep")}
+      <CommandSubmenu
         type="MESSAGE"
         targetId={message.id}
-        where={target.messages.conversation}
-        parentId={target.messages.parent}
+        where={messages.conversation}
+        parentId={messages.parent}
         onDone={close}
+      />
+      <Submenu icon={Ellipsis} label={text.common.more}>
+        {itemsOf("more")}
+        {!isPrivate(message) && <CopyId kind="message" id={message.id} communityId={communityId} />}
+      </Submenu>
+      <hr />
+      {itemsOf("last")}
+      <ModerateSubmenu
+        member={communityId && hasAuthor(message) ? { communityId, userId: message.authorId } : undefined}
+        first={itemsOf("moderate")}
       />
     </Menu>
   );

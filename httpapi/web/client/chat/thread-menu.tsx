@@ -77,6 +77,7 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
           {isPost ? text.forum.removeTitle : text.forum.removeName}
         </MenuItem>
       )}
+      <hr />
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}
       </MenuItem>
@@ -102,6 +103,7 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
           {thread.locked ? text.forum.unlock : text.forum.lock}
         </MenuItem>
       )}
+      <hr />
       {thread.name && threadNamer(first) !== me.value?.id && (
         <MenuItem icon={Flag} onClick={reportName}>
           {isPost ? text.forum.reportTitle : text.forum.reportName}

@@ -1,4 +1,5 @@
-import { MenuItem } from "../parts/menu";
+import { Bot } from "lucide";
+import { MenuItem, Submenu } from "../parts/menu";
 import type { BotCommand } from "../sdk/types";
 import { hasBots } from "../state/bot-answer";
 import { channelOf } from "../state/channel";
@@ -22,8 +23,8 @@ interface Props {
   onDone?: () => void;
 }
 
-/** The entries for the commands of bots, at the end of the menu of a user or message. */
-export function CommandItems({ type, targetId, where, parentId, onDone }: Props) {
+/** The commands of bots in the menu of a user or message. */
+export function CommandSubmenu({ type, targetId, where, parentId, onDone }: Props) {
   if (!hasBots(where)) return null; // this saves the request for the commands
   const channel = channelOf(where.id);
   const open = panel.value;
@@ -43,13 +44,13 @@ export function CommandItems({ type, targetId, where, parentId, onDone }: Props)
     runCommand({ where, botId: command.botId, label: labelOf(command), request });
   };
   return (
-    <div class={css.commands} role="group" aria-label={text.command.commands}>
+    <Submenu icon={Bot} label={text.command.commands}>
       {usable.map((command) => (
         <MenuItem key={command.id} onClick={() => run(command)}>
           <BotAvatar id={command.botId} />
-          <bdi>{labelOf(command)}</bdi> <small>{botName(command.botId)}</small>
+          <bdi>{labelOf(command)}</bdi> <small class={css.bot}>{botName(command.botId)}</small>
         </MenuItem>
       ))}
-    </div>
+    </Submenu>
   );
 }

@@ -46,6 +46,21 @@ export function CommunityMenu({
           {text.invite.invite}
         </MenuItem>
       )}
+      <MuteItem target={{ kind: "community", id: communityId }} anchor={menu.anchor} />
+      <MenuItem
+        icon={Bell}
+        onClick={() =>
+          openDialogOnDemand(async () => (await import("./notifications")).CommunityNotifications, { communityId })
+        }
+      >
+        {text.community.notifications}
+      </MenuItem>
+      <hr />
+      {firstSettingsPage && (
+        <MenuItem icon={Settings} onClick={() => go(pathOf.manage(communityId, firstSettingsPage))}>
+          {text.community.settings}
+        </MenuItem>
+      )}
       {mayInCommunity("CREATE_CHANNEL", communityId) && (
         <MenuItem icon={Plus} onClick={() => openNewChannel(communityId)}>
           {text.channel.newChannel}
@@ -56,11 +71,12 @@ export function CommunityMenu({
           {text.channel.newCategory}
         </MenuItem>
       )}
-      {firstSettingsPage && (
-        <MenuItem icon={Settings} onClick={() => go(pathOf.manage(communityId, firstSettingsPage))}>
-          {text.community.settings}
+      {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
+        <MenuItem icon={Eye} onClick={() => openDialog(ChooseViewedRole, { communityId })}>
+          {text.override.viewAsRole}
         </MenuItem>
       )}
+      <hr />
       {selfAssignableRoles(communityId).length > 0 && (
         <MenuItem icon={Tags} onClick={() => openDialog(SelfRolesDialog, { communityId })}>
           {text.role.choose}
@@ -76,20 +92,6 @@ export function CommunityMenu({
           {text.community.rules}
         </MenuItem>
       )}
-      {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
-        <MenuItem icon={Eye} onClick={() => openDialog(ChooseViewedRole, { communityId })}>
-          {text.override.viewAsRole}
-        </MenuItem>
-      )}
-      <MuteItem target={{ kind: "community", id: communityId }} anchor={menu.anchor} />
-      <MenuItem
-        icon={Bell}
-        onClick={() =>
-          openDialogOnDemand(async () => (await import("./notifications")).CommunityNotifications, { communityId })
-        }
-      >
-        {text.community.notifications}
-      </MenuItem>
       <MenuItem
         icon={Mail}
         onClick={() =>
@@ -99,7 +101,9 @@ export function CommunityMenu({
         {text.staffMessage.contact}
       </MenuItem>
       <CopyId kind="community" id={communityId} communityId={communityId} />
+      <hr />
       {children}
+      <hr />
       <MenuItem icon={LogOut} danger onClick={() => confirmLeaving(communityId, name)}>
         {text.community.leave}
       </MenuItem>

@@ -1,84 +1,101 @@
-import { Ban, DoorOpen, Info, Pencil, Tags, Timer, Trash2, TriangleAlert } from "lucide";
-import { MenuItem } from "../parts/menu";
+import { Ban, DoorOpen, Gavel, Info, Pencil, Tags, Timer, TriangleAlert } from "lucide";
+import type { ComponentChild } from "preact";
+import { MenuItem, Submenu } from "../parts/menu";
 import { openDialog, openDialogOnDemand } from "../parts/open";
 import { MemberRoles } from "../role/member-roles";
-import type { Action, Message } from "../sdk/types";
+import type { Action } from "../sdk/types";
 import { me } from "../state/me";
-import type { ChannelRef } from "../state/permission";
-import { may, mayInCommunity, maySanction } from "../state/permission";
+import { mayInCommunity, maySanction } from "../state/permission";
 import { mayChangeRolesOf, outranks } from "../state/rank";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { ChangeNickname } from "./nickname";
-import { RemoveMessage } from "./remove-message";
 import type { Sanction } from "./sanction";
-import { SanctionDialog } from "./sanction";
 
-interface Props {
+interface Member {
   communityId: string;
   userId: string;
-  /** The message and its channel, if this is the menu of a message. */
-  message?: Message & { channel: ChannelRef };
 }
 
-/** The entries for moderators in the menus of messages, members and profiles. */
-export function ModerationItems({ communityId, userId, message }: Props) {
-  const member = userOf(userId) ?? { id: userId };
-  const mayActOn = (permission: Action) =>
-    maySanction(permission, member, communityId) && outranks(communityId, userId);
-  const mayRename = () =>
+const mayActOn = (permission: Action, { communityId, userId }: Member) =>
+  maySanction(permission, userOf(userId) ?? { id: userId }, communityId) && outranks(communityId, userId);
+
+/** The menu entries that show and edit a member, as far as the user may. */
+export function ManageMemberItems(member: Member) {
+  const { communityId, userId } = member;
+  const mayRename =
     userId === me.value?.id
       ? mayInCommunity("CHANGE_NICKNAME", communityId) || mayInCommunity("MANAGE_NICKNAMES", communityId)
-      : mayActOn("MANAGE_NICKNAMES");
-  const openSanction = (kind: Sanction) => () => openDialog(SanctionDialog, { communityId, userId, kind });
+      : mayActOn("MANAGE_NICKNAMES", member);
   return (
     <>
-      {message && userId !== me.value?.id && may("DELETE_ANY_MESSAGE", message.channel) && (
-        <MenuItem icon={Trash2} danger onClick={() => openDialog(RemoveMessage, { message })}>
-          {text.moderation.removeMessage}
-        </MenuItem>
-      )}
-      {!message && mayInCommunity("VIEW_BAN_LIST", communityId) && (
+      {mayInCommunity("VIEW_BAN_LIST", communityId) && (
         <MenuItem icon={Info} onClick={() => go(pathOf.member(communityId, userId))}>
           {text.moderation.memberPage}
         </MenuItem>
       )}
-      {!message && mayInCommunity("UPDATE_MEMBER", communityId) && mayChangeRolesOf(communityId, userId) && (
-        <MenuItem icon={Tags} onClick={() => openDialog(MemberRoles, { communityId, userId })}>
+      {mayInCommunity("UPDATE_MEMBER", communityId) && mayChangeRolesOf(communityId, userId) && (
+        <MenuItem icon={Tags} onClick={() => openDialog(MemberRoles, member)}>
           {text.member.changeRoles}
         </MenuItem>
       )}
-      {!message && mayRename() && (
-        <MenuItem icon={Pencil} onClick={() => openDialog(ChangeNickname, { communityId, userId })}>
+      {mayRename && (
+        <MenuItem icon={Pencil} onClick={() => openDialog(ChangeNickname, member)}>
           {text.member.changeNickname}
         </MenuItem>
       )}
-      {mayActOn("TIMEOUT_USER") && !userOf(userId)?.bot && (
-        <MenuItem
-          icon={TriangleAlert}
-          onClick={() =>
-            openDialogOnDemand(async () => (await import("./warning")).WarningDialog, { communityId, userId })
-          }
-        >
-          {text.staffMessage.warn}
-        </MenuItem>
-      )}
-      {mayActOn("TIMEOUT_USER") && (
-        <MenuItem icon={Timer} onClick={openSanction("timeout")}>
-          {text.moderation.timeout}
-        </MenuItem>
-      )}
-      {mayActOn("KICK_USER") && (
-        <MenuItem icon={DoorOpen} danger onClick={openSanction("kick")}>
-          {text.moderation.kick}
-        </MenuItem>
-      )}
-      {mayActOn("BAN_USER") && (
-        <MenuItem icon={Ban} danger onClick={openSanction("ban")}>
-          {text.moderation.ban}
-        </MenuItem>
-      )}
     </>
+  );
+}
+
+/** The menu entries for the sanctions that the user may impose on a member, the mildest first. */
+function sanctionItems(member: Member) {
+  const warn = () => openDialogOnDemand(async () => (await import("./warning")).WarningDialog, member);
+  const open = (kind: Sanction) => () =>
+    openDialogOnDemand(async () => (await import("./sanction")).SanctionDialog, { ...member, kind });
+  return [
+    mayActOn("TIMEOUT_USER", member) && !userOf(member.userId)?.bot && (
+      <MenuItem icon={TriangleAlert} onClick={warn}>
+        {text.staffMessage.warn}
+      </MenuItem>
+    ),
+    mayActOn("TIMEOUT_USER", member) && (
+      <MenuItem icon={Timer} onClick={open("timeout")}>
+        {text.moderation.timeout}
+      </MenuItem>
+    ),
+    mayActOn("KICK_USER", member) && (
+      <MenuItem icon={DoorOpen} danger onClick={open("kick")}>
+        {text.moderation.kick}
+      </MenuItem>
+    ),
+    mayActOn("BAN_USER", member) && (
+      <MenuItem icon={Ban} danger onClick={open("ban")}>
+        {text.moderation.ban}
+      </MenuItem>
+    ),
+  ];
+}
+
+/** The entries for a member on the pages for moderators, where sanctions need no submenu. */
+export const ModerationItems = (member: Member) => (
+  <>
+    <ManageMemberItems {...member} />
+    <hr />
+    {sanctionItems(member)}
+  </>
+);
+
+/** The submenu with the entries `first` and the sanctions of a member, unless it would be empty. */
+export function ModerateSubmenu({ member, first = [] }: { member?: Member; first?: ComponentChild[] }) {
+  const sanctions = member ? sanctionItems(member) : [];
+  if (![...first, ...sanctions].some(Boolean)) return null;
+  return (
+    <Submenu icon={Gavel} label={text.moderation.moderate}>
+      {first}
+      <hr />
+      {sanctions}
+    </Submenu>
   );
 }

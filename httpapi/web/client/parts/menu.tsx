@@ -1,8 +1,10 @@
-import { Check, ChevronRight, type IconNode } from "lucide";
+import { ArrowLeft, Check, ChevronRight, type IconNode } from "lucide";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { combinationOf } from "../state/key";
-import { alignedLeft } from "./direction";
+import { narrow } from "../state/panel";
+import { text } from "../text";
+import { alignedLeft, direction } from "./direction";
 import { Icon } from "./icon";
 import * as css from "./menu.module.css";
 
@@ -16,7 +18,10 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** A menu; on phones, a sheet at the bottom. Arrow keys move in it, Escape and a click elsewhere close it. */
+/**
+ * A menu; on phones, a sheet at the bottom. Arrow keys move in it, Escape and a click elsewhere close it. An `<hr>` divides
+ * groups of entries, and hides itself beside an empty group.
+ */
 export function Menu({ anchor, label, titled, onClose, children }: Props) {
   const menu = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -41,8 +46,10 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
     return () => {
       opening.abort();
       sizeObserver.disconnect();
-      // An entry may have moved the focus to the text box ("Reply"), the search or the emoji picker.
-      const hasMovedOn = document.activeElement?.matches("textarea, search input, [role=dialog] *");
+      // An entry may have moved the focus to the text box ("Reply"), the search, the emoji picker or another submenu.
+      const hasMovedOn = document.activeElement?.matches(
+        "textarea, search input, [role=dialog] *, [role=menu] [role=menu] *",
+      );
       if (previousFocus?.isConnected && !hasMovedOn) previousFocus.focus();
     };
   }, [anchor]);
@@ -72,19 +79,28 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
 }
 
 const items = (menu: Element) => [
-  ...menu.querySelectorAll<HTMLElement>(":is([role^=menuitem], [type=range]):not(:disabled)"),
+  ...menu.querySelectorAll<HTMLElement>(":is([role^=menuitem], [type=range]):not(:disabled, :scope [role=menu] *)"),
 ];
+
+const isSubmenu = (menu: Element) => menu.matches("[role=menu] *");
 
 /** Arrow keys move the focus in a menu. A letter moves it to the next entry that begins with this letter. */
 function handleKey(event: KeyboardEvent) {
-  const all = items(event.currentTarget as Element);
+  const menu = event.currentTarget as HTMLElement;
+  const target = event.target as HTMLElement;
+  if (target.closest("[role=menu]") !== menu) return;
+  const all = items(menu);
+  const key = combinationOf(event);
+  const [inward, outward] = direction() > 0 ? ["ArrowRight", "ArrowLeft"] : ["ArrowLeft", "ArrowRight"];
   const focused = all.indexOf(document.activeElement as HTMLElement);
-  const next = { ArrowDown: focused + 1, ArrowUp: focused < 0 ? -1 : focused - 1, Home: 0, End: -1 }[
-    combinationOf(event)
-  ];
+  const next = { ArrowDown: focused + 1, ArrowUp: focused < 0 ? -1 : focused - 1, Home: 0, End: -1 }[key];
   if (next !== undefined) {
     event.preventDefault();
     all.at(next % all.length)?.focus();
+  } else if (key === inward && target.ariaHasPopup) {
+    target.click();
+  } else if (key === outward && isSubmenu(menu)) {
+    menu.hidePopover();
   } else if (event.key.length === 1 && event.key !== " " && !event.ctrlKey && !event.metaKey) {
     const letter = event.key.toLowerCase();
     const startsWithLetter = (item: HTMLElement) => (item.textContent ?? "").trim().toLowerCase().startsWith(letter);
@@ -92,12 +108,21 @@ function handleKey(event: KeyboardEvent) {
   }
 }
 
-/** Places the menu below the anchor, or above it if there is no room below. */
+/** Places the menu below the anchor. If there is no room, it goes above or beside it. */
 export function place(menu: HTMLElement, anchor: DOMRect) {
   const { width, height } = menu.getBoundingClientRect();
   const fitsBelow = anchor.bottom + 4 + height <= innerHeight;
-  menu.style.setProperty("--left", `${alignedLeft(anchor, width)}px`);
-  menu.style.setProperty("--top", `${Math.max(8, fitsBelow ? anchor.bottom + 4 : anchor.top - height - 4)}px`);
+  let left = alignedLeft(anchor, width);
+  let top = fitsBelow ? anchor.bottom + 4 : anchor.top - height - 4;
+  // Destructive entries come last. In a menu above its anchor, they would be nearest to the pointer.
+  if (isSubmenu(menu) || (!fitsBelow && menu.querySelector(`.${css.danger}, [aria-expanded]`))) {
+    const sides = [anchor.right + 4, anchor.left - 4 - width];
+    if (direction() < 0) sides.reverse();
+    left = sides.find((x) => x >= 8 && x + width <= innerWidth - 8) ?? left;
+    top = Math.min(anchor.top - 4, innerHeight - height - 8);
+  }
+  menu.style.setProperty("--left", `${left}px`);
+  menu.style.setProperty("--top", `${Math.max(8, top)}px`);
 }
 
 interface ItemProps {
@@ -108,7 +133,9 @@ interface ItemProps {
   checked?: boolean;
   /** Whether the entry leads to another menu. */
   opensMenu?: boolean;
-  onClick: () => void;
+  /** Whether the entry's submenu is open. `openMenu` keeps a menu open after a click on such an entry. */
+  "aria-expanded"?: boolean;
+  onClick: (event: MouseEvent) => void;
   children: ComponentChildren;
 }
 
@@ -130,5 +157,35 @@ export function MenuItem({ icon, danger, checked, opensMenu, children, ...rest }
       {checked && <Icon of={Check} class={css.checked} />}
       {opensMenu && <Icon of={ChevronRight} class={css.more} />}
     </button>
+  );
+}
+
+/** An entry that opens more entries beside its menu; on phones, in a sheet over it. */
+export function Submenu({ icon, label, children }: { icon: IconNode; label: string; children: ComponentChildren }) {
+  const [anchor, setAnchor] = useState<Element>();
+  const close = () => setAnchor(undefined);
+  return (
+    <>
+      <MenuItem
+        icon={icon}
+        opensMenu
+        aria-expanded={!!anchor}
+        onClick={(event) => setAnchor(event.currentTarget as Element)}
+      >
+        {label}
+      </MenuItem>
+      {anchor && (
+        <Menu anchor={anchor} label={label} titled onClose={close}>
+          {children}
+          <hr />
+          {/* Last, so that a double tap on the last entry of the menu hits nothing destructive. */}
+          {narrow.value && (
+            <MenuItem icon={ArrowLeft} aria-expanded onClick={close}>
+              {text.common.back}
+            </MenuItem>
+          )}
+        </Menu>
+      )}
+    </>
   );
 }

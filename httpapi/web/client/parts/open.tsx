@@ -6,7 +6,7 @@ import { toastFailure } from "./toast";
 /** Opens a dialog. It is rendered outside of the component that opens it, so that it stays open when a menu closes. */
 export function openDialog<P extends { onClose: () => void }>(Dialog: ComponentType<P>, props: Omit<P, "onClose">) {
   // Closes an open menu first. It returns the focus to its button, and so does the dialog later.
-  document.querySelector<HTMLElement>("[popover]:popover-open")?.hidePopover();
+  document.querySelector<HTMLElement>("[popover=auto]:popover-open")?.hidePopover();
   showOverlay(Dialog, props, document.body);
 }
 
@@ -39,7 +39,8 @@ export function openMenu<P extends MenuProps>(
   // The browser ignores clicks outside of a modal dialog, such as the drawer on phones.
   const parent = [...document.querySelectorAll("dialog:modal")].at(-1) ?? document.body;
   const { container, close } = showOverlay(Menu, { ...props, anchor }, parent, () => markExpanded(false));
-  container.addEventListener("click", ({ target }) => (target as Element).closest("[role^=menuitem]") && close());
+  const isChoice = (target: Element) => target.closest("[role^=menuitem]:not([aria-expanded])");
+  container.addEventListener("click", ({ target }) => isChoice(target as Element) && close());
   closeMenu = close;
 }
 

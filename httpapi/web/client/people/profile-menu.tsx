@@ -1,7 +1,7 @@
 import { Ban, Ellipsis, Flag, UserMinus } from "lucide";
 import { useState } from "preact/hooks";
-import { CommandItems } from "../command/menu";
-import { ModerationItems } from "../moderation/moderate";
+import { CommandSubmenu } from "../command/menu";
+import { ManageMemberItems, ModerateSubmenu } from "../moderation/moderate";
 import { ReportDialog } from "../moderation/report-dialog";
 import { IconButton } from "../parts/button";
 import { CopyId } from "../parts/copy-id";
@@ -43,9 +43,14 @@ export function ProfileMenu(props: Props) {
   );
 }
 
-/** The less frequent actions: ending the friendship, blocking, moderation and the commands of bots. */
+/** The less frequent actions: the commands of bots, ending the friendship, blocking and moderation. */
 export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () => void }) => (
   <>
+    <UserCommands userId={user.id} onDone={onDone} />
+    <CopyId kind="user" id={user.id} communityId={community} />
+    <hr />
+    {community && <ManageMemberItems communityId={community} userId={user.id} />}
+    <hr />
     {relationTo(user.id) === "friends" && (
       <MenuItem icon={UserMinus} onClick={() => unfriend(user.id).then(onDone, toastFailure)}>
         {text.people.removeFriend}
@@ -69,9 +74,7 @@ export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () 
         {text.people.report}
       </MenuItem>
     )}
-    <CopyId kind="user" id={user.id} communityId={community} />
-    {community && <ModerationItems communityId={community} userId={user.id} />}
-    <UserCommands userId={user.id} onDone={onDone} />
+    {community && <ModerateSubmenu member={{ communityId: community, userId: user.id }} />}
   </>
 );
 
@@ -80,5 +83,5 @@ function UserCommands({ userId, onDone }: { userId: string; onDone?: () => void 
   const open = route.value;
   const id = open.at === "group" ? open.groupId : open.at === "community" && open.channelId;
   const kind = open.at === "group" ? "group" : "channel";
-  return id ? <CommandItems type="USER" targetId={userId} where={{ kind, id }} onDone={onDone} /> : null;
+  return id ? <CommandSubmenu type="USER" targetId={userId} where={{ kind, id }} onDone={onDone} /> : null;
 }

@@ -29,6 +29,7 @@ export function CategoryMenu({ category, ...menu }: MenuProps & { category: Cate
       </MenuItem>
       {channels.length > 0 && <MuteItem target={{ kind: "channel", ...category }} anchor={menu.anchor} />}
       <CopyId kind="category" id={category.id} communityId={communityId} />
+      <hr />
       {mayInCommunity("CREATE_CHANNEL", communityId) && (
         <MenuItem icon={Plus} onClick={() => openNewChannel(communityId, category.id)}>
           {text.channel.newChannel}
@@ -42,6 +43,7 @@ export function CategoryMenu({ category, ...menu }: MenuProps & { category: Cate
       {mayChange && (
         <>
           <MoveItems item={category} />
+          <hr />
           <MenuItem icon={Trash2} danger onClick={() => confirmCategoryDeletion(category)}>
             {text.channel.deleteCategory}
           </MenuItem>

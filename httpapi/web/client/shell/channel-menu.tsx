@@ -21,10 +21,12 @@ export function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel
       <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel)}>
         {text.notice.settings}
       </MenuItem>
+      <hr />
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}
       </MenuItem>
       <CopyId kind="channel" id={channel.id} communityId={channel.communityId} />
+      <hr />
       <ManageChannelItems channel={channel} />
     </Menu>
   );
