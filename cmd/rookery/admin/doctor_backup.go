@@ -59,7 +59,7 @@ func (e *examination) checkBackupHealth(s protocol.BackupStatus) {
 	case s.Health == protocol.BackupOff:
 		e.ok(subject, "turned off with --backup-to")
 	case s.Health == protocol.BackupFailed:
-		e.problem(subject, "fix the cause, then choose Back up now in the server settings",
+		e.problem(subject, "fix the cause, then choose Back up now in This server → Storage and backups → Backups",
 			"the last backup to %s had a problem: %s", s.Destination, cmp.Or(s.LastAttempt.Error, "another attempt is running"))
 	case s.Health == protocol.BackupOverdue:
 		e.problem(subject, "see the server's log", "the backup to %s is overdue", s.Destination)

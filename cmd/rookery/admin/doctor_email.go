@@ -18,7 +18,7 @@ func (e *examination) checkEmail(ctx context.Context) {
 		e.ok(subject, "--smtp-host is not set; settings from the web client are checked while the server is running")
 		return
 	default:
-		e.ok(subject, "off; set it up under Email in the server settings, or with --smtp-host")
+		e.ok(subject, "off; set it up in This server → Settings → Email, or with --smtp-host")
 		return
 	}
 	loginCtx, cancel := context.WithTimeout(ctx, smtpTimeout)
@@ -26,7 +26,7 @@ func (e *examination) checkEmail(ctx context.Context) {
 	if err := e.SMTP.Check(loginCtx); err != nil {
 		remedy := "check --smtp-host, --smtp-port, --smtp-tls, --smtp-user and --smtp-password"
 		if e.SMTP.IsSaved {
-			remedy = "check Email in the server settings"
+			remedy = "check This server → Settings → Email"
 		}
 		e.problem(subject, remedy, "%s", firstLine(err))
 		return

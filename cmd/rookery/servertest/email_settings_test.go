@@ -45,7 +45,7 @@ func TestSavedEmailSettings(t *testing.T) {
 	owner.expect("", "POST /api/auth/reauthenticate", "password", load.Password)
 	save("", fields{"password": "wrong", "tls": "none"})
 	commands := &node{t: t, data: s.data, args: []string{"--data", s.data}} // they take no variables
-	commands.expectDoctorProblem(t, "check Email in the server settings")
+	commands.expectDoctorProblem(t, "check This server → Settings → Email")
 	save("", login)
 	for name, value := range (fields{"host": "127.0.0.2", "port": 1, "tls": "none", "username": "other"}) {
 		save("password must", fields{name: value})

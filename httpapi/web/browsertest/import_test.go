@@ -24,6 +24,7 @@ func TestImport(t *testing.T) {
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 	bea.Go("/instance/overview")
+	bea.Click("Communities")
 	bea.Click("Imports")
 	bea.See("New community name")
 	webtest.Eval[bool](bea, `(() => {

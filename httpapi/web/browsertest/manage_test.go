@@ -74,6 +74,7 @@ func TestManageCommunity(t *testing.T) {
 	noor.See("general")
 
 	code := link[strings.LastIndex(link, "/")+1:]
+	bea.Click("Members")
 	bea.Click("Invites")
 	bea.See("Created by oskar")
 	bea.Screenshot("invites")
@@ -95,7 +96,6 @@ func TestManageCommunity(t *testing.T) {
 	oskar.See("One outboard per person, please.")
 
 	bea.Click("Actions for oskar")
-	bea.See("Kick") // before the menu is open, "Ban" would find the link to the list of bans
 	bea.Click("Ban")
 	bea.Click("Ban oskar")
 	oskar.See("You're banned from Heron & Hull")

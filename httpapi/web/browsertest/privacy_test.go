@@ -212,7 +212,7 @@ func deleteWithMessages(oskar, bea *webtest.Person) {
 	isListed := `[...document.querySelectorAll("[data-message]")].some((row) => row.innerText.includes("It was the tide"))`
 	bea.Until(isListed)
 
-	oskar.Open("/settings/data")
+	oskar.Open("/settings/privacy")
 	oskar.Click("Delete account")
 	oskar.Click("Also delete all messages")
 	oskar.See("Includes their files, but not others' replies.")

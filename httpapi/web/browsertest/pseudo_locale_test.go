@@ -46,7 +46,7 @@ var featureScreens = []screen{
 	{name: "list of settings", open: func(p *webtest.Person) {
 		closeDialogs(p)
 		p.ClickOn(`document.querySelector("nav [aria-expanded]")`)
-		p.See("Raid protection")
+		p.See("Reports and bans")
 	}},
 	{name: "new poll", open: clickBehind("More tools", "Add answer", "Create poll")},
 	{name: "poll", open: func(p *webtest.Person) {
@@ -55,7 +55,8 @@ var featureScreens = []screen{
 		fillAndSubmit(p, "Answer 2", "2")
 		p.See("Select one answer")
 	}},
-	{name: "reminder", open: func(p *webtest.Person) { menu(p, "still on"); p.Click("Remind me"); p.See("Custom time") }},
+	{name: "submenu", open: func(p *webtest.Person) { menu(p, "still on"); p.Click("More"); p.See("Mark unread") }},
+	{name: "reminder", open: func(p *webtest.Person) { p.Click("Remind me"); p.See("Custom time") }},
 	{name: "reply", open: func(p *webtest.Person) { closeDialogs(p); menu(p, "still on"); p.Click("Reply"); p.See("Replying to") }},
 	{name: "status", open: func(p *webtest.Person) {
 		p.Click(drawerButton)

@@ -84,6 +84,7 @@ var screens = []screen{
 		p.See("1 reply")
 	}, pane},
 	{"switcher", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+K"); p.See("Actions") }, dialog},
+	{"settings in the switcher", func(p *webtest.Person) { p.Fill("Jump to", ">dark mode"); p.See("Appearance") }, dialog},
 	{"shortcuts", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+/"); p.See("Next channel") }, dialog},
 	{"search", func(p *webtest.Person) {
 		closeDialogs(p)
@@ -130,7 +131,6 @@ var screens = []screen{
 		p.See("Scan the QR code")
 	}, dialog},
 	{"privacy", openPath("/settings/privacy", "Friends only"), pane},
-	{"data", openPath("/settings/data", "Delete"), pane},
 	{"deletion of the account", clickControls("Also delete all messages", "Delete account"), dialog},
 
 	{"instance", openPath("/instance/overview", "CPU"), pane},

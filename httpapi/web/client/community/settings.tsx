@@ -12,8 +12,8 @@ import { Roles } from "../role/roles";
 import { AutoMod } from "../safety/automod";
 import { Raids } from "../safety/raids";
 import type { ManagePage } from "../settings/community-pages";
-import { communityGroup } from "../settings/community-sections";
 import { Frame } from "../settings/frame";
+import { communityScope, tabsOf } from "../settings/navigation";
 import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
 import { text } from "../text";
@@ -46,18 +46,18 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
 export function CommunitySettings() {
   const currentRoute = route.value;
   if (currentRoute.at !== "manage") return null;
-  const group = communityGroup(currentRoute.communityId);
+  const scope = communityScope(currentRoute.communityId);
   if (currentRoute.userId)
     return (
-      <Frame {...group} here="members">
+      <Frame scope={scope} here="members">
         <h1>{text.moderation.memberPage}</h1>
         <MemberPage key={currentRoute.userId} communityId={currentRoute.communityId} userId={currentRoute.userId} />
       </Frame>
     );
-  const here = group.sections.find(({ page }) => page === currentRoute.page);
-  const Content = here && components[here.page as ManagePage];
+  const here = tabsOf(scope).find(({ id }) => id === currentRoute.page);
+  const Content = here && components[here.id as ManagePage];
   return (
-    <Frame {...group} here={currentRoute.page} wide={currentRoute.page === "roles"}>
+    <Frame scope={scope} here={currentRoute.page} wide={currentRoute.page === "roles"}>
       <h1>{here?.name}</h1>
       {Content ? (
         <Content key={currentRoute.communityId} communityId={currentRoute.communityId} />

@@ -43,7 +43,7 @@ export interface Hit extends Candidate {
 export type Section = "goTo" | "people" | "actions";
 
 /** How many entries each section shows. */
-const maxHits: Record<Section, number> = { goTo: 7, people: 5, actions: 4 };
+const maxHits: Record<Section, number> = { goTo: 7, people: 5, actions: 6 };
 
 /** If the text begins with one of these signs, only this section is shown. */
 export const signs: Record<string, Section> = {
@@ -114,18 +114,19 @@ const conversationsAndPeople = (found: User[]): Candidate[] => {
   ];
 };
 
-const actionCandidates = (): Candidate[] =>
-  actions
+const actionCandidates = (settings: Action[]): Candidate[] =>
+  [...actions, ...settings]
     .filter(({ name }) => name() !== text.find.jump)
-    .map((action) => ({
-      key: `do ${action.name()}`,
+    .map((action, index) => ({
+      key: `do ${index}`,
       name: action.name(),
+      detail: action.detail,
       target: { kind: "action", action },
       run: action.run,
     }));
 
 /** Finds the entries that fit to a text, the best first. `found` are people that the server has found by the text. */
-export function hitsFor(typed: string, found: User[]): Record<Section, Hit[]> {
+export function hitsFor(typed: string, found: User[], settings: Action[]): Record<Section, Hit[]> {
   const onlySection = signs[typed[0] ?? ""];
   const wanted = fold(onlySection ? typed.slice(1) : typed).trim();
   const recentOrder = new Map(recent().map((id, i) => [id, i]));
@@ -136,7 +137,7 @@ export function hitsFor(typed: string, found: User[]): Record<Section, Hit[]> {
   return {
     goTo: pick("goTo", () => channelsAndCommunities().flatMap((one) => [one, ...threadsIn(one)])),
     people: pick("people", () => conversationsAndPeople(found)),
-    actions: wanted || onlySection ? pick("actions", actionCandidates) : [],
+    actions: wanted || onlySection ? pick("actions", () => actionCandidates(settings)) : [],
   };
 }
 
@@ -189,9 +190,9 @@ function bestHits(
       continue;
     }
     const inName = match(candidate.name, wanted);
-    const detail = candidate.target.kind === "action" ? candidate.target.action.alias : candidate.detail;
-    const inDetail = detail && match(detail, wanted);
-    const score = inName ? inName.score : inDetail ? inDetail.score / 3 : 0;
+    const { target } = candidate;
+    const [other, weight] = target.kind === "action" ? [target.action.alias, 0.8] : [candidate.detail, 1 / 3];
+    const score = inName ? inName.score : weight * ((other && match(other, wanted)?.score) || 0);
     if (score > 0) scored.push({ hit: { ...candidate, mark: inName }, score: score + recentBonus });
   }
   return scored

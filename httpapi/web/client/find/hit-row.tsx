@@ -45,8 +45,8 @@ export function HitRow({ id, hit, isActive, onClick }: Props) {
         )}
         {username && <small> ({username})</small>}
       </span>
-      {(hit.target.kind === "channel" || hit.target.kind === "thread") && (
-        <small class={css.detail}>{hit.detail}</small>
+      {hit.target.kind !== "person" && hit.detail && (
+        <small class={hit.target.kind === "action" ? css.place : css.detail}>{hit.detail}</small>
       )}
       <Badge count={mentions} label={text.chat.mentions(mentions)} />
       {keys && (

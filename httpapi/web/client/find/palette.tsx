@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import { Search } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { focusTextBox } from "../composer/focus";
@@ -8,9 +9,11 @@ import { useDebounced, useLoad } from "../parts/use-load";
 import { onKeys } from "../state/key";
 import { narrow, panel } from "../state/panel";
 import { route } from "../state/route";
+import type { Action } from "../state/shortcut";
 import type { User } from "../state/user";
 import { text } from "../text";
 import { read } from "../wire/connection";
+import { pendingWork } from "../wire/pending-work";
 import { type Hit, hitsFor, type Section, signs } from "./candidate";
 import { HitRow } from "./hit-row";
 import * as css from "./palette.module.css";
@@ -22,7 +25,14 @@ const sectionNames: Record<Section, () => string> = {
   actions: () => text.find.actions,
 };
 
-/** The quick switcher: the user types a few letters to open a channel, person or community, or to run an action. */
+const settingActions = signal<() => Action[]>(() => []);
+
+// Not with `loadCode`, which may reload the page: the switcher also works without the settings.
+async function loadSettings() {
+  settingActions.value = (await import("./setting")).settingActions;
+}
+
+/** The quick switcher: the user types a few letters to open a channel, person, community or setting, or to run an action. */
 export function Palette({ onClose }: { onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const input = useRef<HTMLInputElement>(null);
@@ -32,10 +42,11 @@ export function Palette({ onClose }: { onClose: () => void }) {
   const found = useFoundPeople(typed);
   useEffect(() => {
     dialog.current?.showModal();
+    pendingWork.track(loadSettings()).catch(() => undefined);
     return () => dialog.current?.close();
   }, []);
 
-  const hits = hitsFor(typed, found);
+  const hits = hitsFor(typed, found, typed ? settingActions.value() : []);
   const canSearchMessages = typed.trim() && !signs[typed[0] ?? ""] && conversationIsOpen();
   if (canSearchMessages) hits.actions.push(searchHit(typed.trim()));
   const all = [...hits.goTo, ...hits.people, ...hits.actions];

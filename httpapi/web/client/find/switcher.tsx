@@ -1,10 +1,9 @@
 import { signal } from "@preact/signals";
-import { Bookmark, Calendar, Inbox, Keyboard, Languages, LogOut, Search, Settings, Users } from "lucide";
+import { Bookmark, Calendar, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
 import { OverlayBoundary } from "../parts/boundary";
 import { requestLogout } from "../settings/logout";
 import { communities, communityOf } from "../state/community";
-import { shouldFocusPicker } from "../state/language";
 import { panel, togglePanel } from "../state/panel";
 import { go, lastCommunity, pathOf, route } from "../state/route";
 import { actions, addAction, addShortcut } from "../state/shortcut";
@@ -111,14 +110,4 @@ addAction(
   () => go("/settings/profile"),
   Settings,
 );
-actions.push({
-  keys: "",
-  name: () => text.account.language,
-  alias: "language",
-  icon: Languages,
-  run: () => {
-    shouldFocusPicker.value = true;
-    go("/settings/appearance");
-  },
-});
 addAction(() => text.chat.logout, requestLogout, LogOut);

@@ -37,7 +37,7 @@ export function General() {
   const settings = useRead("settings", "instance.settings", {});
   return (
     <>
-      <PageHead title={text.instance.settings} />
+      <PageHead title={text.settings.general} />
       {settings.value ? (
         <SettingsForm settings={settings.value} onSaved={(next) => settings.set(next)} />
       ) : (

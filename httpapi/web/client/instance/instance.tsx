@@ -3,7 +3,7 @@ import { AuditLog } from "../moderation/audit-log";
 import { ServerReports } from "../moderation/reports";
 import { onDemand } from "../parts/on-demand";
 import { Frame } from "../settings/frame";
-import { instanceGroup } from "../settings/sections";
+import { instanceScope, tabsOf } from "../settings/navigation";
 import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
 import { text } from "../text";
@@ -56,14 +56,15 @@ const narrowPages = ["backups", "reports", "quarantine", "log", "sso", "email", 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
 export function Instance() {
   const at = route.value;
-  const group = instanceGroup();
+  const scope = instanceScope();
+  const tabs = tabsOf(scope);
   const wanted = at.at === "instance" ? at.page : "";
-  const here = group.sections.find(({ page }) => page === wanted) ?? group.sections[0];
-  if (here?.page === "console") return <LiveConsole />;
-  const Page = here && pages[here.page];
+  const here = tabs.find(({ id }) => id === wanted) ?? tabs[0];
+  if (here?.id === "console") return <LiveConsole />;
+  const Page = here && pages[here.id];
   return (
-    <Frame {...group} here={here?.page ?? ""} wide={!here || !narrowPages.includes(here.page)}>
-      {Page ? <Page key={here.page} /> : permissionsKnown() && <p>{text.trouble.forbidden}</p>}
+    <Frame scope={scope} here={here?.id ?? ""} wide={!here || !narrowPages.includes(here.id)}>
+      {Page ? <Page key={here.id} /> : permissionsKnown() && <p>{text.trouble.forbidden}</p>}
     </Frame>
   );
 }

@@ -2,7 +2,6 @@ import type { Action } from "../sdk/types";
 import { permissionsIn } from "../state/community-permission";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { hasTopRole } from "../state/rank";
-import { text } from "../text";
 
 const restoringInChannels: Action[] = ["DELETE_ANY_MESSAGE", "DELETE_MESSAGE", "MANAGE_THREADS"];
 
@@ -49,14 +48,12 @@ const restoresChannelContent = (communityId: string) =>
 
 /** The pages that the user may see. */
 export const pagesFor = (communityId: string) =>
-  (Object.keys(permissionsByPage) as ManagePage[])
-    .filter(
-      (page) =>
-        permissionsByPage[page].some((action: Action) => mayInCommunity(action, communityId)) ||
-        (page === "trash" && restoresChannelContent(communityId)) ||
-        (page === "invites" && mayOnServer("READ_INSTANCE_INVITE")),
-    )
-    .map((page) => ({ page, name: text.community.pages[page] }));
+  (Object.keys(permissionsByPage) as ManagePage[]).filter(
+    (page) =>
+      permissionsByPage[page].some((action: Action) => mayInCommunity(action, communityId)) ||
+      (page === "trash" && restoresChannelContent(communityId)) ||
+      (page === "invites" && mayOnServer("READ_INSTANCE_INVITE")),
+  );
 
 /** The first settings page that the user may see, if any. */
-export const firstPage = (communityId: string) => pagesFor(communityId)[0]?.page;
+export const firstPage = (communityId: string) => pagesFor(communityId)[0];

@@ -6,23 +6,22 @@ import { IconButton } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { useDiscardGuard } from "../parts/discard-guard";
 import { Icon } from "../parts/icon";
+import { ToastDock, toast } from "../parts/toast";
 import { onPageKeys, textFields } from "../state/key";
 import { go, route } from "../state/route";
 import { termsPath } from "../state/terms";
 import { text } from "../text";
-import { communityGroup } from "./community-sections";
 import * as css from "./frame.module.css";
 import { requestLogout } from "./logout";
+import { type Page, pagesOf, type Scope, scopesWith, tabsOf } from "./navigation";
 import { originCommunity, originPath } from "./origin";
-import { accountGroup, type Group, instanceGroup, type Section } from "./sections";
 
-export type { Section };
-
-/** On phones, choosing another group shows its list of pages. */
+/** On phones, choosing another scope shows its list of pages. */
 let keepsListOpen = false;
 
-interface Props extends Group {
-  /** The open page. */
+interface Props {
+  scope: Scope;
+  /** The id of the open tab. */
   here: string;
   /** Whether the page needs more width, for a table. */
   wide?: boolean;
@@ -30,15 +29,15 @@ interface Props extends Group {
 }
 
 /**
- * The frame around a settings page, with links to the other pages of its group at the side. On phones a button opens the
+ * The frame around a settings page, with links to the other pages of its scope at the side. On phones a button opens the
  * links.
  */
-export function Frame({ here, wide, children, ...group }: Props) {
+export function Frame({ scope, here, wide, children }: Props) {
   const [isListOpen, setIsListOpen] = useState(false);
   useEffect(() => {
     setIsListOpen(keepsListOpen);
     keepsListOpen = false;
-  }, [here, group.base]);
+  }, [here, scope.base]);
   const pane = useRef<HTMLElement>(null);
   const guard = useDiscardGuard(pane);
   const leaveFor = (path: string) =>
@@ -61,12 +60,13 @@ export function Frame({ here, wide, children, ...group }: Props) {
   const handleEscape = ({ target }: KeyboardEvent) =>
     (target as Element).matches(textFields) ? (target as HTMLElement).blur() : leave();
   useLayoutEffect(() => onPageKeys({ Escape: handleEscape }), []);
+  // The quick switcher would leave the page without asking.
+  const holdSwitcher = () => guard.wouldLose() && toast(text.form.saveFirst);
+  useLayoutEffect(() => onPageKeys({ "Ctrl+K": holdSwitcher }, { capture: true }), []);
   const currentRoute = route.value;
   const communityId = currentRoute.at === "manage" ? currentRoute.communityId : originCommunity();
-  const groups = [accountGroup(), ...(communityId ? [communityGroup(communityId)] : []), instanceGroup()].filter(
-    ({ sections }) => sections.length > 0,
-  );
-  const name = group.sections.find(({ page }) => page === here)?.name;
+  const scopes = scopesWith(communityId);
+  const page = pagesOf(scope).find(({ tabs }) => tabs.some(({ id }) => id === here));
   return (
     <div class={css.frame} onClickCapture={guardLinks}>
       <nav class={`${css.nav} ${isListOpen ? css.listed : ""}`} aria-label={text.account.settings}>
@@ -80,29 +80,29 @@ export function Frame({ here, wide, children, ...group }: Props) {
             aria-expanded={isListOpen}
             onClick={() => setIsListOpen(!isListOpen)}
           >
-            {name}
+            {page?.name}
             <Icon of={ChevronDown} />
           </button>
         </header>
         <div class={css.groups}>
-          {groups.some(({ base }) => base !== group.base) && (
+          {scopes.some(({ base }) => base !== scope.base) && (
             <div class={css.scopes}>
-              {groups.map(({ title, base, sections }) => (
+              {scopes.map((other) => (
                 <a
-                  key={base}
+                  key={other.base}
                   class={css.link}
-                  href={`${base}/${sections[0]?.page}`}
-                  aria-current={base === group.base || undefined}
+                  href={`${other.base}/${tabsOf(other)[0]?.id}`}
+                  aria-current={other.base === scope.base || undefined}
                   onClick={() => {
-                    keepsListOpen = isListOpen && base !== group.base;
+                    keepsListOpen = isListOpen && other.base !== scope.base;
                   }}
                 >
-                  <span>{title}</span>
+                  <span>{other.title}</span>
                 </a>
               ))}
             </div>
           )}
-          <Links group={group} here={here} />
+          <PageLinks scope={scope} open={page} />
           {termsPath() && (
             <a class={css.link} href={termsPath()} target="_blank" rel="noopener">
               <Icon of={FileText} />
@@ -118,9 +118,19 @@ export function Frame({ here, wide, children, ...group }: Props) {
             <span>{text.account.logOut}</span>
           </button>
         </div>
+        <ToastDock />
       </nav>
       <main ref={pane} class={css.pane} tabIndex={-1} {...guard.props}>
-        <div class={`${css.inside} ${wide ? css.wide : ""}`}>
+        {page && page.tabs.length > 1 && (
+          <nav class={css.tabs} aria-label={text.settings.tabsOf(page.name)}>
+            {page.tabs.map(({ id, name }) => (
+              <a key={id} href={`${scope.base}/${id}`} aria-current={id === here ? "page" : undefined}>
+                {name}
+              </a>
+            ))}
+          </nav>
+        )}
+        <div class={`${css.inside} ${wide ? css.wide : ""}`} data-settings={`${scope.base}/${here}`}>
           <Boundary resetOn={currentRoute}>{children}</Boundary>
         </div>
       </main>
@@ -128,18 +138,19 @@ export function Frame({ here, wide, children, ...group }: Props) {
   );
 }
 
-const Links = ({ group: { title, base, sections }, here }: { group: Group; here?: string }) =>
-  sections.length > 0 && (
-    <section aria-label={title}>
-      <ul>
-        {sections.map(({ page, name, icon }) => (
-          <li key={page}>
-            <a class={css.link} href={`${base}/${page}`} aria-current={page === here ? "page" : undefined}>
-              {icon && <Icon of={icon} />}
-              <span>{name}</span>
+const PageLinks = ({ scope: { base, groups }, open }: { scope: Scope; open?: Page }) =>
+  groups.map(({ title, pages }) => (
+    <div key={title} class={css.group}>
+      <p aria-hidden="true">{title}</p>
+      <ul aria-label={title}>
+        {pages.map((page) => (
+          <li key={page.tabs[0].id}>
+            <a class={css.link} href={`${base}/${page.tabs[0].id}`} aria-current={page === open ? "page" : undefined}>
+              <Icon of={page.icon} />
+              <span>{page.name}</span>
             </a>
           </li>
         ))}
       </ul>
-    </section>
-  );
+    </div>
+  ));

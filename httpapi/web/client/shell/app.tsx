@@ -71,6 +71,7 @@ export function App() {
       </Boundary>
       {(phase.value === "in" ? isSettings(route.value) : phase.value !== "unreachable") && <ConnectionBar floating />}
       {call.value && cameraOn.value && <SelfView />}
+      {phase.value === "in" && !isApplicant.value && <FinderDialogs />}
       <LoadErrorBar />
       <Toasts />
     </>
@@ -135,7 +136,6 @@ function LoggedIn() {
         </Boundary>
       </main>
       <ProfileCard />
-      <FinderDialogs />
       <ShareDialog />
     </div>
   );

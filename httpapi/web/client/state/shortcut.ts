@@ -12,8 +12,10 @@ export interface Action {
   takesKeys?: () => boolean;
   /** What the action does, in the user's language. */
   name: () => string;
-  /** A word that finds the action in every language. */
+  /** Other words that find the action. */
   alias?: string;
+  /** Where the action leads, for the quick switcher. */
+  detail?: string;
   run: () => void;
   icon?: IconNode;
 }
