@@ -1,6 +1,9 @@
 // Package help serves the manual at /help, with a search that needs no JavaScript. It has all pages, so that the links
 // of the guides work on a server without access to the internet.
 //
+// The search prefers the pages for members and moderators, corrects one typo in each word, and knows Discord's terms. If it
+// misses a page, add the word to that page or to synonyms, and the query to testdata/queries-tuning.txt.
+//
 // The start page is the member's guide itself, because links of the form /help#anchor point into that guide.
 //
 // # Concurrency

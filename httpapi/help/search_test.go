@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"os"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -36,6 +38,10 @@ func TestFirstResult(t *testing.T) {
 		"slow mode":                   "moderators/channel-settings",
 		"invite link":                 "moderators/invite",
 		"audit log":                   "moderators/audit-log",
+		"ping everyone":               "members/send-message",
+		"go live":                     "members/screen-share",
+		"pfp":                         "members/profile",
+		"screenshaer":                 "members/screen-share",
 		"reverse proxy":               "proxy",
 		"orphaned files":              "storage#orphaned-files",
 		"how do I":                    "",
@@ -48,6 +54,94 @@ func TestFirstResult(t *testing.T) {
 		}
 		if got != want {
 			t.Errorf("%q finds %q first, want %q", query, got, want)
+		}
+	}
+}
+
+// The minimums leave room for edits to the manual. Run the test with -v for the figures and the misses.
+func TestLabeledQueries(t *testing.T) {
+	t.Parallel()
+	for set, want := range map[string]struct{ first, topThree int }{
+		"tuning":    {23, 28},
+		"held-out":  {17, 21},
+		"operators": {17, 25},
+	} {
+		lines, err := os.ReadFile("testdata/queries-" + set + ".txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var total, first, topThree int
+		for line := range strings.Lines(string(lines)) {
+			query, answers, isQuery := strings.Cut(line, " | ")
+			if !isQuery {
+				continue
+			}
+			total++
+			found := topPages(query, 3)
+			position := slices.IndexFunc(found, func(page string) bool { return slices.Contains(strings.Fields(answers), page) })
+			if position >= 0 {
+				topThree++
+			}
+			if position == 0 {
+				first++
+			} else {
+				t.Logf("%s: %q finds %v", set, query, found)
+			}
+		}
+		t.Logf("%s: of %d queries, %d find their page first, and %d among the top three", set, total, first, topThree)
+		if first < want.first || topThree < want.topThree {
+			t.Errorf("%s: want at least %d and %d", set, want.first, want.topThree)
+		}
+	}
+}
+
+func topPages(query string, limit int) (pages []string) {
+	results := search(query)
+	for _, r := range results[:min(len(results), limit)] {
+		pages = append(pages, strings.TrimPrefix(r.Section.PageURL, "/help/"))
+	}
+	return pages
+}
+
+func TestSynonymsLeadToTheManual(t *testing.T) {
+	t.Parallel()
+	seen := map[string]bool{}
+	for typed, meant := range synonyms {
+		for _, w := range splitWords(meant) {
+			if w.term == "" || postings()[w.term] == nil {
+				t.Errorf("%q leads to %q, which the index lacks", typed, w.text)
+			}
+		}
+		for phrase := range strings.SplitSeq(typed, ",") {
+			words := splitWords(phrase)
+			if len(words) > maxPhraseWords || seen[phraseKey(words)] {
+				t.Errorf("%q is too long, or listed twice", phrase)
+			}
+			seen[phraseKey(words)] = true
+		}
+	}
+}
+
+func TestCorrectTypo(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{
+		"mesage":    "message",
+		"channnel":  "channel",
+		"Passwort":  "password",
+		"emjoi":     "emoji",
+		"avatra":    "avatar",
+		"doesnt":    "doesn't",
+		"keybidn":   "keybind", // only a synonym
+		"thread":    "thread",
+		"emotes":    "emotes",
+		"mtue":      "mtue",     // too short
+		"bassword":  "bassword", // another first letter
+		"pasworrd":  "pasworrd", // two edits
+		"xylophone": "xylophone",
+		"パスワード":     "パスワード",
+	} {
+		if got := correctTypo(newWord(typed, "")).text; got != want {
+			t.Errorf("%q becomes %q, want %q", typed, got, want)
 		}
 	}
 }
@@ -74,6 +168,7 @@ func TestSearchPage(t *testing.T) {
 	t.Parallel()
 	for query, want := range map[string]string{
 		"muted":                        "<mark>Mute</mark>",
+		"pasword":                      "<mark>password</mark>",
 		"orphaned files":               `href="/help/storage#orphaned-files"`,
 		`"><b>poll`:                    `value="&#34;&gt;&lt;b&gt;poll"`,
 		"xylophone":                    "No results",
@@ -86,10 +181,14 @@ func TestSearchPage(t *testing.T) {
 	}
 }
 
-const broadestQuery = "server channel message member user community node set"
+const (
+	broadestQuery   = "server channel message member user community node set"
+	misspelledQuery = "sxxxxa sxxxxb sxxxxc sxxxxd sxxxxe sxxxxf sxxxxg sxxxxh" // each word is compared with the whole dictionary
+)
 
 func FuzzSearch(f *testing.F) {
-	for _, seed := range []string{broadestQuery, `"><script>`, "\xff\x00's", "İ’s Łódź", strings.Repeat("語", 1000)} {
+	seeds := []string{broadestQuery, misspelledQuery, "@", `"><script>`, "\xff\x00's", "İ’s Łódź", strings.Repeat("語", 1000)}
+	for _, seed := range seeds {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, query string) {
@@ -106,8 +205,12 @@ func FuzzSearch(f *testing.F) {
 }
 
 func BenchmarkSearch(b *testing.B) {
-	searchPage(broadestQuery) // builds the index
-	for b.Loop() {
-		searchPage(broadestQuery)
+	for name, query := range map[string]string{"broadest": broadestQuery, "misspelled": misspelledQuery} {
+		b.Run(name, func(b *testing.B) {
+			searchPage(query) // builds the index
+			for b.Loop() {
+				searchPage(query)
+			}
+		})
 	}
 }

@@ -12,32 +12,38 @@ const (
 	titleWeight   = 2.0
 	headingWeight = 1.5
 	contextWeight = 1.0 // of the page's title, in the sections that follow the first
-	taskBoost     = 1.5 // multiplies the weights in the task pages of the guides
 )
+
+// boosts multiplies the scores in each folder. Most searches come from members, whose pages are too short to win otherwise.
+var boosts = map[string]float64{"members": 2.5, "moderators": 2.35, ".": 1}
 
 // section is a heading with the text up to the next one. It is what a search finds.
 type section struct {
 	PageURL, Title  string
 	Anchor, Heading string // empty in the first section of a page
 	Guide           string
-	isTask          bool
+	boost           float64
 	words           []word
 }
+
+var allSections = sync.OnceValue(func() (all []*section) {
+	for name, content := range sources {
+		if path.Ext(name) == ".md" {
+			all = append(all, parsePage(name, content).sections()...)
+		}
+	}
+	return all
+})
 
 // postings returns the search index: for each term, its weight in the sections that have it.
 var postings = sync.OnceValue(func() map[string]map[*section]float64 {
 	all := map[string]map[*section]float64{}
-	for name, content := range sources {
-		if path.Ext(name) != ".md" {
-			continue
-		}
-		for _, s := range parsePage(name, content).sections() {
-			for term, weight := range s.weights() {
-				if all[term] == nil {
-					all[term] = map[*section]float64{}
-				}
-				all[term][s] = weight
+	for _, s := range allSections() {
+		for term, weight := range s.weights() {
+			if all[term] == nil {
+				all[term] = map[*section]float64{}
 			}
+			all[term][s] = weight
 		}
 	}
 	return all
@@ -45,7 +51,7 @@ var postings = sync.OnceValue(func() map[string]map[*section]float64 {
 
 func (p page) sections() []*section {
 	title := p.document.FirstChild()
-	current := &section{PageURL: p.url, Title: p.plainText(title), Guide: indexes[p.folder].Name, isTask: p.folder != "."}
+	current := &section{PageURL: p.url, Title: p.plainText(title), Guide: indexes[p.folder].Name, boost: boosts[p.folder]}
 	all := []*section{current}
 	for node := title.NextSibling(); node != nil; node = node.NextSibling() {
 		switch heading, isHeading := node.(*ast.Heading); {

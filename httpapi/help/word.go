@@ -1,7 +1,6 @@
 package help
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,27 +17,23 @@ type word struct {
 var wordPattern = regexp.MustCompile(`([\pL\pN]+(?:['’]\pL+)?)([^\pL\pN]*)`)
 
 // stopWords are the frame of a question. Standard lists also drop words that name tasks, as in "log out" and "turn off".
-var stopWords = strings.Fields(`a an and are at be by can could do does for from how i if in is it me my of on or please should
-	someone that the there this to want what when where which why with you your`)
+var stopWords = strings.Fields(`a about am an and are at be by can could did do does for from get getting got how i i'm if im in is it
+	just me my of on or please should somebody someone that the there this to want we we're what when where which why with you your`)
 
-// synonyms maps the stems of words that people search for to those that the manual uses.
-var synonyms = map[string]string{
-	"2fa": "factor", "mfa": "factor", "dms": "dm", "mic": "microphon", "webcam": "camera", "hotkey": "shortcut",
-	"photo": "imag", "pictur": "imag", "emot": "emoji", "colour": "color", "guild": "communiti",
-	"unmut": "mute", "max": "limit", "maximum": "limit",
+func newWord(text, suffix string) word {
+	w := word{text: text, suffix: suffix}
+	if !slices.Contains(stopWords, w.spelling()) {
+		w.term = english.Stem(text, true)
+	}
+	return w
 }
 
-// compounds respells a lowercase query as the manual would.
-var compounds = strings.NewReplacer("screenshar", "screen shar", "slowmode", "slow mode", "logout", "log out", "sign out", "log out")
+// spelling returns the word in lowercase and with a straight apostrophe.
+func (w word) spelling() string { return strings.ReplaceAll(strings.ToLower(w.text), "’", "'") }
 
 func splitWords(text string) (words []word) {
 	for _, match := range wordPattern.FindAllStringSubmatch(text, -1) {
-		w := word{text: match[1], suffix: match[2]}
-		if !slices.Contains(stopWords, strings.ToLower(w.text)) {
-			stem := english.Stem(w.text, true)
-			w.term = cmp.Or(synonyms[stem], stem)
-		}
-		words = append(words, w)
+		words = append(words, newWord(match[1], match[2]))
 	}
 	return words
 }
