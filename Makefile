@@ -97,11 +97,15 @@ web: $(WEB)/node_modules ## build the web client and the API's descriptions into
 	go test -count=1 -vet=off ./httpapi/apidocs/description/extract -run TestDescriptionsAreCurrent -update-descriptions
 	go run ./httpapi/web/bundle
 
+# A palette of 256 colors makes a screenshot less than half the size.
+TO_PALETTE := split[a][b];[a]palettegen=reserve_transparent=0[p];[b][p]paletteuse=dither=none
 .PHONY: pictures
-pictures: test-tools ## take the screenshots of the guides again
+pictures: programs-browser runner build ## take the screenshots of the README and the guides again
 	shots=$$(mktemp -d) && trap 'rm -rf "$$shots"' EXIT && \
-		ROOKERY_TEST_PICTURES=$$shots bin/withpostgres go test -count=1 -vet=off ./httpapi/web/browsertest -run TestBusyServer && \
-		cp $$shots/guide-*.png deploy/docs/images
+		ROOKERY_TEST_PICTURES=$$shots bin/withpostgres go test -count=1 -vet=off ./httpapi/web/browsertest -run 'TestShowcase|TestBusyServer' && \
+		for shot in $$shots/readme-*.png $$shots/guide-*.png; do \
+			ffmpeg -v error -y -i $$shot -vf '$(TO_PALETTE)' -compression_level 9 deploy/docs/images/$${shot##*/} || exit; \
+		done
 
 .PHONY: schema
 schema: go programs-run ## write persistence/schema.sql after adding a migration

@@ -113,7 +113,7 @@ func TestResolve(t *testing.T) {
 	for destination, want := range map[string]string{
 		"polls.md":                 "/help/members/polls",
 		"../limits.md#files":       "/help/limits#files",
-		"../images/chat.png":       "/help/images/chat.png",
+		"../images/console.png":    "/help/images/console.png",
 		"#vote":                    "#vote",
 		"https://example.com/a.md": "https://example.com/a.md",
 		"../../compose.yaml":       "",
