@@ -129,7 +129,7 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 // adminUserColumns are the columns of a protocol.AdminUser.
 const adminUserColumns = publicUserColumns + `, u.email, u.verified, u.created_at, u.status_updated_at,
 	u.banned, u.banned_at, u.banned_by, u.storage_quota_bytes, u.storage_used_bytes, coalesce(u.erasing_at, u.leaving_at),
-	u.ban_reason, (SELECT max(ban.kept_until) ` + serverBanItems + ` AND NOT ban.restoring)`
+	u.ban_reason, (SELECT max(ban.kept_until) ` + serverBanItems + ` AND NOT ban.restoring), ` + formerUsernames
 
 var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)

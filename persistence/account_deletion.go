@@ -46,8 +46,6 @@ var (
 	// deleteUserRow fires triggers that reserve the username in deleted_account, and remove mentions from the copies in reports.
 	deleteUserRow = query(`DELETE FROM app_user WHERE id = $1`)
 
-	selectUsernameReserved = query(`
-		SELECT EXISTS (SELECT FROM deleted_account WHERE expires_at > $2 AND username_hash = username_hash(id, $1))`)
 	sweepDeletedAccounts = query(`DELETE FROM deleted_account WHERE expires_at < $1`)
 
 	// The table gone_user lists deleted users until the deletion is published to their communities and groups. A repeated
@@ -328,6 +326,7 @@ func (db *DB) DeleteUserRow(ctx context.Context, lease Lease, user protocol.User
 		b.Queue(removeThreadCreator, user, nil /* no limit */)
 		b.Queue(removeThreadNamer, user, nil)
 		b.Queue(markUserFilesDeleted, user, at)
+		b.Queue(hashFormerUsernames, user)
 		b.Queue(deleteUserRow, user)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err

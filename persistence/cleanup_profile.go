@@ -16,7 +16,7 @@ const isRestoring = `EXISTS (SELECT FROM trash_item WHERE id = $1 AND restoring)
 var (
 	trashProfile = query(`
 		WITH old AS (
-			SELECT display_name, bio, described_at, status, status_updated_at, avatar_file_id, banner_file_id FROM app_user
+			SELECT display_name, bio, described_at, status, status_updated_at, status_expires_at, avatar_file_id, banner_file_id FROM app_user
 			WHERE id = $2 AND (display_name <> username OR num_nonnulls(bio, status, avatar_file_id, banner_file_id) > 0)
 		), kept AS (
 			INSERT INTO trash_row (item_id, source, user_id, content) SELECT $1, 'profile', $2, to_jsonb(old) FROM old
@@ -25,7 +25,8 @@ var (
 			WHERE f.id IN (old.avatar_file_id, old.banner_file_id) AND f.deleted_at IS NULL
 				AND f.resource_type IN ('USER_AVATAR', 'USER_BANNER')
 		)
-		UPDATE app_user SET display_name = username, bio = NULL, status = NULL, avatar_file_id = NULL, banner_file_id = NULL
+		UPDATE app_user SET display_name = username, bio = NULL, status = NULL, status_expires_at = NULL,
+			avatar_file_id = NULL, banner_file_id = NULL
 		WHERE id = $2 AND EXISTS (TABLE old)`)
 
 	// restoreProfile keeps what the user has entered in the meantime. Unless isRestoring, it also leaves out what was set in the
@@ -52,6 +53,7 @@ var (
 			display_name = CASE WHEN u.display_name = u.username AND restores_description THEN old.display_name ELSE u.display_name END,
 			bio = coalesce(u.bio, CASE WHEN restores_description THEN old.bio END),
 			status = coalesce(u.status, CASE WHEN coalesce(old.status_updated_at, '-infinity') < set_before THEN old.status END),
+			status_expires_at = CASE WHEN u.status IS NULL THEN old.status_expires_at ELSE u.status_expires_at END,
 			avatar_file_id = coalesce(u.avatar_file_id, (SELECT id FROM images WHERE id = old.avatar_file_id)),
 			banner_file_id = coalesce(u.banner_file_id, (SELECT id FROM images WHERE id = old.banner_file_id))
 		FROM old WHERE u.id = $2`)
@@ -131,9 +133,7 @@ func moveProfile(ctx context.Context, tx pgx.Tx, item protocol.AnyID, user proto
 	queueList(b, &p.Renamed, pgx.RowTo[protocol.CommunityID], nicknamesSQL, item, user)
 	queueList(b, &p.FriendRequests, scanRequest, requestsSQL, item, user)
 	b.Queue(lockProfile, user).QueryRow(func(row pgx.Row) error { return row.Scan(fieldPointers(&p.User, new(*protocol.Instant))...) })
-	queueList(b, &p.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, user)
-	queueList(b, &p.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, user)
-	queueList(b, &p.GroupMembers, pgx.RowTo[protocol.UserID], selectGroupMates, user)
+	p.queueAudience(b, user)
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return nil, err
 	}

@@ -14,7 +14,8 @@ import (
 const (
 	EmailNewDevice            EmailKind = "NEW_DEVICE" // the device and its network
 	EmailPasswordChanged      EmailKind = "PASSWORD_CHANGED"
-	EmailAddressChanged       EmailKind = "ADDRESS_CHANGED" // the new address
+	EmailUsernameChanged      EmailKind = "USERNAME_CHANGED" // the former username
+	EmailAddressChanged       EmailKind = "ADDRESS_CHANGED"  // the new address
 	EmailAddressRemoved       EmailKind = "ADDRESS_REMOVED"
 	EmailAuthenticatorAdded   EmailKind = "AUTHENTICATOR_ADDED"
 	EmailAuthenticatorRemoved EmailKind = "AUTHENTICATOR_REMOVED"

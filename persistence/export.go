@@ -68,6 +68,7 @@ var exportParts = []exportPart{
 		SELECT json_build_object('id', id, 'username', username, 'displayName', display_name, 'email', email,
 			'verified', verified, 'role', role, 'bio', bio, 'status', status, 'availability', availability, 'avatarUrl', avatar_file_id,
 			'bannerUrl', banner_file_id, 'createdAt', ` + iso("created_at") + `, 'lastSeen', ` + iso("last_seen") + `,
+			'statusExpiresAt', ` + iso("status_expires_at") + `,
 			'directMessagesFrom', dm_privacy, 'publicAs', public_as, 'publishesImported', publishes_imported,
 			'decidedOnImported', decided_on_imported, 'language', ` + languageOf("$1", "NULL") + `,
 			'storageQuotaBytes', storage_quota_bytes, 'storageUsedBytes', storage_used_bytes,
@@ -111,6 +112,7 @@ var exportParts = []exportPart{
 			'createdAt', ` + iso("f.created_at") + `)
 		FROM friendship f JOIN app_user u ON u.id = CASE WHEN f.user_a_id = $1 THEN f.user_b_id ELSE f.user_a_id END
 		WHERE f.user_a_id = $1 OR f.user_b_id = $1 ORDER BY f.created_at, f.id`)},
+	{"formerUsernames.jsonl", exportFormerUsernames},
 	{"linkedAccounts.jsonl", exportIdentities},
 	{"firstContacts.jsonl", exportFirstContacts},
 	{"blocks.jsonl", query(`

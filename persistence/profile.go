@@ -16,7 +16,7 @@ var (
 
 	updateProfile = query(`
 		UPDATE app_user SET display_name = $2, avatar_file_id = $3, banner_file_id = $4, bio = $5, status = $6, status_updated_at = $7,
-			described_at = CASE WHEN (display_name, bio) IS DISTINCT FROM ($2, $5) THEN now() ELSE described_at END
+			status_expires_at = $8, described_at = CASE WHEN (display_name, bio) IS DISTINCT FROM ($2, $5) THEN now() ELSE described_at END
 		WHERE id = $1`)
 
 	// markProfileImagesDeleted marks the files $1 as deleted if they were uploaded for a profile, by or for the user $2.
@@ -27,6 +27,8 @@ var (
 	giveFileToUser = query(`UPDATE file SET user_id = $2 WHERE id = $1`)
 
 	selectGroupIDs = query(`SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY group_id`)
+
+	selectFriendIDs = query(`SELECT f.friend FROM ` + friendships + ` LIMIT $2`)
 
 	// selectGroupMates lists the members of the groups of the user $1, who is among them.
 	selectGroupMates = query(`
@@ -44,14 +46,25 @@ type ProfileChange struct {
 	Status      protocol.Patch[string]
 	BotOwner    protocol.UserID // who changes the profile of their bot, and has uploaded the pictures; zero: the user does
 	At          protocol.Instant
+
+	StatusExpiresAt protocol.Patch[protocol.Instant] // if it is not given, only an unchanged status keeps its expiry
 }
 
-// Profile is a changed profile, with the communities and groups of the user, to which the change is published.
+// Profile is a changed profile, with the communities, groups and friends of the user, to which the change is published.
 type Profile struct {
 	User         protocol.PublicUser
 	Communities  []protocol.CommunityID
 	Groups       []protocol.GroupID // of direct messages
 	GroupMembers []protocol.UserID  // of all these groups
+	Friends      []protocol.UserID
+}
+
+// queueAudience adds the queries for all fields but User.
+func (p *Profile) queueAudience(b *pgx.Batch, user protocol.UserID) {
+	queueList(b, &p.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, user)
+	queueList(b, &p.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, user)
+	queueList(b, &p.GroupMembers, pgx.RowTo[protocol.UserID], selectGroupMates, user)
+	queueList(b, &p.Friends, pgx.RowTo[protocol.UserID], selectFriendIDs, user, protocol.MaxFriends)
 }
 
 // ChangeProfile changes a profile and marks replaced pictures as deleted, in one transaction. It returns NotFound if
@@ -71,13 +84,11 @@ func (db *DB) ChangeProfile(ctx context.Context, id protocol.UserID, c ProfileCh
 		}
 		u := &p.User
 		b := &pgx.Batch{}
-		b.Queue(updateProfile, id, u.DisplayName, u.AvatarID, u.BannerID, u.Bio, u.Status, statusAt)
+		b.Queue(updateProfile, id, u.DisplayName, u.AvatarID, u.BannerID, u.Bio, u.Status, statusAt, u.StatusExpiresAt)
 		if len(replaced) > 0 {
 			b.Queue(markProfileImagesDeleted, replaced, id, c.At)
 		}
-		queueList(b, &p.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, id)
-		queueList(b, &p.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, id)
-		queueList(b, &p.GroupMembers, pgx.RowTo[protocol.UserID], selectGroupMates, id)
+		p.queueAudience(b, id)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
@@ -93,7 +104,8 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 	if c.DisplayName.Given && c.DisplayName.Value == nil {
 		u.DisplayName = &u.Username
 	}
-	u.Bio, u.Status = c.Bio.Or(u.Bio), c.Status.Or(u.Status)
+	u.Bio = c.Bio.Or(u.Bio)
+	applyStatus(u, c)
 	changeImage := func(purpose string, before, after *protocol.FileID) error { // a nil ID means no picture
 		if sameFile(before, after) {
 			return nil

@@ -47,9 +47,7 @@ func (db *DB) RemoveProfileImage(ctx context.Context, lease Lease, req protocol.
 func (db *DB) ProfileToPublish(ctx context.Context, id protocol.UserID) (p Profile, err error) {
 	b := &pgx.Batch{}
 	queueRowOrZero(b, &p.User, selectProfileUser, id)
-	queueList(b, &p.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, id)
-	queueList(b, &p.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, id)
-	queueList(b, &p.GroupMembers, pgx.RowTo[protocol.UserID], selectGroupMates, id)
+	p.queueAudience(b, id)
 	err = db.pool.SendBatch(ctx, b).Close()
 	return p, TranslateError(err, "read profile")
 }

@@ -90,6 +90,7 @@ CREATE TABLE app_user (
     ban_reason text,
     applicant_until timestamp(3) with time zone,
     described_at timestamp(3) with time zone,
+    status_expires_at timestamp(3) with time zone,
     PRIMARY KEY (id),
     FOREIGN KEY (avatar_file_id) REFERENCES file(id) ON DELETE SET NULL,
     FOREIGN KEY (banned_by) REFERENCES app_user(id) ON DELETE SET NULL,
@@ -117,6 +118,7 @@ CREATE INDEX app_user_leaving_at_idx ON app_user USING btree (leaving_at) WHERE 
 CREATE INDEX app_user_merging_into_idx ON app_user USING btree (merging_into) WHERE merging_into IS NOT NULL;
 CREATE INDEX app_user_name_parts_idx ON app_user USING gin (name_parts);
 CREATE INDEX app_user_owner_idx ON app_user USING btree (id) WHERE role = 'OWNER'::text;
+CREATE INDEX app_user_status_expires_at_idx ON app_user USING btree (status_expires_at) WHERE status_expires_at IS NOT NULL;
 CREATE INDEX app_user_storage_idx ON app_user USING btree ((
 CASE
     WHEN storage_quota_bytes = 0 THEN 0::double precision
@@ -133,6 +135,7 @@ CREATE TRIGGER import_forget BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNC
 CREATE TRIGGER message_span_forget BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNCTION message_span_forget_user();
 CREATE TRIGGER notification_review AFTER UPDATE OF role ON app_user FOR EACH ROW WHEN (old.role = 'OWNER'::text AND new.role <> 'OWNER'::text) EXECUTE FUNCTION notification_review_owner();
 CREATE TRIGGER record_deleted_account AFTER DELETE ON app_user FOR EACH ROW WHEN (NOT old.placeholder) EXECUTE FUNCTION record_deleted_account();
+CREATE TRIGGER refuse_former_username AFTER INSERT OR UPDATE OF username ON app_user FOR EACH ROW EXECUTE FUNCTION refuse_former_username();
 CREATE TRIGGER trash_forward_forget_user BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNCTION trash_forward_forget_user();
 CREATE TRIGGER trash_message_erase_user AFTER UPDATE OF erasing_at ON app_user FOR EACH ROW WHEN (old.erasing_at IS DISTINCT FROM new.erasing_at) EXECUTE FUNCTION trash_message_erase_user();
 CREATE TRIGGER trash_message_forget_user BEFORE DELETE ON app_user FOR EACH ROW EXECUTE FUNCTION trash_message_forget_user();
@@ -854,6 +857,18 @@ CREATE TABLE first_contact (
     FOREIGN KEY (sender_id) REFERENCES app_user(id) ON DELETE CASCADE
 );
 CREATE INDEX first_contact_recipient_id_idx ON first_contact USING btree (recipient_id);
+
+-- 00188_former_username.sql
+CREATE TABLE former_username (
+    id uuid NOT NULL DEFAULT gen_random_uuid(),
+    user_id uuid NOT NULL,
+    username text NOT NULL,
+    expires_at timestamp(3) with time zone NOT NULL,
+    PRIMARY KEY (id),
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+CREATE INDEX former_username_user_id_idx ON former_username USING btree (user_id);
+CREATE INDEX former_username_username_idx ON former_username USING btree (username);
 
 -- 00001_user.sql
 CREATE TABLE friendship (
@@ -2731,7 +2746,7 @@ BEGIN
     RETURN NULL;
 END $function$;
 
--- 00119_erased_copy.sql
+-- 00188_former_username.sql
 CREATE FUNCTION copies_forget_user()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -2745,7 +2760,8 @@ BEGIN
 
     SELECT '@(?:' || string_agg(regexp_replace(substr(quoted, 2, length(quoted) - 2), '[][\\^$.|?*+(){}]', '\\\&', 'g'), '|') || ')(?![[:alnum:]_-])'
     INTO mention
-    FROM (SELECT OLD.username UNION SELECT OLD.display_name UNION SELECT nickname FROM membership WHERE user_id = OLD.id) AS known (name),
+    FROM (SELECT OLD.username UNION SELECT OLD.display_name UNION SELECT nickname FROM membership WHERE user_id = OLD.id
+        UNION SELECT username FROM former_username WHERE user_id = OLD.id) AS known (name),
         replace(replace(replace(to_json(name)::text, '&', '\u0026'), '<', '\u003c'), '>', '\u003e') AS quoted
     WHERE name = OLD.username OR name NOT IN ('', 'everyone', 'here', 'channel') -- anyone can take another user's name
         AND NOT EXISTS (SELECT FROM app_user other WHERE other.id <> OLD.id AND name IN (other.username, other.display_name));
@@ -3216,6 +3232,18 @@ AS $function$
     WHERE c.id = state.id AND (upper_inf(c.private_periods) = is_open
         OR coalesce(upper_inf(c.public_periods), false) <> (is_open AND c.publication IS NOT NULL))
 $function$;
+
+-- 00188_former_username.sql
+CREATE FUNCTION refuse_former_username()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF EXISTS (SELECT FROM former_username WHERE username = lower(NEW.username) AND user_id <> NEW.id AND expires_at > now()) THEN
+        RAISE unique_violation USING CONSTRAINT = 'app_user_username_key', MESSAGE = 'the username is reserved';
+    END IF;
+    RETURN NULL;
+END $function$;
 
 -- 00179_reported_hold.sql
 CREATE FUNCTION report_closed()

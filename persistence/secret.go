@@ -51,7 +51,7 @@ var agreeSecret = query(`
 var sweepSecrets = query(`DELETE FROM instance_secret WHERE expires_at < $1`)
 
 // SweepSecrets deletes expired rows: secrets (such as an unused set-up token), records of completed commands
-// that no client can retry any more, claim links, desktop codes, the reserved usernames of deleted accounts, emails
+// that no client can retry any more, claim links, desktop codes, reserved usernames, emails
 // and known devices.
 func (db *DB) SweepSecrets(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
@@ -62,6 +62,7 @@ func (db *DB) SweepSecrets(ctx context.Context, now protocol.Instant) error {
 	b.Queue(sweepEmails, now)
 	b.Queue(sweepKnownDevices, now)
 	b.Queue(sweepDeletedAccounts, now)
+	b.Queue(sweepFormerUsernames, now)
 	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "sweep secrets and commands")
 }
 

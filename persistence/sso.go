@@ -43,7 +43,7 @@ var (
 		SELECT n.name FROM unnest($1::text[]) WITH ORDINALITY AS n (name, position)
 		WHERE NOT EXISTS (SELECT FROM app_user u WHERE u.username = n.name
 				AND NOT EXISTS (SELECT FROM placeholder_claim c WHERE c.user_id = u.id AND c.token_hash = $3))
-			AND NOT EXISTS (SELECT FROM deleted_account d WHERE d.expires_at > $2 AND d.username_hash = username_hash(d.id, n.name))
+			AND NOT ` + isReservedUsername("n.name", "$2") + `
 		ORDER BY n.position LIMIT 1`)
 
 	selectEmailInUse = query(`

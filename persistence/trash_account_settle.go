@@ -32,6 +32,7 @@ var (
 				|| CASE WHEN EXISTS (SELECT FROM app_user WHERE email COLLATE "C" = content ->> 'email')
 					THEN '{"email": null, "folded_name": null}'::jsonb ELSE '{}' END
 				|| CASE WHEN EXISTS (SELECT FROM app_user WHERE username COLLATE "C" = content ->> 'username')
+						OR EXISTS (SELECT FROM former_username WHERE username = lower(content ->> 'username') AND expires_at > now())
 					THEN jsonb_build_object('folded_name', NULL,
 						'username', left(content ->> 'username', 23) || '-' || left(gen_random_uuid()::text, 8)) ELSE '{}' END
 			WHERE item_id = $1 AND source = 'app_user'`),
@@ -45,7 +46,9 @@ var (
 			WHERE t.item_id = $1 AND t.source = 'import_row' AND i.kind = 'app_user' AND i.id = (t.content ->> 'id')::uuid`),
 		// A probation starts over, because no owner could see it meanwhile.
 		query(`UPDATE trash_row SET content = content - 'started_at' WHERE item_id = $1 AND source = 'probation'`),
-		query(`DELETE FROM deleted_account WHERE id = $1`),
+		query(`
+			DELETE FROM deleted_account WHERE id = ANY ($1::uuid || ARRAY (
+				SELECT (content ->> 'id')::uuid FROM trash_row WHERE item_id = $1 AND source = 'former_username'))`),
 		restoreTrashFiles,
 	}
 

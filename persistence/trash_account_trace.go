@@ -18,7 +18,7 @@ var accountRows = []string{
 	"alias_group_member.user_id", "channel_notification_override.user_id", "member_join.user_id", "newcomer.user_id",
 	"community_ban.user_id", "community_timeout.user_id", "community_voice_mute.user_id", "community_voice_deafen.user_id",
 	"member_note.user_id", "ended_name.user_id", "event_interest.user_id", "reminder.user_id", "saved_message.user_id",
-	"staff_message.user_id",
+	"staff_message.user_id", "former_username.user_id",
 	"direct_message_group_member.user_id", "read_receipt.user_id", "replay_clip.user_id",
 	"friendship.user_a_id", "friendship.user_b_id", "user_block.blocker_id", "user_block.blocked_id",
 }

@@ -12,7 +12,7 @@ import (
 )
 
 const publicUserColumns = `u.id, u.username, u.role, u.avatar_file_id, u.banner_file_id, u.last_seen, u.display_name, u.bio,
-	u.status, u.placeholder, u.bot`
+	` + currentStatus + ` AS status, u.status_expires_at, u.placeholder, u.bot`
 
 // userColumns returns publicUserColumns with another table alias than u.
 func userColumns(alias string) string { return strings.ReplaceAll(publicUserColumns, "u.", alias+".") }

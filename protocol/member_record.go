@@ -27,6 +27,8 @@ type MemberRecord struct {
 	RoleIDs      []RoleID `json:"roleIds"`
 	TimeoutUntil *Instant `json:"timeoutUntil"`
 	IsBanned     bool     `json:"isBanned"`
+	// FormerUsernames are those of the last UsernameReservationDays, the newest first. They are absent if RegisteredAt is null.
+	FormerUsernames []string `json:"formerUsernames,omitempty"`
 
 	Sanctions []Sanction   `json:"sanctions"` // the newest first
 	Notes     []MemberNote `json:"notes"`     // the newest first; none in the caller's own record

@@ -101,7 +101,7 @@ const (
 	// share one limit.
 	RateCapture
 
-	RateNickname  // changes of the caller's own nickname, each of which all members receive
+	RateNickname  // changes of the caller's own nickname or username, each of which all members receive
 	RateGIFSearch // requests to the GIF provider, which limits those of the whole server
 	RateDryRun    // trials of an AutoMod rule or a retention period, each of which reads thousands of messages
 	RateSSO       // steps of single sign-on, which everyone in an office may take at once

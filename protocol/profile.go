@@ -49,6 +49,17 @@ type UpdateProfile struct {
 	Banner      Patch[string] `json:"banner" rule:"optional,string"`
 	Bio         Patch[string] `json:"bio" rule:"optional,max=500,string"`
 	Status      Patch[string] `json:"status" rule:"optional,max=128,string"`
+	// StatusSeconds is the time after which the status is removed, from a minute to 30 days. With null, the status stays. If
+	// the field is absent, a new text stays, and an unchanged one keeps its time.
+	StatusSeconds Patch[int] `json:"statusSeconds" rule:"optional,max=2592000,min=60,int"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (r *UpdateProfile) NeededRevision() Revision {
+	if r.StatusSeconds.Value != nil {
+		return 8
+	}
+	return 0
 }
 
 // Operations on profiles. A client may send one request for each user that it shows. The rate limits RatePerItem (REST
@@ -84,13 +95,16 @@ var (
 	EventUserProfileUpdated = DefineEvent[ProfileUpdated]("userProfileUpdated")
 )
 
-// ProfileUpdated reports that a user's profile has changed. The user's own devices get it, and so do the members of their
-// communities and DMs.
+// ProfileUpdated reports that a user's profile has changed. The user's own devices get it, and so do their friends and the
+// members of their communities and DMs.
 type ProfileUpdated struct {
 	UserID      UserID  `json:"userId"`
+	Username    string  `json:"username"`
 	DisplayName *string `json:"displayName"`
 	AvatarID    *FileID `json:"avatarUrl"` // a file ID, not a URL
 	BannerID    *FileID `json:"bannerUrl"` // a file ID, not a URL
 	Bio         *string `json:"bio"`
 	Status      *string `json:"status"` // the text in the profile, not the availability
+
+	StatusExpiresAt *Instant `json:"statusExpiresAt,omitempty"` // absent: the status stays; its expiry causes another event
 }

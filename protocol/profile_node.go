@@ -6,3 +6,6 @@ type ProfileChanged struct{}
 
 // ProfileImageRemoved makes a user actor read and publish the profile, from which admins have removed an image. The answer is *Done.
 type ProfileImageRemoved struct{}
+
+// ExpireStatus makes a user actor remove the user's status if its time is up. The answer is *Done.
+type ExpireStatus struct{}

@@ -17,9 +17,12 @@ type PublicUser struct {
 	LastSeen    *Instant `json:"lastSeen"`               // null: the user has never connected
 	DisplayName *string  `json:"displayName"`
 	Bio         *string  `json:"bio"`
-	Status      *string  `json:"status"`                // a text that the user has set
-	Placeholder bool     `json:"placeholder,omitempty"` // the author of imported messages, who has no account yet
-	Bot         bool     `json:"bot,omitempty"`
+	Status      *string  `json:"status"` // a text that the user has set
+
+	StatusExpiresAt *Instant `json:"statusExpiresAt,omitempty"` // absent: the status stays
+
+	Placeholder bool `json:"placeholder,omitempty"` // the author of imported messages, who has no account yet
+	Bot         bool `json:"bot,omitempty"`
 }
 
 // AdminUser is a user as administrators see them.
@@ -37,6 +40,7 @@ type AdminUser struct {
 	DeletingSince     *Instant `json:"deletingSince"` // the account is being deleted; null: it is not
 	BanReason         *string  `json:"banReason,omitempty"`
 	RestorableUntil   *Instant `json:"restorableUntil,omitempty"` // the end of the trash's period for what the ban has cleaned up
+	FormerUsernames   []string `json:"formerUsernames,omitempty"` // of the last UsernameReservationDays, the newest first
 }
 
 // RegisterUser creates an account.

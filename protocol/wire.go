@@ -120,6 +120,7 @@ var wireTypes = typesOf(map[string]any{
 	"presenceStale":       RepeatMemberPresence{},
 	"notifyBots":          NotifyBots{},
 	"previewsFetched":     PreviewsFetched{},
+	"expireStatus":        ExpireStatus{},
 	"profileChanged":      ProfileChanged{},
 	"profileImageRemoved": ProfileImageRemoved{},
 	"prune":               Activate{},

@@ -8,7 +8,7 @@ import (
 )
 
 func (s *State) muteCommunity(t turn.Turn, req protocol.MuteCommunity) (turn.Outcome, error) {
-	return s.setMute(protocol.Mute{CommunityID: &req.ID, Until: endOfMute(t, req.DurationSeconds)}, true)
+	return s.setMute(protocol.Mute{CommunityID: &req.ID, Until: secondsFromNow(t, req.DurationSeconds)}, true)
 }
 
 func (s *State) unmuteCommunity(_ turn.Turn, req protocol.UnmuteCommunity) (turn.Outcome, error) {
@@ -16,14 +16,14 @@ func (s *State) unmuteCommunity(_ turn.Turn, req protocol.UnmuteCommunity) (turn
 }
 
 func (s *State) muteGroup(t turn.Turn, req protocol.MuteDirect) (turn.Outcome, error) {
-	return s.setMute(protocol.Mute{DirectMessageGroupID: &req.ID, Until: endOfMute(t, req.DurationSeconds)}, true)
+	return s.setMute(protocol.Mute{DirectMessageGroupID: &req.ID, Until: secondsFromNow(t, req.DurationSeconds)}, true)
 }
 
 func (s *State) unmuteGroup(_ turn.Turn, req protocol.UnmuteDirect) (turn.Outcome, error) {
 	return s.setMute(protocol.Mute{DirectMessageGroupID: &req.ID}, false)
 }
 
-func endOfMute(t turn.Turn, seconds *int) *protocol.Instant {
+func secondsFromNow(t turn.Turn, seconds *int) *protocol.Instant {
 	if seconds == nil {
 		return nil
 	}

@@ -24,7 +24,7 @@ func (s *State) updatePreferences(_ turn.Turn, req protocol.UpdatePreferences) (
 }
 
 func (s *State) muteChannel(t turn.Turn, req protocol.MuteChannel) (turn.Outcome, error) {
-	mute := protocol.ChannelMute{ID: req.TargetID, Until: endOfMute(t, req.DurationSeconds)}
+	mute := protocol.ChannelMute{ID: req.TargetID, Until: secondsFromNow(t, req.DurationSeconds)}
 	return s.changePreferences(func(ctx context.Context) error { return s.db.SetChannelMute(ctx, s.id, req.CommunityID, mute, true) })
 }
 

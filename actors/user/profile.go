@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// updateProfile changes the public profile and publishes it to users who share a community or group with the user.
+// updateProfile changes the public profile and publishes it to friends, and to users who share a community or group.
 func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Outcome, error) {
 	avatar, errAvatar := rules.PictureID(req.Avatar) // parses the id of the uploaded file
 	banner, errBanner := rules.PictureID(req.Banner)
@@ -22,19 +22,32 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 	change := persistence.ProfileChange{
 		DisplayName: req.DisplayName, Avatar: avatar, Banner: banner,
 		Bio: trimmed(req.Bio), Status: trimmed(req.Status), At: t.Now,
+		StatusExpiresAt: protocol.Patch[protocol.Instant]{Given: req.StatusSeconds.Given, Value: secondsFromNow(t, req.StatusSeconds.Value)},
 	}
 	if name := change.DisplayName.Value; name != nil { // package validate has already refused an empty name
 		*name = strings.TrimSpace(*name)
 	}
-	var screening []protocol.CommunityID // those whose AutoMod must check the name
 	isRenamed := protocol.ValueOr(change.DisplayName.Or(s.user.DisplayName), "") != protocol.ValueOr(s.user.DisplayName, "")
+	return s.changeProfile(isRenamed, func(ctx context.Context) (persistence.Profile, error) { return s.db.ChangeProfile(ctx, s.id, change) })
+}
+
+func (s *State) setUsername(t turn.Turn, req protocol.SetUsername) (turn.Outcome, error) {
+	showsUsername := protocol.ValueOr(s.user.DisplayName, s.user.Username) == s.user.Username
+	return s.changeProfile(showsUsername, func(ctx context.Context) (persistence.Profile, error) {
+		return s.db.ChangeUsername(ctx, s.id, strings.ToLower(req.Username), t.Now)
+	})
+}
+
+// changeProfile stores a change and publishes it. isRenamed says whether it changes the name that members see.
+func (s *State) changeProfile(isRenamed bool, store func(context.Context) (persistence.Profile, error)) (turn.Outcome, error) {
+	var screening []protocol.CommunityID // those whose AutoMod must check the name
 	return turn.AwaitResult(func(ctx context.Context) (_ persistence.Profile, err error) {
 		if isRenamed {
 			if screening, err = s.db.ScreeningCommunities(ctx, s.id); err != nil {
 				return persistence.Profile{}, err
 			}
 		}
-		return s.db.ChangeProfile(ctx, s.id, change)
+		return store(ctx)
 	}, func(t turn.Turn, p persistence.Profile) (turn.Outcome, error) {
 		out := s.publishProfile(p)
 		for _, c := range screening {
@@ -47,13 +60,14 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 func (s *State) publishProfile(p persistence.Profile) turn.Outcome {
 	user := p.User
 	var outdated []protocol.UserID // in the nodes' copies of protocol.SenderProfile
-	if protocol.ValueOr(user.DisplayName, "") != protocol.ValueOr(s.user.DisplayName, "") ||
+	if user.Username != s.user.Username || protocol.ValueOr(user.DisplayName, "") != protocol.ValueOr(s.user.DisplayName, "") ||
 		protocol.ValueOr(user.AvatarID, protocol.FileID{}) != protocol.ValueOr(s.user.AvatarID, protocol.FileID{}) {
 		outdated = []protocol.UserID{s.id}
 	}
 	s.setUser(user)
 	event := s.toDevices(protocol.EventUserProfileUpdated.With(protocol.ProfileUpdated{
-		UserID: user.ID, DisplayName: user.DisplayName, AvatarID: user.AvatarID, BannerID: user.BannerID, Bio: user.Bio, Status: user.Status,
+		UserID: user.ID, Username: user.Username, DisplayName: user.DisplayName, AvatarID: user.AvatarID, BannerID: user.BannerID,
+		Bio: user.Bio, Status: user.Status, StatusExpiresAt: user.StatusExpiresAt,
 	}))
 	for _, c := range p.Communities {
 		event.Topics = append(event.Topics, protocol.CommunityTopic(c))
@@ -61,10 +75,23 @@ func (s *State) publishProfile(p persistence.Profile) turn.Outcome {
 	for _, g := range p.Groups {
 		event.Topics = append(event.Topics, protocol.GroupTopic(g))
 	}
+	for _, friend := range p.Friends {
+		event.Topics = append(event.Topics, protocol.UserTopic(friend))
+	}
 	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, Readers: cluster.KeysOf(p.GroupMembers), InvalidateAccounts: outdated}
 }
 
 func (s *State) publishRemovedImage(turn.Turn, *protocol.ProfileImageRemoved) (turn.Outcome, error) {
+	return s.publishStoredProfile()
+}
+
+func (s *State) expireStatus(turn.Turn, *protocol.ExpireStatus) (turn.Outcome, error) {
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.ExpireStatus(ctx, s.id)
+	}, func(turn.Turn) (turn.Outcome, error) { return s.publishStoredProfile() })
+}
+
+func (s *State) publishStoredProfile() (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (persistence.Profile, error) {
 		return s.db.ProfileToPublish(ctx, s.id)
 	}, func(_ turn.Turn, p persistence.Profile) (out turn.Outcome, _ error) {

@@ -55,6 +55,8 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.OnMessage(k, (*State).settle)       // a timer
 
 	turn.On(k, protocol.ProfileUpdate, (*State).updateProfile, turn.Structural)
+	turn.On(k, protocol.AccountSetUsername, (*State).setUsername, turn.Structural)
+	turn.OnMessage(k, (*State).expireStatus, turn.Structural)
 	turn.OnMessage(k, (*State).publishRemovedImage, turn.Structural)
 	turn.On(k, protocol.BotUpdate, (*State).updateBot, turn.Structural)
 	turn.OnMessage(k, (*State).setBotToken, turn.Structural)

@@ -22,7 +22,7 @@ func init() {
 
 func getCurrentUser(r *request) (any, error) { return r.CurrentUser() }
 
-// editCurrentUser takes username for the name that members see, because usernames never change.
+// editCurrentUser takes username for the name that members see, because the usernames of bots never change.
 func editCurrentUser(r *request) (any, error) {
 	var body struct {
 		Username *string                  `json:"username"`

@@ -68,7 +68,8 @@ func TestImportConflicts(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
 	if _, err := db.Pool().Exec(t.Context(), `INSERT INTO app_user (id, username, password_hash)
-		SELECT gen_random_uuid(), concat_ws('_', 'max', nullif(n, 1)), '' FROM generate_series(1, 200) n`); err != nil {
+		SELECT gen_random_uuid(), concat_ws('_', 'max', nullif(n, 1)), '' FROM generate_series(1, 200) n;
+		INSERT INTO former_username (user_id, username, expires_at) SELECT id, 'mia_2', 'infinity' FROM app_user LIMIT 1`); err != nil {
 		t.Fatal(err)
 	}
 	i, err := importdb.Start(t.Context(), db, "test")
@@ -97,7 +98,8 @@ func TestImportConflicts(t *testing.T) {
 	stored, _ := db.Pool().Query(t.Context(), `SELECT regexp_replace(username, '_[0-9a-f]{12}$', '_id') || ' ' || coalesce(email, '-')
 		FROM app_user WHERE username !~ '^max(_[0-9]{1,3})?$' ORDER BY 1`) // CollectRows returns the error
 	got, err := pgx.CollectRows(stored, pgx.RowTo[string])
-	if want := []string{"ben -", "max_id max@example.test", "mia mia@example.test", "mia_2 other@example.test", "mia_3 -"}; err != nil || !slices.Equal(got, want) {
+	want := []string{"ben -", "max_id max@example.test", "mia mia@example.test", "mia_3 other@example.test", "mia_4 -"} // mia_2 is reserved
+	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %q %v, want %q", got, err, want)
 	}
 	if rows[4].Outcome != importdb.Refused || rows[4].Reason == "" {

@@ -322,6 +322,8 @@ func reasonOf(e *pgconn.PgError) string {
 	switch {
 	case e.Code == "23502": // a column must not be null
 		return "it has no " + describeColumn(e.ColumnName)
+	case e.Code == "23505": // a trigger has found a conflict, such as a reserved username
+		return reasonConflict
 	case e.ConstraintName != "":
 		return "it breaks the rule " + e.ConstraintName
 	}

@@ -374,6 +374,14 @@ func (w Email) Unsubscribe() string {
 	return w.l.text("email.unsubscribe")
 }
 
+func (w Email) UsernameChangedBody(former string, user string) string {
+	return w.l.text("email.usernameChanged.body", "former", former, "user", user)
+}
+
+func (w Email) UsernameChangedSubject() string {
+	return w.l.text("email.usernameChanged.subject")
+}
+
 type Format struct{ l *Language }
 
 func (l *Language) Format() Format { return Format{l} }

@@ -58,7 +58,7 @@ var declarations = []struct {
 		account.removeAuthenticator account.removePasskey account.renamePasskey account.replaceBackupCodes account.reset arrival.erase
 		calendarFeed.create calendarFeed.revoke email.cancel email.confirm email.remove email.resetPassword email.set placeholder.claim
 		profile.update push.removeDevice push.subscribe push.unsubscribe session.logout session.refresh session.revoke
-		session.revokeOthers sso.finishOwn sso.unlink`},
+		account.setUsername session.revokeOthers sso.finishOwn sso.unlink`},
 	{Own, "content and bots", `bot.delete bot.resetToken bot.update clip.delete clip.update command.delete command.save command.set
 		dm.update file.delete interaction.answer interaction.deleteAnswer interaction.editAnswer message.edit poll.vote reaction.remove
 		replay.stop upload.discard`},

@@ -72,6 +72,8 @@ func wordingOf(e *persistence.Email, language *locales.Language, server string) 
 		return notice(words.NewDeviceSubject(), words.NewDeviceBody(deviceIn(words, detail), user))
 	case persistence.EmailPasswordChanged:
 		return notice(words.PasswordChangedSubject(), words.PasswordChangedBody(user))
+	case persistence.EmailUsernameChanged:
+		return notice(words.UsernameChangedSubject(), words.UsernameChangedBody(detail, user))
 	case persistence.EmailAddressChanged:
 		return notice(words.AddressChangedSubject(), words.AddressChangedBody(detail, user))
 	case persistence.EmailAddressRemoved:

@@ -35,6 +35,7 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 		{Name: "message.expire", Schedule: everyHour, Do: jobs.UnlessPaused(w.DB, w.expireMessages)},
 		{Name: "account.erase", Schedule: everyMinute, Do: w.eraseAccounts},
 		{Name: "poll.expire", Schedule: everyMinute, Do: w.expirePolls},
+		{Name: "status.expire", Schedule: everyMinute, Do: w.expireStatuses},
 		{Name: "event.advance", Schedule: everyMinute, Do: jobs.Walk(w.advanceEvents)},
 		{Name: "event.expire", Schedule: everyHour, Do: jobs.UnlessPaused(w.DB, w.DB.ExpireEvents)},
 		{Name: "application.expire", Schedule: everyHour, Do: jobs.UnlessPaused(w.DB, w.expireApplications)},

@@ -129,7 +129,7 @@ func TestEmail(t *testing.T) {
 	t.Cleanup(func() { expectCleanLogs(t, s.node) })
 	t.Run("SSO required", func(t *testing.T) { testEmailResetWithSSORequired(s.newUser(t, "local")) })
 	for name, test := range map[string]func(*emailUser){
-		"summary": testEmailSummary, "language": testAccountLanguage,
+		"summary": testEmailSummary, "language": testAccountLanguage, "username": testEmailUsername,
 		"reset": testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry,
 		"limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
 		"device": testEmailNewDevice, "registration": testEmailAtRegistration, "failures": testEmailFailures,
@@ -205,6 +205,13 @@ func testEmailChange(u *emailUser) {
 		u.t.Errorf("after the removal: %v", got)
 	}
 	u.receive(next, "wurde entfernt")
+}
+
+func testEmailUsername(u *emailUser) {
+	u.expect("", "PUT /api/account/username", "username", "renamed")
+	if m := u.receive(u.address, "username was changed"); !strings.Contains(m.Text, u.name+" was changed. You now log in as renamed") {
+		u.t.Errorf("the notice lacks a name: %s", m.Text)
+	}
 }
 
 func testEmailExpiry(u *emailUser) {

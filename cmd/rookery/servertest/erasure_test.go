@@ -64,6 +64,10 @@ func TestErasedWordsStayNowhere(t *testing.T) {
 		t.Fatalf("before the erasure, the search finds only %v", tables)
 	}
 
+	session := newID()
+	it.tokens["witness"] = stage.token(t, it.id("witness"), session)
+	stage.exec(t, `INSERT INTO reauthentication (user_id, session_id, expires_at) VALUES ($1, $2, 'infinity')`, it.id("witness"), session)
+	it.must("witness", "account.setUsername", `{"username":"renamed"}`)
 	it.must("witness", "account.erase", `{"currentPassword":"`+load.Password+`"}`)
 	stage.exec(t, `UPDATE app_user SET erasing_at = erasing_at - interval '1 minute' WHERE id = $1`, it.id("witness"))
 	runJob(t, stage.db, "account.erase")

@@ -103,6 +103,7 @@ var screens = []screen{
 	{"new category", clickBehind(drawerButton, "Category name", "Heron & Hull: menu", "Create category"), dialog},
 	{"new channel", clickBehind(drawerButton, "Channel name", "Heron & Hull: menu", "Create channel"), dialog},
 	{"new community", clickBehind(drawerButton, "Invite link", "Add community"), dialog},
+	{"custom status", func(p *webtest.Person) { clickBehind(drawerButton, "general")(p); openCustomStatus(p) }, dialog},
 	{"invite", clickBehind(drawerButton, "Link", "Invite people"), dialog},
 
 	{"voice channel", clickBehind(drawerButton, "No one is in the call", "Open chat in voice-chat"), pane},
@@ -125,6 +126,7 @@ var screens = []screen{
 	{"appearance", openPath("/settings/appearance", "Dark"), pane},
 	{"notifications", openPath("/settings/notifications", "Quiet hours"), pane},
 	{"security", openPath("/settings/security", "Change password"), pane},
+	{"username", clickControls("New username", "Change username"), dialog},
 	{"reauthentication", clickControls("Confirm it's you", "Add app"), dialog},
 	{"authenticator app", func(p *webtest.Person) {
 		fillAndSubmit(p, "Your password", webtest.Password)

@@ -25,3 +25,30 @@ func TestStatus(t *testing.T) {
 	webtest.Eval[any](bea, `ask("GET", "/api/users/username/oskar").then(({ id }) => ask("POST", "/api/friends/request/" + id))`)
 	oskar.Until(`document.querySelector('[aria-label="Direct messages, 1 unread"]') !== null`)
 }
+
+func TestCustomStatus(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
+	bea.Click("Members")
+	oskar.Click(drawerButton)
+	openCustomStatus(oskar)
+	oskar.Fill("Status", "Varnishing")
+	oskar.Screenshot("custom-status")
+	oskar.Click("Save")
+	bea.See("Varnishing")
+	oskar.See("Varnishing")
+	oskar.Until(`ask("GET", "/api/users/profile").then((user) => !!user.statusExpiresAt)`)
+
+	openCustomStatus(oskar)
+	oskar.Click("Clear status")
+	bea.SeeNot("Varnishing")
+}
+
+func openCustomStatus(p *webtest.Person) {
+	p.ClickOn(`document.querySelector('[title*="Set status"]')`)
+	p.Click("Set custom status")
+	p.See("Clear after")
+}

@@ -112,6 +112,8 @@ var limits = map[string]int64{
 	"maxThreadName":           protocol.MaxThreadName,
 	"maxTopic":                maximumOf[protocol.CreateChannel]("Topic"),
 	"maxUserLimit":            maximumOf[protocol.CreateChannel]("UserLimit"),
+	"maxFormerUsernames":      protocol.MaxFormerUsernames,
+	"usernameReservationDays": protocol.UsernameReservationDays,
 	"maxUsername":             maximumOf[protocol.RegisterUser]("Username"),
 	"maxWaveformLevels":       protocol.MaxWaveformLevels,
 	"maxWebhookName":          maximumOf[protocol.CreateWebhook]("Name"),

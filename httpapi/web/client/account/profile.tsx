@@ -14,6 +14,7 @@ import { SaveBar } from "../settings/save-bar";
 import { me, updateProfile } from "../state/me";
 import { uploadPicture } from "../state/picture";
 import { text } from "../text";
+import { moment } from "../text/format";
 import * as css from "./profile.module.css";
 
 /** The page on which the user edits his profile. */
@@ -21,6 +22,7 @@ export function Profile() {
   const user = me.value;
   const draft = useDraft({ displayName: user?.displayName ?? "", status: user?.status ?? "", bio: user?.bio ?? "" });
   if (!user) return null;
+  const expiry = draft.values.status === user.status && user.statusExpiresAt; // a new text doesn't expire
   const save = async ({ displayName = "", status = "", bio = "" }: Values) => {
     await updateProfile({ displayName: displayName.trim() || user.username, status, bio });
     draft.reset();
@@ -44,6 +46,7 @@ export function Profile() {
             <TextField
               {...draft.field("status")}
               label={text.account.status}
+              hint={expiry ? text.account.statusExpires(moment(expiry)) : undefined}
               error={errors.status}
               placeholder={text.account.statusExample}
               autocomplete="off"

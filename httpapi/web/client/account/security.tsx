@@ -22,6 +22,7 @@ import { EmailSection } from "./email";
 import { SecondFactors } from "./factors";
 import * as css from "./security.module.css";
 import { LinkedAccounts } from "./sso";
+import { UsernameSection } from "./username";
 
 /** The page on which users choose how they log in, and log out other devices. */
 export function Security() {
@@ -33,6 +34,7 @@ export function Security() {
     <>
       <OwnLinkEvents />
       {factorsComeFirst && factors}
+      <UsernameSection />
       <EmailSection />
       <PasswordForm onChanged={reloadDevices} />
       {!factorsComeFirst && factors}

@@ -20,6 +20,7 @@ export const accountSettings = (): SettingsByTab => ({
   ],
   security: [
     !!instance.value?.passwordResetEnabled && [text.email.address],
+    [text.login.username, text.account.changeUsername],
     [text.account.password, text.account.changePassword],
     [text.factor.title, keywords.factor],
     [text.account.devices, keywords.sessions],

@@ -52,6 +52,12 @@ export function UserDialog({ user, onChange, onRestore, onClose }: Props & { onR
         <dl>
           <dt>{hasLogin ? text.instance.logsInAs : text.instance.name}</dt>
           <dd>{user.username}</dd>
+          {user.formerUsernames && (
+            <>
+              <dt>{text.report.formerUsernames}</dt>
+              <dd>{user.formerUsernames.join(", ")}</dd>
+            </>
+          )}
           {user.email && (
             <>
               <dt>{text.instance.email}</dt>

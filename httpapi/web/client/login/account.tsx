@@ -4,7 +4,7 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import type { Failure } from "../sdk/failure";
-import { maxDisplayName, maxUsername } from "../sdk/limits";
+import { maxDisplayName } from "../sdk/limits";
 import { hasJustJoined } from "../state/joining";
 import { instance } from "../state/me";
 import { go, route } from "../state/route";
@@ -13,7 +13,7 @@ import { explain, explainRule } from "../text/failure";
 import { destinationOf } from "./destination";
 import { register } from "./entry";
 import { ProviderLogin } from "./sso";
-import { minUsername, suggestUsername, usernamePattern } from "./username";
+import { suggestUsername, usernameAttributes } from "./username";
 
 /** The error messages for the fields of a new account, from a refused request to register or to set up the server. */
 export function explainAccount(failure: Failure): Values {
@@ -52,18 +52,10 @@ function UsernameField({ errors }: { errors: Values }) {
   return (
     <>
       <TextField
-        name="username"
+        {...usernameAttributes()}
         label={text.login.username}
-        hint={text.login.usernameHint}
         error={errors === fixedErrors ? undefined : errors.username}
         autocomplete="username"
-        autocapitalize="none"
-        spellcheck={false}
-        required
-        minLength={minUsername}
-        maxLength={maxUsername}
-        pattern={usernamePattern}
-        title={text.login.nameShape}
         onInput={(event) => setTyped(event.currentTarget.value)}
       />
       {suggestion && (

@@ -1,9 +1,24 @@
 import { maxUsername } from "../sdk/limits";
 import { fold } from "../state/match";
+import { text } from "../text";
 
-export const minUsername = 3;
+const minUsername = 3;
 /** The server's rule for the characters of a username. Phone keyboards add spaces, which are trimmed. */
-export const usernamePattern = String.raw`(?!.*\.\.)\s*[\w.\-]*[\w\-]\s*`;
+const usernamePattern = String.raw`(?!.*\.\.)\s*[\w.\-]*[\w\-]\s*`;
+
+/** The props of a field for a new username. */
+export const usernameAttributes = () =>
+  ({
+    name: "username",
+    hint: text.login.usernameHint,
+    autocapitalize: "none",
+    spellcheck: false,
+    required: true,
+    minLength: minUsername,
+    maxLength: maxUsername,
+    pattern: usernamePattern,
+    title: text.login.nameShape,
+  }) as const;
 
 const cyrillic = "абвгдеёжзийклмнопрстуфхцчшщъыьэюяєіїґ";
 const inLatin = "a,b,v,g,d,e,e,zh,z,i,y,k,l,m,n,o,p,r,s,t,u,f,kh,ts,ch,sh,shch,,y,,e,yu,ya,ye,i,yi,g".split(",");

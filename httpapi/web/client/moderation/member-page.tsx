@@ -138,6 +138,7 @@ function Standing({ communityId, record }: Props) {
 function Facts({ communityId, record }: Props) {
   const { registeredAt, joinedAt, leftAt, inviteCode, inviterId } = record;
   const facts: [string, ComponentChildren][] = [
+    [text.report.formerUsernames, record.formerUsernames?.join(", ")],
     [text.report.registered, registeredAt && moment(registeredAt)],
     [text.report.joined, joinedAt && moment(joinedAt)],
     [text.report.left, leftAt && moment(leftAt)],

@@ -1,7 +1,7 @@
-import { Circle, CircleCheck, CircleHelp, CircleMinus, Download, Moon } from "lucide";
+import { Circle, CircleCheck, CircleHelp, CircleMinus, Download, Moon, Pencil } from "lucide";
 import { canInstall, install } from "../notice/install";
 import { Menu, MenuItem } from "../parts/menu";
-import type { MenuProps } from "../parts/open";
+import { type MenuProps, openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { me } from "../state/me";
 import { ownAvailability, setAvailability } from "../state/presence";
@@ -33,6 +33,12 @@ export function StatusMenu({ anchor, onClose }: MenuProps) {
           </span>
         </MenuItem>
       ))}
+      <MenuItem
+        icon={Pencil}
+        onClick={() => openDialogOnDemand(async () => (await import("../account/custom-status")).CustomStatus, {})}
+      >
+        {text.common.customStatus}
+      </MenuItem>
       {canInstall() && (
         <MenuItem icon={Download} onClick={install}>
           {text.notice.install}

@@ -154,7 +154,7 @@ publicSettings.follow((settings) => {
 });
 
 on("userProfileUpdated", (change) => {
-  if (me.value?.id === change.userId) me.value = { ...me.value, ...change };
+  if (me.value?.id === change.userId) me.value = { ...me.value, statusExpiresAt: undefined, ...change };
 });
 
 // The server has ended the login.

@@ -21,6 +21,16 @@ export type Texts = {
     "displayNameHint": (name: Value) => string;
     "status": string;
     "statusExample": string;
+    "statusExpiry": string;
+    "statusToday": string;
+    "statusNever": string;
+    "statusExpires": (time: Value) => string;
+    "clearStatus": string;
+    "usernameNote": string;
+    "changeUsername": string;
+    "newUsername": string;
+    "usernameReservation": (values: { count: number; period: Value }) => string;
+    "usernameChanged": string;
     "bio": string;
     "notificationLanguage": string;
     "notificationLanguageHint": string;
@@ -1342,6 +1352,7 @@ export type Texts = {
     "unread": string;
     "muted": string;
     "setStatus": string;
+    "customStatus": string;
     "dndHint": string;
     "invisibleHint": string;
     "somebody": string;
@@ -3748,6 +3759,7 @@ export type Texts = {
     "TARGET_IS_OWNER": string;
     "TARGET_IS_SELF": string;
     "USERNAME_TAKEN": string;
+    "TOO_MANY_USERNAMES": string;
     "USER_NOT_FOUND": string;
     "ALREADY_MEMBER": string;
     "BANNED_FROM_COMMUNITY": string;
@@ -4035,6 +4047,7 @@ export type Texts = {
     "notMember": string;
     "banned": string;
     "registered": string;
+    "formerUsernames": string;
     "joined": string;
     "left": string;
     "invite": string;
