@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -20,7 +21,7 @@ const isSharedFile = `(EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed
 
 var communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
 	` + chosenDays("c", "message") + `, ` + chosenDays("c", "file") + `, ` + chosenDays("c", "log") + `,
-	c.owner_id, coalesce(c.language, '')`
+	c.owner_id, coalesce(c.language, ''), c.default_notification_level`
 
 var (
 	selectChannelsWithCall = query(`SELECT c.id FROM voice_room r JOIN channel c ON c.id = r.id WHERE c.community_id = $1`)
@@ -34,8 +35,8 @@ var (
 		WHERE m.user_id = $1 AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id`)
 
 	insertCommunity = query(`
-		INSERT INTO community (id, name, created_at, avatar_file_id, banner_file_id, description, owner_id, language)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, nullif($8, ''))`)
+		INSERT INTO community (id, name, created_at, avatar_file_id, banner_file_id, description, owner_id, language, default_notification_level)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, nullif($8, ''), $9)`)
 
 	// updateCommunity sets the avatar only if $4 is true, and the banner only if $6 is true. An unchanged picture must
 	// not be written back, because its file may have been deleted since the actor read the ID.
@@ -43,7 +44,8 @@ var (
 		UPDATE community SET name = $2, description = $3,
 			avatar_file_id = CASE WHEN $4 THEN $5 ELSE avatar_file_id END,
 			banner_file_id = CASE WHEN $6 THEN $7 ELSE banner_file_id END,
-			message_retention_days = $8, log_retention_days = $9, file_retention_days = $10, language = nullif($11, '')
+			message_retention_days = $8, log_retention_days = $9, file_retention_days = $10, language = nullif($11, ''),
+			default_notification_level = $12
 		WHERE id = $1`)
 
 	// lockAvatarOrBanner finds and locks the file $1 if the user $2 has uploaded it for the purpose $3, and for the community $4
@@ -163,7 +165,8 @@ func (db *DB) CreateCommunity(ctx context.Context, lease Lease, c NewCommunity) 
 func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) error {
 	c := created.Community
 	b := &pgx.Batch{}
-	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description, c.OwnerID, c.Language)
+	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description, c.OwnerID, c.Language,
+		cmp.Or(c.DefaultNotificationLevel, protocol.LevelMentions))
 	if created.FromDiscord {
 		b.Queue(markFromDiscord, c.ID)
 	}
@@ -201,7 +204,8 @@ func (db *DB) UpdateCommunity(ctx context.Context, lease Lease, old, updated pro
 		b := &pgx.Batch{}
 		b.Queue(updateCommunity, updated.ID, updated.Name, updated.Description,
 			avatarChanged, updated.Avatar, bannerChanged, updated.Banner,
-			updated.MessageRetentionDays, updated.LogRetentionDays, updated.FileRetentionDays, updated.Language)
+			updated.MessageRetentionDays, updated.LogRetentionDays, updated.FileRetentionDays, updated.Language,
+			cmp.Or(updated.DefaultNotificationLevel, protocol.LevelMentions))
 		b.Queue(markUnsharedFilesDeleted, []*protocol.FileID{old.Avatar, old.Banner}, now)
 		return tx.SendBatch(ctx, b).Close()
 	})

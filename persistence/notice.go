@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"github.com/jackc/pgx/v5"
 
@@ -54,8 +55,8 @@ var (
 	// claimNotice returns the oldest notice that was not postponed, and locks it: other nodes skip it until the transaction
 	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
 	//
-	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel, the community or by default.
-	// That level is ignored for replies.
+	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel, the community or by default,
+	// or if it is the community's default. That level is ignored for replies.
 	claimNotice = query(`
 		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
@@ -70,7 +71,8 @@ var (
 				AND (EXISTS (SELECT FROM channel_notification_override o WHERE o.channel_id = m.channel_id AND o.level = 'all')
 					OR EXISTS (SELECT FROM membership h WHERE h.community_id = c.community_id AND h.notification_level = 'all')
 					OR EXISTS (SELECT FROM user_notification_settings s JOIN membership h ON h.user_id = s.user_id AND h.community_id = c.community_id
-						WHERE s.default_channel_level = 'all'))
+						WHERE s.default_channel_level = 'all')
+					OR ` + defaultLevelIn("c.community_id") + ` = 'all')
 		FROM (
 			SELECT message_id, after_user, broadcast_pass FROM notice WHERE queued_at <= now() + interval '1 millisecond'
 			ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
@@ -119,12 +121,21 @@ func takesNotifications(user, author string) string {
 		AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = `+user+` AND b.blocked_id = `+author)
 }
 
-// levelOf returns an SQL expression: a user's notification level in a channel.
+// defaultLevelIn returns an SQL expression: the notification level of a community's members who haven't chosen one.
+func defaultLevelIn(community string) string {
+	return `coalesce((SELECT 'all' FROM community home WHERE home.id = ` + community + ` AND home.default_notification_level = 'all'
+		AND NOT ` + RowExists(`FROM membership crowd WHERE crowd.community_id = home.id
+			ORDER BY crowd.user_id OFFSET `+strconv.Itoa(protocol.MaxNotifiedByDefault)) + `), 'mentions')`
+}
+
+// levelOf returns an SQL expression: a user's notification level in a channel. In the user's settings, "mentions" is no choice,
+// because every account starts with it.
 func levelOf(user, channel string) string {
 	return `coalesce((SELECT o.level FROM channel_notification_override o WHERE o.user_id = ` + user + ` AND o.channel_id = ` + channel + `),
-		(SELECT own.notification_level FROM channel place JOIN membership own ON own.community_id = place.community_id
-			WHERE place.id = ` + channel + ` AND own.user_id = ` + user + `),
-		(SELECT s.default_channel_level FROM user_notification_settings s WHERE s.user_id = ` + user + `), 'mentions')`
+		(SELECT coalesce(
+			(SELECT own.notification_level FROM membership own WHERE own.community_id = place.community_id AND own.user_id = ` + user + `),
+			(SELECT nullif(s.default_channel_level, 'mentions') FROM user_notification_settings s WHERE s.user_id = ` + user + `),
+			` + defaultLevelIn("place.community_id") + `) FROM channel place WHERE place.id = ` + channel + `), 'mentions')`
 }
 
 // notifyStatement returns the statement that makes the notifications of one message for the next batch of users.
@@ -169,7 +180,8 @@ func notifyStatement(candidates string) string {
 			WHEN NOT own.suppress_roles AND (
 				cardinality($17::uuid[]) > 0 AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
 				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + `) THEN 'USER_MENTION'
-			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, own.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE'
+			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, own.level, nullif(s.default_channel_level, 'mentions'),
+				` + defaultLevelIn("$6::uuid") + `) = 'all' THEN 'CHANNEL_MESSAGE'
 			ELSE p.as_follower END AS type
 		FROM (SELECT user_id, CASE WHEN ` + follows("batch.user_id", "$4::uuid") + ` THEN 'THREAD_REPLY' END AS as_follower FROM batch
 			WHERE NOT ` + RowExists(`FROM notification n WHERE n.message_id = $1::uuid AND n.user_id = batch.user_id`) + ` OFFSET 0) AS p
@@ -236,6 +248,7 @@ var (
 		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`) + `
 		UNION ` + nextWithLevelAll(`channel_notification_override WHERE channel_id = $2 AND level`) + `
 		UNION ` + nextWithLevelAll(`membership WHERE community_id = $6 AND notification_level`) + `
+		UNION ` + nextWithLevelAll(`membership WHERE community_id = $6 AND `+defaultLevelIn("$6::uuid")) + `
 		UNION ` + nextWithDefaultAll
 	notifyNamed = query(notifyStatement(namedCandidates + `
 		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m`))

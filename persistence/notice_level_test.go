@@ -2,6 +2,7 @@ package persistence_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -111,6 +112,43 @@ func TestLevelAllInCrowd(t *testing.T) {
 		r.notifyAll()
 		if got := r.count(`SELECT count(*) FROM notification WHERE message_id = $1`, m.ID); got != c.want {
 			t.Errorf("%s: %d notifications, want %d", c.name, got, c.want)
+		}
+	}
+}
+
+// Each step follows the one before it.
+func TestDefaultLevelOfCommunity(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.addMembers(1, protocol.MaxNotifiedByDefault-int(r.count(`SELECT count(*) FROM membership`)))
+	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES ($1, $1, 'x', '{}')`, r.me)
+	change := func(sql string) func() { return func() { r.exec(sql) } }
+	for i, step := range []struct {
+		name   string
+		before func()
+		want   bool
+	}{
+		{"only mentions", func() {}, false},
+		{"all messages", change(`UPDATE community SET default_notification_level = 'all'`), true},
+		{"untouched settings", change(`INSERT INTO user_notification_settings (id, user_id) SELECT id, id FROM app_user`), true},
+		{"nothing in the settings", change(`UPDATE user_notification_settings SET default_channel_level = 'none'`), false},
+		{"settings reset", change(`DELETE FROM user_notification_settings`), true},
+		{"own level in the community", change(`UPDATE membership SET notification_level = 'mentions'`), false},
+		{"own level removed", change(`UPDATE membership SET notification_level = NULL`), true},
+		{"own level in the channel", change(`INSERT INTO channel_notification_override (id, user_id, channel_id, level)
+			SELECT gen_random_uuid(), u.id, c.id, 'mentions' FROM app_user u, channel c`), false},
+		{"level of the channel removed", change(`DELETE FROM channel_notification_override`), true},
+		{"one member too many", func() { r.addMembers(1000, 1000) }, false},
+	} {
+		step.before()
+		result, read, err := r.measureNotice(int64(i + 1))
+		isNotified := slices.ContainsFunc(result.Items, func(n protocol.AddedNotification) bool { return n.User == r.me })
+		if err != nil || isNotified != step.want || !step.want && len(result.Items) > 0 || read > 50*protocol.MaxNotifiedByDefault {
+			t.Errorf("%s: notified %v of %d, %d rows read: %v", step.name, isNotified, len(result.Items), read, err)
+		}
+		_, opened, err := r.db.UnreadAtOpening(t.Context(), r.me, protocol.InChannel(r.channel), protocol.ReadPosition{})
+		if err != nil || opened.HasLevelAll != step.want {
+			t.Errorf("%s: the read receipt has the level all: %v, %v", step.name, opened.HasLevelAll, err)
 		}
 	}
 }

@@ -496,10 +496,12 @@ CREATE TABLE community (
     language text,
     approval_required boolean NOT NULL DEFAULT false,
     application_questions text[] NOT NULL DEFAULT '{}'::text[],
+    default_notification_level text NOT NULL DEFAULT 'mentions'::text,
     PRIMARY KEY (id),
     FOREIGN KEY (avatar_file_id) REFERENCES file(id) ON DELETE SET NULL,
     FOREIGN KEY (banner_file_id) REFERENCES file(id) ON DELETE SET NULL,
     FOREIGN KEY (owner_id) REFERENCES app_user(id) ON DELETE SET NULL,
+    CHECK (default_notification_level = ANY (ARRAY['all'::text, 'mentions'::text])),
     CHECK (file_retention_days > 0),
     CHECK (log_retention_days > 0),
     CHECK (message_retention_days > 0)

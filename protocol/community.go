@@ -17,7 +17,15 @@ type Community struct {
 	OwnerID *UserID `json:"ownerId,omitempty"` // absent: the community has no owner
 
 	Language string `json:"language,omitempty"` // a BCP 47 tag, the default for public pages; absent: English
+
+	// DefaultNotificationLevel applies to members who have no level for the channel or community, and whose DefaultChannelLevel is
+	// "mentions". With over MaxNotifiedByDefault members, "all" works like "mentions".
+	DefaultNotificationLevel string `json:"defaultNotificationLevel,omitempty" enum:"all,mentions"`
 }
+
+// MaxNotifiedByDefault is the number of members up to which a community's default level "all" applies. Each message then stores a
+// notification for every member, even for those who never return.
+const MaxNotifiedByDefault = 100
 
 // CreateCommunity creates a community. The caller becomes its admin.
 //
@@ -66,10 +74,20 @@ type UpdateCommunity struct {
 	Banner      Patch[string] `json:"banner" rule:"optional,string"` // a file ID; null removes the banner
 	Language    *string       `json:"language,omitempty" rule:"optional,language"`
 
+	DefaultNotificationLevel *string `json:"defaultNotificationLevel,omitempty" rule:"optional,enum=all;mentions"`
+
 	// Changing any retention period needs DELETE_COMMUNITY, because a short one deletes much data.
 	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 	LogRetentionDays     Patch[int] `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (u *UpdateCommunity) NeededRevision() Revision {
+	if u.DefaultNotificationLevel != nil {
+		return 8
+	}
+	return 0
 }
 
 // DeleteCommunity deletes a community with its channels and messages.
@@ -181,6 +199,8 @@ type CommunityUpdated struct {
 
 	OwnerID  *UserID `json:"ownerId,omitempty"`
 	Language string  `json:"language,omitempty"`
+
+	DefaultNotificationLevel string `json:"defaultNotificationLevel,omitempty" enum:"all,mentions"`
 }
 
 // CommunityDeleted reports that a community was deleted. All members get it.

@@ -9,6 +9,8 @@ type Blueprint struct {
 	Categories []Category
 	Channels   []Channel
 	Overrides  map[string][]Override // by the ID of a channel or category
+
+	DefaultNotificationLevel string
 }
 
 // ReasonDiscordTemplateUnusable refuses a template that is damaged or too large.

@@ -92,7 +92,7 @@ type NotificationSettings struct {
 	DoNotDisturb        bool    `json:"doNotDisturb"`        // all day, or from DNDStartTime to DNDEndTime if these are set
 	DNDStartTime        *string `json:"dndStartTime"`        // HH:mm
 	DNDEndTime          *string `json:"dndEndTime"`          // HH:mm
-	DefaultChannelLevel string  `json:"defaultChannelLevel"` // "all", "mentions" or "none"; unless a channel or community has its own
+	DefaultChannelLevel string  `json:"defaultChannelLevel"` // "all", "none", or "mentions", which follows each community's default
 	DMNotifications     bool    `json:"dmNotifications"`
 	TimeZone            *string `json:"timeZone,omitempty"`    // of DNDStartTime and DNDEndTime; absent: the server's
 	DNDTimezone         *string `json:"dndTimezone,omitempty"` // TimeZone, as Semaphore Chat names it

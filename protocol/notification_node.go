@@ -78,7 +78,7 @@ type OnlineMembers struct {
 type OnlyMentionsNotify struct{}
 
 // AllMessagesMayNotify reverts OnlyMentionsNotify, because a user may have LevelAll now. A community that receives it
-// passes it on to its channels.
+// passes it on to its channels. Its members get it too when its default level begins to notify them.
 type AllMessagesMayNotify struct {
 	IsPassedOn bool `json:"p,omitempty"`
 }

@@ -63,7 +63,7 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 	rows := persistence.NewCommunity{
 		Community: protocol.Community{
 			ID: s.id, Name: req.Name, CreatedAt: t.Now, Avatar: avatar.Value, Banner: banner.Value, Description: req.Description,
-			Language: protocol.ValueOr(req.Language, ""),
+			Language: protocol.ValueOr(req.Language, ""), DefaultNotificationLevel: protocol.LevelMentions,
 		},
 		Founder: t.Caller.UserID, Roles: roles, Admin: roles[0].ID,
 		Channels: []protocol.Channel{{
@@ -120,6 +120,7 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 	old, updated := s.row, s.row
 	updated.Name = protocol.ValueOr(req.Name, updated.Name)
 	updated.Language = protocol.ValueOr(req.Language, updated.Language)
+	updated.DefaultNotificationLevel = protocol.ValueOr(req.DefaultNotificationLevel, updated.DefaultNotificationLevel)
 	updated.Description = req.Description.Or(old.Description) // Or returns the old value if the request lacks the field
 	avatar, errAvatar := rules.PictureID(req.Avatar)
 	banner, errBanner := rules.PictureID(req.Banner)
@@ -139,7 +140,11 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 		return s.db.UpdateCommunity(ctx, t.Lease, old, updated, t.Caller.UserID, t.Now) // also deletes old pictures
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.row = updated
-		return turn.Outcome{Reply: &updated, Events: []protocol.Event{s.communityUpdatedEvent()}}, nil
+		out := turn.Outcome{Reply: &updated, Events: []protocol.Event{s.communityUpdatedEvent()}}
+		if updated.DefaultNotificationLevel != old.DefaultNotificationLevel {
+			out.Messages = s.announceDefaultLevel()
+		}
+		return out, nil
 	})
 }
 
@@ -148,7 +153,7 @@ func (s *State) communityUpdatedEvent() protocol.Event {
 	return s.toMembers(protocol.EventCommunityUpdated.With(protocol.CommunityUpdated{
 		CommunityID: s.id, Name: c.Name, Description: c.Description, Avatar: c.Avatar, Banner: c.Banner, OwnerID: c.OwnerID,
 		MessageRetentionDays: c.MessageRetentionDays, FileRetentionDays: c.FileRetentionDays, LogRetentionDays: c.LogRetentionDays,
-		Language: c.Language,
+		Language: c.Language, DefaultNotificationLevel: c.DefaultNotificationLevel,
 	}))
 }
 

@@ -244,6 +244,9 @@ func (s *State) memberRemoved(
 	// Remove the sockets at once, because the function above runs only after the channels acknowledge, which may take seconds.
 	leave := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.allTopics(aliasGroups)}
 	out.MoveSockets = append(out.MoveSockets, leave)
+	if len(s.roster.members) == protocol.MaxNotifiedByDefault {
+		out.Messages = append(out.Messages, s.announceDefaultLevel()...)
+	}
 	return out, err
 }
 

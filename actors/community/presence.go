@@ -89,17 +89,6 @@ func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (
 	return turn.Outcome{Reply: reply}, nil
 }
 
-// forwardToChannels notifies the channels that a user now wants notifications for all messages. While nobody wants that, a
-// channel may skip the notifications for messages without a mention.
-func (s *State) forwardToChannels(_ turn.Turn, _ *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
-	var out turn.Outcome
-	m := &protocol.AllMessagesMayNotify{IsPassedOn: true}
-	for id := range s.cachingChannels { // the channels in use: those that have asked for rights
-		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindChannel, ID: id.String(), Msg: m})
-	}
-	return out, nil
-}
-
 func toUser(user protocol.UserID, msg any) turn.Message {
 	return turn.Message{Kind: protocol.KindUser, ID: user.String(), Msg: msg}
 }

@@ -1,6 +1,7 @@
 package community
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -16,6 +17,9 @@ func applyTemplate(rows *persistence.NewCommunity, templateIn func(locales.Templ
 	member := &rows.Roles[slices.IndexFunc(rows.Roles, func(r protocol.Role) bool { return r.Kind == protocol.RoleMember })]
 	member.Actions = template.memberActions(member.Actions)
 	rows.Joining.Rules = nilIfEmpty(new(template.Rules))
+	if template.NotifiesAll {
+		rows.Community.DefaultNotificationLevel = protocol.LevelAll
+	}
 	if template.IsGuarded {
 		g := missingGuards(words, rows.Roles, nil /* own rules */, persistence.RaidProtection{Settings: protocol.DefaultRaidSettings})
 		rows.Protection, rows.AutoMod = &g.protection, g.rules
@@ -30,10 +34,7 @@ func applyTemplate(rows *persistence.NewCommunity, templateIn func(locales.Templ
 // memberActions returns the actions of the role Member, given its default ones.
 func (t template) memberActions(defaults []string) []string {
 	actions := protocol.ParseActionSet(defaults).Without(protocol.NewActionSet(protocol.ActionMentionEveryone))
-	if t.MembersInvite {
-		actions = actions.Union(protocol.NewActionSet(protocol.ActionCreateInvite))
-	}
-	return actions.Names()
+	return actions.Union(t.MemberActions).Names()
 }
 
 func addTemplateCategory(rows *persistence.NewCommunity, from templateCategory) {
@@ -64,6 +65,7 @@ func addTemplateCategory(rows *persistence.NewCommunity, from templateCategory) 
 // applyBlueprint replaces the roles and channels of a new community by those of a Discord template.
 func applyBlueprint(rows *persistence.NewCommunity, b *protocol.Blueprint) {
 	rows.FromDiscord, rows.Admin, rows.Roles, rows.Channels = true, b.Roles[0].ID, nil, nil
+	rows.Community.DefaultNotificationLevel = cmp.Or(b.DefaultNotificationLevel, protocol.LevelMentions)
 	for _, r := range b.Roles {
 		r.CreatedAt = rows.Community.CreatedAt
 		rows.Roles = append(rows.Roles, r)

@@ -8,9 +8,10 @@ import (
 // template is what a community starts with.
 type template struct {
 	Categories    []templateCategory
-	MembersInvite bool
-	Rules         string // that new members must accept; empty: none
-	IsGuarded     bool   // it starts with all guards
+	MemberActions protocol.ActionSet // besides the default ones
+	NotifiesAll   bool               // of every message, by default
+	Rules         string             // that new members must accept; empty: none
+	IsGuarded     bool               // it starts with all guards
 }
 
 // templateCategory is a category whose channels have its permissions.
@@ -30,7 +31,8 @@ type templateChannel struct {
 var templates = map[string]func(locales.Template) template{"FRIENDS": friendsTemplate, "CLUB": clubTemplate, "PUBLIC": publicTemplate}
 
 func friendsTemplate(words locales.Template) template {
-	return template{MembersInvite: true, Categories: []templateCategory{
+	actions := protocol.NewActionSet(protocol.ActionCreateInvite, protocol.ActionCreateEvents)
+	return template{MemberActions: actions, NotifiesAll: true, Categories: []templateCategory{
 		{words.CategoryText(), protocol.PresetNormal, []templateChannel{
 			{Name: words.ChannelNameGeneral(), AnnouncesJoins: true},
 			{Name: words.ChannelNamePlans(), Topic: words.TopicPlans()},
@@ -56,7 +58,8 @@ func clubTemplate(words locales.Template) template {
 
 // Joins are not announced, because there can be too many.
 func publicTemplate(words locales.Template) template {
-	return template{MembersInvite: true, IsGuarded: true, Rules: words.Rules(), Categories: []templateCategory{
+	actions := protocol.NewActionSet(protocol.ActionCreateInvite)
+	return template{MemberActions: actions, IsGuarded: true, Rules: words.Rules(), Categories: []templateCategory{
 		informationCategory(words, templateChannel{Name: words.ChannelNameFaq(), Topic: words.TopicFaq()}),
 		{words.CategoryText(), protocol.PresetNormal, []templateChannel{
 			{Name: words.ChannelNameGeneral()},

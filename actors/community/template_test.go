@@ -60,6 +60,11 @@ func TestTemplates(t *testing.T) {
 		if role, _ := w.s.defaultRole(protocol.RoleMember); slices.Contains(role.Actions, "CREATE_INVITE") != c.membersInvite {
 			t.Errorf("%s: members have %v", name, role.Actions)
 		}
+		role, _ := w.s.defaultRole(protocol.RoleMember)
+		createsEvents, notifiesAll := slices.Contains(role.Actions, "CREATE_EVENTS"), w.s.row.DefaultNotificationLevel == protocol.LevelAll
+		if isFriends := c.template == "FRIENDS"; createsEvents != isFriends || notifiesAll != isFriends {
+			t.Errorf("%s: members create events: %v, all messages notify: %v", name, createsEvents, notifiesAll)
+		}
 	}
 }
 

@@ -40,7 +40,9 @@ func NewBlueprint(ctx context.Context, ids IDs, read func(context.Context, Outpu
 	if err := read(ctx, &limitedOutline{outline: o}); err != nil {
 		return nil, err
 	}
-	b := &protocol.Blueprint{Roles: o.blueprintRoles(), Overrides: map[string][]protocol.Override{}}
+	b := &protocol.Blueprint{
+		Roles: o.blueprintRoles(), Overrides: map[string][]protocol.Override{}, DefaultNotificationLevel: o.community.notificationLevel(),
+	}
 	if len(b.Roles) > protocol.MaxRoles || len(o.categories) > protocol.MaxCategories || len(o.channels) > protocol.MaxChannels {
 		return nil, errLargeBlueprint
 	}

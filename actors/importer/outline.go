@@ -12,6 +12,7 @@ const sampledMembers = 1000
 // outline is an Output that collects the structure of a Remote.
 type outline struct {
 	ids        IDs
+	community  Community
 	list       RoleList
 	roles      map[protocol.RoleID]Role
 	categories []Category
@@ -26,6 +27,8 @@ func newOutline(ids IDs) *outline {
 
 func (o *outline) Add(_ string, r Record) error {
 	switch r := r.(type) {
+	case Community:
+		o.community = r
 	case RoleList:
 		o.list = r
 	case Role:

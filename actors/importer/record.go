@@ -55,6 +55,14 @@ type Community struct {
 	Description string
 	Avatar      *File
 	CreatedAt   time.Time // zero: unknown
+	NotifiesAll bool      // of every message, by default
+}
+
+func (c Community) notificationLevel() string {
+	if c.NotifiesAll {
+		return protocol.LevelAll
+	}
+	return protocol.LevelMentions
 }
 
 // Role is a role of a community. It has no permissions unless a RoleList follows.

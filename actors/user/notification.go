@@ -73,6 +73,12 @@ func (s *State) publishNotificationLevel(t turn.Turn, m *protocol.ChannelLevelCh
 	})
 }
 
+// followDefaultLevel is called when a community begins to notify of all messages. Reading them must then clear their notifications.
+func (s *State) followDefaultLevel(t turn.Turn, _ *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
+	s.forgetReceipts(t.Now)
+	return turn.Outcome{}, nil
+}
+
 // testNotification creates a notification for the caller, who must be an instance owner, to test the devices.
 func (s *State) testNotification(t turn.Turn, req protocol.SendTestNotification) (turn.Outcome, error) {
 	if !t.Caller.Owner {

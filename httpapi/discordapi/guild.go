@@ -16,6 +16,7 @@ func editGuild(r *request) (any, error) {
 		Description discord.Optional[string] `json:"description"`
 		Icon        discord.Optional[string] `json:"icon"`
 		Banner      discord.Optional[string] `json:"banner"`
+		Level       *int                     `json:"default_message_notifications"`
 	}
 	community, err := r.guild()
 	if err := cmp.Or(err, r.read(&body)); err != nil {
@@ -24,6 +25,10 @@ func editGuild(r *request) (any, error) {
 	fields := translate.Fields{"id": community, "name": body.Name}
 	if body.Description.Given {
 		fields["description"] = body.Description.Value
+	}
+	if body.Level != nil { // an unknown value becomes "", which the operation refuses
+		levels := map[int]string{discord.NotifyAllMessages: protocol.LevelAll, discord.NotifyOnlyMentions: protocol.LevelMentions}
+		fields["defaultNotificationLevel"] = levels[*body.Level]
 	}
 	for _, picture := range []struct {
 		theirs, ours, resourceType string

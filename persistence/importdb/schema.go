@@ -56,7 +56,8 @@ var (
 		reference("user_id", "app_user", mustBeUnused), column("endpoint", "text"), column("keys", "jsonb"), column("user_agent", "text"),
 		column("created_at", "timestamptz"), column("updated_at", "timestamptz"))
 
-	Communities = newTable("community", freeName(" ", maxName), column("name", "text"), column("created_at", "timestamptz"), column("description", "text"))
+	Communities = newTable("community", freeName(" ", maxName),
+		column("name", "text"), column("created_at", "timestamptz"), column("description", "text"), column("default_notification_level", "text"))
 
 	Members = newTable("membership", nil,
 		column("joined_at", "timestamptz"), reference("user_id", "app_user", mustExist), reference("community_id", "community", mustExist))

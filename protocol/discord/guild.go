@@ -14,7 +14,7 @@ type Guild struct {
 	ApproximateMemberCount   *int `json:"approximate_member_count,omitempty"`
 	ApproximatePresenceCount *int `json:"approximate_presence_count,omitempty"`
 
-	// The remaining fields are the same in all guilds.
+	// Except for the locale and the notification level, the remaining fields are the same in all guilds.
 	PreferredLocale             string `json:"preferred_locale"`
 	Region                      string `json:"region"`
 	AFKTimeout                  int    `json:"afk_timeout"`
@@ -54,9 +54,15 @@ type Guild struct {
 func NewGuild(id Snowflake) Guild {
 	return Guild{
 		ID: id, PreferredLocale: Locale, Region: "deprecated", AFKTimeout: 300, MaxMembers: 500_000, MaxVideoChannelUsers: 25,
-		MaxStageVideoChannelUsers: 50, DefaultMessageNotifications: 1, /* only mentions */
+		MaxStageVideoChannelUsers: 50, DefaultMessageNotifications: NotifyOnlyMentions,
 	}
 }
+
+// Values of Guild.DefaultMessageNotifications.
+const (
+	NotifyAllMessages  = 0
+	NotifyOnlyMentions = 1
+)
 
 // OwnGuild is an entry in the list of a bot's guilds.
 type OwnGuild struct {

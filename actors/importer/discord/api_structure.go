@@ -40,7 +40,7 @@ func (g *Guild) readStructure(_ context.Context, out importer.Output) error {
 	w := &structureWriter{Guild: g, out: out, community: keyOf(g.guild.ID)}
 	w.add(g.guild.Name, importer.Community{
 		Key: w.community, Name: g.guild.Name, Description: protocol.ValueOr(g.guild.Description, ""), CreatedAt: g.createdAt(g.guild.ID),
-		Avatar: pictureOf("icons", g.guild.ID, g.guild.Icon),
+		Avatar: pictureOf("icons", g.guild.ID, g.guild.Icon), NotifiesAll: g.guild.DefaultMessageNotifications == discord.NotifyAllMessages,
 	})
 	w.addRoles()
 	w.addUsers()

@@ -14,6 +14,16 @@ const legacyTemplate = `{"serialized_source_guild" : {"name": "Old", "roles": [
 	{"id": 0, "type": "role", "allow": 0, "deny": 1024}, {"id": 7, "type": "member", "allow": 1024, "deny": 0},
 	{"id": 1, "type": "role", "allow": 1024, "deny": 0, "allow_new": "17179870208", "deny_new": "0"}]}]}}`
 
+func TestTemplateNotificationLevel(t *testing.T) {
+	t.Parallel()
+	for value, want := range map[string]string{"0": protocol.LevelAll, "1": protocol.LevelMentions} {
+		b, err := Reader{}.Blueprint(t.Context(), strings.Replace(legacyTemplate, `"name": "Old"`, `"default_message_notifications": `+value, 1))
+		if err != nil || b.DefaultNotificationLevel != want {
+			t.Errorf("%s: %+v, %v; want the level %s", value, b, err, want)
+		}
+	}
+}
+
 func TestLegacyTemplate(t *testing.T) {
 	t.Parallel()
 	b, err := Reader{}.Blueprint(t.Context(), legacyTemplate)

@@ -171,6 +171,7 @@ const communityOfAssignedRole = `(
 var communities = []table{
 	{name: "Community", kind: importer.KindCommunity, into: importdb.Communities, order: oldestFirst, columns: []column{
 		{"name", nameOrDefault(maxName, "Community")}, {"createdAt", pastTime}, {"description", textUpTo(maxText)},
+		{"('mentions')", textUpTo(maxName)}, // Semaphore has no default notification level
 	}},
 	{name: "Membership", kind: importer.KindMember, into: importdb.Members, columns: []column{
 		{"joinedAt", pastTime}, {"userId", foreignKey}, {"communityId", foreignKey},

@@ -96,7 +96,7 @@ var Inverses = map[string]Inverse{
 	"category.rename": oldValues(&protocol.CategoryRename.Operation, "name"),
 	"channel.update": oldValues(&protocol.ChannelUpdate.Operation, "name", "topic", "position", "private", "archived", "userLimit",
 		"slowModeSeconds", "slowModeInThreads", "messageRetentionDays", "fileRetentionDays"),
-	"community.update": oldValues(&protocol.CommunityUpdate.Operation, "name", "description", "language",
+	"community.update": oldValues(&protocol.CommunityUpdate.Operation, "name", "description", "language", "defaultNotificationLevel",
 		"messageRetentionDays", "fileRetentionDays", "logRetentionDays"),
 	"emoji.rename":   oldValues(&protocol.EmojiRename.Operation, "name"),
 	"forum.update":   oldForum(),

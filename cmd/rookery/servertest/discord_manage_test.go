@@ -294,7 +294,9 @@ func TestDiscordManagesGuild(t *testing.T) {
 	const emojis = "/guilds/$guild/emojis"
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "PATCH /guilds/$guild", `{"name":"g-$guild","description":"Birds","icon":"$picture"}`, "200; name=g-$guild; description=Birds; @icon=icon"},
-		{"manager", "PATCH /guilds/$guild", `{"icon":null}`, "200; description=Birds; icon="},
+		{"manager", "PATCH /guilds/$guild", `{"icon":null}`, "200; description=Birds; icon=; default_message_notifications=1"},
+		{"manager", "PATCH /guilds/$guild", `{"default_message_notifications":0}`, "200; default_message_notifications=0"},
+		{"manager", "PATCH /guilds/$guild", `{"default_message_notifications":2}`, "400; code=50035"},
 		{"plain", "PATCH /guilds/$guild", `{"name":"x"}`, noPermission},
 
 		{"manager", "POST " + emojis, `{"name":"BigBird","image":"$picture","roles":[]}`, "201; @emoji=id; name=bigbird"},

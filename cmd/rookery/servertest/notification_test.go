@@ -261,3 +261,19 @@ func (s *notificationTest) unfinishedNotice() {
 	}
 	s.bob.awaitNotification("are you here")
 }
+
+// TestDefaultNotificationLevel checks that the community's level applies at once, and that reading clears notifications.
+func TestDefaultNotificationLevel(t *testing.T) {
+	t.Parallel()
+	s := newNotificationTest(t, pgtest.URL(t))
+	read := func(message string) {
+		s.bob.call("POST", "/api/read-receipts/mark-read", map[string]string{"lastReadMessageId": message, "channelId": s.general}, nil)
+	}
+	read(s.owner.send(mentionBody(s.general, "before the change", s.alice.mention()))) // bob's actor now knows his level
+	s.owner.call("PATCH", "/api/community/"+s.community, map[string]string{"defaultNotificationLevel": "all"}, nil)
+	s.owner.sendText(s.general, "by default")
+	n := s.bob.awaitNotification("by default")
+	read(n.MessageID)
+	s.bob.awaitEvent("notificationRead", n.NotificationID)
+	expectCleanLogs(t, s.nodes...)
+}

@@ -76,6 +76,7 @@ var limits = map[string]int64{
 	"maxMessageText":          protocol.MaxMessageText,
 	"maxNickname":             maximumOf[protocol.SetNickname]("Nickname"),
 	"maxNotifications":        protocol.MaxNotifications,
+	"maxNotifiedByDefault":    protocol.MaxNotifiedByDefault,
 	"maxOptionText":           protocol.MaxOptionText,
 	"maxPartSize":             protocol.MaxPartSize,
 	"maxPasskeyName":          maximumOf[protocol.RenamePasskey]("Name"),

@@ -71,6 +71,9 @@ func orZero[T any](value *T) (zero T) { return protocol.ValueOr(value, zero) }
 func (o *Outline) Guild() (discord.Guild, error) {
 	c, g := o.Native.Community, discord.NewGuild(o.GuildID)
 	g.PreferredLocale = discord.LocaleOf(c.Language)
+	if c.DefaultNotificationLevel == protocol.LevelAll {
+		g.DefaultMessageNotifications = discord.NotifyAllMessages
+	}
 	g.Name, g.Description, g.Icon, g.Banner = c.Name, c.Description, o.v.PictureHash(c.Avatar), o.v.PictureHash(c.Banner)
 	g.Roles, g.OwnerID = o.Roles(), discord.DeletedUserID
 	admins, err := Do[[]protocol.MemberDetails](o.v, protocol.MemberDescribe, Fields{"communityId": c.ID, "userIds": []string{}, "firstAdmin": true})

@@ -55,6 +55,7 @@ export const maxMemberNote = 2000;
 export const maxMessageText = 20000;
 export const maxNickname = 32;
 export const maxNotifications = 500;
+export const maxNotifiedByDefault = 100;
 export const maxOptionText = 6000;
 export const maxPartSize = 4194304;
 export const maxPasskeyName = 64;

@@ -2626,6 +2626,7 @@ export interface Community {
   /** a file ID */
   banner: string | null;
   createdAt: string;
+  defaultNotificationLevel?: "all" | "mentions";
   description: string | null;
   /** for the files of messages; null: as long as their messages */
   fileRetentionDays: number | null;
@@ -2662,6 +2663,7 @@ export interface CommunityDetail {
   banner: string | null;
   channelCount: number;
   createdAt: string;
+  defaultNotificationLevel?: "all" | "mentions";
   description: string | null;
   /** for the files of messages; null: as long as their messages */
   fileRetentionDays: number | null;
@@ -2745,6 +2747,7 @@ export interface CommunityStats {
   banner: string | null;
   channelCount: number;
   createdAt: string;
+  defaultNotificationLevel?: "all" | "mentions";
   description: string | null;
   /** for the files of messages; null: as long as their messages */
   fileRetentionDays: number | null;
@@ -2797,6 +2800,7 @@ export interface CommunityUpdated {
   /** a file ID */
   banner: string | null;
   communityId: string;
+  defaultNotificationLevel?: "all" | "mentions";
   description: string | null;
   fileRetentionDays: number | null;
   language?: string;
@@ -6263,7 +6267,7 @@ export interface NotificationPage {
 /** Says how a user wants to be notified. */
 export interface NotificationSettings {
   createdAt: string;
-  /** "all", "mentions" or "none"; unless a channel or community has its own */
+  /** "all", "none", or "mentions", which follows each community's default */
   defaultChannelLevel: string;
   desktopEnabled: boolean;
   dmNotifications: boolean;
@@ -8859,6 +8863,7 @@ export interface StartCommunity {
   /** null: omitted, because the user has over 2000 channels in total */
   channels: StartChannel[] | null;
   createdAt: string;
+  defaultNotificationLevel?: "all" | "mentions";
   description: string | null;
   /** the open ones, the earliest first */
   events?: EventSummary[];
@@ -9432,6 +9437,7 @@ export interface UpdateCommunity {
   avatar?: string | null;
   /** a file ID; null removes the banner */
   banner?: string | null;
+  defaultNotificationLevel?: "all" | "mentions" | null;
   description?: string | null;
   fileRetentionDays?: number | null;
   id: string;
