@@ -48,7 +48,7 @@ func TestJoining(t *testing.T) {
 	oskar.Screenshot("joining-welcome")
 	oskar.Click("Done")
 	oskar.Say("Ahoy")
-	bea.See("Joined the community.")
+	bea.See("joined the community.")
 	bea.See("Ahoy")
 
 	oskar.Click("Show channels")

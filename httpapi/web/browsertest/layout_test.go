@@ -28,6 +28,9 @@ func TestArrangeCommunity(t *testing.T) {
 	seeChannels(bea, "Information, announcements, events, Text channels, general, ideas, off-topic, "+
 		"Voice channels, lounge, meeting-room, Board, board")
 	bea.See("News for everyone")
+	bea.Click("Create channel in Voice channels")
+	bea.See("User limit")
+	bea.Click("Cancel")
 	code := webtest.Eval[string](bea,
 		`ask("POST", "/api/invite", { communityIds: [location.pathname.split("/")[2]] }).then(({ code }) => code)`)
 	oskar := server.Join(t, webtest.Desktop, "oskar", code)

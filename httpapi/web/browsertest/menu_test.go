@@ -164,7 +164,7 @@ func TestMessageMenu(t *testing.T) {
 	bea.Until(noMenu + ` && sees("Message saved")`)
 }
 
-// TestNewcomerOnPhone follows a user who signs up, joins a second community by its link, is mentioned, swipes through
+// TestNewcomerOnPhone follows a user who signs up, joins a second community by its link, swipes through
 // images and reads a thread.
 func TestNewcomerOnPhone(t *testing.T) {
 	t.Parallel()
@@ -181,16 +181,6 @@ func TestNewcomerOnPhone(t *testing.T) {
 	oskar.Click("Join")
 	oskar.Say("Which plan is right?")
 	bea.See("Oskar Lind")
-
-	// Browsers in tests deny notifications without asking.
-	webtest.Eval[bool](oskar, `!!Object.defineProperty(Notification, "permission", { value: "default" })`)
-	oskar.Go(bea.PathOf("announcements")) // a mention that he reads quickly enough doesn't notify him
-	mention(bea, "oskar", "the second one")
-	oskar.See("Get notified next time?")
-	oskar.Screenshot("offer-phone")
-	oskar.Click("Not now")
-	oskar.SeeNot("Get notified next time?")
-	oskar.Go(general)
 
 	webtest.Ask[any](bea, "POST", "/api/messages", map[string]any{
 		"channelId": path.Base(general), "spans": []any{map[string]string{"type": "PLAINTEXT", "text": "Both plans"}},

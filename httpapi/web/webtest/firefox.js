@@ -89,7 +89,8 @@ user_pref("identity.fxaccounts.enabled", false);
 user_pref("signon.firefoxRelay.feature", "disabled");
 user_pref("signon.rememberSignons", false);
 
-// As in Chromium: English, and no animations. Fewer processes save processor time.
+// As in Chromium: English, no notifications and no animations. Fewer processes save processor time.
 user_pref("intl.accept_languages", "en-GB");
+user_pref("permissions.default.desktop-notification", 2);
 user_pref("ui.prefersReducedMotion", 1);
 user_pref("dom.ipc.processPrelaunch.enabled", false);

@@ -107,9 +107,13 @@ func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options 
 	p.Resize(w)
 	// This command of the DevTools protocol makes the browser run the scripts in every page that the tab loads.
 	callDevTools(p, page.AddScriptToEvaluateOnNewDocument,
-		page.AddScriptToEvaluateOnNewDocumentParams{Source: findScript + askScript, RunImmediately: new(true)})
+		page.AddScriptToEvaluateOnNewDocumentParams{Source: findScript + askScript + denyNotifications, RunImmediately: new(true)})
 	return p
 }
+
+// denyNotifications makes the full Chromium answer as the headless shell does, so that the client doesn't offer notifications.
+const denyNotifications = `
+if (globalThis.Notification) Object.defineProperty(Notification, "permission", { value: "denied", configurable: true });`
 
 // Resize changes the size and kind of the window.
 func (p *Person) Resize(w Window) {

@@ -23,7 +23,7 @@ export function Cover({ file, style }: { file: ShownFile; style?: CSSProperties 
       type="button"
       class={css.cover}
       style={style}
-      aria-label={file.cover ?? text.message.revealFile}
+      aria-label={file.cover ?? text.message.reveal}
       onClick={reveal}
     >
       <Icon of={EyeOff} />

@@ -156,9 +156,11 @@ function Threshold() {
 
 const PushToTalk = () => (
   <>
-    <Row title={text.device.key} hint={text.device.keyHint}>
-      <KeyPicker />
-    </Row>
+    {!matchMedia("(any-hover: none) and (pointer: coarse)").matches && (
+      <Row title={text.device.key} hint={text.device.keyHint}>
+        <KeyPicker />
+      </Row>
+    )}
     <Row title={text.device.releaseDelay} hint={text.device.releaseDelayHint}>
       <Range
         label={text.device.releaseDelay}

@@ -8,20 +8,31 @@ import { joinAndOpen } from "./join";
 import * as css from "./message.module.css";
 import { describeCall } from "./summary";
 
-/** The line that a call leaves in a DM. */
-export function CallLine({ message, summary }: { message: Message; summary: CallSummary }) {
-  const groupId = message.directMessageGroupId ?? "";
-  const isOngoing = !summary.endedAt && peopleInCall({ kind: "group", id: groupId }).length > 0;
-  const isMissed = summary.endedAt && !summary.answered;
+interface Props {
+  message: Message;
+  summary: CallSummary;
+}
+
+const isOngoing = ({ message, summary }: Props) =>
+  !summary.endedAt && peopleInCall({ kind: "group", id: message.directMessageGroupId ?? "" }).length > 0;
+
+export function CallIcon(props: Props) {
+  const isMissed = props.summary.endedAt && !props.summary.answered;
+  if (isOngoing(props)) return <Icon class={css.ongoing} of={PhoneCall} />;
+  return isMissed ? <Icon class={css.missed} of={PhoneMissed} /> : <Icon of={Phone} />;
+}
+
+/** The text that a call leaves in a DM. */
+export function CallLine(props: Props) {
+  const groupId = props.message.directMessageGroupId ?? "";
   return (
-    <span class={isOngoing ? css.ongoing : isMissed ? css.missed : css.line}>
-      <Icon of={isOngoing ? PhoneCall : isMissed ? PhoneMissed : Phone} />
-      {describeCall(summary, message)}
-      {isOngoing && (
-        <button type="button" onClick={() => joinAndOpen(groupId)}>
+    <>
+      {describeCall(props.summary, props.message)}
+      {isOngoing(props) && (
+        <button type="button" class={css.join} onClick={() => joinAndOpen(groupId)}>
           {call.value?.where.id === groupId ? text.call.open : text.call.join}
         </button>
       )}
-    </span>
+    </>
   );
 }

@@ -12,6 +12,7 @@ import { useLoad } from "../parts/use-load";
 import { maxChannelName } from "../sdk/limits";
 import type { Channel } from "../sdk/types";
 import { newUuid } from "../sdk/uuid";
+import { channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
@@ -35,10 +36,19 @@ interface Props {
   onClose: () => void;
 }
 
+const kindOf = ({ forum, type }: Channel) => (forum ? "FORUM" : type);
+
+/** The kind that all channels of a category have, or else text. */
+function commonKindIn(communityId: string, categoryId: string) {
+  const channels = channelsIn(communityId).value?.filter((one) => one.categoryId === categoryId && !one.archivedAt);
+  const [kind = "TEXT", other] = new Set(channels?.map(kindOf));
+  return other ? "TEXT" : kind;
+}
+
 /** The dialog that creates a channel and opens it. */
 export function NewChannel({ communityId, categoryId: firstCategory = "", original, onClose }: Props) {
   const [categoryId, setCategoryId] = useState(original?.categoryId ?? firstCategory);
-  const [kind, setKind] = useState<"TEXT" | "FORUM" | "VOICE">(original?.forum ? "FORUM" : (original?.type ?? "TEXT"));
+  const [kind, setKind] = useState(() => (original ? kindOf(original) : commonKindIn(communityId, firstCategory)));
   const type = kind === "VOICE" ? "VOICE" : "TEXT";
   const mayOverride = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId);
   const model = original ?? (categoryId ? { id: categoryId, communityId } : undefined);

@@ -4,6 +4,7 @@ import { CallPane } from "../call/pane";
 import { CallButton } from "../call/start";
 import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
 import { SearchPanel } from "../find/search-panel"; // not on demand: what is typed after Ctrl+F would go to the text box
+import { OfferBar } from "../notice/offer";
 import { useShownMessages } from "../offline/restore";
 import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
@@ -126,6 +127,7 @@ export function Chat({ where, communityId, messageId }: Props) {
         {isVoice && <CallPane channel={channel} />}
         {/* biome-ignore lint/a11y/noStaticElementInteractions: only a shortcut for what scrolling does as well */}
         <div class={css.talk} onKeyDown={onKeys({ Escape: handleEscape })}>
+          {!channel?.forum && <OfferBar />}
           <Boundary key={where.id}>
             {channel?.forum ? (
               <Forum channel={channel} forum={channel.forum} messages={messages} />

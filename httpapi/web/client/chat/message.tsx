@@ -1,7 +1,7 @@
 import { useComputed } from "@preact/signals";
-import { CircleCheck, Pin } from "lucide";
+import { CircleCheck, Info, Pin, UserPlus } from "lucide";
 import { Attachments } from "../attachment/attachments";
-import { CallLine } from "../call/message";
+import { CallIcon, CallLine } from "../call/message";
 import { EventLinks } from "../event/links";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
@@ -28,6 +28,7 @@ import { authorOf, isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { clock, moment } from "../text/format";
+import { rich } from "../text/rich";
 import { Controls, Thinking, UsedCommand } from "./bot-parts";
 import { DayLine } from "./day-line";
 import { EditMessage } from "./edit-message";
@@ -112,6 +113,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
   );
   const isForMe = (mentioned && !message.extra?.forwarded) || (message.replyNotifies && repliesToMe(message));
   const rowsBelow = componentRows(message).length;
+  const isLine = !!announcement(message);
   const names = [css.message, follows && css.follows, isForMe && css.forMe].filter(Boolean).join(" ");
   return (
     <li data-message={message.id} data-private={isPrivate(message)} tabIndex={-1} class={names}>
@@ -120,7 +122,9 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
           {isReply(message) ? <Quote message={message} /> : <UsedCommand message={message} />}
         </div>
       )}
-      {follows ? (
+      {isLine ? (
+        <LineIcon message={message} />
+      ) : follows ? (
         <time class={css.side} dateTime={message.sentAt} title={moment(message.sentAt)}>
           {clock(message.sentAt)}
         </time>
@@ -128,7 +132,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
         <Face message={message} />
       )}
       <div class={css.body}>
-        {!follows && <Head message={message} />}
+        {!follows && !isLine && <Head message={message} />}
         {message.extra?.forwarded && <Extra message={message} above />}
         <div class={css.content} data-anchor>
           <Text message={message} mayEdit={!open || !!channelOf(message.channelId ?? "")?.forum} />
@@ -138,7 +142,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
             </small>
           )}
           {message.extra?.silent && !message.extra.bot && <small class={css.edited}>{text.message.silent}</small>}
-          {follows && message.pinned && <Pinned />}
+          {(follows || isLine) && message.pinned && <Pinned />}
         </div>
         {message.extra && !message.extra.announces && <Extra message={message} />}
         <EventLinks message={message} />
@@ -167,13 +171,7 @@ const repliesToMe = ({ authorId, replyTo }: Message) => replyTo?.authorId === me
 /** The list of messages beside an open thread has the first message, too. Only there it becomes an editor, except in a forum. */
 function Text({ message, mayEdit }: { message: Message; mayEdit: boolean }) {
   const isEdited = useComputed(() => mayEdit && editing.value === message.id).value;
-  if (message.extra?.call)
-    return (
-      <p>
-        <CallLine message={message} summary={message.extra.call} />
-      </p>
-    );
-  if (announcement(message)) return <p class={css.announcement}>{announcement(message)}</p>;
+  if (announcement(message)) return <Line message={message} />;
   if (pollIn(message))
     return (
       <div class={css.poll}>
@@ -207,37 +205,79 @@ function Face({ message }: { message: Message }) {
   );
 }
 
+/** What the server announces takes one small line, with an icon in place of the avatar. */
+function Line({ message }: { message: Message }) {
+  const { announces, call } = message.extra ?? {};
+  const name = <Name message={message} />;
+  const sentence = announces === "JOIN" ? text.chat.joinedLine : announces === "PIN" && text.chat.pinnedLine;
+  return (
+    <p class={css.line}>
+      {call ? (
+        <>
+          {name} · <CallLine message={message} summary={call} />
+        </>
+      ) : sentence ? (
+        rich((slot) => sentence(slot(name)))
+      ) : (
+        announcement(message)
+      )}{" "}
+      <Time message={message} />
+    </p>
+  );
+}
+
+function LineIcon({ message }: { message: Message }) {
+  const { announces, call } = message.extra ?? {};
+  return (
+    <span class={css.lineIcon}>
+      {call ? (
+        <CallIcon message={message} summary={call} />
+      ) : (
+        <Icon of={announces === "JOIN" ? UserPlus : announces === "PIN" ? Pin : Info} />
+      )}
+    </span>
+  );
+}
+
 function Head({ message }: { message: Message }) {
   const { authorId, extra } = message;
-  const name = extra?.name || nameHere(authorOf(message)); // empty while the author loads
   return (
     <header class={css.head}>
-      {authorId && !isDeleted(authorId) ? (
-        <button
-          type="button"
-          class={css.name}
-          dir="auto"
-          data-hue={hueOf(authorId)}
-          style={nameStyle(communityIdOf(message), authorId)}
-          data-user={authorId}
-          aria-label={name ? undefined : text.common.somebody}
-          onClick={openCard}
-        >
-          {name || "\u00a0"}
-        </button>
-      ) : (
-        <span class={css.nobody}>{extra?.name || text.chat.deletedUser}</span>
-      )}
+      <Name message={message} />
       <StaffMark of={staffAuthorOf(message)} />
       {authorId && <TimeoutMark communityId={communityIdOf(message)} userId={authorId} />}
       {extra?.bot && <span class={css.flag}>{text.message.bot}</span>}
-      <time dateTime={message.sentAt} title={moment(message.sentAt)}>
-        {clock(message.sentAt)}
-      </time>
+      <Time message={message} />
       {message.pinned && <Pinned />}
     </header>
   );
 }
+
+function Name({ message }: { message: Message }) {
+  const { authorId, extra } = message;
+  const name = extra?.name || nameHere(authorOf(message)); // empty while the author loads
+  if (!authorId || isDeleted(authorId)) return <span class={css.nobody}>{extra?.name || text.chat.deletedUser}</span>;
+  return (
+    <button
+      type="button"
+      class={css.name}
+      dir="auto"
+      data-hue={hueOf(authorId)}
+      style={nameStyle(communityIdOf(message), authorId)}
+      data-user={authorId}
+      aria-label={name ? undefined : text.common.somebody}
+      onClick={openCard}
+    >
+      {name || "\u00a0"}
+    </button>
+  );
+}
+
+const Time = ({ message: { sentAt } }: { message: Message }) => (
+  <time dateTime={sentAt} title={moment(sentAt)}>
+    {clock(sentAt)}
+  </time>
+);
 
 const Pinned = () => (
   <span class={css.flag}>

@@ -16,7 +16,7 @@ import { distinctName } from "../state/channel-name";
 import { communityOf } from "../state/community";
 import { communityPreferences, preferencesIn } from "../state/community-preference";
 import type { Level } from "../state/level";
-import { allLevels } from "../state/level";
+import { allLevels, defaultLevelIn } from "../state/level";
 import { muteOf, unmute } from "../state/mute";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -24,7 +24,7 @@ import { command } from "../wire/connection";
 /** The dialog in which a member chooses what notifies them in a community. Every change applies at once. */
 export function CommunityNotifications({ communityId, onClose }: { communityId: string; onClose: () => void }) {
   const own = preferencesIn(communityId);
-  const fallback = useRead("settings", "notification.settings", {}).value?.defaultChannelLevel ?? "mentions";
+  const setting = useRead("settings", "notification.settings", {}).value?.defaultChannelLevel;
   const change = (next: Omit<UpdatePreferences, "id">) =>
     command("preference.update", { id: communityId, ...next }).catch((reason) => {
       communityPreferences.change((all) => [...all]); // puts the control back
@@ -43,7 +43,7 @@ export function CommunityNotifications({ communityId, onClose }: { communityId: 
           hint={text.notice.communityHint}
           value={own?.level ?? ""}
           options={[
-            { value: "", name: text.notice.defaultLevels[fallback as Level] },
+            { value: "", name: text.notice.defaultLevels[defaultLevelIn(communityId, setting)] },
             ...allLevels.map((value) => ({ value, name: text.notice.levels[value] })),
           ]}
           onChange={(level) => change({ level: level || null })}

@@ -8,7 +8,7 @@ import { Period } from "../parts/period";
 import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { SelectField } from "../parts/select";
 import { Tile } from "../parts/tile";
-import { maxCommunityDescription, maxCommunityName } from "../sdk/limits";
+import { maxCommunityDescription, maxCommunityName, maxNotifiedByDefault } from "../sdk/limits";
 import type { Community } from "../sdk/types";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { languageOptions } from "../settings/language-options";
@@ -30,6 +30,7 @@ interface Draft {
   name?: string;
   description?: string;
   language?: string;
+  defaultNotificationLevel?: Community["defaultNotificationLevel"];
   avatar?: Picture;
   banner?: Picture;
   messageRetentionDays?: number | null;
@@ -67,8 +68,9 @@ function About({ community }: { community: Community }) {
     const retention = mayInCommunity("DELETE_COMMUNITY", id)
       ? { messageRetentionDays, fileRetentionDays, logRetentionDays }
       : {};
-    const { language } = draft; // a community has none until someone chooses one
-    await command("community.update", { id, name: name.trim(), description, language, avatar, banner, ...retention });
+    // Only if changed: a community has no language until someone chooses one, and older nodes don't know the level.
+    const chosen = { language: draft.language, defaultNotificationLevel: draft.defaultNotificationLevel };
+    await command("community.update", { id, name: name.trim(), description, avatar, banner, ...chosen, ...retention });
     setDraft({});
   };
   return (
@@ -98,6 +100,13 @@ function About({ community }: { community: Community }) {
         value={current.language}
         options={languageOptions(stored.language)}
         onChange={(language) => set({ language })}
+      />
+      <SelectField
+        label={text.community.defaultNotifications}
+        hint={text.community.defaultNotificationsHint(maxNotifiedByDefault)}
+        value={current.defaultNotificationLevel ?? "mentions"}
+        options={(["all", "mentions"] as const).map((value) => ({ value, name: text.notice.levels[value] }))}
+        onChange={(defaultNotificationLevel) => set({ defaultNotificationLevel })}
       />
       <div class={css.pictures}>
         <PictureField

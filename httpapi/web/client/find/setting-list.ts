@@ -60,6 +60,7 @@ export function communitySettings(communityId: string): SettingsByTab {
       mayEdit && [text.chat.communityName],
       mayEdit && [text.community.description],
       mayEdit && [text.community.language],
+      mayEdit && [text.community.defaultNotifications],
       mayEdit && [text.community.avatar],
       mayEdit && [text.community.banner],
       mayEdit && mayDelete && [text.community.keepMessages],

@@ -13,7 +13,13 @@ export function Spoiler({ children }: { children: ComponentChildren }) {
       </span>
     );
   return (
-    <button type="button" class={css.spoiler} data-spoiler aria-label={text.chat.spoiler} onClick={() => setOpen(true)}>
+    <button
+      type="button"
+      class={css.spoiler}
+      data-spoiler
+      aria-label={text.message.reveal}
+      onClick={() => setOpen(true)}
+    >
       <span aria-hidden="true">{children}</span>
     </button>
   );

@@ -7,7 +7,7 @@ import { openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import type { Channel } from "../sdk/types";
 import { preferencesIn } from "../state/community-preference";
-import { allLevels, type Level, levelOf, setLevel } from "../state/level";
+import { allLevels, defaultLevelIn, levelOf, setLevel } from "../state/level";
 import { isMuted } from "../state/mute";
 import { text } from "../text";
 import { preference } from "./preference";
@@ -21,7 +21,7 @@ export function NotificationLevel({ channel }: { channel: Channel }) {
   const level = levelOf(channel.id);
   return (
     <IconButton
-      icon={isMuted(channel) ? BellOff : icons[level ?? preferencesIn(channel.communityId)?.level ?? "mentions"]}
+      icon={isMuted(channel) ? BellOff : icons[level ?? levelIn(channel.communityId)]}
       label={level ? text.notice.currentLevel(text.notice.levels[level]) : text.notice.level}
       aria-haspopup="menu"
       onClick={(event) => openLevelMenu(event.currentTarget, channel)}
@@ -31,7 +31,7 @@ export function NotificationLevel({ channel }: { channel: Channel }) {
 
 /** The level that the channels of a community inherit. */
 const levelIn = (communityId: string) =>
-  (preferencesIn(communityId)?.level ?? preference.value?.defaultChannelLevel ?? "mentions") as Level;
+  preferencesIn(communityId)?.level ?? defaultLevelIn(communityId, preference.value?.defaultChannelLevel);
 
 function LevelMenu({ channel: { id, communityId }, ...menu }: MenuProps & { channel: Channel }) {
   const level = levelOf(id) ?? null;

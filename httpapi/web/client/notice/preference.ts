@@ -1,9 +1,16 @@
 import type { NotificationSettings, UpdateNotificationSettings } from "../sdk/types";
+import { hasInitialData, onInitialData } from "../state/initial-data";
 import { loadable } from "../state/loader";
 import { command, on, read } from "../wire/connection";
 
 /** The user's notification settings. */
-export const preference = loadable({ subject: "settings", load: () => read("notification.settings", {}) });
+export const preference = loadable({
+  subject: "settings",
+  enabled: hasInitialData,
+  load: () => read("notification.settings", {}),
+});
+
+onInitialData(({ notifications }) => preference.fill(notifications.settings));
 
 // The user may have changed the settings on another device.
 on("notificationSettingsUpdated", (settings) => preference.set(settings));

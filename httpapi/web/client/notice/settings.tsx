@@ -16,6 +16,7 @@ import { wallClock } from "../text/format";
 import { command } from "../wire/connection";
 import { desktopNotifications } from "../wire/secure";
 import { askPermission, disablePush, enablePush, notificationsAllowed, pushState, updatePushState } from "./device";
+import { isTouchDevice } from "./install";
 import { changePreference, defaultQuietHours, preference } from "./preference";
 import * as css from "./settings.module.css";
 import { playSound } from "./sound";
@@ -39,7 +40,7 @@ export function NotificationSettings() {
             value={settings.defaultChannelLevel as "all" | "mentions" | "none"}
             options={allLevels.map((value) => ({
               value,
-              name: text.notice.levels[value],
+              name: value === "mentions" ? text.notice.communityDefault : text.notice.levels[value],
             }))}
             onChange={(defaultChannelLevel) => change({ defaultChannelLevel })}
           />
@@ -55,7 +56,7 @@ export function NotificationSettings() {
         <PushSwitch />
         {instance.value?.passwordResetEnabled && <SummarySwitch />}
         <SwitchRow
-          label={text.notice.desktop}
+          label={isTouchDevice ? text.notice.background : text.notice.desktop}
           hint={isSecureContext ? text.notice.desktopHint : text.notice.deviceHint.insecure}
           checked={settings.desktopEnabled && notificationsAllowed.value}
           disabled={pushState.value === "blocked" || !desktopNotifications}

@@ -8,7 +8,6 @@ import { CommunityNotice, NewMemberGreeting } from "../community/notice";
 import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
 import { StorageBar } from "../instance/storage-bar";
-import { currentOffer, OfferBar } from "../notice/offer";
 import { ShareDialog } from "../offline/share";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
@@ -120,7 +119,6 @@ function LoggedIn() {
           {isServerOwner(me.value) && <StorageBar />}
           <RetentionBar />
           {hasProbations.value && <ProbationBar />}
-          {currentOffer.value && <OfferBar />}
           {call.value && <CallStrip />}
           {call.value && <InterruptedShareBar />}
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}

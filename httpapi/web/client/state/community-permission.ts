@@ -10,7 +10,8 @@ import { route } from "./route";
 // The server computes what the user may do in a community and in each of its channels. Only the answers that the page
 // shows are kept up to date; the others load again when they are read.
 
-export interface Permissions extends Pick<CommunityPermissions, "actions" | "onlineCount" | "hold" | "lockdown"> {
+export interface Permissions
+  extends Pick<CommunityPermissions, "actions" | "onlineCount" | "memberCount" | "hold" | "lockdown"> {
   channels: ReadonlyMap<string, ChannelPermissions>;
 }
 

@@ -632,6 +632,7 @@ export type Texts = {
       "published": string;
       "language": string;
       "pageLanguage": string;
+      "defaultNotificationLevel": string;
       "publishesEarlier": string;
       "publishesGuidelines": string;
       "visitorsPerDay": string;
@@ -1194,7 +1195,6 @@ export type Texts = {
   "chat": {
     "communities": string;
     "messages": string;
-    "spoiler": string;
     "pins": string;
     "search": string;
     "channels": string;
@@ -1207,6 +1207,7 @@ export type Texts = {
     "send": string;
     "newLine": string;
     "joined": string;
+    "joinedLine": (name: Value) => string;
     "edited": string;
     "unknownRole": string;
     "unknownChannel": string;
@@ -1239,6 +1240,7 @@ export type Texts = {
     "message": string;
     "poll": string;
     "pinNotice": string;
+    "pinnedLine": (name: Value) => string;
     "pollDeleted": string;
     "pollEnded": string;
     "createPoll": string;
@@ -1396,6 +1398,8 @@ export type Texts = {
     "avatar": string;
     "language": string;
     "languageHint": string;
+    "defaultNotifications": string;
+    "defaultNotificationsHint": (max: Value) => string;
     "avatarHint": string;
     "banner": string;
     "bannerHint": string;
@@ -2969,7 +2973,7 @@ export type Texts = {
     "altTextHint": string;
     "markSpoiler": string;
     "spoilerFile": string;
-    "revealFile": string;
+    "reveal": string;
     "removeFile": (file: Value) => string;
     "tooMany": (count: number) => string;
     "tooLong": (values: { count: number; max: Value }) => string;
@@ -3195,6 +3199,7 @@ export type Texts = {
     };
     "listen": string;
     "desktop": string;
+    "background": string;
     "desktopHint": string;
     "device": string;
     "deviceHint": {
@@ -3219,6 +3224,7 @@ export type Texts = {
     "turnedOn": string;
     "notAllowed": string;
     "channelsHint": string;
+    "communityDefault": string;
     "inCommunity": (community: Value) => string;
     "communityHint": string;
     "suppressEveryone": string;
