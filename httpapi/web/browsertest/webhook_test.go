@@ -56,4 +56,10 @@ func TestWebhook(t *testing.T) {
 	bea.See("Disk full")
 	bea.See("This is a test message.")
 	bea.Screenshot("webhook-messages")
+
+	menu(bea, "Disk full")
+	bea.Click("Moderate")
+	bea.Click("Delete as moderator")
+	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
+	bea.SeeNot("Disk full")
 }

@@ -182,8 +182,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         run: () => openDialog(RemoveReactions, { messageId: message.id }),
       },
     mayModerate &&
-      !own &&
-      hasAuthor(message) && {
+      !own && {
         icon: Trash2,
         label: text.moderation.removeMessage,
         group: "moderate",

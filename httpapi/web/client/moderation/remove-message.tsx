@@ -34,8 +34,10 @@ export function RemoveMessage({ message, onClose }: { message: Message; onClose:
       setError(explain(failure));
     }
   };
+  const { authorId } = message;
+  const title = authorId ? text.moderation.removeMessageTitle(nameHere(userOf(authorId))) : text.chat.deleteTitle;
   return (
-    <Dialog title={text.moderation.removeMessageTitle(nameHere(userOf(message.authorId ?? "")))} onClose={onClose}>
+    <Dialog title={title} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <p class={css.lead}>{withUndoNote(text.moderation.removeMessageNote)}</p>
         {message.replyCount > 0 && (
