@@ -85,7 +85,8 @@ function arrange(container: HTMLElement, list: HTMLElement) {
   const parent = dialog || dock || document.body;
   if (container.parentNode !== parent) parent.append(container);
   const isStrip = parent !== dock && list.hasChildNodes();
-  list.popover = isStrip ? "manual" : null;
+  if (isStrip) list.setAttribute("popover", "manual");
+  else list.removeAttribute("popover");
   if (isStrip && !list.matches(":popover-open")) list.showPopover();
   const height = `${isStrip ? list.offsetHeight : 0}px`;
   document.documentElement.style.setProperty("--l-toasts", height);

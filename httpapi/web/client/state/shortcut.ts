@@ -43,7 +43,8 @@ export function keyNamesOf(keys: string): string[] {
 }
 
 addEventListener("keydown", (event) => {
-  if (event.defaultPrevented || (event.target as Element).closest?.("select")) return;
+  // Alt and an arrow key open a select.
+  if (event.defaultPrevented || (event.altKey && (event.target as Element).closest?.("select"))) return;
   const combination = combinationOf(event);
   const found = combination && actions.find(({ keys, otherKeys }) => keys === combination || otherKeys === combination);
   if (!found || found.takesKeys?.() === false || document.querySelector("dialog[open]")) return;

@@ -164,6 +164,11 @@ export const exceptions = [
     onlyIn: ["call/gallery.module.css", "call/tile.module.css"],
   },
   {
+    reason: "Where the property is missing, nothing fills the screen.",
+    features: ["api.Document.fullscreenElement"],
+    onlyIn: ["parts/toast.tsx"],
+  },
+  {
     reason: "The code checks document.fullscreenEnabled first.",
     features: [
       "api.Document.exitFullscreen",
