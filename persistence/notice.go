@@ -181,7 +181,8 @@ func notifyStatement(candidates string) string {
 				cardinality($17::uuid[]) > 0 AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
 				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + `) THEN 'USER_MENTION'
 			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, own.level, nullif(s.default_channel_level, 'mentions'),
-				` + defaultLevelIn("$6::uuid") + `) = 'all' THEN 'CHANNEL_MESSAGE'
+				` + defaultLevelIn("$6::uuid") + `) = 'all'
+				AND NOT ` + RowExists(`FROM app_user u WHERE u.id = p.user_id AND u.placeholder`) + ` THEN 'CHANNEL_MESSAGE'
 			ELSE p.as_follower END AS type
 		FROM (SELECT user_id, CASE WHEN ` + follows("batch.user_id", "$4::uuid") + ` THEN 'THREAD_REPLY' END AS as_follower FROM batch
 			WHERE NOT ` + RowExists(`FROM notification n WHERE n.message_id = $1::uuid AND n.user_id = batch.user_id`) + ` OFFSET 0) AS p

@@ -152,3 +152,14 @@ func TestDefaultLevelOfCommunity(t *testing.T) {
 		}
 	}
 }
+
+func TestDefaultLevelSkipsPlaceholders(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.addMembers(1, 3)
+	r.exec(`UPDATE community SET default_notification_level = 'all'`)
+	r.exec(`UPDATE app_user SET placeholder = true, password_hash = '' WHERE username IN ('1', '2', '3')`)
+	if result, _, err := r.measureNotice(1); err != nil || len(result.Items) != 1 || result.Items[0].User != r.me {
+		t.Errorf("notified %v: %v", result.Items, err)
+	}
+}
