@@ -142,7 +142,8 @@ var (
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))
 			AND ($6::boolean IS NULL OR u.banned = $6) AND ($7 = '' OR u.role = $7)
 			AND ($1 = '' OR ` + nameContains + `
-				OR ((` + hasNamePieces + ` OR u.folded_name IS NULL) AND lower(u.email) LIKE $3))
+				OR ((` + hasNamePieces + ` OR u.folded_name IS NULL) AND lower(u.email) LIKE $3)
+				OR u.id = ANY (ARRAY (SELECT user_id FROM former_username WHERE username LIKE $3 AND expires_at > now())))
 		ORDER BY u.created_at DESC, u.id DESC LIMIT $4`)
 
 	// lockOwners locks and returns the account $1 and all owners of the instance. If the last two owners are demoted at
@@ -164,7 +165,7 @@ type AccountFilter struct {
 	After  protocol.UserID // the last account of the previous page
 	Banned *bool
 	Role   string
-	Part   string // a text in the username, the display name or the e-mail address
+	Part   string // a text in the username, a former one, the display name or the e-mail address
 }
 
 // AdminUsers lists at most limit accounts, newest first.

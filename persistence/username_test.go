@@ -2,6 +2,7 @@ package persistence_test
 
 import (
 	"net/http"
+	"slices"
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -40,6 +41,10 @@ func TestFormerUsernameIsReserved(t *testing.T) {
 	bot := persistence.NewBot{ID: protocol.NewID[protocol.UserID](), Owner: s.ada, Usernames: []string{"wren-bot", "other-bot"}, At: s.now}
 	if err := s.db.CreateBot(t.Context(), bot); err != nil || s.count(`SELECT count(*) FROM app_user WHERE username = 'other-bot'`) != 1 {
 		t.Errorf("a bot doesn't get its second name: %v", err)
+	}
+	found, err := s.db.AdminUsers(t.Context(), persistence.AccountFilter{Part: "Wren"}, 10)
+	if err != nil || !slices.ContainsFunc(found.Users, func(u protocol.AdminUser) bool { return u.ID == wren }) {
+		t.Errorf("admins don't find the former name: %v, %v", found.Users, err)
 	}
 
 	run(t, s.db, `UPDATE former_username SET expires_at = now() - interval '1 hour'`)
