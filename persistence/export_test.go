@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/persistence/fulltext"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -15,6 +16,13 @@ func init() { searchTimeout, searchSoftTimeout = time.Minute, time.Minute }
 
 // SetSearchSoftTimeout sets the time after which searches return what they have found.
 func (db *DB) SetSearchSoftTimeout(d time.Duration) { db.searchSoftTimeout = d }
+
+// SearchIn runs a search without text in a transaction of the caller, who can then ask Postgres what it has read.
+func SearchIn(ctx context.Context, tx pgx.Tx, q MessageSearch) (SearchResult, error) {
+	s := newSearch(q, fulltext.Parse(""), anyIDs(q.Channels))
+	s.tx, s.softTimeout = tx, searchSoftTimeout
+	return s.run(ctx)
+}
 
 // CheckCompatible is checkCompatible.
 var CheckCompatible = checkCompatible

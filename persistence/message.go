@@ -35,6 +35,9 @@ const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filena
 	|| ',"width":' || coalesce(nullif(f.width, 0)::text, 'null') || ',"height":' || coalesce(nullif(f.height, 0)::text, 'null')
 	|| ` + fileDetailsText + ` || '}'`
 
+// attachmentList is an SQL expression: the attachments of the message m as a JSON array, or null if it has none.
+const attachmentList = `(SELECT json_agg((` + attachmentText + `)::json ORDER BY a.position, a.id) FROM ` + attachedFiles + `)`
+
 // logQueries has the queries for a Log and for pages of messages. $1 is the ID of the channel or group.
 type logQueries struct {
 	// Pages with at most $2 messages.

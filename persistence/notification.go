@@ -43,7 +43,8 @@ const nameOfThread = `(SELECT nullif(head.extra #>> '{thread,name}', '') FROM me
 // clients get them, with the text of the message if the user may still read it (conversationReadable).
 var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
-		m.id, m.spans, m.channel_id, m.direct_message_group_id, c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END, ` + nameOfThread + `
+		m.id, m.spans, ` + attachmentList + `, m.channel_id, m.direct_message_group_id,
+		c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END, ` + nameOfThread + `
 	FROM listed n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 	LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 	LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND ` + conversationReadable + `
@@ -92,7 +93,8 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
 	var messageID *protocol.MessageID // nil: the notification has no message, or the user may not read it
-	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID, &n.ChannelName, &n.ThreadName)
+	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.Attachments, &m.ChannelID, &m.DirectMessageGroupID,
+		&n.CommunityID, &n.ChannelName, &n.ThreadName)
 	if err := row.Scan(fields...); err != nil {
 		return n, err
 	}

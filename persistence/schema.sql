@@ -847,6 +847,7 @@ CREATE TRIGGER file_added AFTER INSERT ON file REFERENCING NEW TABLE AS added FO
 CREATE TRIGGER file_changed AFTER UPDATE ON file REFERENCING OLD TABLE AS gone NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION file_count();
 CREATE TRIGGER file_gone AFTER DELETE ON file REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION file_count();
 CREATE TRIGGER file_left_trash BEFORE UPDATE OF deleted_at ON file FOR EACH ROW WHEN (new.trash_id = old.trash_id) EXECUTE FUNCTION file_left_trash();
+CREATE TRIGGER relist_attachments AFTER UPDATE OF file_type ON file FOR EACH ROW WHEN (old.file_type <> new.file_type) EXECUTE FUNCTION relist_attachments();
 
 -- 00176_first_contact.sql
 CREATE TABLE first_contact (
@@ -1322,6 +1323,7 @@ CREATE TRIGGER message_forward_removed AFTER UPDATE OF deleted_at, extra ON mess
 CREATE TRIGGER message_search_changed AFTER UPDATE OF search_text ON message FOR EACH ROW WHEN (old.search_text IS DISTINCT FROM new.search_text) EXECUTE FUNCTION search_message_changed();
 CREATE TRIGGER message_thread_changed AFTER UPDATE OF extra, last_reply_at, deleted_at ON message FOR EACH ROW WHEN ((new.extra -> 'thread'::text) IS NOT NULL OR (old.extra -> 'thread'::text) IS NOT NULL) EXECUTE FUNCTION list_thread();
 CREATE TRIGGER message_thread_named AFTER INSERT ON message FOR EACH ROW WHEN ((new.extra -> 'thread'::text) IS NOT NULL) EXECUTE FUNCTION list_thread();
+CREATE TRIGGER relist_attachments AFTER UPDATE OF sent_at ON message FOR EACH ROW WHEN (old.sent_at <> new.sent_at) EXECUTE FUNCTION relist_attachments();
 
 -- 00003_message.sql
 CREATE TABLE message_attachment (
@@ -1329,12 +1331,18 @@ CREATE TABLE message_attachment (
     message_id uuid NOT NULL,
     file_id uuid NOT NULL,
     "position" integer NOT NULL DEFAULT 0,
+    context_id uuid,
+    file_type text COLLATE "C",
+    sent_at timestamp(3) with time zone,
+    seq bigint,
     PRIMARY KEY (id),
     UNIQUE (message_id, file_id),
     FOREIGN KEY (file_id) REFERENCES file(id) ON DELETE CASCADE,
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );
 CREATE INDEX message_attachment_file_id_idx ON message_attachment USING btree (file_id);
+CREATE INDEX message_attachment_list_idx ON message_attachment USING btree (context_id, file_type, sent_at, seq);
+CREATE TRIGGER list_attachment BEFORE INSERT OR UPDATE OF message_id, file_id ON message_attachment FOR EACH ROW EXECUTE FUNCTION list_attachment();
 CREATE TRIGGER message_search_changed AFTER INSERT ON message_attachment FOR EACH ROW EXECUTE FUNCTION search_files_changed();
 
 -- 00100_reply.sql
@@ -2894,6 +2902,18 @@ BEGIN
         ORDER BY item_id LIMIT 1);
 END $function$;
 
+-- 00190_attachment_list.sql
+CREATE FUNCTION list_attachment()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    SELECT coalesce(m.channel_id, m.direct_message_group_id), m.sent_at, m.seq INTO NEW.context_id, NEW.sent_at, NEW.seq
+    FROM message m WHERE m.id = NEW.message_id;
+    SELECT f.file_type INTO NEW.file_type FROM file f WHERE f.id = NEW.file_id;
+    RETURN NEW;
+END $function$;
+
 -- 00120_thread.sql
 CREATE FUNCTION list_thread()
  RETURNS trigger
@@ -3243,6 +3263,20 @@ AS $function$
 BEGIN
     IF EXISTS (SELECT FROM former_username WHERE username = lower(NEW.username) AND user_id <> NEW.id AND expires_at > now()) THEN
         RAISE unique_violation USING CONSTRAINT = 'app_user_username_key', MESSAGE = 'the username is reserved';
+    END IF;
+    RETURN NULL;
+END $function$;
+
+-- 00190_attachment_list.sql
+CREATE FUNCTION relist_attachments()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF TG_TABLE_NAME = 'message' THEN
+        UPDATE message_attachment SET sent_at = NEW.sent_at WHERE message_id = NEW.id;
+    ELSE
+        UPDATE message_attachment SET file_type = NEW.file_type WHERE file_id = NEW.id;
     END IF;
     RETURN NULL;
 END $function$;

@@ -68,7 +68,7 @@ type MessageSearch struct {
 	HasLink       *bool             // nil: any
 	Pinned        *bool             // nil: any
 	HasAttachment *bool             // nil: any
-	FileType      string            // of one of the attachments; empty: any
+	FileType      string            // of one of the attachments, as in protocol.SearchMessages; empty: any
 	After, Before protocol.Instant  // between which the message was sent; 0: any time
 	Limit, Offset int               // the page to return from the matches, which are ranked best first; Limit is at least 1
 	Continuation  string            // from the SearchResult of the same search, to examine what that did not; may be empty
@@ -162,7 +162,7 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 		terms:   map[int]*searchTerms{fulltext.Version: new(q.terms(query))},
 		isHit:   map[messageKey]struct{}{},
 		sql:     searches.forPlace(protocol.InGroup(q.Group)), // the statements for channels if q.Group is zero
-		filters: []any{q.Authors, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, nullIfEmpty(q.FileType), q.HasLink, q.Pinned, q.Mentions},
+		filters: []any{q.Authors, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, q.fileTypes(), q.HasLink, q.Pinned, q.Mentions},
 	}
 }
 
@@ -196,6 +196,10 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* takenFrom: they are not candidates */) }
 	b := &pgx.Batch{}
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
+	if s.listsFiles() { // no segment is read
+		b.Queue(selectNewestWithFiles, append(slices.Clone(s.filters), s.conversations[0], s.wanted)...).Query(addHits)
+		return s.tx.SendBatch(ctx, b).Close()
+	}
 	if s.request.Mentions != (protocol.UserID{}) || protocol.ValueOr(s.request.Pinned, false) { // Postgres has an index for each, so no segment is read
 		limit := maxCandidateRows
 		if s.request.AnyText && len(s.exclusion) == 0 {

@@ -27,6 +27,12 @@ type modelMessage struct {
 	deleted bool
 }
 
+func (m *modelMessage) hasFileType(filter string) bool {
+	isMedia := m.file == "IMAGE" || m.file == "VIDEO"
+	return filter == "" || filter == m.file ||
+		filter == protocol.MediaFiles && isMedia || filter == protocol.NonMediaFiles && !isMedia && m.file != ""
+}
+
 // searchModel has a few channels in the database, and a copy of their messages in memory. It compares the results of
 // searches with the copy.
 type searchModel struct {
@@ -122,12 +128,12 @@ func (s *searchModel) remove(m *modelMessage) {
 	s.mustStore(&persistence.DeleteMessageRow{ID: m.id, At: m.sentAt})
 }
 
-// attach attaches an image or a video to a message that has no attachment.
+// attach attaches a file to a message that has no attachment.
 func (s *searchModel) attach(m *modelMessage) {
 	if m.file != "" || m.deleted {
 		return
 	}
-	m.file = []string{"IMAGE", "VIDEO"}[s.random.IntN(2)]
+	m.file = []string{"IMAGE", "VIDEO", "DOCUMENT", "OTHER"}[s.random.IntN(4)]
 	m.name = s.randomText() + ".bin"
 	file := protocol.NewID[protocol.FileID]()
 	s.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
@@ -151,7 +157,7 @@ func (s *searchModel) expected(q persistence.MessageSearch) []protocol.MessageID
 		switch {
 		case m.deleted, match == fulltext.NoMatch, !slices.Contains(q.Channels, m.channel),
 			q.Authors != nil && !slices.Contains(q.Authors, m.author),
-			q.HasLink != nil && *q.HasLink != strings.Contains(m.text, "https://"), q.FileType != "" && m.file != q.FileType,
+			q.HasLink != nil && *q.HasLink != strings.Contains(m.text, "https://"), !m.hasFileType(q.FileType),
 			q.HasAttachment != nil && *q.HasAttachment != (m.file != ""),
 			q.After != 0 && m.sentAt <= q.After, q.Before != 0 && m.sentAt >= q.Before:
 			continue
@@ -205,7 +211,7 @@ func (s *searchModel) randomSearch() persistence.MessageSearch {
 		q.HasLink = new(s.random.IntN(2) == 0)
 	}
 	if sometimes() {
-		q.FileType = "IMAGE"
+		q.FileType = s.randomFileType()
 	}
 	if sometimes() {
 		q.HasAttachment = new(s.random.IntN(2) == 0)
@@ -220,6 +226,10 @@ func (s *searchModel) randomSearch() persistence.MessageSearch {
 		q.Before = s.randomMessage().sentAt
 	}
 	return q
+}
+
+func (s *searchModel) randomFileType() string {
+	return []string{"IMAGE", protocol.MediaFiles, protocol.NonMediaFiles}[s.random.IntN(3)]
 }
 
 // index indexes all messages.

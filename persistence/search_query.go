@@ -27,13 +27,13 @@ const searchedText = `concat_ws(E'\n', m.search_text, (SELECT string_agg(f.filen
 const mayBeIndexed = `(m.search_text IS NOT NULL OR EXISTS (SELECT FROM message_attachment a WHERE a.message_id = m.id))`
 
 // searchFilters apply the filters of a MessageSearch to a message m: $1 authors, $2 sent after, $3 sent before, $4 has
-// attachment, $5 file type, $6 has link, $7 pinned, $8 mentioned user. NULL means any.
+// attachment, $5 file types, $6 has link, $7 pinned, $8 mentioned user. NULL means any.
 const searchFilters = ` m.deleted_at IS NULL AND (m.search_text IS NOT NULL OR EXISTS (SELECT FROM ` + attachedFiles + `))
 	AND ` + threadVisible + `
 	AND ($1::uuid[] IS NULL OR m.author_id = ANY ($1))
 	AND ($2::timestamptz IS NULL OR m.sent_at > $2) AND ($3::timestamptz IS NULL OR m.sent_at < $3)
 	AND ($4::boolean IS NULL OR $4 = EXISTS (SELECT FROM ` + attachedFiles + `))
-	AND ($5::text IS NULL OR EXISTS (SELECT FROM ` + attachedFiles + ` AND f.file_type = $5))
+	AND ($5::text[] IS NULL OR EXISTS (SELECT FROM ` + attachedFiles + ` AND f.file_type = ANY ($5)))
 	AND ($6::boolean IS NULL OR $6 = coalesce(m.search_text ~* 'https?://\w', false)) AND ($7::boolean IS NULL OR $7 = m.pinned)
 	AND ($8::uuid IS NULL OR (SELECT true FROM message_mention x WHERE x.message_id = m.id AND x.user_id = $8 LIMIT 1))`
 

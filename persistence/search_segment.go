@@ -28,8 +28,10 @@ func (q *MessageSearch) terms(query fulltext.Query) (t searchTerms) {
 		scheme, _ := fulltext.Parse("http").Terms()
 		t.required = append(t.required, scheme...)
 	}
-	if q.FileType != "" || (q.HasAttachment != nil && *q.HasAttachment) {
-		t.required = append(t.required, fileTerm(q.FileType)) // "" stands for any attachment
+	if types := q.fileTypes(); len(types) == 1 {
+		t.required = append(t.required, fileTerm(types[0]))
+	} else if types != nil || protocol.ValueOr(q.HasAttachment, false) {
+		t.required = append(t.required, fileTerm("")) // any attachment
 	}
 	return t
 }

@@ -52,6 +52,7 @@ type NoticeMessage struct {
 	Spans                json.RawMessage `json:"spans"` // a list of spans, as in a message
 	ChannelID            *ChannelID      `json:"channelId"`
 	DirectMessageGroupID *GroupID        `json:"directMessageGroupId"`
+	Attachments          []Attachment    `json:"attachments,omitempty"`
 }
 
 // NoticeChannel says which community the channel of a notification belongs to.

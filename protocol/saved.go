@@ -27,6 +27,7 @@ type SavedContent struct {
 	SentAt               Instant      `json:"sentAt"`
 	Spans                []Span       `json:"spans"`
 	AttachmentCount      int          `json:"attachmentCount"`
+	Attachments          []Attachment `json:"attachments,omitempty"`
 }
 
 // Requests about the caller's saved messages. Saving and removing also dismiss the message's reminder from the inbox.

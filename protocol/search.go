@@ -6,6 +6,12 @@ const MaxSearchOffset = 1000
 // MaxSearchIDs is the number of IDs that fit into the AuthorIDs or the ChannelIDs of SearchMessages.
 const MaxSearchIDs = 10
 
+// Values for the FileType of SearchMessages that stand for several types.
+const (
+	MediaFiles    = "MEDIA"
+	NonMediaFiles = "NON_MEDIA"
+)
+
 // Searches for text in messages.
 //
 // The fields after Offset are filters. After and Before are exclusive bounds for the time when a message was sent.
@@ -58,7 +64,8 @@ type (
 // SearchMessages searches the messages of a community or a DM, with more filters than the other searches. It takes either
 // CommunityID or GroupID, needs READ_MESSAGE there, and pages as SearchCommunity does. Unlike the other searches, it reports when it
 // stops at its limit of time or rows, and can continue from there. With a blank Query it finds the newest messages that pass the
-// filters.
+// filters. The FileType MEDIA stands for images and videos, and NON_MEDIA for all other files. To list the files of one channel or DM,
+// set FileType alone, and page with Before.
 type SearchMessages struct {
 	CommunityID       *CommunityID `query:"communityId" json:"communityId" rule:"optionalBlank,uuid"`
 	ChannelID         *ChannelID   `query:"channelId" json:"channelId" rule:"optionalBlank,uuid"` // only with CommunityID
@@ -68,7 +75,7 @@ type SearchMessages struct {
 	Offset            int          `query:"offset" json:"offset" rule:"queryOffset=0"` // counts from the ContinuationToken
 	AuthorID          *UserID      `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
 	HasAttachment     string       `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
-	FileType          string       `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER"`
+	FileType          string       `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER;MEDIA;NON_MEDIA"`
 	After             Instant      `query:"after" json:"after" rule:"optionalBlank,isoDate"`   // exclusive
 	Before            Instant      `query:"before" json:"before" rule:"optionalBlank,isoDate"` // exclusive
 	ContinuationToken string       `query:"continuationToken" json:"continuationToken" rule:"optional,max=100,string"`

@@ -874,7 +874,7 @@ export interface Operations {
   "search.community": { in: SearchCommunity; out: FoundMessage[] };
   /** Searches the messages of a DM. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. Needs the permission READ_MESSAGE. */
   "search.group": { in: SearchGroup; out: Message[] };
-  /** Searches the messages of a community or a DM, with more filters than the other searches. It takes either `communityId` or `groupId`, needs READ_MESSAGE there, and pages as `search.community` does. Unlike the other searches, it reports when it stops at its limit of time or rows, and can continue from there. With a blank `q` it finds the newest messages that pass the filters. */
+  /** Searches the messages of a community or a DM, with more filters than the other searches. It takes either `communityId` or `groupId`, needs READ_MESSAGE there, and pages as `search.community` does. Unlike the other searches, it reports when it stops at its limit of time or rows, and can continue from there. With a blank `q` it finds the newest messages that pass the filters. The `fileType` MEDIA stands for images and videos, and NON_MEDIA for all other files. To list the files of one channel or DM, set `fileType` alone, and page with `before`. */
   "search.messages": { in: SearchMessages; out: SearchPage };
   /** Creates a code with which an app can log in to the caller's account once. Not for bots. */
   "session.authorizeDesktop": { in: AuthorizeDesktop; out: DesktopCode };
@@ -6230,6 +6230,7 @@ export interface NoticeChannel {
 
 /** The part of a message that a notification shows. */
 export interface NoticeMessage {
+  attachments?: Attachment[];
   channelId: string | null;
   directMessageGroupId: string | null;
   id: string;
@@ -8029,6 +8030,7 @@ export interface SaveSSOProvider {
 /** What lists show of a saved message, as it is now. */
 export interface SavedContent {
   attachmentCount: number;
+  attachments?: Attachment[];
   /** with the nickname as displayName; null: the account was deleted */
   author: Author | null;
   channelId: string | null;
@@ -8208,7 +8210,7 @@ export interface SearchMessages {
   continuationToken?: string | null;
   /** Lists whole words and phrases that a message must not contain, separated by commas. */
   exclude?: string | null;
-  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER" | null;
+  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER" | "MEDIA" | "NON_MEDIA" | null;
   groupId?: string | null;
   hasAttachment?: "true" | "false" | null;
   hasLink?: "true" | "false" | null;
