@@ -106,7 +106,7 @@ func TestSearchWithFilters(t *testing.T) {
 			.dispatchEvent(new Event("input")))(find("field", "Search messages"))`)
 		bea.See(step.shown)
 	}
-	bea.See("slipway-plan.png")
+	bea.Until(thumbnailOf("slipway-plan.png"))
 
 	// Beside the panel, the text box shows its hint about new lines only if all of it fits.
 	const hintIsShown = `((hint) => hint.getBoundingClientRect().top < hint.parentElement.getBoundingClientRect().bottom)

@@ -95,6 +95,7 @@ var screens = []screen{
 	{"search without results", func(p *webtest.Person) { p.Fill("Search messages", "nowhere"); p.See("No results for “nowhere”") }, pane},
 	{"pins", clickBehind(panelsButton, "No pins yet", "Pinned messages"), pane},
 	{"threads", clickBehind(panelsButton, "1 reply", "Threads"), pane},
+	{"gallery", clickBehind(panelsButton, "Files", "Media and files"), pane},
 	{"members", clickBehind(panelsButton, "oskar", "Members"), pane},
 	{"profile card", func(p *webtest.Person) { p.Click("oskar"); p.See("Joined") }, card},
 	{"menu of a community", clickBehind(drawerButton, "Leave community", "Heron & Hull: menu"), menuPart},

@@ -46,7 +46,7 @@ func TestMessageWithMentionAndFiles(t *testing.T) {
 	const fail = plan + `.dispatchEvent(new Event("error"))`
 	webtest.Eval[bool](oskar, `"retried" in `+plan+`.dataset || new Promise((done) => { `+plan+`.onload = () => done(true); `+fail+` })`)
 	webtest.Eval[bool](oskar, fail)
-	oskar.Until(`find("control", "Download plan.png")`)
+	oskar.Until(`document.querySelector("main a[download='plan.png']")`)
 
 	// Pasted names are highlighted and resolved, but not in a link. Enter doesn't send an open code block.
 	oskar.Fill("Message #general", "@BEA see https://example.org/@channel :+1: ```go")

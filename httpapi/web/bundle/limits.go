@@ -99,6 +99,7 @@ var limits = map[string]int64{
 	"iconSize":                protocol.IconSize,
 	"maxRoleName":             maximumOf[protocol.CreateRole]("Name"),
 	"maxSearchIds":            protocol.MaxSearchIDs,
+	"maxSearchOffset":         protocol.MaxSearchOffset,
 	"maxSearchQuery":          maximumOf[protocol.SearchMessages]("Query"),
 	"maxSelectOptions":        protocol.MaxSelectOptions,
 	"maxSelected":             maximumOf[protocol.RemoveMessages]("MessageIDs"),

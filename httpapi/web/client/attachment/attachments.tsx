@@ -43,7 +43,7 @@ export function Attachments({ files }: { files: ShownFile[] }) {
 const scaled = ({ id }: ShownFile) => previewUrl(id, 960);
 
 /** A busy server refuses a new message's picture until it has stored the message. */
-const retryDelay = 3000;
+export const retryDelay = 3000;
 
 function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (error: Event) => void }) {
   const [only] = files.length === 1 ? files : [];
@@ -78,9 +78,9 @@ function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (error: E
   );
 }
 
-function FileCard({ file: { id, filename, mimeType, size } }: { file: ShownFile }) {
+export function FileCard({ file: { id, filename, mimeType, size } }: { file: ShownFile }) {
   return (
-    <a class={css.file} href={fileUrl(id)} download={filename} aria-label={text.message.download(filename)}>
+    <a class={css.file} href={fileUrl(id)} download={filename} title={text.message.download(filename)}>
       <span class={css.icon}>
         <Icon of={iconOf(mimeType)} />
       </span>

@@ -13,18 +13,19 @@ const revealed = signal<ReadonlySet<string>>(new Set());
 export const isCovered = ({ id, filename, cover }: ShownFile) =>
   (!!cover || isSpoiler(filename)) && !revealed.value.has(id);
 
+export function reveal({ id }: ShownFile) {
+  revealed.value = new Set([...revealed.peek(), id]);
+}
+
 /** Stands in for a spoiler, which isn't loaded until the reader asks for it. */
 export function Cover({ file, style }: { file: ShownFile; style?: CSSProperties }) {
-  const reveal = () => {
-    revealed.value = new Set([...revealed.peek(), file.id]);
-  };
   return (
     <button
       type="button"
       class={css.cover}
       style={style}
       aria-label={file.cover ?? text.message.reveal}
-      onClick={reveal}
+      onClick={() => reveal(file)}
     >
       <Icon of={EyeOff} />
       {file.cover ?? text.message.spoilerFile}

@@ -15,10 +15,10 @@ import * as css from "./video.module.css";
 /** The smallest side of a video, in pixels. */
 const roomForControls = 140;
 
-/** A video of a message. Only its thumbnail loads until the user plays it. */
-export function Video({ file }: { file: ShownFile }) {
+/** A video of a message. Only its thumbnail loads until the user plays it. In the viewer it plays at once. */
+export function Video({ file, isInViewer = false }: { file: ShownFile; isInViewer?: boolean }) {
   const { id, filename, description, size, hasThumbnail } = file;
-  const [playing, setPlaying] = useState(false);
+  const [playing, setPlaying] = useState(isInViewer);
   const [broken, setBroken] = useState(false);
   const [isSoundOnly, setIsSoundOnly] = useState(false);
   const stoppedAt = useRef(0);
@@ -52,7 +52,7 @@ export function Video({ file }: { file: ShownFile }) {
       // biome-ignore lint/a11y/useMediaCaption: what people send has none
       <video
         class={css.video}
-        style={style}
+        style={isInViewer ? undefined : style}
         src={fileUrl(id) + (stoppedAt.current ? `#t=${stoppedAt.current}` : "")}
         controls
         autoplay
@@ -62,19 +62,20 @@ export function Video({ file }: { file: ShownFile }) {
         onError={({ currentTarget }) => handleError(currentTarget)}
       />
     );
+  const caption = `${filename}, ${bytes(size)}`;
   return (
     <button
       type="button"
       class={css.video}
       style={style}
-      aria-label={text.message.play(description || filename)}
+      aria-label={text.message.play(description ? `${description}, ${caption}` : caption)}
       onClick={() => setPlaying(true)}
     >
       {hasThumbnail && <img src={`${fileUrl(id)}/thumbnail`} alt="" loading="lazy" />}
       <span class={css.play}>
         <Icon of={Play} />
       </span>
-      <small>{`${filename}, ${bytes(size)}`}</small>
+      <small>{caption}</small>
     </button>
   );
 }

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { ChevronLeft, ChevronRight, Download, X, ZoomIn, ZoomOut } from "lucide";
+import { ChevronLeft, ChevronRight, CornerUpLeft, Download, X, ZoomIn, ZoomOut } from "lucide";
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { fileUrl, previewUrl } from "../parts/avatar";
@@ -12,17 +12,21 @@ import { onKeys } from "../state/key";
 import { text } from "../text";
 import { bytes } from "../text/format";
 import { useSwipe } from "./swipe";
+import { Video } from "./video";
 import * as css from "./viewer.module.css";
 
-const shownPictures = signal<{ files: Attachment[]; first: number } | undefined>(undefined);
+/** Outside of its conversation, a file can say where it's from and lead to its message. */
+type ViewedFile = Attachment & { caption?: string; onJump?: () => void };
+
+const shownPictures = signal<{ files: ViewedFile[]; first: number } | undefined>(undefined);
 let host: HTMLElement | undefined;
 
 /** An image of unknown type is a HEIC photo. The server converts it in full size for any width above its previews. */
 export const fullSizeUrl = ({ id, mimeType }: Pick<Attachment, "id" | "mimeType">) =>
   mimeType === "application/octet-stream" ? previewUrl(id, 9999) : fileUrl(id);
 
-/** Shows pictures in full size, over the whole window. `first` is the index of the first one to show. */
-export function viewPictures(files: Attachment[], first: number) {
+/** Shows pictures and videos in full size, over the whole window. `first` is the index of the first one to show. */
+export function viewPictures(files: ViewedFile[], first: number) {
   if (!host) {
     host = document.body.appendChild(document.createElement("div"));
     render(<Host />, host);
@@ -38,12 +42,14 @@ const Host = () =>
     </OverlayBoundary>
   );
 
-function Viewer({ files, first }: { files: Attachment[]; first: number }) {
+function Viewer({ files, first }: { files: ViewedFile[]; first: number }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [index, setIndex] = useState(first);
-  const [isZoomed, setIsZoomed] = useState(false);
+  const [wantsZoom, setWantsZoom] = useState(false);
   const [failedId, setFailedId] = useState<string>();
   const file = files[index];
+  const isVideo = file?.fileType === "VIDEO";
+  const isZoomed = wantsZoom && !isVideo;
 
   // A modal dialog: the browser keeps the focus inside, closes it on Escape, and then returns the focus.
   useEffect(() => {
@@ -53,20 +59,25 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
   }, []);
 
   const showNext = (by: number) => {
+    if (isVideo) dialog.current?.focus(); // the player may have the focus, and would take it along
     setIndex((index + by + files.length) % files.length);
-    setIsZoomed(false);
+    setWantsZoom(false);
   };
   const swipe = useSwipe(showNext);
   const handleKey = onKeys({
     ArrowLeft: () => showNext(-direction()),
     ArrowRight: () => showNext(direction()),
-    "+": () => setIsZoomed(true),
-    "-": () => setIsZoomed(false),
+    "+": () => setWantsZoom(true),
+    "-": () => setWantsZoom(false),
   });
   const close = () => {
     shownPictures.value = undefined;
   };
   if (!file) return null;
+  const jump = () => {
+    dialog.current?.close(); // first, because it returns the focus
+    file.onJump?.();
+  };
   return (
     <dialog ref={dialog} class={css.viewer} aria-label={file.filename} onClose={close} onKeyDown={handleKey}>
       <header class={css.head}>
@@ -75,13 +86,16 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
           <small>
             {files.length > 1 && `${text.message.pictureOf({ position: index + 1, total: files.length })}, `}
             {file.size > 0 && bytes(file.size)}
+            {file.caption && ` · ${file.caption}`}
           </small>
         </span>
         <IconButton
+          aria-disabled={isVideo}
           icon={isZoomed ? ZoomOut : ZoomIn}
           label={isZoomed ? text.message.zoomOut : text.message.zoomIn}
-          onClick={() => setIsZoomed(!isZoomed)}
+          onClick={() => setWantsZoom(!isZoomed)}
         />
+        {file.onJump && <IconButton icon={CornerUpLeft} label={text.message.jumpTo} onClick={jump} />}
         <a href={fileUrl(file.id)} download={file.filename} aria-label={text.message.download(file.filename)}>
           <Icon of={Download} />
         </a>
@@ -92,16 +106,20 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
       <div
         class={isZoomed ? css.large : css.fit}
         onClick={(event) => event.target === event.currentTarget && close()}
-        {...(files.length > 1 && !isZoomed && swipe)}
+        {...(files.length > 1 && !isZoomed && !isVideo && swipe)}
       >
-        {/* biome-ignore lint/a11y/useKeyWithClickEvents: there is a button for it */}
-        <img
-          key={file.id}
-          src={file.id === failedId ? previewUrl(file.id, 960) : fullSizeUrl(file)}
-          onError={() => setFailedId(file.id)}
-          alt={file.description || file.filename}
-          onClick={() => setIsZoomed(!isZoomed)}
-        />
+        {isVideo ? (
+          <Video key={file.id} file={file} isInViewer />
+        ) : (
+          // biome-ignore lint/a11y/useKeyWithClickEvents: there is a button for it
+          <img
+            key={file.id}
+            src={file.id === failedId ? previewUrl(file.id, 960) : fullSizeUrl(file)}
+            onError={() => setFailedId(file.id)}
+            alt={file.description || file.filename}
+            onClick={() => setWantsZoom(!isZoomed)}
+          />
+        )}
       </div>
       {files.length > 1 && (
         <>

@@ -41,15 +41,16 @@ import { keepFocusInChat } from "./keep-focus";
 import { MessageList } from "./message-list";
 import { MessageTools } from "./message-tools";
 import { PanelButtons } from "./panel-buttons";
-import { Pins } from "./pins";
 import { Thread } from "./thread";
-import { ThreadList } from "./thread-list";
 import { ThreadMention } from "./thread-mention";
 import { Topic } from "./topic";
 import { Typing } from "./typing";
 import { Unavailable, whyUnavailable } from "./unavailable";
 
 const Forum = onDemand(async () => (await import("./forum")).Forum);
+const FileGallery = onDemand(async () => (await import("./file-gallery")).FileGallery);
+const Pins = onDemand(async () => (await import("./pins")).Pins);
+const ThreadList = onDemand(async () => (await import("./thread-list")).ThreadList);
 
 interface Props {
   where: Conversation;
@@ -149,6 +150,7 @@ export function Chat({ where, communityId, messageId }: Props) {
           )}
           {openPanel?.show === "search" && <SearchPanel where={where} communityId={communityId} />}
           {openPanel?.show === "pins" && <Pins id={where.id} communityId={communityId} />}
+          {openPanel?.show === "gallery" && <FileGallery where={where} communityId={communityId} />}
           {openPanel?.show === "threads" && communityId && <ThreadList channelId={where.id} />}
           {openPanel?.show === "thread" && <Thread {...openPanel} communityId={communityId} />}
         </Boundary>

@@ -23,6 +23,7 @@ import { showProfile } from "../state/profile";
 import { isReply } from "../state/reply";
 import { listOf, selectingIn } from "../state/selection";
 import { staffAuthorOf } from "../state/staff";
+import { needsCover, withCover } from "../state/stranger-cover";
 import { answerId } from "../state/thread";
 import { authorOf, isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
@@ -38,7 +39,6 @@ import { PollCard } from "./poll";
 import { Reactions } from "./reactions";
 import { Quote } from "./reply";
 import { SelectBox } from "./selection";
-import { needsCover, withCover } from "./stranger-cover";
 import { ThreadLink } from "./thread-link";
 
 interface DatedProps {
@@ -72,7 +72,7 @@ function Dated({ message, before, isFirst, isNew, messages }: DatedProps) {
         </li>
       )}
       <MessageRow
-        message={needsCover(message, messages) ? withCover(message) : message}
+        message={needsCover(message, () => messages.rows.value) ? withCover(message) : message}
         follows={!newDay && !isNew && !hasTopLine(message) && followsOn(message, before)}
       />
     </>

@@ -1,4 +1,4 @@
-import { Bell, Ellipsis, MessagesSquare, Pin, Search, Users } from "lucide";
+import { Bell, Ellipsis, Images, MessagesSquare, Pin, Search, Users } from "lucide";
 import { NotificationLevel, openLevelMenu } from "../notice/level";
 import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
@@ -8,7 +8,7 @@ import type { Channel } from "../sdk/types";
 import { narrow, panel, togglePanel } from "../state/panel";
 import { text } from "../text";
 
-const icons = { threads: MessagesSquare, pins: Pin, members: Users, search: Search };
+const icons = { threads: MessagesSquare, pins: Pin, gallery: Images, members: Users, search: Search };
 type Name = keyof typeof icons;
 
 interface Props {
@@ -19,7 +19,13 @@ interface Props {
 
 /** The buttons in the header of a conversation. On phones they share a menu, which leaves room for the name. */
 export function PanelButtons({ channel, isDirect, showsMembers }: Props) {
-  const offered = { threads: !isDirect && !channel?.forum, pins: !channel?.forum, members: showsMembers, search: true };
+  const offered = {
+    threads: !isDirect && !channel?.forum,
+    pins: !channel?.forum,
+    gallery: true,
+    members: showsMembers,
+    search: true,
+  };
   const names = (Object.keys(icons) as Name[]).filter((name) => offered[name]);
   if (narrow.value)
     return (

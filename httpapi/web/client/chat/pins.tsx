@@ -1,61 +1,48 @@
-import { X } from "lucide";
 import { useLayoutEffect } from "preact/hooks";
-import { Markdown } from "../markdown/markdown";
+import { MessagePreview } from "../attachment/message-preview";
 import { pathOfNotification } from "../notice/place";
 import { Avatar } from "../parts/avatar";
 import { MessageBoundary } from "../parts/boundary";
-import { Button, IconButton } from "../parts/button";
+import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { StaffMark } from "../parts/staff-mark";
 import { toastFailure } from "../parts/toast";
 import type { PinnedMessage } from "../sdk/types";
-import { onKeys } from "../state/key";
 import { nameHere } from "../state/nickname";
-import { panel } from "../state/panel";
 import type { ChannelRef } from "../state/permission";
 import { may } from "../state/permission";
 import { pinsIn, setPinned } from "../state/pin";
-import { go } from "../state/route";
-import { shownNameOf } from "../state/spoiler";
 import { staffAuthorOf } from "../state/staff";
 import { deletedUser, isDeleted } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import * as css from "./pins.module.css";
-
-const close = () => {
-  panel.value = undefined;
-};
+import { jumpTo, SidePanel } from "./side-panel";
+import * as frame from "./side-panel.module.css";
 
 /** The panel with the pinned messages of a conversation. */
 export function Pins({ id, communityId }: { id: string; communityId?: string }) {
   const pins = pinsIn(id);
   useLayoutEffect(() => () => pins.clear(), [pins]);
   return (
-    <aside class={css.pins} aria-label={text.chat.pins} onKeyDown={onKeys({ Escape: close })}>
-      <header class={css.head}>
-        <h2>{text.chat.pins}</h2>
-        <IconButton icon={X} label={text.common.close} onClick={close} />
-      </header>
+    <SidePanel title={text.chat.pins}>
       <LoadError of={pins} />
-      {pins.value?.length === 0 && <p class={css.empty}>{text.chat.noPins}</p>}
-      <ul class={css.list}>
+      {pins.value?.length === 0 && <p class={frame.empty}>{text.chat.noPins}</p>}
+      <ul class={frame.list}>
         {pins.value?.map((message) => (
           <MessageBoundary key={message.id} resetOn={message}>
             <PinnedRow message={message} channel={communityId ? { id, communityId } : undefined} />
           </MessageBoundary>
         ))}
       </ul>
-    </aside>
+    </SidePanel>
   );
 }
 
 function PinnedRow({ message, channel }: { message: PinnedMessage; channel?: ChannelRef }) {
   const author = message.author && !isDeleted(message.authorId) ? message.author : deletedUser();
-  const show = () => {
-    if (innerWidth <= 720) close();
-    go(pathOfNotification({ ...message, communityId: channel?.communityId, messageId: message.id }));
-  };
+  const show = () =>
+    jumpTo(pathOfNotification({ ...message, communityId: channel?.communityId, messageId: message.id }));
   return (
     <li class={css.pin}>
       <header>
@@ -64,10 +51,7 @@ function PinnedRow({ message, channel }: { message: PinnedMessage; channel?: Cha
         <StaffMark of={staffAuthorOf(message)} />
         <time dateTime={message.sentAt}>{moment(message.sentAt)}</time>
       </header>
-      <div class={css.text}>
-        <Markdown spans={message.spans} />
-        {message.attachments.length > 0 && <small>{message.attachments.map(shownNameOf).join(" · ")}</small>}
-      </div>
+      <MessagePreview message={message} isWhole />
       <footer>
         <Button size="small" onClick={show}>
           {text.chat.jump}

@@ -4,6 +4,7 @@ import { excerptWithEmoji } from "../markdown/excerpt";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { IconButton } from "../parts/button";
 import { contextMenu } from "../parts/context-menu";
+import { freezeForLessMotion } from "../parts/freeze";
 import { Icon } from "../parts/icon";
 import { memo } from "../parts/memo";
 import { openMenu } from "../parts/open";
@@ -83,7 +84,14 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
         </div>
       </div>
       {picture && broken.length === 0 && (
-        <img class={css.picture} src={fileUrl(picture.id, pictureSize)} alt="" loading="lazy" onError={onBroken} />
+        <img
+          class={css.picture}
+          src={fileUrl(picture.id, pictureSize)}
+          alt=""
+          loading="lazy"
+          onLoad={({ currentTarget }) => picture.mimeType === "image/gif" && freezeForLessMotion(currentTarget)}
+          onError={onBroken}
+        />
       )}
       <IconButton
         class={css.menu}

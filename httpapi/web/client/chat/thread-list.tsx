@@ -1,17 +1,15 @@
-import { X } from "lucide";
 import { useLayoutEffect } from "preact/hooks";
 import { withDirection } from "../grammar/direction";
 import { excerptWithEmoji } from "../markdown/excerpt";
 import { Avatar } from "../parts/avatar";
 import { MessageBoundary } from "../parts/boundary";
-import { Button, IconButton } from "../parts/button";
+import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { StaffMark } from "../parts/staff-mark";
 import { toastFailure } from "../parts/toast";
 import type { Message } from "../sdk/types";
 import { isBlocked } from "../state/block";
 import { ownSpans, shownSpans } from "../state/extra";
-import { onKeys } from "../state/key";
 import { nameHere } from "../state/nickname";
 import { panel } from "../state/panel";
 import { shownNameOf } from "../state/spoiler";
@@ -20,13 +18,10 @@ import { loadMoreThreads, threadsIn } from "../state/thread-list";
 import { authorOf, deletedUser } from "../state/user";
 import { text } from "../text";
 import { ago } from "../text/format";
-import * as frame from "./pins.module.css";
+import { SidePanel } from "./side-panel";
+import * as frame from "./side-panel.module.css";
 import { UnseenReplies } from "./thread-link";
 import * as css from "./thread-list.module.css";
-
-const close = () => {
-  panel.value = undefined;
-};
 
 /** The panel with the threads of a channel. */
 export function ThreadList({ channelId }: { channelId: string }) {
@@ -34,11 +29,7 @@ export function ThreadList({ channelId }: { channelId: string }) {
   useLayoutEffect(() => () => list.clear(), [list]);
   const threads = list.value?.threads.filter(({ authorId }) => !isBlocked(authorId ?? ""));
   return (
-    <aside class={frame.pins} aria-label={text.chat.threads} onKeyDown={onKeys({ Escape: close })}>
-      <header class={frame.head}>
-        <h2>{text.chat.threads}</h2>
-        <IconButton icon={X} label={text.common.close} onClick={close} />
-      </header>
+    <SidePanel title={text.chat.threads}>
       <LoadError of={list} />
       {threads?.length === 0 && <p class={frame.empty}>{text.forum.noThreads}</p>}
       <ul class={frame.list}>
@@ -48,14 +39,14 @@ export function ThreadList({ channelId }: { channelId: string }) {
           </MessageBoundary>
         ))}
         {list.value?.continuationToken && (
-          <li class={css.more}>
+          <li class={frame.more}>
             <Button size="small" onClick={() => loadMoreThreads(channelId).catch(toastFailure)}>
               {text.forum.olderThreads}
             </Button>
           </li>
         )}
       </ul>
-    </aside>
+    </SidePanel>
   );
 }
 

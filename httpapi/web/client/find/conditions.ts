@@ -1,4 +1,4 @@
-import type { SearchMessages } from "../sdk/types";
+import type { Attachment } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { channelsNear, distinctName, namesakesOf } from "../state/channel-name";
 import { me } from "../state/me";
@@ -10,7 +10,7 @@ import { type Conditions, combine } from "./combine";
 import { type FilterName, findNamed, periodOf, type TypedSearch } from "./typed-filters";
 
 /** A filter for messages with files: any files, or those of one type. */
-export type Files = "any" | NonNullable<SearchMessages["fileType"]>;
+export type Files = "any" | Attachment["fileType"];
 
 /** A typed filter that prevents the search. */
 export interface RefusedFilter {

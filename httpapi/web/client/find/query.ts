@@ -4,7 +4,7 @@ import type { Channel, Message, SearchPage } from "../sdk/types";
 import type { Conversation } from "../state/conversation";
 import type { User } from "../state/user";
 import { startOfDay } from "../text/format";
-import { read } from "../wire/connection";
+import { on, read } from "../wire/connection";
 import type { Conditions } from "./combine";
 import { type Files, filesCondition, type RefusedFilter, resolveFilters } from "./conditions";
 import { parseSearch } from "./typed-filters";
@@ -156,4 +156,13 @@ const conditionsOf = ({ channel, author, files, age }: Filters): Conditions => (
   authorIds: author?.id,
   ...(files && filesCondition(files)),
   after: age && startOfDay(ages[age]).toISOString(),
+});
+
+on("updateMessage", ({ message }) => {
+  if (results.peek()?.some(({ id }) => id === message.id))
+    results.value = results.peek()?.map((old) => (old.id === message.id ? { ...old, ...message } : old));
+});
+on("deleteMessage", ({ messageId }) => {
+  if (results.peek()?.some(({ id }) => id === messageId))
+    results.value = results.peek()?.filter(({ id }) => id !== messageId);
 });

@@ -129,6 +129,11 @@ on("userDeleted", ({ userId }) => remove(({ authorId }) => authorId === userId))
 on("deleteMessage", ({ messageId: id }) =>
   remove((notice) => notice.messageId === id || notice.parentMessageId === id),
 );
+on("updateMessage", ({ message }) => {
+  const before = notifications.peek();
+  const isAbout = (notice: ShownNotification) => notice.message?.id === message.id;
+  if (before?.some(isAbout)) notifications.value = before.map((one) => (isAbout(one) ? { ...one, message } : one));
+});
 on("channelDeleted", ({ channelId: id }) => remove(({ channelId }) => channelId === id));
 on("communityDeleted", ({ communityId }) => removeCommunity(communityId));
 on("userKicked", ({ communityId, userId }) => isMe(userId) && removeCommunity(communityId));

@@ -1,12 +1,10 @@
 import { AtSign, Check, type IconNode, MessageSquare, MessagesSquare, Reply, X } from "lucide";
-import { lineOf } from "../grammar/line";
-import { parse } from "../grammar/parse";
-import { render } from "../markdown/render";
+import { MessagePreview } from "../attachment/message-preview";
 import { Avatar } from "../parts/avatar";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
-import type { ShownNotification, Span } from "../sdk/types";
+import type { ShownNotification } from "../sdk/types";
 import { distinctNameOf } from "../state/channel-name";
 import { communityOf } from "../state/community";
 import { nameIn } from "../state/nickname";
@@ -70,7 +68,10 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
         {where && <small class={css.where}>{where}</small>}
         {notice.message && (
           <span class={css.quote}>
-            <Excerpt spans={notice.message.spans} />
+            <MessagePreview
+              message={{ ...notice.message, authorId: notice.authorId }}
+              communityId={notice.communityId}
+            />
           </span>
         )}
       </a>
@@ -85,6 +86,3 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
     </li>
   );
 }
-
-/** The message in one line, with its mentions but without Markdown and spoilers. */
-const Excerpt = ({ spans }: { spans: Span[] }) => render(lineOf(parse(spans)), { spans });

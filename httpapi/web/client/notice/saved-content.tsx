@@ -1,6 +1,6 @@
 import { EyeOff, type IconNode } from "lucide";
 import type { ComponentChildren } from "preact";
-import { excerptWithEmoji } from "../markdown/excerpt";
+import { MessagePreview } from "../attachment/message-preview";
 import { Avatar } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import type { SavedContent } from "../sdk/types";
@@ -61,7 +61,7 @@ export function SavedCells({ messageId, message, icon, onOpen, children }: Props
         </span>
         <small class={inbox.where}>{[...place, message.threadName].filter(Boolean).join(" › ")}</small>
         <span class={inbox.quote}>
-          {excerptWithEmoji(message.spans, communityId) ?? (message.attachmentCount > 0 && text.reply.attachment)}
+          <MessagePreview message={{ ...message, id: messageId, authorId: author.id }} communityId={communityId} />
         </span>
         {children}
       </a>

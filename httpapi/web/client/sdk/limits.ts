@@ -76,6 +76,7 @@ export const maxRoleGroup = 50;
 export const maxRoleMappings = 100;
 export const maxRoleName = 50;
 export const maxSearchIds = 10;
+export const maxSearchOffset = 1000;
 export const maxSearchQuery = 512;
 export const maxSelectOptions = 25;
 export const maxSelected = 100;

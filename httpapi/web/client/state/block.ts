@@ -44,7 +44,8 @@ export const unfold = (messages: readonly Message[]) => {
 };
 
 /** Whether a message is folded away because its author is blocked. */
-export const isFolded = ({ authorId, id }: Message) => isBlocked(authorId ?? "") && !unfolded.value.has(id);
+export const isFolded = ({ authorId, id }: Pick<Message, "authorId" | "id">) =>
+  isBlocked(authorId ?? "") && !unfolded.value.has(id);
 
 /** The folded messages in a row that begins at an index. Empty if the row begins earlier. */
 export function foldedGroupAt(rows: readonly Message[], index: number): Message[] {

@@ -4,7 +4,8 @@ import { historyEntry, isFromHistory, route } from "./route";
 
 /** The panel beside a conversation. A thread is named by its first message, and may open at a reply. */
 export type Panel =
-  { show: "members" | "pins" | "search" | "threads" } | { show: "thread"; parentId: string; replyId?: string };
+  | { show: "gallery" | "members" | "pins" | "search" | "threads" }
+  | { show: "thread"; parentId: string; replyId?: string };
 
 export const panel = signal<Panel | undefined>(undefined);
 

@@ -1196,6 +1196,7 @@ export type Texts = {
     "communities": string;
     "messages": string;
     "pins": string;
+    "gallery": string;
     "search": string;
     "channels": string;
     "directMessages": string;
@@ -2323,6 +2324,14 @@ export type Texts = {
     "unsentReply": string;
     "filters": string;
   };
+  "gallery": {
+    "kind": string;
+    "media": string;
+    "files": string;
+    "noMedia": string;
+    "noFiles": string;
+    "older": string;
+  };
   "guard": {
     "title": string;
     "titleFor": (name: Value) => string;
@@ -2812,6 +2821,7 @@ export type Texts = {
       "emoji": string;
       "sounds": string;
       "events": string;
+      "files": string;
       "friends": string;
       "gifs": string;
       "highlighting": string;
@@ -3013,6 +3023,7 @@ export type Texts = {
     "speed": (speed: Value) => string;
     "soundOnly": string;
     "cantPlay": string;
+    "jumpTo": string;
     "pictureOf": (values: { position: Value; total: Value }) => string;
     "zoomIn": string;
     "zoomOut": string;

@@ -1,0 +1,30 @@
+import type { Attachment, Message } from "../sdk/types";
+import { text } from "../text";
+import { relationTo } from "./friend";
+import { groupOf, othersIn } from "./group";
+import { me } from "./me";
+import { userOf } from "./user";
+
+type Sent = Pick<Message, "directMessageGroupId" | "authorId" | "attachments" | "extra">;
+
+export const isMedia = ({ fileType }: Attachment) => fileType === "IMAGE" || fileType === "VIDEO";
+
+/**
+ * Whether a message has images or previews, in a DM without friends that the user hasn't answered in the messages that
+ * are loaded. It doesn't ask `strangers`, because the images would show until that list has loaded.
+ */
+export function needsCover(message: Sent, loaded: () => readonly Message[]) {
+  const { directMessageGroupId, authorId, attachments, extra } = message;
+  if (!directMessageGroupId || (attachments.length === 0 && !extra?.embeds)) return false;
+  const group = groupOf(directMessageGroupId);
+  const hasAnswered = [message, group?.lastMessage, ...loaded()].some((row) => row?.authorId === me.value?.id);
+  if (hasAnswered || userOf(authorId ?? "")?.bot) return false;
+  return !group || !othersIn(group).some((id) => relationTo(id) === "friends");
+}
+
+/** The message with its images and videos covered, and without link previews. */
+export const withCover = <T extends Sent>(message: T): T => ({
+  ...message,
+  attachments: message.attachments.map((file) => (isMedia(file) ? { ...file, cover: text.firstContact.cover } : file)),
+  extra: message.extra && { ...message.extra, embeds: message.extra.embeds?.filter(({ link }) => !link) },
+});
