@@ -13,6 +13,8 @@ import * as css from "./thumbnail.module.css";
 
 /** In pixels. All thumbnails have this width, so the server scales a picture once and the browser loads it once. */
 const width = 320;
+/** In bytes. The server doesn't scale animations, so a larger GIF shows only its name. */
+const maxGif = 2_000_000;
 
 /** A small square for a picture or video. Nothing is loaded of a covered file. */
 export function Thumbnail({ file }: { file: ShownFile }) {
@@ -20,7 +22,8 @@ export function Thumbnail({ file }: { file: ShownFile }) {
   const { id, fileType, mimeType, hasThumbnail } = file;
   const isHidden = isCovered(file);
   const isVideo = fileType === "VIDEO";
-  const source = isVideo ? hasThumbnail && `${fileUrl(id)}/thumbnail` : previewUrl(id, width);
+  const isHeavy = mimeType === "image/gif" && file.size > maxGif;
+  const source = isVideo ? hasThumbnail && `${fileUrl(id)}/thumbnail` : !isHeavy && previewUrl(id, width);
   const label = isHidden ? (file.cover ?? text.message.spoilerFile) : file.description || file.filename;
   return (
     <span class={css.thumbnail} role="img" aria-label={label} title={label}>

@@ -129,7 +129,7 @@ function Files({ kind, ...props }: Props & { kind: Kind }) {
           </li>
         ))}
       </ul>
-      {more && <More key={source.peek()?.next} load={more} />}
+      {more && <More key={entries.length} load={more} />}
     </div>
   );
 }
@@ -140,7 +140,7 @@ const followArrowKeysInGrid = (list: HTMLElement | null) => followArrowKeys(list
 const originOf = ({ message }: Entry) =>
   [message.extra?.name || nameHere(authorOf(message)), date(message.sentAt)].join(" · ");
 
-/** Loads the next page when it scrolls into view. The button remains in case that fails. */
+/** Loads the next page when it scrolls into view. The button remains in case that fails, or adds nothing to show. */
 function More({ load }: { load: () => Promise<unknown> }) {
   const end = useRef<HTMLDivElement>(null);
   useEffect(() => {
