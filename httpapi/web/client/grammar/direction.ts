@@ -1,7 +1,6 @@
 import { mergeTexts } from "./mark";
+import { rightToLeft } from "./right-to-left";
 import { type Node, textNode } from "./tree";
-
-export const rightToLeft = /[\u0590-\u08ff\u202b\u202e\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 /**
  * Whether a line reads from right to left, although browsers conclude the opposite from its first letter. Two in five words

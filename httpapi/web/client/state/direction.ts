@@ -1,4 +1,5 @@
-import { needsMark, rightToLeft } from "../grammar/direction";
+import { needsMark } from "../grammar/direction";
+import { rightToLeft } from "../grammar/right-to-left";
 import { plainText } from "./draft";
 import type { DraftSpan } from "./draft-span";
 

@@ -1,4 +1,4 @@
-import { rightToLeft } from "../grammar/direction";
+import { rightToLeft } from "../grammar/right-to-left";
 
 type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
 type Value = string | number;
