@@ -85,7 +85,9 @@ func (d discordExchange) ReadBody(limit int64) ([]byte, error) {
 
 var errManyFiles = protocol.BadRequest(protocol.ReasonTooManyAttachments, "A message can have at most 10 files")
 
-func (d discordExchange) ReceiveForm(limit int64) (fields map[string]string, files []protocol.FileID, err error) {
+func (d discordExchange) ReceiveForm(
+	limit int64, purpose protocol.UploadFile,
+) (fields map[string]string, files []protocol.FileID, err error) {
 	release, err := d.x.s.uploads.acquire(d.x.r.Context(), d.x.Caller.UserID)
 	if err != nil {
 		return nil, nil, err
@@ -103,7 +105,7 @@ func (d discordExchange) ReceiveForm(limit int64) (fields map[string]string, fil
 			return errManyFiles
 		}
 		body.budget = protocol.MaxUpload + maxPartHeaders
-		file, err := d.store(protocol.UploadFile{ResourceType: protocol.FileAttachment}, part.FileName(), part.Header.Get("Content-Type"), part)
+		file, err := d.store(purpose, part.FileName(), part.Header.Get("Content-Type"), part)
 		files = append(files, file)
 		return asStorageError(err) // store has translated it already
 	})

@@ -92,6 +92,7 @@ var detachStatements = []string{
 	detachRows("user_block", "blocked_id"),
 	detachColumn("channel_membership", "added_by"),
 	detachColumn("custom_emoji", "created_by"),
+	detachColumn("sticker", "created_by"),
 	detachColumn("sound", "created_by"),
 	deleteTrashedEvents,
 	detachColumn("scheduled_event", "creator_id"),

@@ -117,6 +117,7 @@ var (
 		FROM alias_group g WHERE g.id = target.id`)
 
 	_ = auditSubject(protocol.AuditEmoji, `SELECT e.name FROM custom_emoji e WHERE e.id = target.id`)
+	_ = auditSubject(protocol.AuditSticker, `SELECT s.name, s.description, s.keywords FROM sticker s WHERE s.id = target.id`)
 	_ = auditSubject(protocol.AuditSound, `SELECT s.name, s.emoji FROM sound s WHERE s.id = target.id`)
 
 	// The code is a secret, so the time of creation tells invites apart.

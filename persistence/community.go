@@ -11,10 +11,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isSharedFile is an SQL condition: the file f is a sound, or the picture of a community, group, event or emoji, but not of a user.
+// isSharedFile is an SQL condition: the file f is a sound, or the picture of a community, group, event, emoji or sticker, but
+// not of a user.
 const isSharedFile = `(EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed + ` AND c.avatar_file_id = f.id)
 	OR EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed + ` AND c.banner_file_id = f.id)
 	OR EXISTS (SELECT FROM custom_emoji e WHERE e.file_id = f.id)
+	OR EXISTS (SELECT FROM sticker s WHERE s.file_id = f.id)
 	OR EXISTS (SELECT FROM sound s WHERE s.file_id = f.id)
 	OR EXISTS (SELECT FROM scheduled_event e WHERE e.cover_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
@@ -77,8 +79,9 @@ type CommunityRows struct {
 	Calls           []protocol.ChannelID // in which a call is running
 	Joining         JoiningRows
 	Emoji           []protocol.CustomEmoji
-	AutoMod         []protocol.AutoModRule // oldest first
-	FromDiscord     bool                   // see rules.Member.IsConfined
+	Stickers        []protocol.CommunitySticker // oldest first
+	AutoMod         []protocol.AutoModRule      // oldest first
+	FromDiscord     bool                        // see rules.Member.IsConfined
 }
 
 // MemberGroup lists the members of a community who have the same roles.
@@ -129,6 +132,7 @@ func (r *CommunityRows) queue(b *pgx.Batch, id protocol.CommunityID, now protoco
 	queueRowOrZero(b, &r.FromDiscord, selectFromDiscord, id)
 	queueRowOrZero(b, &r.Joining, selectJoining, id)
 	queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, id)
+	queueList(b, &r.Stickers, scanStruct[protocol.CommunitySticker], selectStickers, id)
 	queueList(b, &r.AutoMod, scanAutoModRule, selectAutoModRules, id)
 }
 

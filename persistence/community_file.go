@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/jackc/pgx/v5"
 
@@ -29,4 +30,17 @@ func lockCommunityFile(ctx context.Context, tx pgx.Tx, file protocol.FileID, res
 		return 0, protocol.BadRequest(protocol.ReasonUploadTargetNotAllowed, "The file was not uploaded as a "+resourceType+" of this community")
 	}
 	return side, nil
+}
+
+var errHugeImage = protocol.BadRequest(protocol.ReasonImageTooLarge,
+	fmt.Sprintf("An emoji or sticker must not be wider or higher than %d pixels", protocol.MaxEmojiSide))
+
+// lockSmallImage is lockCommunityFile for an emoji or sticker.
+func lockSmallImage(ctx context.Context, tx pgx.Tx, file protocol.FileID, resourceType string,
+	community protocol.CommunityID, creator *protocol.UserID) error {
+	side, err := lockCommunityFile(ctx, tx, file, resourceType, community, creator)
+	if side > protocol.MaxEmojiSide {
+		return errHugeImage
+	}
+	return err
 }

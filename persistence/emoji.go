@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/jackc/pgx/v5"
 
@@ -19,17 +18,11 @@ var (
 	renameEmoji = query(`UPDATE custom_emoji SET name = $2 WHERE id = $1`)
 )
 
-var errHugeEmoji = protocol.BadRequest(protocol.ReasonImageTooLarge,
-	fmt.Sprintf("An emoji must not be wider or higher than %d pixels", protocol.MaxEmojiSide))
-
 // CreateEmoji stores a custom emoji. It returns a conflict if the name is taken, and NotFound if there is no such file.
 func (db *DB) CreateEmoji(ctx context.Context, lease Lease, e protocol.CustomEmoji) error {
 	return db.fencedTx(ctx, lease, "create emoji", func(tx pgx.Tx) error {
-		switch side, err := lockCommunityFile(ctx, tx, e.FileID, protocol.FileEmoji, e.CommunityID, e.CreatedBy); {
-		case err != nil:
+		if err := lockSmallImage(ctx, tx, e.FileID, protocol.FileEmoji, e.CommunityID, e.CreatedBy); err != nil {
 			return err
-		case side > protocol.MaxEmojiSide:
-			return errHugeEmoji
 		}
 		_, err := tx.Exec(ctx, insertEmoji, e.ID, e.CommunityID, e.Name, e.FileID, e.CreatedBy, e.CreatedAt)
 		return err

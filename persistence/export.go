@@ -206,6 +206,12 @@ var exportParts = []exportPart{
 		FROM custom_emoji e JOIN community c ON c.id = e.community_id AND c.deleted_at IS NULL
 		WHERE e.created_by = $1 AND EXISTS (SELECT FROM membership m WHERE m.user_id = $1 AND m.community_id = c.id)
 		ORDER BY e.created_at, e.id`)},
+	{"stickers.jsonl", query(`
+		SELECT json_build_object('id', s.id, 'name', s.name, 'description', s.description, 'keywords', s.keywords,
+			'communityId', s.community_id, 'fileId', s.file_id, 'createdAt', ` + iso("s.created_at") + `)
+		FROM sticker s JOIN community c ON c.id = s.community_id AND c.deleted_at IS NULL
+		WHERE s.created_by = $1 AND EXISTS (SELECT FROM membership m WHERE m.user_id = $1 AND m.community_id = c.id)
+		ORDER BY s.created_at, s.id`)},
 	{"sounds.jsonl", query(`
 		SELECT json_build_object('id', s.id, 'name', s.name, 'emoji', s.emoji, 'communityId', s.community_id, 'fileId', s.file_id,
 			'createdAt', ` + iso("s.created_at") + `)

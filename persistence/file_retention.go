@@ -22,7 +22,8 @@ const (
 //   - Files of an unfinished import count as used, because the rows that refer to them are stored later.
 const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - interval '26 hours'
 	AND (f.resource_type = 'SOUNDBOARD_SOUND' AND f.size > 0 OR f.resource_type IN (
-		'MESSAGE_ATTACHMENT', 'USER_AVATAR', 'USER_BANNER', 'COMMUNITY_AVATAR', 'COMMUNITY_BANNER', 'GROUP_AVATAR', 'EVENT_COVER'))
+		'MESSAGE_ATTACHMENT', 'USER_AVATAR', 'USER_BANNER', 'COMMUNITY_AVATAR', 'COMMUNITY_BANNER', 'GROUP_AVATAR', 'EVENT_COVER',
+		'STICKER'))
 	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id)
 	AND NOT EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id)
 	AND NOT EXISTS (SELECT FROM app_user u WHERE u.avatar_file_id = f.id)

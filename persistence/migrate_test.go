@@ -31,8 +31,8 @@ func TestMigrateTwice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// 83 tables have the data of users, 66 are internal, and one has the versions of the migrations.
-	if want := 83 + 66 + 1; tables != want {
+	// 84 tables have the data of users, 66 are internal, and one has the versions of the migrations.
+	if want := 84 + 66 + 1; tables != want {
 		t.Errorf("%d tables, want %d", tables, want)
 	}
 }

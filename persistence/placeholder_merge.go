@@ -125,6 +125,7 @@ var moveStatements = []string{
 	moveRows("file", "uploaded_by"),
 	moveThreadCreator,
 	moveRows("custom_emoji", "created_by"),
+	moveRows("sticker", "created_by"),
 	moveRows("sound", "created_by"),
 	moveRows("scheduled_event", "creator_id"),
 	moveRows("audit_entry", "user_id"),

@@ -23,7 +23,7 @@ const removals = `(
 	SELECT community_id, deleter_id, deleted_at, CASE
 			WHEN kind IN ('MESSAGES', 'THREAD') THEN 'messages'
 			WHEN kind IN ('KICK', 'BAN') THEN 'members'
-			WHEN kind IN ('EMOJI', 'SOUND') THEN 'expressions'
+			WHEN kind IN ('EMOJI', 'STICKER', 'SOUND') THEN 'expressions'
 			WHEN kind = 'ROLE' AND (count > 1 OR NOT EXISTS (SELECT FROM bot WHERE bot.user_id = deleter_id)) THEN 'roles' END,
 		CASE kind WHEN 'ROLE' THEN 1 ELSE count END FROM trash_item
 	UNION ALL SELECT community_id, deleter_id, deleted_at, 'channels', 1 FROM channel WHERE deleter_id IS DISTINCT FROM created_by_bot

@@ -827,7 +827,7 @@ CREATE TABLE file (
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,
     CHECK (file_type = ANY (ARRAY['IMAGE'::text, 'VIDEO'::text, 'AUDIO'::text, 'DOCUMENT'::text, 'OTHER'::text])),
     CHECK (num_nonnulls(user_id, community_id, message_id) <= 1),
-    CHECK (resource_type = ANY (ARRAY['USER_AVATAR'::text, 'USER_BANNER'::text, 'COMMUNITY_BANNER'::text, 'COMMUNITY_AVATAR'::text, 'MESSAGE_ATTACHMENT'::text, 'CUSTOM_EMOJI'::text, 'REPLAY_CLIP'::text, 'GROUP_AVATAR'::text, 'MESSAGE_AVATAR'::text, 'LINK_PREVIEW'::text, 'SOUNDBOARD_SOUND'::text, 'EVENT_COVER'::text])) NOT VALID,
+    CHECK (resource_type = ANY (ARRAY['USER_AVATAR'::text, 'USER_BANNER'::text, 'COMMUNITY_BANNER'::text, 'COMMUNITY_AVATAR'::text, 'MESSAGE_ATTACHMENT'::text, 'CUSTOM_EMOJI'::text, 'REPLAY_CLIP'::text, 'GROUP_AVATAR'::text, 'MESSAGE_AVATAR'::text, 'LINK_PREVIEW'::text, 'SOUNDBOARD_SOUND'::text, 'EVENT_COVER'::text, 'STICKER'::text])) NOT VALID,
     CHECK (size >= 0),
     CHECK (storage_type = ANY (ARRAY['LOCAL'::text, 'S3'::text, 'AZURE_BLOB'::text, 'GCS'::text]))
 );
@@ -2199,6 +2199,25 @@ CREATE INDEX staff_message_user_id_idx ON staff_message USING btree (user_id, cr
 CREATE UNIQUE INDEX staff_message_removal_idx ON staff_message USING btree (user_id, COALESCE(community_id, user_id), decode(md5(text), 'hex'::text)) WHERE kind = 'removal'::text AND NOT read AND lifted_at IS NULL;
 CREATE TRIGGER staff_message_added AFTER INSERT ON staff_message FOR EACH ROW WHEN (NOT new.read) EXECUTE FUNCTION staff_message_changed();
 CREATE TRIGGER staff_message_changed AFTER UPDATE ON staff_message FOR EACH ROW EXECUTE FUNCTION staff_message_changed();
+
+-- 00191_sticker.sql
+CREATE TABLE sticker (
+    id uuid NOT NULL,
+    community_id uuid NOT NULL,
+    name text NOT NULL,
+    description text NOT NULL DEFAULT ''::text,
+    keywords text NOT NULL DEFAULT ''::text,
+    file_id uuid NOT NULL,
+    created_by uuid,
+    created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    PRIMARY KEY (id),
+    FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
+    FOREIGN KEY (created_by) REFERENCES app_user(id) ON DELETE SET NULL,
+    FOREIGN KEY (file_id) REFERENCES file(id) ON DELETE CASCADE
+);
+CREATE INDEX sticker_community_id_idx ON sticker USING btree (community_id);
+CREATE INDEX sticker_created_by_idx ON sticker USING btree (created_by) WHERE created_by IS NOT NULL;
+CREATE INDEX sticker_file_id_idx ON sticker USING btree (file_id);
 
 -- 00137_storage_claim.sql
 CREATE TABLE storage_claim (

@@ -20,7 +20,7 @@ const discordOrigin = protocol.DiscordOrigin
 // datedKinds are the kinds whose tables have the column created_at.
 var datedKinds = []discord.Kind{
 	discord.KindUser, discord.KindCommunity, discord.KindChannel, discord.KindCategory, discord.KindGroup, discord.KindRole,
-	discord.KindEmoji, discord.KindWebhook, discord.KindEvent,
+	discord.KindEmoji, discord.KindSticker, discord.KindWebhook, discord.KindEvent,
 }
 
 // forDatedKinds repeats an SQL fragment for each of datedKinds, with the kind in place of KIND.
@@ -89,7 +89,9 @@ var (
 		UNION ALL SELECT 'category', id, community_id, name, false, false, NULL FROM category WHERE id = ANY ($1)
 		UNION ALL SELECT 'role', id, community_id, name, false, false, NULL FROM role WHERE id = ANY ($1)
 		UNION ALL SELECT 'custom_emoji', e.id, e.community_id, e.name, false, f.mime_type = 'image/gif', f.id
-			FROM custom_emoji e JOIN file f ON f.id = e.file_id WHERE e.id = ANY ($1)`)
+			FROM custom_emoji e JOIN file f ON f.id = e.file_id WHERE e.id = ANY ($1)
+		UNION ALL SELECT 'sticker', s.id, s.community_id, s.name, false, f.mime_type = 'image/gif', f.id
+			FROM sticker s JOIN file f ON f.id = s.file_id WHERE s.id = ANY ($1)`)
 )
 
 // snowflakeSource is what a new ID is made from.
@@ -198,7 +200,7 @@ func (db *DB) RefsOf(ctx context.Context, kinds []discord.Kind, ids []discord.Sn
 	return refs, err
 }
 
-// Labels describes those of the IDs that are channels, categories, roles or emoji.
+// Labels describes those of the IDs that are channels, categories, roles, emoji or stickers.
 func (db *DB) Labels(ctx context.Context, ids []protocol.AnyID) ([]discord.Label, error) {
 	return listRows(ctx, db, "read labels", scanStruct[discord.Label], selectLabels, ids)
 }

@@ -64,6 +64,7 @@ var otherLinks = []link{
 	plainLink("channel_membership.added_by"), plainLink("community_ban.moderator_id"), plainLink("community_timeout.moderator_id"),
 	plainLink("community_voice_deafen.moderator_id"), plainLink("community_voice_mute.moderator_id"),
 	plainLink("custom_emoji.created_by"), plainLink("instance_invite.created_by"), plainLink("invite_registration.inviter_id"),
+	plainLink("sticker.created_by"),
 	plainLink("link_event.creator_id"), plainLink("member_join.inviter_id"), plainLink("member_note.author_id"),
 	plainLink("moderation_log.moderator_id"), plainLink("moderation_log.target_user_id"), plainLink("report.closed_by"),
 	plainLink("report.user_id"), plainLink("report_complaint.reporter_id"), plainLink("scheduled_event.creator_id"),

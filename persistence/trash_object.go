@@ -46,6 +46,11 @@ var trashObjects = map[protocol.TrashKind]trashObject{
 			queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, item.Community)
 		},
 	}),
+	protocol.TrashedSticker: newTrashObject("sticker", trashObject{
+		read: func(b *pgx.Batch, item TrashItemRow, r *Restored) {
+			queueList(b, &r.Stickers, scanStruct[protocol.CommunitySticker], selectStickers, item.Community)
+		},
+	}),
 	protocol.TrashedSound: newTrashObject("sound", trashObject{
 		rename:      numberTakenName("sound", " ", 50),
 		isOverLimit: exceedsLimit("sound", `true`, protocol.MaxSounds), errFull: protocol.ErrTooManySounds,
@@ -156,10 +161,11 @@ func (db *DB) TrashObject(ctx context.Context, lease Lease, item *TrashItemRow) 
 
 // Restored is what the actor needs to know after RestoreObject. Only the field for the item's kind is set.
 type Restored struct {
-	Emoji []protocol.CustomEmoji // all of the community
-	Rules []protocol.AutoModRule // likewise
-	Alias protocol.AliasGroup
-	Event *StoredEvent
+	Emoji    []protocol.CustomEmoji      // all of the community
+	Stickers []protocol.CommunitySticker // likewise
+	Rules    []protocol.AutoModRule      // likewise
+	Alias    protocol.AliasGroup
+	Event    *StoredEvent
 }
 
 // RestoreObject is the reverse of TrashObject. Roles and categories have their own methods.

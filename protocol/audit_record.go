@@ -29,6 +29,7 @@ const (
 	AuditTrash     AuditSubject = "trash"
 	AuditAlias     AuditSubject = "alias"
 	AuditEmoji     AuditSubject = "emoji"
+	AuditSticker   AuditSubject = "sticker"
 	AuditSound     AuditSubject = "sound"
 	AuditInvite    AuditSubject = "invite"
 	AuditWebhook   AuditSubject = "webhook"

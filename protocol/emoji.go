@@ -96,7 +96,7 @@ type DeleteEmoji struct {
 	EmojiID     EmojiID     `path:"emojiId" json:"emojiId" rule:"pathUUID"`
 }
 
-// UploadForEmoji checks whether the caller may upload the file of a custom emoji, and fails if not.
+// UploadForEmoji checks whether the caller may upload the file of a custom emoji or sticker, and fails if not.
 type UploadForEmoji UploadForCommunity
 
 // Operations on custom emoji.

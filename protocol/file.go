@@ -17,6 +17,7 @@ const (
 	FileGroupAvatar     = "GROUP_AVATAR" // of a direct message group
 	FileAttachment      = "MESSAGE_ATTACHMENT"
 	FileEmoji           = "CUSTOM_EMOJI"
+	FileSticker         = "STICKER"
 	FileSound           = "SOUNDBOARD_SOUND"
 	FileEventCover      = "EVENT_COVER"
 	FileClip            = "REPLAY_CLIP"
@@ -57,7 +58,7 @@ type File struct {
 	UploadedByID *UserID      `json:"uploadedById"`
 	UploadedAt   Instant      `json:"uploadedAt"`
 	DeletedAt    *Instant     `json:"deletedAt"`
-	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR,LINK_PREVIEW,SOUNDBOARD_SOUND,EVENT_COVER"`
+	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR,LINK_PREVIEW,SOUNDBOARD_SOUND,EVENT_COVER,STICKER"`
 	UserID       *UserID      `json:"fileUserId"`      // the user whose avatar or banner it is
 	CommunityID  *CommunityID `json:"fileCommunityId"` // the community whose avatar or banner it is
 	MessageID    *MessageID   `json:"fileMessageId"`   // the message that shows it
@@ -77,7 +78,7 @@ const PreviewRevision = 2
 
 // UploadFile uploads a file in one request. The body is a multipart form with these fields, and with the content in the part "file".
 type UploadFile struct {
-	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND;EVENT_COVER,nonempty"`
+	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND;EVENT_COVER;STICKER,nonempty"`
 	ResourceID   string `json:"resourceId" rule:"optional,string"`  // the user, community, group or message that the file is for; empty: not known yet
 	Description  string `json:"description" rule:"optional,string"` // alt text
 

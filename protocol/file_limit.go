@@ -103,6 +103,7 @@ var (
 		FileCommunityBanner: {pictureTypes, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
 		FileEmoji: {[]string{"image/png", "image/gif", "image/webp"}, 256 * kib,
 			"PNG, GIF, or WebP only, max 256KB, small square dimensions recommended"},
+		FileSticker: {[]string{"image/png", "image/gif", "image/webp"}, MaxStickerBytes, "PNG, GIF, or WebP only, max 512KB"},
 		FileSound: {[]string{"audio/mpeg", "audio/wav", "audio/ogg", "audio/webm", "audio/aac"}, MaxSoundBytes,
 			"MP3, WAV, Ogg, WebM or AAC only, max 1MB and 30 seconds"},
 		FileAttachment: {description: "Images (25MB), Videos (500MB), Documents/Archives (100MB), Audio (50MB)"},

@@ -26,6 +26,7 @@ type (
 	roleTag       struct{}
 	fileTag       struct{}
 	emojiTag      struct{}
+	stickerTag    struct{}
 	soundTag      struct{}
 	sessionTag    struct{}
 	inviteTag     struct{}
@@ -47,6 +48,7 @@ type (
 	RoleID       = ID[roleTag]
 	FileID       = ID[fileTag]
 	EmojiID      = ID[emojiTag]
+	StickerID    = ID[stickerTag]
 	SoundID      = ID[soundTag]
 	SessionID    = ID[sessionTag]
 	InviteID     = ID[inviteTag]

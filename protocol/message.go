@@ -99,6 +99,9 @@ type SendMessage struct {
 	// ClientNonce works like Nonce, and the message repeats it, so that the client recognizes its message in an event.
 	ClientNonce string `json:"clientNonce,omitempty" rule:"optional,uuid"`
 
+	// StickerIDs are up to 3 stickers of the channel's community. A message that has some may have a single span with an empty text.
+	StickerIDs []StickerID `json:"stickerIds,omitempty" rule:"optional,arrayMax=3,array,eachUUID"`
+
 	Silent bool         `json:"silent,omitempty" rule:"optional,bool"` // the message notifies no one
 	Rich   *RichContent `json:"rich,omitempty" rule:"optional"`        // only for bots and webhooks
 

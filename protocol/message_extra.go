@@ -24,7 +24,7 @@ const (
 // of the message. A text is a list of parts, called spans, and the description is the last FallbackSpans of them. Newer
 // clients hide the description.
 //
-// The pictures of embeds and stickers are attachments of the message. So everybody who can read the message can read
+// The pictures of embeds and imported stickers are attachments of the message. So everybody who can read the message can read
 // the pictures, and they are deleted with the message. Clients do not show these pictures a second time among the
 // attachments, and never load a picture from another server.
 //
@@ -158,8 +158,10 @@ type EmbedPicture struct {
 	Height   int    `json:"height,omitempty"`   // as for Width
 }
 
-// Sticker is a picture that was sent as a message. Without a file clients show its name.
+// Sticker is a picture that was sent as a message. Look up its ID among the stickers of the community in which it was first sent.
+// An imported one has a file instead. If you find no picture, show the name.
 type Sticker struct {
-	Name   string  `json:"name,omitempty"`
-	FileID *FileID `json:"fileId,omitempty"` // an attachment of the message
+	ID     *StickerID `json:"id,omitempty"`
+	Name   string     `json:"name,omitempty"`
+	FileID *FileID    `json:"fileId,omitempty"` // an attachment of the message
 }

@@ -5,21 +5,22 @@ package protocol
 // MaxDescribedMembers is the largest number of users in one DescribeMembers.
 const MaxDescribedMembers = 1000
 
-// GetOutline returns a community with its roles, categories, channels, overrides and emoji. Only bots that are members may ask.
+// GetOutline returns a community with its roles, categories, channels, overrides, emoji and stickers. Only bots that are members may ask.
 type GetOutline struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
 // Outline is the answer to GetOutline.
 type Outline struct {
-	Community   Community         `json:"community"`
-	Roles       []Role            `json:"roles"`      // the highest first
-	Categories  []OutlineCategory `json:"categories"` // as in category.list
-	Channels    []OutlineChannel  `json:"channels"`   // as in channel.list
-	Emoji       []CustomEmoji     `json:"emoji"`
-	Actions     []string          `json:"actions"` // what the caller may do in the community
-	MemberCount int               `json:"memberCount"`
-	OnlineCount int               `json:"onlineCount"`
+	Community   Community          `json:"community"`
+	Roles       []Role             `json:"roles"`      // the highest first
+	Categories  []OutlineCategory  `json:"categories"` // as in category.list
+	Channels    []OutlineChannel   `json:"channels"`   // as in channel.list
+	Emoji       []CustomEmoji      `json:"emoji"`
+	Stickers    []CommunitySticker `json:"stickers"`
+	Actions     []string           `json:"actions"` // what the caller may do in the community
+	MemberCount int                `json:"memberCount"`
+	OnlineCount int                `json:"onlineCount"`
 }
 
 // OutlineCategory is a category with its overrides.

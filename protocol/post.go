@@ -29,6 +29,8 @@ type CreatePost struct {
 	Nonce       string      `json:"nonce" rule:"optional,atMost=64,string"` // chosen by the client, so that a retry starts no second post
 	Delayed     bool        `json:"delayed,omitempty" rule:"optional,bool"` // as in MessageSend
 
+	StickerIDs []StickerID `json:"stickerIds,omitempty" rule:"optional,arrayMax=3,array,eachUUID"` // as in MessageSend
+
 	Silent bool         `json:"silent,omitempty" rule:"optional,bool"` // the message notifies no one
 	Rich   *RichContent `json:"rich,omitempty" rule:"optional"`        // only for bots and webhooks
 

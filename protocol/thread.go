@@ -19,6 +19,8 @@ type SendThreadReply struct {
 	// ClientNonce works like Nonce, and the message repeats it, so that the client recognizes its message in an event.
 	ClientNonce string `json:"clientNonce,omitempty" rule:"optional,uuid"`
 
+	StickerIDs []StickerID `json:"stickerIds,omitempty" rule:"optional,arrayMax=3,array,eachUUID"` // as in MessageSend
+
 	Silent bool         `json:"silent,omitempty" rule:"optional,bool"` // the message notifies no one
 	Rich   *RichContent `json:"rich,omitempty" rule:"optional"`        // only for bots and webhooks
 

@@ -17,6 +17,7 @@ const (
 	TrashedHolders    TrashKind = "ROLE_HOLDERS" // a role that was taken from many members at once
 	TrashedAlias      TrashKind = "ALIAS_GROUP"
 	TrashedEmoji      TrashKind = "EMOJI"
+	TrashedSticker    TrashKind = "STICKER"
 	TrashedSound      TrashKind = "SOUND"
 	TrashedEvent      TrashKind = "EVENT"
 	TrashedRule       TrashKind = "AUTOMOD_RULE"

@@ -217,6 +217,11 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.EmojiDelete, (*State).deleteEmoji, turn.Structural, turn.RunsOnce)
 	turn.On(k, protocol.FileForEmoji, grant[protocol.UploadForEmoji, protocol.None])
 
+	turn.On(k, protocol.StickerList, (*State).listStickers)
+	turn.On(k, protocol.StickerCreate, (*State).createSticker, turn.Structural)
+	turn.On(k, protocol.StickerUpdate, (*State).updateSticker, turn.Structural)
+	turn.On(k, protocol.StickerDelete, (*State).deleteSticker, turn.Structural, turn.RunsOnce)
+
 	turn.On(k, protocol.SoundList, (*State).listSounds)
 	turn.On(k, protocol.SoundCreate, (*State).createSound, turn.Structural)
 	turn.On(k, protocol.SoundUpdate, (*State).updateSound, turn.Structural)

@@ -43,14 +43,23 @@ func (l emojiList) without(id protocol.EmojiID) []protocol.CustomEmoji {
 	return slices.DeleteFunc(slices.Clone(l.byName), func(e protocol.CustomEmoji) bool { return e.ID == id })
 }
 
-// listEmoji needs no permission, because an override can let a member without any read a channel.
-func (s *State) listEmoji(t turn.Turn, _ protocol.ListEmoji) (turn.Outcome, error) {
+// checkListsExpressions lets all members list emoji and stickers, because an override can let a member without any permission
+// read a channel.
+func (s *State) checkListsExpressions(caller protocol.Caller) error {
 	switch {
-	case !s.callerAsMember(t.Caller).Joined:
-		return turn.Outcome{}, protocol.ErrForbidden
+	case !s.callerAsMember(caller).Joined:
+		return protocol.ErrForbidden
 	case s.notFound:
-		return turn.Outcome{}, errNoCommunity
-	case len(s.emoji.byName) == 0:
+		return errNoCommunity
+	}
+	return nil
+}
+
+func (s *State) listEmoji(t turn.Turn, _ protocol.ListEmoji) (turn.Outcome, error) {
+	if err := s.checkListsExpressions(t.Caller); err != nil {
+		return turn.Outcome{}, err
+	}
+	if len(s.emoji.byName) == 0 {
 		return turn.Outcome{Reply: &[]protocol.CustomEmoji{}}, nil
 	}
 	return turn.Outcome{Reply: new(s.emoji.byName)}, nil
@@ -116,12 +125,17 @@ func (s *State) forgetEmojiCreator(user protocol.UserID) {
 	s.emoji.byName = list
 }
 
-// answerEmoji answers a channel that checks the emoji of a message or reaction.
+// answerEmoji answers a channel that checks the emoji and stickers of a message or reaction.
 func (s *State) answerEmoji(_ turn.Turn, m *protocol.AskEmoji) (turn.Outcome, error) {
 	known := &protocol.KnownEmoji{}
 	for _, id := range m.IDs {
 		if _, exists := s.emoji.index[id]; exists {
 			known.IDs = append(known.IDs, id)
+		}
+	}
+	for _, id := range m.Stickers {
+		if sticker := s.stickers.find(id); sticker != nil {
+			known.Stickers = append(known.Stickers, protocol.Sticker{ID: &id, Name: sticker.Name})
 		}
 	}
 	return turn.Outcome{Reply: known}, nil

@@ -77,11 +77,12 @@ func TestEmojiLimit(t *testing.T) {
 	expectReason(t, "one more", w.newEmoji(admin, "more", file).err, protocol.ReasonTooManyEmoji)
 }
 
-func TestEmojiOutlivesItsCreator(t *testing.T) {
+func TestEmojiAndStickerOutliveTheirCreator(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia := w.newMember(admin, "mia")
 	w.mustSucceed(w.newEmoji(mia, "wave", w.newEmojiFile(mia, protocol.FileEmoji, 8)))
+	w.mustSucceed(w.newSticker(mia, "Wave", w.newEmojiFile(mia, protocol.FileSticker, 8)))
 	if _, err := w.db.DetachDeletedUser(t.Context(), mia.UserID, 1<<60); err != nil {
 		t.Fatal(err)
 	}
@@ -92,5 +93,9 @@ func TestEmojiOutlivesItsCreator(t *testing.T) {
 	kept := w.count(`SELECT count(*) FROM custom_emoji e JOIN file f ON f.id = e.file_id WHERE f.deleted_at IS NULL`)
 	if list := w.s.emoji.byName; kept != 1 || len(list) != 1 || list[0].CreatedBy != nil {
 		t.Errorf("%d emoji with files are stored, and in memory is %+v", kept, list)
+	}
+	kept = w.count(`SELECT count(*) FROM sticker s JOIN file f ON f.id = s.file_id WHERE f.deleted_at IS NULL`)
+	if list := w.s.stickers; kept != 1 || len(list) != 1 || list[0].CreatedBy != nil {
+		t.Errorf("%d stickers with files are stored, and in memory is %+v", kept, list)
 	}
 }

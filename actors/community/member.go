@@ -166,6 +166,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 		}
 		if m.AccountDeleted {
 			s.forgetEmojiCreator(user)
+			s.forgetStickerCreator(user)
 		}
 		s.reloadOverridesOfMember(user, rows.Overrides)
 		return s.memberRemoved(t, user, nil /* no alias groups */, nil /* reply */, events...)

@@ -22,7 +22,7 @@ func forMembers[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, erro
 func (s *State) getOutline(t turn.Turn, _ protocol.GetOutline) (turn.Outcome, error) {
 	o := &protocol.Outline{
 		Community: s.row, Roles: rules.HighestFirst(s.roles), Emoji: append([]protocol.CustomEmoji{}, s.emoji.byName...),
-		Categories: []protocol.OutlineCategory{}, Channels: []protocol.OutlineChannel{},
+		Categories: []protocol.OutlineCategory{}, Channels: []protocol.OutlineChannel{}, Stickers: s.stickers.forReply(),
 		Actions: s.callerActions(t.Caller).Names(), MemberCount: len(s.roster.members), OnlineCount: len(s.online),
 	}
 	for _, k := range s.listedCategories(t.Caller) {

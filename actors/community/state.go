@@ -36,6 +36,7 @@ type State struct {
 	instanceOwners map[protocol.UserID]bool                        // members who are instance owners
 	timeouts       map[protocol.UserID]protocol.Instant            // when each timeout ends
 	emoji          emojiList
+	stickers       stickerList
 	autoMod        autoMod
 	joining        protocol.JoiningSettings
 	pending        map[protocol.UserID]bool   // members who have yet to accept the rules
@@ -113,6 +114,7 @@ func (s *State) setRows(rows persistence.CommunityRows) {
 	s.setJoiningRows(rows.Joining)
 	s.setRaidRows(rows)
 	s.emoji = newEmojiList(rows.Emoji)
+	s.stickers = rows.Stickers
 	s.autoMod = newAutoMod(rows.AutoMod)
 	s.privateMembers = map[protocol.ChannelID]map[protocol.UserID]bool{}
 	for _, p := range rows.PrivateChannels {

@@ -33,6 +33,7 @@ var trashKinds = map[protocol.TrashKind]trashKind{
 	protocol.TrashedBan:      {needs: protocol.ActionUnbanUser, restore: (*State).restoreMembers},
 	protocol.TrashedAlias:    {needs: protocol.ActionDeleteAliasGroup, restore: (*State).restoreAlias},
 	protocol.TrashedEmoji:    {needs: protocol.ActionManageEmojis, restore: (*State).restoreEmoji},
+	protocol.TrashedSticker:  {needs: protocol.ActionManageEmojis, restore: (*State).restoreSticker},
 	protocol.TrashedSound:    {needs: protocol.ActionDeleteSoundboardSound, restore: (*State).restoreSound},
 	protocol.TrashedEvent:    {needs: protocol.ActionManageEvents, restore: (*State).restoreEvent},
 	protocol.TrashedRule:     {needs: protocol.ActionUpdateCommunity, restore: (*State).restoreAutoModRule},

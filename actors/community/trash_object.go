@@ -54,6 +54,13 @@ func (s *State) restoreEmoji(t turn.Turn, item persistence.TrashItemRow) (turn.O
 	})
 }
 
+func (s *State) restoreSticker(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
+	return s.restoreObject(t, item, s.checkStickerLimit(), func(r persistence.Restored) turn.Outcome {
+		s.stickers = r.Stickers
+		return s.announceSticker(*s.stickers.find(protocol.StickerID(item.Target)))
+	})
+}
+
 func (s *State) restoreSound(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
 	return s.restoreObject(t, item, s.checkMayRestore(t, protocol.ActionCreateSoundboardSound), func(persistence.Restored) turn.Outcome {
 		return turn.Outcome{Events: s.soundEvents(protocol.EventSoundCreated, protocol.SoundID(item.Target))}

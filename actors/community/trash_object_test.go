@@ -17,6 +17,11 @@ var trashableObjects = map[string]struct {
 	}, func(w *crewWorld, id protocol.AnyID) result {
 		return w.run(w.s.deleteEmoji(w.turn(w.ada), protocol.DeleteEmoji{EmojiID: protocol.EmojiID(id)}))
 	}, "gull_2"},
+	"sticker": {func(w *crewWorld) {
+		w.mustSucceed(w.newSticker(w.max, "gull", w.newEmojiFile(w.max, protocol.FileSticker, 8)))
+	}, func(w *crewWorld, id protocol.AnyID) result {
+		return w.run(w.s.deleteSticker(w.turn(w.ada), protocol.DeleteSticker{StickerID: protocol.StickerID(id)}))
+	}, ""},
 	"sound": {func(w *crewWorld) {
 		w.mustSucceed(w.newSound(w.max, "gull", w.newSoundFile(w.max)))
 	}, func(w *crewWorld, id protocol.AnyID) result {

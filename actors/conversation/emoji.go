@@ -12,16 +12,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The community has its custom emoji in memory. A request that uses some asks it, and meanwhile keeps its place in a queue
-// of load.go. So channels have no cache that a change would have to reach.
+// The community has its custom emoji and stickers in memory. A request that uses some asks it, and meanwhile keeps its place
+// in a queue of load.go. So channels have no cache that a change would have to reach.
 
 var errUnknownEmoji = protocol.BadRequest(protocol.ReasonEmojiNotFound, "This emoji does not exist in this community")
 
-// emojiCheck has the custom emoji of one request. In the zero value, no emoji is known.
+// emojiCheck has the custom emoji and stickers of one request. In the zero value, none is known.
 type emojiCheck struct {
 	community protocol.CommunityID
 	unchecked []protocol.EmojiID
 	known     []protocol.EmojiID
+
+	uncheckedStickers []protocol.StickerID
+	stickers          []protocol.Sticker // the known ones
 }
 
 func (s *State) newEmojiCheck(ids ...protocol.EmojiID) emojiCheck {
@@ -43,21 +46,24 @@ func emojiOfSpans(spans []protocol.SpanInput) (ids []protocol.EmojiID) {
 	return ids
 }
 
-func (c *emojiCheck) mustAsk() bool { return len(c.unchecked) > 0 }
+func (c *emojiCheck) mustAsk() bool {
+	return !c.community.IsZero() && len(c.unchecked)+len(c.uncheckedStickers) > 0
+}
 
 // checkEmoji asks the community about the unchecked emoji, if there are any.
 func (st *storage) checkEmoji(ctx context.Context, c *emojiCheck) error {
 	if !c.mustAsk() {
 		return nil
 	}
-	reply, err := st.ask(ctx, string(protocol.KindCommunity), c.community.String(), &protocol.AskEmoji{IDs: c.unchecked})
+	question := &protocol.AskEmoji{IDs: c.unchecked, Stickers: c.uncheckedStickers}
+	reply, err := st.ask(ctx, string(protocol.KindCommunity), c.community.String(), question)
 	if err != nil {
 		return fmt.Errorf("ask the community for its emoji: %w", err)
 	}
 	if known, ok := reply.(*protocol.KnownEmoji); ok {
-		c.known = known.IDs
+		c.known, c.stickers = known.IDs, known.Stickers
 	}
-	c.unchecked = nil
+	c.unchecked, c.uncheckedStickers = nil, nil
 	return nil
 }
 

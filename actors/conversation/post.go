@@ -14,7 +14,7 @@ func (s *State) createPost(t turn.Turn, req protocol.CreatePost) (turn.Outcome, 
 	}
 	return s.sendDraft(t, &draft{
 		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed, isSilent: req.Silent,
-		spans: req.Spans, files: req.Attachments, needs: protocol.PostCreate.Permission,
+		spans: req.Spans, files: req.Attachments, stickers: req.StickerIDs, needs: protocol.PostCreate.Permission,
 		extra: &protocol.MessageExtra{Thread: &protocol.NamedThread{Name: req.Name, TagIDs: req.TagIDs}}, rich: req.Rich,
 	})
 }

@@ -43,6 +43,7 @@ type draft struct {
 	extra          *protocol.MessageExtra // may be nil
 	rich           *protocol.RichContent  // may be nil
 	files          []protocol.FileID
+	stickers       []protocol.StickerID
 	pendingUploads int             // files that will be attached later
 	needs          protocol.Action // permission that the author must have
 	alsoNeeds      protocol.Action // a second one, or ActionNone
@@ -63,7 +64,7 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 	return s.sendDraft(t, &draft{
 		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed, isSilent: req.Silent,
 		spans: req.Spans, files: req.Attachments, pendingUploads: protocol.ValueOr(req.PendingAttachments, 0),
-		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich,
+		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich, stickers: req.StickerIDs,
 		needs: protocol.MessageSend.Permission, // MessageSend is the operation of this request
 	})
 }
@@ -73,6 +74,7 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 func (s *State) sendDraft(t turn.Turn, d *draft) (turn.Outcome, error) {
 	d.reply.mustLoad = s.mustLoadOriginal(d.reply)
 	d.emoji = s.newEmojiCheck(emojiOfSpans(d.spans)...)
+	d.emoji.uncheckedStickers = d.stickers
 	d.repeats = s.newRepeatCheck(t)
 	queue := queueKey{author: t.Caller.UserID}
 	if !s.mustLoad(d) && s.queues[queue] == nil {
@@ -109,6 +111,9 @@ func (st *storage) loadDraft(ctx context.Context, author protocol.UserID, d *dra
 	}
 	if err := st.checkEmoji(ctx, &d.emoji); err != nil {
 		return err
+	}
+	if len(d.emoji.stickers) > 0 {
+		d.extra = rules.WithStickers(d.extra, d.emoji.stickers)
 	}
 	st.countRepeats(ctx, author, d)
 	return nil
@@ -250,11 +255,13 @@ func (d *draft) newSpans() (spans []protocol.Span, err error) {
 	} else if spans, err = rules.NewSpans(d.id, d.spans); err != nil {
 		return nil, err
 	}
-	if !d.forwardOf.IsZero() {
-		return rules.AddFallback(d.id, spans, d.extra), nil
-	}
-	if d.rich != nil { // rules.WithRich checks that the message has content
+	switch {
+	case len(d.emoji.stickers) < len(d.stickers):
+		return nil, protocol.ErrStickerNotUsable
+	case d.rich != nil: // rules.WithRich adds the fallback, and checks that the message has content
 		return spans, nil
+	case !d.forwardOf.IsZero() || len(d.stickers) > 0:
+		return rules.AddFallback(d.id, spans, d.extra), nil
 	}
 	return spans, rules.CheckNotEmpty(spans, len(d.files)+d.pendingUploads)
 }

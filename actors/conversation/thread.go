@@ -20,9 +20,9 @@ func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outco
 		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed, isSilent: req.Silent,
 		parent: req.ParentMessageID, spans: req.Spans, files: req.Attachments,
 		pendingUploads: protocol.ValueOr(req.PendingAttachments, 0), needs: protocol.ThreadReply.Permission,
-		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich,
+		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich, stickers: req.StickerIDs,
 	}
-	if len(draft.spans)+len(draft.files)+draft.pendingUploads == 0 && draft.rich == nil {
+	if len(draft.spans)+len(draft.files)+len(draft.stickers)+draft.pendingUploads == 0 && draft.rich == nil {
 		return turn.Outcome{}, errEmptyReply
 	}
 	return s.sendDraft(t, draft)

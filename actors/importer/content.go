@@ -114,7 +114,7 @@ func (s *Store) storeContent(ctx context.Context, in io.Reader, declaredType, re
 		if resource == protocol.FileSound && (f.Size > protocol.MaxSoundBytes || f.FileType != "AUDIO" && f.FileType != "VIDEO") {
 			return errNoSound
 		}
-		if resource == protocol.FileEmoji && (f.Size > maxEmojiBytes || max(c.Width, c.Height) > protocol.MaxEmojiSide) {
+		if isEmojiOrSticker(resource) && (f.Size > maxEmojiBytes || max(c.Width, c.Height) > protocol.MaxEmojiSide) {
 			return errNoAvatar
 		}
 		return s.refuseBlocked(ctx, hex.EncodeToString(storedSum.Sum(nil)))
@@ -144,7 +144,7 @@ func (s *Store) refuseBlocked(ctx context.Context, checksum string) error {
 // rulesFor returns the resource type whose checks apply to a file. Users cannot upload all resource types.
 func rulesFor(resource string) string {
 	switch resource {
-	case protocol.FileMessageAvatar, protocol.FileEmoji, protocol.FilePreview:
+	case protocol.FileMessageAvatar, protocol.FileEmoji, protocol.FileSticker, protocol.FilePreview:
 		return protocol.FileUserAvatar
 	case protocol.FileClip, protocol.FileSound:
 		return protocol.FileAttachment

@@ -13,6 +13,10 @@ import (
 // maxEmojiBytes exceeds the limit of uploads, because Mattermost allows larger emoji.
 const maxEmojiBytes = 1 << 20
 
+func isEmojiOrSticker(resource string) bool {
+	return resource == protocol.FileEmoji || resource == protocol.FileSticker
+}
+
 // EmojiName returns the valid name that is closest to the name of an emoji on another server.
 func EmojiName(name string) string {
 	name = strings.Map(func(r rune) rune {

@@ -52,11 +52,11 @@ func (w *recordWriter) importContent(location string, f File, meta fileMetadata)
 	}
 	content, storagePath := c.content, c.storagePath
 	r.Changes = append(r.Changes, content.Changes...)
-	switch needsContent := meta.resource == protocol.FileEmoji || meta.resource == protocol.FileSound; {
+	switch needsContent := isEmojiOrSticker(meta.resource) || meta.resource == protocol.FileSound; {
 	case c.whyMissing == reasonUnavailable && !needsContent:
 		content.isPostponed = true
 		w.queueUpdate(importdb.Download{File: meta.id, Origin: w.remote.RunName(), Path: f.Path})
-	case c.whyMissing == reasonUnavailable: // each import passes on all emoji and sounds
+	case c.whyMissing == reasonUnavailable: // each import passes on all emoji, stickers and sounds
 		w.report.of(KindFile).Missing++
 		fallthrough
 	case c.whyMissing != "":

@@ -68,6 +68,8 @@ func (w *recordWriter) fileOf(r Record) *fileCopy {
 		}
 	case Emoji:
 		return own(r.Key, r.Image, protocol.FileEmoji, w.idOf("community", r.Community))
+	case Sticker:
+		return own(r.Key, r.Image, protocol.FileSticker, w.idOf("community", r.Community))
 	case Sound:
 		return own(r.Key, r.Audio, protocol.FileSound, w.idOf("community", r.Community))
 	case Message:

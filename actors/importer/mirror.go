@@ -102,6 +102,8 @@ func (w *recordWriter) addRemote(location string, r Record) error {
 		w.queueUpdate(list)
 	case Sound:
 		return w.addSound(location, r)
+	case Sticker:
+		return w.addSticker(location, r)
 	case AutoModRule:
 		w.addAutoModRule(location, r)
 	case ScheduledEvent:

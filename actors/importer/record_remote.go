@@ -16,6 +16,7 @@ const (
 	KindBan                Kind = "bans"
 	KindTimeout            Kind = "timeouts"
 	KindSound              Kind = "soundboard sounds"
+	KindSticker            Kind = "stickers"
 	KindAutoModRule        Kind = "AutoMod rules"
 	KindScheduledEvent     Kind = "events"
 )
@@ -112,6 +113,13 @@ type Sound struct {
 	Audio          File
 }
 
+// Sticker is a sticker in a community's list. Messages have their own copies of its image.
+type Sticker struct {
+	Key, Community              Key
+	Name, Description, Keywords string
+	Image                       File
+}
+
 // AutoModRule is a rule of AutoMod.
 type AutoModRule struct {
 	Key, Community Key
@@ -145,6 +153,7 @@ func (Readers) kind() Kind        { return uncounted }
 func (BanList) kind() Kind        { return uncounted }
 func (Ban) kind() Kind            { return KindBan }
 func (Sound) kind() Kind          { return KindSound }
+func (Sticker) kind() Kind        { return KindSticker }
 func (AutoModRule) kind() Kind    { return KindAutoModRule }
 func (ScheduledEvent) kind() Kind { return KindScheduledEvent }
 
@@ -155,5 +164,6 @@ func (r Readers) keys() []Key        { return []Key{r.Channel} }
 func (r BanList) keys() []Key        { return []Key{r.Community} }
 func (r Ban) keys() []Key            { return []Key{r.Community, r.User} }
 func (r Sound) keys() []Key          { return []Key{r.Key} }
+func (r Sticker) keys() []Key        { return []Key{r.Key} }
 func (r AutoModRule) keys() []Key    { return []Key{r.Key} }
 func (r ScheduledEvent) keys() []Key { return []Key{r.Key} }

@@ -27,7 +27,7 @@ var recordTables = []*importdb.Table{
 	importdb.CategorizedChannels, importdb.ChannelCategories, importdb.Topics, importdb.ArchivedChannels,
 	importdb.Members, importdb.Nicknames, importdb.RoleAssignments, importdb.CustomRoleAssignments, importdb.ChannelMembers,
 	importdb.AliasGroups, importdb.AliasMembers,
-	importdb.Groups, importdb.GroupMembers, importdb.Files, importdb.Emoji, importdb.Sounds, importdb.AutoModRules,
+	importdb.Groups, importdb.GroupMembers, importdb.Files, importdb.Emoji, importdb.Stickers, importdb.Sounds, importdb.AutoModRules,
 	importdb.ScheduledEvents,
 }
 

@@ -44,6 +44,13 @@ func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
 	return &extra
 }
 
+// WithStickers returns a copy of extra, which may be nil, that has these stickers.
+func WithStickers(extra *protocol.MessageExtra, stickers []protocol.Sticker) *protocol.MessageExtra {
+	changed := protocol.ValueOr(extra, protocol.MessageExtra{})
+	changed.Stickers = stickers
+	return &changed
+}
+
 // fitList converts each value with fit, and keeps the first limit results for which fit returns true.
 func fitList[T any](list []T, limit int, fit func(T) (T, bool)) []T {
 	var kept []T

@@ -42,7 +42,7 @@ func WithRich(m *protocol.Message, own []protocol.Span, rich *protocol.RichConte
 	extra.Silent, extra.NoPreviews = extra.Silent || rich.Silent, protocol.ValueOr(rich.NoPreviews, extra.NoPreviews)
 	embeds := fitProgramEmbeds(protocol.ValueOr(rich.Embeds, extra.Embeds), m)
 	extra.Components = append([]protocol.ActionRow(nil), protocol.ValueOr(rich.Components, extra.Components)...)
-	if len(embeds)+len(extra.Components) == 0 && !extra.IsThinking() {
+	if len(embeds)+len(extra.Components)+len(extra.Stickers) == 0 && !extra.IsThinking() {
 		if err := CheckNotEmpty(own, len(m.Attachments)+protocol.ValueOr(m.PendingAttachments, 0)); err != nil {
 			return err
 		}

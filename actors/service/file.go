@@ -44,7 +44,7 @@ func (s *Service) authorizeUpload(c command[protocol.UploadFile]) (grant protoco
 	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner:
 		grant.CommunityID = new(protocol.CommunityID(id))
 		err = check(&protocol.FileForCommunity.Operation, "communityId") // may the caller change the community?
-	case protocol.FileEmoji:
+	case protocol.FileEmoji, protocol.FileSticker:
 		grant.CommunityID = new(protocol.CommunityID(id))
 		err = check(&protocol.FileForEmoji.Operation, "communityId")
 	case protocol.FileSound:
@@ -136,7 +136,8 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 	switch file.ResourceType {
 	case protocol.FileUserAvatar, protocol.FileUserBanner:
 		return nil
-	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji, protocol.FileSound, protocol.FileMessageAvatar:
+	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileMessageAvatar,
+		protocol.FileEmoji, protocol.FileSticker, protocol.FileSound:
 		switch {
 		case access.CommunityMember:
 			return nil

@@ -51,6 +51,9 @@ func (a *answering) sendPrivately(ctx context.Context, body json.RawMessage) (*p
 		return nil, decoded.Invalid
 	}
 	req := &decoded.Command.(*protocol.Command[protocol.SendMessage]).Req
+	if len(req.StickerIDs) > 0 {
+		return nil, protocol.ErrStickerNotUsable
+	}
 	a.bot.Answers.Private = true
 	m := &protocol.Message{
 		ID: req.ID, ChannelID: req.ChannelID, DirectMessageGroupID: req.DirectMessageGroupID, ParentMessageID: a.Parent.Ptr(),

@@ -21,7 +21,6 @@ func init() {
 		"/guilds/{guild}/integrations":             none,
 		"/guilds/{guild}/regions":                  none,
 		"/guilds/{guild}/soundboard-sounds":        translate.Fields{"items": none},
-		"/guilds/{guild}/stickers":                 none,
 		"/guilds/{guild}/templates":                none,
 	} {
 		register(route{method: "GET", path: path, handle: func(*request) (any, error) { return reply, nil }})

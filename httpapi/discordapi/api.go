@@ -48,8 +48,8 @@ type Exchange interface {
 
 	// ReadBody reads a body of at most limit bytes.
 	ReadBody(limit int64) ([]byte, error)
-	// ReceiveForm reads a multipart body whose fields have at most limit bytes, and stores its files as attachments.
-	ReceiveForm(limit int64) (fields map[string]string, files []protocol.FileID, err error)
+	// ReceiveForm reads a multipart body whose fields have at most limit bytes, and stores its files like uploads.
+	ReceiveForm(limit int64, purpose protocol.UploadFile) (fields map[string]string, files []protocol.FileID, err error)
 	// SetFileDetails completes a file from ReceiveForm.
 	SetFileDetails(file protocol.FileID, details protocol.FileDetails) error
 	// StoreFile stores a file like an upload.

@@ -21,7 +21,8 @@ func init() {
 		"/icons/{guild}/{name}":        pictureByHash(protocol.FileCommunityAvatar),
 		"/banners/{guild}/{name}":      pictureByHash(protocol.FileCommunityBanner),
 		"/guild-events/{event}/{name}": pictureByHash(protocol.FileEventCover),
-		"/emojis/{name}":               serveEmoji,
+		"/emojis/{name}":               pictureByID(discord.KindEmoji, protocol.FileEmoji, discord.ErrUnknownEmoji),
+		"/stickers/{name}":             pictureByID(discord.KindSticker, protocol.FileSticker, discord.ErrUnknownSticker),
 		"/embed/avatars/{name}":        serveDefaultAvatar,
 		"/attachments/{token}/{name}":  serveAttachment,
 	} {
@@ -50,12 +51,14 @@ func pictureByHash(resourceTypes ...string) func(*request) error {
 	return func(r *request) error { return r.servePicture(r.PictureOf(r.nameWithoutExtension()), resourceTypes...) }
 }
 
-func serveEmoji(r *request) error {
-	file, err := r.EmojiFile(r.nameWithoutExtension())
-	if file.IsZero() {
-		return cmp.Or[error](err, discord.ErrUnknownEmoji)
+func pictureByID(kind discord.Kind, resourceType string, errUnknown error) func(*request) error {
+	return func(r *request) error {
+		file, err := r.FileOf(kind, r.nameWithoutExtension())
+		if file.IsZero() {
+			return cmp.Or(err, errUnknown)
+		}
+		return r.servePicture(file, resourceType)
 	}
-	return r.servePicture(file, protocol.FileEmoji)
 }
 
 func serveAttachment(r *request) error {

@@ -28,6 +28,7 @@ var errorsByReason = map[protocol.Reason]*discord.Error{
 	protocol.ReasonRoleNotFound:      discord.ErrUnknownRole,
 	protocol.ReasonUserNotFound:      discord.ErrUnknownUser,
 	protocol.ReasonEmojiNotFound:     discord.ErrUnknownEmoji,
+	protocol.ReasonStickerNotFound:   discord.ErrUnknownSticker,
 	protocol.ReasonWebhookNotFound:   discord.ErrUnknownWebhook,
 	protocol.ReasonNotBanned:         discord.ErrUnknownBan,
 	protocol.ReasonCommandNotFound:   discord.ErrUnknownCommand,
@@ -43,12 +44,14 @@ var errorsByReason = map[protocol.Reason]*discord.Error{
 	protocol.ReasonThreadLocked:     discord.ErrThreadLocked,
 	protocol.ReasonAutoModBlocked:   discord.ErrAutoModBlocked,
 	protocol.ReasonTooManyReactions: discord.ErrTooManyReactions,
+	protocol.ReasonStickerNotUsable: discord.ErrInvalidSticker,
 
 	protocol.ReasonManagedRole:     discord.ErrMissingPermissions,
 	protocol.ReasonTooManyRoles:    discord.NewError(http.StatusBadRequest, 30005, "Maximum number of guild roles reached (250)"),
 	protocol.ReasonTooManyEmoji:    discord.NewError(http.StatusBadRequest, 30008, "Maximum number of emojis reached (2000)"),
 	protocol.ReasonTooManyChannels: discord.NewError(http.StatusBadRequest, 30013, "Maximum number of guild channels reached (500)"),
 	protocol.ReasonTooManyEvents:   discord.NewError(http.StatusBadRequest, 30038, "Maximum number of uncompleted events reached (100)"),
+	protocol.ReasonTooManyStickers: discord.NewError(http.StatusBadRequest, 30039, "Maximum number of stickers reached (500)"),
 
 	protocol.ReasonParticipantNotFound: discord.NewError(http.StatusBadRequest, 40032, "Target user is not connected to voice."),
 }

@@ -168,7 +168,7 @@ func (r *request) jsonBody() ([]byte, error) {
 
 // receiveForm returns the fields of a multipart form. It stores the files, and lists them in r.files.
 func (r *request) receiveForm() (fields map[string]string, err error) {
-	if fields, r.files, err = r.x.ReceiveForm(maxBody); err != nil {
+	if fields, r.files, err = r.x.ReceiveForm(maxBody, protocol.UploadFile{ResourceType: protocol.FileAttachment}); err != nil {
 		return nil, err
 	}
 	return fields, r.storeFileDetails(fields["payload_json"])

@@ -63,7 +63,7 @@ var Unknown = Route{row: &route{public: true, handle: refuseUnknown}}
 
 // unsupportedBySegment names the features of Discord that this server lacks, by a segment of their paths.
 var unsupportedBySegment = map[string]string{
-	"oauth2": "OAuth2; use the bot's token", "voice-states": "voice states over REST", "stage-instances": "stages", "stickers": "stickers",
+	"oauth2": "OAuth2; use the bot's token", "voice-states": "voice states over REST", "stage-instances": "stages",
 	"auto-moderation": "AutoMod", "soundboard-sounds": "the soundboard for bots",
 	"send-soundboard-sound": "the soundboard for bots", "crosspost": "crossposting", "followers": "following channels",
 	"templates": "guild templates", "entitlements": "payments",

@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
-// bodyOf returns the text, the poll without votes, and the embeds without link previews.
+// bodyOf returns the text, the poll without votes, the names of stickers, and the embeds without link previews.
 func (p *page) bodyOf(m *persistence.PublicMessage) []markdown.Node {
 	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
 	spans := extra.WithoutFallback(m.Spans)
@@ -25,10 +25,23 @@ func (p *page) bodyOf(m *persistence.PublicMessage) []markdown.Node {
 	if m.IsImported { // importers turn replies and shared messages into quotes and embeds, with the words of someone who never agreed
 		body = slices.DeleteFunc(body, func(n markdown.Node) bool { return n.Type == markdown.Quote })
 	}
+	for _, name := range stickerNames(extra.Stickers) {
+		body = append(body, textIn(markdown.Paragraph, name))
+	}
 	for _, embed := range embedsOf(m) {
 		body = append(body, p.embedBlock(embed))
 	}
 	return body
+}
+
+// stickerNames writes stickers like custom emoji. It leaves out imported ones, whose images are among the files.
+func stickerNames(stickers []protocol.Sticker) (names []string) {
+	for _, sticker := range stickers {
+		if sticker.ID != nil {
+			names = append(names, ":"+sticker.Name+":")
+		}
+	}
+	return names
 }
 
 func embedsOf(m *persistence.PublicMessage) (embeds []*protocol.Embed) {

@@ -53,6 +53,7 @@ func extraTexts(m *persistence.PublicMessage) (texts []string) {
 			texts = append(texts, answer.Text)
 		}
 	}
+	texts = append(texts, stickerNames(extra.Stickers)...)
 	for _, embed := range embedsOf(m) {
 		texts = append(texts, embed.Title, embed.Description)
 		for _, field := range embed.Fields {

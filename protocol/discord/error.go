@@ -54,6 +54,7 @@ var (
 	ErrUnknownEmoji       = NewError(http.StatusNotFound, 10014, "Unknown Emoji")
 	ErrUnknownWebhook     = NewError(http.StatusNotFound, 10015, "Unknown Webhook")
 	ErrUnknownBan         = NewError(http.StatusNotFound, 10026, "Unknown Ban")
+	ErrUnknownSticker     = NewError(http.StatusNotFound, 10060, "Unknown Sticker")
 	ErrUnknownInteraction = NewError(http.StatusNotFound, 10062, "Unknown interaction")
 	ErrUnknownCommand     = NewError(http.StatusNotFound, 10063, "Unknown application command")
 	ErrUnknownEvent       = NewError(http.StatusNotFound, 10070, "Unknown Guild Scheduled Event")
@@ -62,6 +63,7 @@ var (
 	ErrForeignMessage     = NewError(http.StatusForbidden, 50005, "Cannot edit a message authored by another user")
 	ErrCannotDM           = NewError(http.StatusForbidden, 50007, "Cannot send messages to this user")
 	ErrMissingPermissions = NewError(http.StatusForbidden, 50013, "Missing Permissions")
+	ErrInvalidSticker     = NewError(http.StatusBadRequest, 50081, "Cannot use this sticker")
 	ErrThreadLocked       = NewError(http.StatusForbidden, 160005, "Thread is locked")
 	ErrAutoModBlocked     = NewError(http.StatusBadRequest, 200000, "Message was blocked by automatic moderation")
 

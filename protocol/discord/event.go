@@ -13,22 +13,23 @@ const (
 	EventInteractionCreate = "INTERACTION_CREATE"
 	EventUserUpdate        = "USER_UPDATE"
 
-	EventGuildCreate       = "GUILD_CREATE"
-	EventGuildUpdate       = "GUILD_UPDATE"
-	EventGuildDelete       = "GUILD_DELETE"
-	EventGuildEmojisUpdate = "GUILD_EMOJIS_UPDATE"
-	EventRoleCreate        = "GUILD_ROLE_CREATE"
-	EventRoleUpdate        = "GUILD_ROLE_UPDATE"
-	EventRoleDelete        = "GUILD_ROLE_DELETE"
-	EventMemberAdd         = "GUILD_MEMBER_ADD"
-	EventMemberUpdate      = "GUILD_MEMBER_UPDATE"
-	EventMemberRemove      = "GUILD_MEMBER_REMOVE"
-	EventMembersChunk      = "GUILD_MEMBERS_CHUNK"
-	EventBanAdd            = "GUILD_BAN_ADD"
-	EventBanRemove         = "GUILD_BAN_REMOVE"
-	EventAuditEntryCreate  = "GUILD_AUDIT_LOG_ENTRY_CREATE"
-	EventInviteCreate      = "INVITE_CREATE"
-	EventInviteDelete      = "INVITE_DELETE"
+	EventGuildCreate         = "GUILD_CREATE"
+	EventGuildUpdate         = "GUILD_UPDATE"
+	EventGuildDelete         = "GUILD_DELETE"
+	EventGuildEmojisUpdate   = "GUILD_EMOJIS_UPDATE"
+	EventGuildStickersUpdate = "GUILD_STICKERS_UPDATE"
+	EventRoleCreate          = "GUILD_ROLE_CREATE"
+	EventRoleUpdate          = "GUILD_ROLE_UPDATE"
+	EventRoleDelete          = "GUILD_ROLE_DELETE"
+	EventMemberAdd           = "GUILD_MEMBER_ADD"
+	EventMemberUpdate        = "GUILD_MEMBER_UPDATE"
+	EventMemberRemove        = "GUILD_MEMBER_REMOVE"
+	EventMembersChunk        = "GUILD_MEMBERS_CHUNK"
+	EventBanAdd              = "GUILD_BAN_ADD"
+	EventBanRemove           = "GUILD_BAN_REMOVE"
+	EventAuditEntryCreate    = "GUILD_AUDIT_LOG_ENTRY_CREATE"
+	EventInviteCreate        = "INVITE_CREATE"
+	EventInviteDelete        = "INVITE_DELETE"
 
 	EventScheduledCreate     = "GUILD_SCHEDULED_EVENT_CREATE"
 	EventScheduledUpdate     = "GUILD_SCHEDULED_EVENT_UPDATE"
@@ -98,11 +99,11 @@ var eventIntents = map[string]EventIntents{
 	EventReactionRemoveAll: reactionIntents, EventReactionRemoveEmoji: reactionIntents,
 	EventPollVoteAdd: pollIntents, EventPollVoteRemove: pollIntents,
 
-	EventGuildEmojisUpdate: {InGuild: IntentGuildExpressions},
-	EventWebhooksUpdate:    {InGuild: IntentGuildWebhooks},
-	EventVoiceStateUpdate:  {InGuild: IntentGuildVoiceStates},
-	EventPresenceUpdate:    {InGuild: IntentGuildPresences},
-	EventTypingStart:       {IntentGuildMessageTyping, IntentDirectMessageTyping},
+	EventGuildEmojisUpdate: {InGuild: IntentGuildExpressions}, EventGuildStickersUpdate: {InGuild: IntentGuildExpressions},
+	EventWebhooksUpdate:   {InGuild: IntentGuildWebhooks},
+	EventVoiceStateUpdate: {InGuild: IntentGuildVoiceStates},
+	EventPresenceUpdate:   {InGuild: IntentGuildPresences},
+	EventTypingStart:      {IntentGuildMessageTyping, IntentDirectMessageTyping},
 }
 
 // EventNames returns the names of all events that the gateway sends, sorted.

@@ -2,14 +2,15 @@ package discord
 
 // Guild is a community.
 type Guild struct {
-	ID          Snowflake   `json:"id"`
-	Name        string      `json:"name"`
-	Icon        *string     `json:"icon"`
-	Banner      *string     `json:"banner"`
-	Description *string     `json:"description"`
-	OwnerID     Snowflake   `json:"owner_id"`
-	Roles       List[Role]  `json:"roles"`
-	Emojis      List[Emoji] `json:"emojis"`
+	ID          Snowflake     `json:"id"`
+	Name        string        `json:"name"`
+	Icon        *string       `json:"icon"`
+	Banner      *string       `json:"banner"`
+	Description *string       `json:"description"`
+	OwnerID     Snowflake     `json:"owner_id"`
+	Roles       List[Role]    `json:"roles"`
+	Emojis      List[Emoji]   `json:"emojis"`
+	Stickers    List[Sticker] `json:"stickers"`
 
 	ApproximateMemberCount   *int `json:"approximate_member_count,omitempty"`
 	ApproximatePresenceCount *int `json:"approximate_presence_count,omitempty"`
@@ -36,7 +37,6 @@ type Guild struct {
 	HubType                     Null   `json:"hub_type"`
 	IncidentsData               Null   `json:"incidents_data"`
 	Features                    Empty  `json:"features"`
-	Stickers                    Empty  `json:"stickers"`
 	SystemChannelFlags          int    `json:"system_channel_flags"`
 	VerificationLevel           int    `json:"verification_level"`
 	DefaultMessageNotifications int    `json:"default_message_notifications"`

@@ -32,6 +32,7 @@ type MessageContent struct {
 	Embeds          List[Embed]         `json:"embeds"`
 	Attachments     List[Attachment]    `json:"attachments"`
 	Components      List[Component]     `json:"components"`
+	Stickers        []StickerItem       `json:"sticker_items,omitempty"`
 	Mentions        List[MentionedUser] `json:"mentions"`
 	MentionRoles    List[Snowflake]     `json:"mention_roles"`
 	Timestamp       Time                `json:"timestamp"`

@@ -48,6 +48,9 @@ const (
 	AuditBulkDelete    AuditAction = 73
 	AuditPin           AuditAction = 74
 	AuditUnpin         AuditAction = 75
+	AuditStickerCreate AuditAction = 90
+	AuditStickerUpdate AuditAction = 91
+	AuditStickerDelete AuditAction = 92
 	AuditEventCreate   AuditAction = 100
 	AuditEventUpdate   AuditAction = 101
 	AuditEventDelete   AuditAction = 102

@@ -14,6 +14,7 @@ const (
 	KindGroup     Kind = "direct_message_group"
 	KindRole      Kind = "role"
 	KindEmoji     Kind = "custom_emoji"
+	KindSticker   Kind = "sticker"
 	KindThread    Kind = "thread" // its UUID is that of its first message
 	KindWebhook   Kind = "webhook"
 	KindCommand   Kind = "command"
@@ -36,12 +37,12 @@ type Mapping struct {
 	Snowflake Snowflake
 }
 
-// Label is what a mention or a path needs to know about a channel, a category, a role or an emoji.
+// Label is what a mention or a path needs to know about a channel, a category, a role, an emoji or a sticker.
 type Label struct {
 	Ref
 	Community  protocol.CommunityID
 	Name       string
 	IsForum    bool
 	IsAnimated bool
-	File       protocol.FileID // of an emoji
+	File       protocol.FileID // of an emoji or sticker
 }

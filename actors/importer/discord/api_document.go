@@ -19,7 +19,7 @@ type apiMessage struct {
 	discord.Message
 	Attachments []apiAttachment                `json:"attachments"`
 	Embeds      []apiEmbed                     `json:"embeds"`
-	Stickers    []apiSticker                   `json:"sticker_items"`
+	Stickers    []discord.StickerItem          `json:"sticker_items"`
 	Components  json.RawMessage                `json:"components"`
 	Snapshots   []struct{ Message apiMessage } `json:"message_snapshots"`
 	Referenced  discord.Null                   `json:"referenced_message"`
@@ -59,12 +59,6 @@ func (a apiAttachment) name() string {
 		return protocol.SpoilerPrefix + name
 	}
 	return name
-}
-
-type apiSticker struct {
-	ID     discord.Snowflake
-	Name   string
-	Format int `json:"format_type"`
 }
 
 // UnmarshalJSON keeps the fields that it can read, so that no single message stops an import.
@@ -162,12 +156,11 @@ func exportedUser(u discord.User) user {
 	}
 }
 
-func exportedSticker(s apiSticker) sticker {
-	const lottie, gif = 3, 4
+func exportedSticker(s discord.StickerItem) sticker {
 	switch s.Format {
-	case lottie:
+	case discord.StickerLottie:
 		return sticker{Name: s.Name, Format: "Lottie"}
-	case gif:
+	case discord.StickerGIF:
 		return sticker{Name: s.Name, SourceURL: rest.File{IsMedia: true, Path: "/stickers/" + s.ID.String() + ".gif"}.String()}
 	}
 	return sticker{Name: s.Name, SourceURL: rest.File{Path: "/stickers/" + s.ID.String() + ".png"}.String()}

@@ -45,7 +45,6 @@ func (g *Guild) fetchFeatures(ctx context.Context) error {
 func (g *Guild) findMissingSettings() {
 	s := &g.guild
 	for reason, isUsed := range map[string]bool{
-		"there is no sticker picker here: only messages keep their stickers":                                              len(s.Stickers) > 0,
 		"the verification level isn't imported: see raid protection":                                                      s.VerificationLevel > 0,
 		"there is no filter for explicit media here":                                                                      s.ExplicitContentFilter > 0,
 		"requiring two-factor authentication is a setting of the whole server here":                                       s.MFALevel > 0,
@@ -76,6 +75,17 @@ func (w *structureWriter) addExpressions() {
 		}
 		w.addSlow(":"+e.Name+":", importer.Emoji{
 			Key: markup.EmojiKey(w.community, e.ID.String()), Community: w.community, Name: e.Name, Image: importer.File{Name: name, Path: image.String()},
+		})
+	}
+	for _, s := range w.guild.Stickers {
+		source := exportedSticker(s.StickerItem).SourceURL
+		if source == "" {
+			w.out.LeaveOut(s.Name, importer.KindSticker, "the animation format Lottie isn't supported")
+			continue
+		}
+		w.addSlow(s.Name, importer.Sticker{
+			Key: keyOf(s.ID), Community: w.community, Name: s.Name, Description: s.Description, Keywords: s.Tags,
+			Image: importer.File{Name: s.Name, Path: source},
 		})
 	}
 	for _, s := range w.sounds {

@@ -179,7 +179,7 @@ func (g *Guild) Withhold(channels map[importer.Key]bool) {
 
 // Parts implements importer.Source.
 func (g *Guild) Parts(context.Context) ([]importer.Part, error) {
-	size := len(g.members) + len(g.bans) + len(g.guild.Emojis) + len(g.sounds) + len(g.events) + 1
+	size := len(g.members) + len(g.bans) + len(g.guild.Emojis) + len(g.guild.Stickers) + len(g.sounds) + len(g.events) + 1
 	return []importer.Part{{Name: "roles, channels and members", Size: int64(size), Read: g.readStructure}}, nil
 }
 

@@ -126,7 +126,7 @@ func (t template) open() (*Guild, error) {
 	}
 	content, _ := json.Marshal(t.Guild) // it was JSON before
 	g := &Guild{ids: importer.IDs(fmt.Sprintf("Discord template %.8x", sha256.Sum256(content))), guild: t.Guild.Guild, channels: t.Guild.Channels}
-	g.guild.ID, g.guild.Icon, g.guild.Emojis = g.guild.Roles[0].ID, nil, nil
+	g.guild.ID, g.guild.Icon, g.guild.Emojis, g.guild.Stickers = g.guild.Roles[0].ID, nil, nil, nil
 	for i := range g.guild.Roles {
 		g.guild.Roles[i].Position = i
 	}

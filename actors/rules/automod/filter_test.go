@@ -221,6 +221,18 @@ func TestFingerprints(t *testing.T) {
 	if p := withFile("look", 100); p.IsShort || p != withFile("wow", 100) || p == withFile("look", 101) {
 		t.Error("with a short caption, only the file must count")
 	}
+	withSticker := func(text, name string) Print {
+		c := message(text)
+		c.Extra = &protocol.MessageExtra{Stickers: []protocol.Sticker{{Name: name}}}
+		return Fingerprint(c)
+	}
+	const longName = "Congratulations to everyone"
+	if p := withSticker("", longName); p.Hash == 0 || !p.IsShort || p != withSticker("", longName) || p == withSticker("", "Wave") {
+		t.Error("a sticker alone must count as a short message")
+	}
+	if withSticker("Claim your free prize", "Wave") != withSticker("Claim your free prize", "Hug") {
+		t.Error("a sticker must not disguise a repeated text")
+	}
 }
 
 func TestActionsAddUp(t *testing.T) {

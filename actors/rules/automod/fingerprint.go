@@ -10,7 +10,7 @@ import (
 
 // Print identifies similar messages.
 type Print struct {
-	Hash    uint64 // the same on all nodes; 0: the message has neither letters nor files
+	Hash    uint64 // the same on all nodes; 0: the message has no letters, files or stickers
 	Letters int    // 0: Hash is that of the files
 	IsShort bool   // the message has only a few words or emoji, and no link or file
 }
@@ -19,6 +19,7 @@ var emojiName = regexp.MustCompile(`:[\w+-]+:|:[\pL\pM\pN_]{1,32}:`)
 
 // Fingerprint hashes only letters, because spammers vary numbers, emoji and mentions, but in links the digits too. If a message
 // with files has a short text or none, the sizes of the files count instead, which stay the same when they are uploaded again.
+// Without text and files, the name of the first sticker counts.
 func Fingerprint(c *Content) (p Print) {
 	const prime = 1099511628211 // of the hash function FNV
 	var text strings.Builder
@@ -49,6 +50,12 @@ func Fingerprint(c *Content) (p Print) {
 		for _, f := range c.Files {
 			p.Hash += uint64(f.Size) * prime // in any order
 		}
+	}
+	if p.Hash == 0 && c.Extra != nil && len(c.Extra.Stickers) > 0 {
+		for _, r := range c.Extra.Stickers[0].Name {
+			p.Hash = (p.Hash ^ uint64(r)) * prime
+		}
+		p.Letters = 1 // like an emoji, it is short whatever its name
 	}
 	return p
 }

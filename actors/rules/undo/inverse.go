@@ -76,6 +76,7 @@ var Inverses = map[string]Inverse{
 	"role.create":            trashing(&protocol.RoleForceDelete.Operation),
 	"scheduledEvent.create":  trashing(&protocol.ScheduledEventDelete.Operation),
 	"sound.create":           trashing(&protocol.SoundDelete.Operation),
+	"sticker.create":         trashing(&protocol.StickerDelete.Operation),
 	"communityInvite.create": opposite(&protocol.CommunityInviteRevoke.Operation),
 	"webhook.create":         opposite(&protocol.WebhookDelete.Operation),
 
@@ -104,7 +105,8 @@ var Inverses = map[string]Inverse{
 	"nickname.set":   oldValues(&protocol.NicknameSet.Operation, "nickname"),
 	"role.update": oldValues(&protocol.RoleUpdate.Operation, "name", "permissions", "color", "hoist", "mentionable", "selfAssignable",
 		"roleGroup", "pickOne"),
-	"sound.update": oldValues(&protocol.SoundUpdate.Operation, "name", "emoji"),
+	"sound.update":   oldValues(&protocol.SoundUpdate.Operation, "name", "emoji"),
+	"sticker.update": oldValues(&protocol.StickerUpdate.Operation, "name", "description", "keywords"),
 
 	"role.assign":      {Requests: oldRoles},
 	"role.setOfMember": {Requests: oldRoles},

@@ -21,11 +21,11 @@ var declarations = []struct {
 	{Restorable, "from the trash", `alias.delete automod.delete category.delete channel.delete community.delete community.remove
 		emoji.delete member.remove message.delete message.remove message.removeMany moderation.ban moderation.deleteNote moderation.kick
 		raid.ban raid.kick reaction.clear report.deleteMessage role.assignMany role.delete role.forceDelete scheduledEvent.delete
-		sound.delete thread.remove thread.removeName user.delete`},
+		sound.delete sticker.delete thread.remove thread.removeName user.delete`},
 	{Restorable, "from the audit log", `alias.removeMember alias.rename category.rename channel.update channelmember.remove
 		community.update emoji.rename forum.update joining.update message.unpin moderation.deafen moderation.mute moderation.timeout
 		nickname.set override.change override.changeOfCategory override.set override.setOfCategory role.setOfMember role.unassign
-		role.update sound.update`},
+		role.update sound.update sticker.update`},
 
 	{Final, "that's its purpose, so it needs an owner's fresh login", `backup.deleteAll backup.replaceKeys channel.purge
 		community.purge trash.purge user.erase user.purge`},
@@ -80,7 +80,7 @@ var declarations = []struct {
 		report.appeal report.inquiry
 		reaction.add replay.capture report.message report.user role.assign role.create scheduledEvent.create sound.create
 		thread.addFollower thread.reply thread.subscribe upload.append upload.create upload.finish user.approve user.register
-		guard.add webhook.create`},
+		guard.add sticker.create webhook.create`},
 	{Nothing, "it restores", `audit.undo channel.restore community.restore trash.restore user.restore`},
 	{Nothing, "it logs in", `account.beginPasskey arrival.startErasure email.forgotPassword session.authorizeDesktop session.login
 		session.passkey session.passkeyChallenge session.reauthChallenge session.reauthenticate session.redeemDesktopCode

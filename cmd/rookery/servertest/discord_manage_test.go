@@ -290,6 +290,38 @@ func TestDiscordKeepsPrivateChannelsPrivate(t *testing.T) {
 	}...)
 }
 
+// TestDiscordManagesStickers starts with a member's sticker. In TestDiscordLibraries, bots upload their own.
+func TestDiscordManagesStickers(t *testing.T) {
+	const stickers, messages = "/guilds/$guild/stickers", "/channels/$general/messages"
+	g := newManagedGuild(t)
+	founder := uploader{t, sharedStage(t).nodes[0], strings.TrimPrefix(g.tokens["founder"], "Bearer ")}
+	purpose := map[string]any{"resourceType": protocol.FileSticker, "resourceId": g.vars["our_community"]}
+	g.vars["file"] = founder.mustUpload("a.png", "image/png", pixel, purpose).ID.String()
+	g.run([]manageStep{
+		{"founder", "POST /api/stickers/community/$our_community", `{"name":"Wave","fileId":"$file"}`, "201"},
+		{"plain", "GET " + stickers, "", `200; @wave=0.id; #.name=["Wave"]; 0.format_type=1`},
+		{"plain", "GET /guilds/$guild", "", `200; stickers.#.id=["$wave"]; emojis.#=0`},
+		{"plain", "GET /guilds/$guild/emojis/$wave", "", "404; code=10014"},
+		{"manager", "POST " + stickers, `{"name":"No file","tags":"x"}`, "400; code=50035"},
+		{"plain", "PATCH " + stickers + "/$wave", `{"name":"Hello"}`, noPermission},
+		{"manager", "PATCH " + stickers + "/$wave", `{"description":"A bird","tags":"hi"}`, "200; name=Wave; description=A bird; tags=hi"},
+		{"manager", "PATCH " + stickers + "/$wave", `{"name":"Hello","description":null}`, "200; name=Hello; description=; tags=hi"},
+		{"plain", "GET /stickers/$wave", "", "200; guild_id=$guild"},
+
+		{"plain", "POST " + messages, `{"sticker_ids":["$wave"]}`, `200; @sent=id; content=; sticker_items.#.id=["$wave"]`},
+		{"plain", "PATCH " + messages + "/$sent", `{"content":"Hi"}`, "200; content=Hi; sticker_items.0.name=Hello"},
+		{"plain", "POST " + messages, `{"sticker_ids":["$wave","$wave","$wave","$wave"]}`, "400; code=50035"},
+		{"manager", "POST /channels/$forum/threads", `{"name":"Hi","message":{"sticker_ids":["$wave"]}}`, "201; message.sticker_items.#=1"},
+
+		{"manager", "DELETE " + stickers + "/$wave", "", "204"},
+		{"plain", "GET " + stickers + "/$wave", "", "404; code=10060"},
+		{"plain", "GET /stickers/$wave", "", "404; code=10060"},
+		{"plain", "POST " + messages, `{"sticker_ids":["$wave"]}`, "400; code=50081"},
+		{"plain", "GET " + messages + "/$sent", "", "200; sticker_items.0.name=Hello"},
+		{"manager", "GET /guilds/$guild/audit-logs?action_type=92", "", `200; audit_log_entries.#.target_id=["$wave"]`},
+	}...)
+}
+
 func TestDiscordManagesGuild(t *testing.T) {
 	const emojis = "/guilds/$guild/emojis"
 	newManagedGuild(t).run([]manageStep{

@@ -221,12 +221,13 @@ func TestBotRefusals(t *testing.T) {
 		}
 		return slices.Sorted(slices.Values(lines))
 	}
-	for _, path := range []string{"/guilds/$guild/members/$target", "/guilds/$guild/members/$target", "/invites/secret", "/stickers/" + b.token} {
+	const member = "/guilds/$guild/members/$target"
+	for _, path := range []string{member, member, "/invites/secret", "/stage-instances/" + b.token} {
 		b.send("DELETE", path, nil)
 	}
 	want := []string{
 		b.expand("DELETE /v10/guilds/$guild/members/$target: KICK_USER"), "DELETE /v10/invites/…: Unknown Invite",
-		"DELETE /v10/stickers/…: Rookery does not support stickers",
+		"DELETE /v10/stage-instances/…: Rookery does not support stages",
 	}
 	if got := list(); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -103,7 +103,7 @@ func TestDiscordErrors(t *testing.T) {
 	}{
 		{discord.ErrUnknownRoute, "GET", "/nothing", ""},
 		{discord.Unsupported(""), "POST", "/oauth2/token", ""},
-		{discord.Unsupported(""), "POST", "/channels/$general/messages", `{"sticker_ids":["1"]}`},
+		{discord.ErrInvalidSticker, "POST", "/channels/$general/messages", `{"sticker_ids":["1"]}`},
 		{discord.ErrUnknownGuild, "GET", "/guilds/1", ""},
 		{discord.ErrUnknownUser, "GET", "/users/1", ""},
 		{discord.ErrUnknownMember, "GET", "/guilds/$guild/members/1", ""},

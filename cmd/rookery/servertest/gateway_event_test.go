@@ -281,6 +281,9 @@ func TestGatewayGuildEvents(t *testing.T) {
 	c.vars["picture"] = uploader{t, c.stage.nodes[0], c.owner.Token}.mustUpload("a.png", "image/png", pixel,
 		map[string]any{"resourceType": "CUSTOM_EMOJI", "resourceId": c.owner.Community}).ID.String()
 	c.do(`POST /api/custom-emoji/community/$community {"name":"rook","fileId":"$picture"}`, "GUILD_EMOJIS_UPDATE emojis.0.name=rook")
+	c.vars["picture"] = uploader{t, c.stage.nodes[0], c.owner.Token}.mustUpload("a.png", "image/png", pixel,
+		map[string]any{"resourceType": "STICKER", "resourceId": c.owner.Community}).ID.String()
+	c.do(`POST /api/stickers/community/$community {"name":"Hi","fileId":"$picture"}`, "GUILD_STICKERS_UPDATE stickers.0.name=Hi")
 
 	c.do(`DELETE /api/users/admin/$ada`, left)
 	c.do(`DELETE /api/roles/community/$community/$role`)

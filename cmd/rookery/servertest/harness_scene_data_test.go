@@ -311,7 +311,7 @@ func (s *scene) addScheduledEvent() {
 		`{"timeZone":"UTC","start":"2090-05-01T18:00","repeat":{"frequency":"daily"}}`))
 }
 
-// addAttachments adds files in a public, a private and a hidden channel, and an emoji and a sound of the community.
+// addAttachments adds files in a public, a private and a hidden channel, and an emoji, a sticker and a sound of the community.
 func (s *scene) addAttachments() {
 	attached := func(name, message string) {
 		s.setVar(name, s.insertNew("file", "filename,mime_type,file_type,size,width,height,checksum,uploaded_by,resource_type,storage_path,message_id",
@@ -323,6 +323,10 @@ func (s *scene) addAttachments() {
 	s.setVar("emoji", s.insertNew("file", "filename,mime_type,file_type,size,width,height,checksum,uploaded_by,resource_type,storage_path,community_id",
 		"emoji.png", "image/png", "IMAGE", 0, 0, 0, "x", s.id("founder"), "CUSTOM_EMOJI", newID().String(), s.id("community")))
 	s.setVar("customEmoji", s.insertNew("custom_emoji", "name,community_id,file_id", "rook", s.id("community"), s.id("emoji")))
+	s.setVar("stickerFile", s.insertNew("file",
+		"filename,mime_type,file_type,size,width,height,checksum,uploaded_by,resource_type,storage_path,community_id",
+		"wave.png", "image/png", "IMAGE", 0, 0, 0, "x", s.id("founder"), protocol.FileSticker, newID().String(), s.id("community")))
+	s.setVar("sticker", s.insertNew("sticker", "name,community_id,file_id", "Wave", s.id("community"), s.id("stickerFile")))
 	for _, name := range []string{"soundFile", "newSoundFile"} {
 		s.setVar(name, s.insertNew("file", "filename,mime_type,file_type,size,checksum,uploaded_by,resource_type,storage_path,community_id",
 			"horn.mp3", "audio/mpeg", "AUDIO", 0, "x", s.id("founder"), protocol.FileSound, newID().String(), s.id("community")))

@@ -38,7 +38,8 @@ func TestImportedMessages(t *testing.T) {
 		}
 	}
 	// The thumbnail, the picture and the sticker; none of them a second time as an attachment, and none from elsewhere.
-	bea.Until(`[...document.querySelectorAll("[data-message] img")].filter((i) => i.src.includes("/api/file/") && i.naturalWidth).length === 3`)
+	bea.Until(`[...document.querySelectorAll("[data-message] img")]
+		.filter((i) => (i.src.includes("/api/file/") || i.alt === "Sticker: party owl") && i.naturalWidth).length === 3`)
 	if foreign := webtest.Eval[[]string](bea, `performance.getEntriesByType("resource").map((r) => r.name).filter((url) => !url.startsWith(location.origin) && !/^(data|blob):/.test(url))`); len(foreign) > 0 {
 		t.Errorf("the browser loaded from other servers: %q", foreign)
 	}

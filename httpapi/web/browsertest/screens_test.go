@@ -187,6 +187,7 @@ var screens = []screen{
 	}, pane},
 	{"reply to a report", func(p *webtest.Person) { p.Click("Reply and close"); p.See("Everyone who reported this") }, dialog},
 	{"custom emoji", openPath("C/settings/emoji", "No custom emoji yet"), pane},
+	{"stickers", func(p *webtest.Person) { p.Click("Stickers"); p.See("No stickers yet") }, pane},
 	{"soundboard", openPath("C/settings/soundboard", "No sounds yet"), pane},
 	{"AutoMod", openPath("C/settings/automod", "Recommended protection"), pane},
 	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},

@@ -39,6 +39,9 @@ var auditCounterparts = []auditCounterpart{
 	{discord.AuditEmojiCreate, discord.KindEmoji, []string{"emoji.create"}},
 	{discord.AuditEmojiUpdate, discord.KindEmoji, []string{"emoji.rename"}},
 	{discord.AuditEmojiDelete, discord.KindEmoji, []string{"emoji.delete"}},
+	{discord.AuditStickerCreate, discord.KindSticker, []string{"sticker.create"}},
+	{discord.AuditStickerUpdate, discord.KindSticker, []string{"sticker.update"}},
+	{discord.AuditStickerDelete, discord.KindSticker, []string{"sticker.delete"}},
 	{discord.AuditEventCreate, discord.KindEvent, []string{"scheduledEvent.create"}},
 	{discord.AuditEventUpdate, discord.KindEvent, []string{"scheduledEvent.update", "scheduledEvent.setOccurrence"}},
 	{discord.AuditEventDelete, discord.KindEvent, []string{"scheduledEvent.delete"}},
@@ -47,7 +50,7 @@ var auditCounterparts = []auditCounterpart{
 // auditKeys has Discord's names of the fields whose values need no translation.
 var auditKeys = map[string]string{
 	"name": "name", "description": "description", "topic": "topic", "slowModeSeconds": "rate_limit_per_user",
-	"hoist": "hoist", "mentionable": "mentionable", "userLimit": "user_limit", "location": "location",
+	"hoist": "hoist", "mentionable": "mentionable", "userLimit": "user_limit", "location": "location", "keywords": "tags",
 }
 
 // settingEntries returns the entries of auditCounterparts that a query selects, and adds their users to a map.

@@ -20,15 +20,16 @@ const largeGuild = 250
 
 // knownGuild is what a bot has received about a guild. It is replaced, and never changed.
 type knownGuild struct {
-	ID        discord.Snowflake               `json:"id"`
-	OwnerID   discord.Snowflake               `json:"owner"`
-	AdminRole protocol.RoleID                 `json:"admin,omitzero"`
-	Everyone  protocol.RoleID                 `json:"everyone,omitzero"`
-	Roles     map[discord.Snowflake]uint64    `json:"roles"`    // their hashes
-	Channels  map[protocol.AnyID]knownChannel `json:"channels"` // and categories
-	EmojiHash uint64                          `json:"emoji"`
-	Log       knownLog                        `json:"log,omitzero"`
-	Invites   knownInvites                    `json:"invites,omitzero"`
+	ID          discord.Snowflake               `json:"id"`
+	OwnerID     discord.Snowflake               `json:"owner"`
+	AdminRole   protocol.RoleID                 `json:"admin,omitzero"`
+	Everyone    protocol.RoleID                 `json:"everyone,omitzero"`
+	Roles       map[discord.Snowflake]uint64    `json:"roles"`    // their hashes
+	Channels    map[protocol.AnyID]knownChannel `json:"channels"` // and categories
+	EmojiHash   uint64                          `json:"emoji"`
+	StickerHash uint64                          `json:"stickers,omitzero"` // 0: it has none
+	Log         knownLog                        `json:"log,omitzero"`
+	Invites     knownInvites                    `json:"invites,omitzero"`
 
 	askedAt time.Time // for the outline; the events that had arrived by then are in it
 }
@@ -48,6 +49,7 @@ type guildParts struct {
 	channels   []discord.Channel // the categories first
 	channelIDs []protocol.AnyID  // in the same order
 	emojis     []discord.Emoji
+	stickers   []discord.Sticker
 }
 
 func (s *step) readGuild(community protocol.CommunityID) (p guildParts, known *knownGuild, err error) {
@@ -58,11 +60,17 @@ func (s *step) readGuild(community protocol.CommunityID) (p guildParts, known *k
 	if p.emojis, err = p.Emojis(); err != nil {
 		return p, nil, err
 	}
+	if p.stickers, err = p.Stickers(); err != nil {
+		return p, nil, err
+	}
 	p.roles = p.Roles()
 	p.channels, p.channelIDs = p.channelSettings()
 	known = &knownGuild{
 		ID: p.GuildID, EmojiHash: hashOf(p.emojis), askedAt: askedAt,
 		Roles: map[discord.Snowflake]uint64{}, Channels: map[protocol.AnyID]knownChannel{},
+	}
+	if len(p.stickers) > 0 {
+		known.StickerHash = hashOf(p.stickers)
 	}
 	for i, r := range p.Native.Roles {
 		known.Roles[p.roles[i].ID] = hashOf(p.roles[i])
@@ -197,6 +205,9 @@ func (s *step) sendChanges(old, current *knownGuild, p guildParts) {
 	}
 	if old.EmojiHash != current.EmojiHash {
 		s.send(discord.EventGuildEmojisUpdate, discord.GuildEmojis{GuildID: old.ID, Emojis: p.emojis})
+	}
+	if old.StickerHash != current.StickerHash {
+		s.send(discord.EventGuildStickersUpdate, discord.GuildStickers{GuildID: old.ID, Stickers: p.stickers})
 	}
 }
 

@@ -41,7 +41,8 @@ func always(r eventRule) eventRule {
 
 var (
 	structureRule = always(becomes((*step).structureChanged, discord.EventGuildCreate, discord.EventGuildDelete,
-		discord.EventRoleCreate, discord.EventRoleUpdate, discord.EventRoleDelete, discord.EventGuildEmojisUpdate,
+		discord.EventRoleCreate, discord.EventRoleUpdate, discord.EventRoleDelete,
+		discord.EventGuildEmojisUpdate, discord.EventGuildStickersUpdate,
 		discord.EventChannelCreate, discord.EventChannelUpdate, discord.EventChannelDelete))
 	presenceRule = becomes((*step).presenceChanged, discord.EventPresenceUpdate)
 	voiceRule    = becomes((*step).voiceChanged, discord.EventVoiceStateUpdate)
@@ -104,6 +105,8 @@ var eventRules = map[string]eventRule{
 	protocol.EventEmojiCreated.Name:           structureRule,
 	protocol.EventEmojiUpdated.Name:           structureRule,
 	protocol.EventEmojiDeleted.Name:           structureRule,
+	protocol.EventStickerChanged.Name:         structureRule,
+	protocol.EventStickerDeleted.Name:         structureRule,
 
 	protocol.EventUserOnline.Name:              presenceRule,
 	protocol.EventUserOffline.Name:             presenceRule,

@@ -85,7 +85,7 @@ func (v *View) RefsOf(kinds []discord.Kind, ids ...discord.Snowflake) (map[disco
 var unknownByKind = map[discord.Kind]*discord.Error{
 	discord.KindUser: discord.ErrUnknownUser, discord.KindCommunity: discord.ErrUnknownGuild, discord.KindRole: discord.ErrUnknownRole,
 	discord.KindEmoji: discord.ErrUnknownEmoji, discord.KindWebhook: discord.ErrUnknownWebhook, discord.KindCommand: discord.ErrUnknownCommand,
-	discord.KindEvent: discord.ErrUnknownEvent, discord.KindOther: discord.ErrUnknownRoute,
+	discord.KindEvent: discord.ErrUnknownEvent, discord.KindSticker: discord.ErrUnknownSticker, discord.KindOther: discord.ErrUnknownRoute,
 }
 
 // Resolve returns the UUID of a snowflake, or Discord's error for an unknown thing of that kind. For the role @everyone,

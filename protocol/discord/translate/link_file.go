@@ -48,7 +48,9 @@ func (v *View) fileAt(path []string) (file protocol.FileID, err error) {
 	name, _, _ := strings.Cut(path[len(path)-1], ".")
 	switch {
 	case len(path) == 2 && path[0] == "emojis":
-		return v.EmojiFile(name)
+		return v.FileOf(discord.KindEmoji, name)
+	case len(path) == 2 && path[0] == "stickers":
+		return v.FileOf(discord.KindSticker, name)
 	case len(path) != 3:
 	case path[0] == "attachments":
 		if file, _, isGenuine := v.ReadFileToken(path[1]); isGenuine {
@@ -60,10 +62,10 @@ func (v *View) fileAt(path []string) (file protocol.FileID, err error) {
 	return file, nil
 }
 
-// EmojiFile returns the file of the emoji with a snowflake, or zero.
-func (v *View) EmojiFile(snowflake string) (file protocol.FileID, err error) {
-	id, _ := discord.ParseSnowflake(snowflake) // no emoji has the ID 0
-	known, err := KnownIDs[protocol.AnyID](v, discord.KindEmoji, []discord.Snowflake{id})
+// FileOf returns the file of the emoji or sticker with a snowflake, or zero.
+func (v *View) FileOf(kind discord.Kind, snowflake string) (file protocol.FileID, err error) {
+	id, _ := discord.ParseSnowflake(snowflake) // nothing has the ID 0
+	known, err := KnownIDs[protocol.AnyID](v, kind, []discord.Snowflake{id})
 	if len(known) == 0 {
 		return file, err
 	}

@@ -47,7 +47,7 @@ type messageBatch struct {
 	users         map[protocol.UserID]discord.User
 	ids           IDs
 	polls         map[protocol.MessageID]*discord.Poll
-	emoji         map[protocol.AnyID]discord.Label
+	emoji         map[protocol.AnyID]discord.Label // and stickers
 }
 
 func extraOf(m *protocol.Message) protocol.MessageExtra { return orZero(m.Extra) }
@@ -125,12 +125,15 @@ func (b *messageBatch) loadMentioned(messages []protocol.Message) (err error) {
 			id, _ := protocol.ParseCustomReaction(r.Emoji)
 			refs = append(refs, discord.RefTo(discord.KindEmoji, id))
 		}
+		for _, sticker := range extraOf(m).Stickers {
+			refs = append(refs, discord.RefTo(discord.KindSticker, orZero(sticker.ID)))
+		}
 		for _, text := range embedTexts(extraOf(m).Embeds) {
 			refs = append(refs, refsInText(text)...)
 		}
 	}
 	for _, ref := range refs {
-		if ref.Kind == discord.KindEmoji && !ref.ID.IsZero() {
+		if (ref.Kind == discord.KindEmoji || ref.Kind == discord.KindSticker) && !ref.ID.IsZero() {
 			emoji = append(emoji, ref.ID)
 		}
 	}
@@ -270,6 +273,11 @@ func (b *messageBatch) content(m *protocol.Message) discord.MessageContent {
 	}
 	for _, e := range extra.Embeds {
 		c.Embeds = append(c.Embeds, b.embed(e, m))
+	}
+	for _, sticker := range extra.Stickers {
+		if sticker.ID != nil { // an imported one is among the attachments
+			c.Stickers = append(c.Stickers, stickerItem(*sticker.ID, sticker.Name, b.ids, b.emoji))
+		}
 	}
 	return c
 }

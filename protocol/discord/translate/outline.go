@@ -50,6 +50,9 @@ func refsIn(o *protocol.Outline) []discord.Ref {
 	for _, e := range o.Emoji {
 		add(discord.KindEmoji, e.ID)
 	}
+	for _, s := range o.Stickers {
+		add(discord.KindSticker, s.ID)
+	}
 	for _, k := range o.Categories {
 		add(discord.KindCategory, k.ID)
 		addOverrides(k.Overrides)
@@ -82,6 +85,9 @@ func (o *Outline) Guild() (discord.Guild, error) {
 	}
 	if err == nil {
 		g.Emojis, err = o.Emojis()
+	}
+	if err == nil {
+		g.Stickers, err = o.Stickers()
 	}
 	return g, err
 }

@@ -32,7 +32,7 @@ func (v *View) sendPoll(c Conversation, req *discord.MessageRequest, files []pro
 	if req.EnforceNonce && req.Nonce != "" {
 		request["nonce"], rest.Nonce = req.Nonce, req.Nonce+" text"
 	}
-	if req.Content.OrZero() != "" || len(req.Embeds.OrZero())+len(files) > 0 {
+	if req.Content.OrZero() != "" || len(req.Embeds.OrZero())+len(req.StickerIDs)+len(files) > 0 {
 		if _, err := v.Send(c, &rest, files); err != nil {
 			return m, err
 		}

@@ -75,9 +75,6 @@ func KnownIDs[ID ~[16]byte](v *View, kind discord.Kind, snowflakes []discord.Sno
 
 // SendFields returns the fields that message.send, thread.reply and post.create share. files are uploaded already.
 func (v *View) SendFields(c Conversation, req *discord.MessageRequest, files []protocol.FileID) (Fields, error) {
-	if len(req.StickerIDs) > 0 {
-		return nil, discord.Unsupported("stickers")
-	}
 	if req.Poll != nil {
 		return nil, discord.Unsupported("polls in posts, or in the messages of webhooks and interactions")
 	}
@@ -89,6 +86,11 @@ func (v *View) SendFields(c Conversation, req *discord.MessageRequest, files []p
 		spans = []protocol.SpanInput{plainSpan("")}
 	}
 	request := Fields{"spans": spans, "rich": rich, "attachments": append([]protocol.FileID{}, files...)}
+	if len(req.StickerIDs) > 0 {
+		if request["stickerIds"], err = v.stickersToSend(req.StickerIDs); err != nil {
+			return nil, err
+		}
+	}
 	if req.EnforceNonce {
 		request["nonce"] = req.Nonce
 	}

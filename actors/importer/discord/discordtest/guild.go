@@ -29,15 +29,15 @@ func (id ID) Time() string {
 
 // Guild is the only server of the fake.
 type Guild struct {
-	ID, Owner              ID
-	Name                   string
-	Roles                  []Role     // from @everyone upward
-	Channels               []*Channel // with the threads
-	Members                []*Member  // by ID, with the bot
-	Banned                 []ID
-	Emoji, Sounds, AutoMod []Object
-	Events                 []Object
-	Interested             []ID // in each event
+	ID, Owner                        ID
+	Name                             string
+	Roles                            []Role     // from @everyone upward
+	Channels                         []*Channel // with the threads
+	Members                          []*Member  // by ID, with the bot
+	Banned                           []ID
+	Emoji, Stickers, Sounds, AutoMod []Object
+	Events                           []Object
+	Interested                       []ID // in each event
 }
 
 // Role is a role.

@@ -44,6 +44,7 @@ func (s *Server) guild() any {
 	return Object{
 		"id": s.ID, "name": s.Name, "icon": "1a2b", "splash": "3c4d", "description": "Seeds & <soil>", "owner_id": s.Owner, "roles": roles, "emojis": s.Emoji,
 		"features": []string{"COMMUNITY"}, "system_channel_id": IDAt(1), "verification_level": 1, "max_presences": nil,
+		"stickers": s.Stickers,
 	}
 }
 

@@ -33,6 +33,10 @@ func Sample() *Guild {
 		},
 		Emoji:  []Object{{"id": emoji, "name": "sprout", "roles": []ID{}}, {"id": emoji + 1, "name": "badge", "roles": []ID{StaffRole}}},
 		Sounds: []Object{{"sound_id": IDAt(32), "name": "Rain", "volume": 0.5, "emoji_name": "💧"}},
+		Stickers: []Object{
+			{"id": IDAt(35), "name": "Wave", "description": nil, "tags": "hi", "format_type": 1},
+			{"id": IDAt(36), "name": "Spin", "format_type": 3},
+		},
 		Events: []Object{{
 			"id": IDAt(36), "name": "Harvest party", "status": 1, "entity_type": 3, "entity_metadata": Object{"location": "The barn"},
 			"scheduled_start_time": "2080-09-21T16:00:00+00:00", "scheduled_end_time": "2080-09-21T22:00:00+00:00", "creator_id": Olga,

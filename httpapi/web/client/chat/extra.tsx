@@ -1,10 +1,10 @@
 import { Forward } from "lucide";
 import { Fragment } from "preact";
 import { Components } from "../command/components";
+import { SentSticker } from "../emoji/sticker";
 import { withDirection } from "../grammar/direction";
-import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
-import type { Attachment, Forwarded, Message, Sticker } from "../sdk/types";
+import type { Forwarded, Message } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { componentRows } from "../state/extra";
@@ -56,6 +56,8 @@ export function Extra({ message, above }: Props) {
     ) : null;
   }
   const fileOf = (id: string | null | undefined) => attachments.find((file) => file.id === id);
+  const imageOf = (id?: string) => (fileOf(id)?.fileType === "IMAGE" ? id : undefined);
+  const origin = (extra?.forwarded ?? message).channelId;
   return (
     <>
       {extra?.embeds?.map((embed, i) => (
@@ -65,19 +67,8 @@ export function Extra({ message, above }: Props) {
         </Fragment>
       ))}
       {extra?.stickers?.map((sticker, i) => (
-        <StickerPicture key={i} sticker={sticker} file={fileOf(sticker.fileId)} />
+        <SentSticker key={i} sticker={{ ...sticker, fileId: imageOf(sticker.fileId) }} channelId={origin} />
       ))}
     </>
   );
-}
-
-/** The longer side of a sticker, in CSS pixels. */
-const stickerSize = 160;
-
-function StickerPicture({ sticker: { name = "" }, file }: { sticker: Sticker; file: Attachment | undefined }) {
-  const label = name ? text.account.namedSticker(name) : text.account.sticker;
-  if (file?.fileType !== "IMAGE") return <p class={css.nameOnly}>{label}</p>;
-  const ratio = file.width && file.height ? file.width / file.height : 1;
-  const room = { width: `${stickerSize * Math.min(1, ratio)}px`, aspectRatio: `${ratio}` }; // known before it loads
-  return <img class={css.sticker} src={fileUrl(file.id, stickerSize)} alt={label} title={name} style={room} />;
 }

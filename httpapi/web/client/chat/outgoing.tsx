@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { CircleAlert, Clock } from "lucide";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { ComposerFiles, describeProgress } from "../composer/files";
+import { SentSticker } from "../emoji/sticker";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
@@ -73,6 +74,7 @@ export function OutgoingRow({ message, follows, isElsewhere }: Props) {
         {!follows && <Head message={message} />}
         <div class={css.waiting}>
           <Markdown spans={message.spans} />
+          {message.sticker && <SentSticker sticker={message.sticker} channelId={message.where.id} />}
         </div>
         {failedFile || reason ? (
           <ComposerFiles draftId={nonce} />
@@ -108,15 +110,23 @@ export function OutgoingRow({ message, follows, isElsewhere }: Props) {
   );
 }
 
-const EditOrDiscard = ({ message: { nonce, spans }, hasTextBox }: { message: Outgoing; hasTextBox: boolean }) => (
+const EditOrDiscard = ({
+  message: { nonce, spans, sticker },
+  hasTextBox,
+}: {
+  message: Outgoing;
+  hasTextBox: boolean;
+}) => (
   <>
-    <Button
-      size="small"
-      kind="quiet"
-      onClick={() => (hasTextBox ? editAgain(nonce) : copyAndConfirm(plainText(spans)))}
-    >
-      {hasTextBox ? text.message.edit : text.chat.copyText}
-    </Button>
+    {!sticker && (
+      <Button
+        size="small"
+        kind="quiet"
+        onClick={() => (hasTextBox ? editAgain(nonce) : copyAndConfirm(plainText(spans)))}
+      >
+        {hasTextBox ? text.message.edit : text.chat.copyText}
+      </Button>
+    )}
     <Button size="small" kind="quiet" onClick={() => deleteOutgoing(nonce)}>
       {text.message.discard}
     </Button>

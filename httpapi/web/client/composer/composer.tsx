@@ -17,7 +17,7 @@ import { editLast } from "../state/editing";
 import { isCustomReaction } from "../state/emoji";
 import { onKeys } from "../state/key";
 import { instance } from "../state/me";
-import { sendMessage } from "../state/outbox";
+import { sendMessage, sendSticker } from "../state/outbox";
 import { narrow } from "../state/panel";
 import { showTyping, stopTyping } from "../state/typing";
 import { addFiles, uploadsOf } from "../state/upload";
@@ -119,7 +119,13 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
     else if (addFiles(draftId, [...chosen], memo) > 0) toast(text.message.tooMany(maxAttachments), "error");
   };
   const insertEmoji = async (anchor: Element) => {
-    const emoji = await pickEmoji(anchor, { withCustom: true });
+    const emoji = await pickEmoji(anchor, {
+      withCustom: true,
+      onSticker(sticker) {
+        setShowsTools(false);
+        sendSticker(where, sticker, parentId);
+      },
+    });
     if (emoji) editor.current?.insert(isCustomReaction(emoji) ? `${emojiLabel(emoji)} ` : emoji);
   };
   const handleKey = onKeys({

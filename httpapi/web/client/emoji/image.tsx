@@ -21,7 +21,7 @@ export const EmojiImage = ({ emoji }: { emoji: CustomEmoji }) => (
 );
 
 /** Scrolling fast through hundreds of emoji can exceed the server's rate limit, which lasts for up to ten seconds. */
-const retryDelay = 10_000;
+export const retryDelay = 10_000;
 
 /**
  * An emoji as reactions name it: a character or a custom emoji. `fallback` is shown for a custom emoji that is deleted or

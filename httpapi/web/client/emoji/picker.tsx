@@ -21,10 +21,12 @@ import { alignedLeft, direction } from "../parts/direction";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { memo } from "../parts/memo";
+import type { CommunitySticker } from "../sdk/types";
 import { communityOf } from "../state/community";
 import { customEmojiIn, isCustomReaction, reactionOf, typedAs } from "../state/emoji";
 import { onKeys } from "../state/key";
 import { openCommunity } from "../state/nickname";
+import { findStickers, stickersIn } from "../state/sticker";
 import { text } from "../text";
 import { pendingWork } from "../wire/pending-work";
 import { findCustomEmoji } from "./custom";
@@ -32,6 +34,7 @@ import { type Emoji, emoji, findEmoji } from "./data";
 import { AnyEmoji } from "./image";
 import * as css from "./picker.module.css";
 import { addRecent, habits, storeTone } from "./recent";
+import { StickerImage } from "./sticker";
 
 /** The icons of the Unicode groups by their numbers. Group 2 has only parts of emoji. */
 const unicodeGroups: Record<number, [icon: IconNode, title: string]> = {
@@ -45,13 +48,18 @@ const unicodeGroups: Record<number, [icon: IconNode, title: string]> = {
   8: [Heart, text.emoji.groups.symbols],
   9: [Flag, text.emoji.groups.flags],
 };
-const columns = 8;
+const emojiColumns = 8;
+const stickerColumns = 3;
 
-/**
- * Lets the user choose an emoji beside an element. Returns undefined if they close the picker. `withCustom` offers the
- * custom emoji of the open community too, which are returned as reactions name them.
- */
-export async function pickEmoji(anchor: Element, { withCustom = false } = {}): Promise<string | undefined> {
+interface Offer {
+  /** Offers the custom emoji of the open community too, which are returned as reactions name them. */
+  withCustom?: boolean;
+  /** With `withCustom`, adds a tab with the community's stickers. Choosing one closes the picker. */
+  onSticker?: (sticker: CommunitySticker) => void;
+}
+
+/** Lets the user choose an emoji beside an element. Returns undefined if they close the picker. */
+export async function pickEmoji(anchor: Element, { withCustom, onSticker }: Offer = {}): Promise<string | undefined> {
   // A menu entry or a message's toolbar is gone when the picker closes, so they must first pass the focus on.
   document.querySelector<HTMLElement>("[role=menu]:popover-open")?.hidePopover();
   await new Promise<void>((afterClick) => pendingWork.after(0, afterClick));
@@ -68,7 +76,12 @@ export async function pickEmoji(anchor: Element, { withCustom = false } = {}): P
     };
     render(
       <OverlayBoundary onClose={close}>
-        <Picker anchor={anchor} communityId={withCustom ? openCommunity.peek() : undefined} onDone={close} />
+        <Picker
+          anchor={anchor}
+          communityId={withCustom ? openCommunity.peek() : undefined}
+          onSticker={onSticker}
+          onDone={close}
+        />
       </OverlayBoundary>,
       host,
     );
@@ -79,7 +92,8 @@ interface Section {
   key: string;
   title: string;
   icon?: IconNode;
-  list: Pick<Emoji, "char" | "name" | "tones">[];
+  /** For a sticker, `char` is its ID. */
+  list: (Pick<Emoji, "char" | "name" | "tones"> & { sticker?: CommunitySticker })[];
 }
 
 /** The emoji that Enter chooses, with its element. */
@@ -89,30 +103,42 @@ interface Option {
   name: string;
 }
 
-interface Props {
+interface Props extends Pick<Offer, "onSticker"> {
   anchor: Element;
   /** The community whose custom emoji are offered. */
   communityId?: string;
   onDone: (char?: string) => void;
 }
 
-function Picker({ anchor, communityId, onDone }: Props) {
+function Picker({ anchor, communityId, onSticker, onDone }: Props) {
   const panel = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const [query, setQuery] = useState("");
   const [tone, setTone] = useState(habits().tone);
   const [active, setActive] = useState<Option>();
-  const custom = communityId ? customEmojiIn(communityId) : undefined;
-  const sections = useMemo(() => sectionsFor(query, communityId), [query, emoji.value, custom?.value]);
+  const [showsStickers, setShowsStickers] = useState(false);
+  const stickers = communityId && showsStickers ? stickersIn(communityId) : undefined;
+  const custom = stickers ?? (communityId ? customEmojiIn(communityId) : undefined);
+  const sections = useMemo(
+    () => (communityId && stickers ? stickerSections(query, communityId) : sectionsFor(query, communityId)),
+    [query, emoji.value, custom, custom?.value],
+  );
+  const source = stickers ?? emoji;
+  const columns = stickers ? stickerColumns : emojiColumns;
+  const searchLabel = stickers ? text.sticker.search : text.emoji.findEmoji;
+  const noStickers = stickers?.value?.length ? text.sticker.noneFound : text.sticker.noneToSend;
 
   useLayoutEffect(() => {
     const element = panel.current;
     if (!element) return;
     element.showPopover();
     place(element, anchor.getBoundingClientRect());
-    // Not in the search field on touch screens, where the keyboard would cover the emoji.
-    (matchMedia("(pointer: fine)").matches ? element.querySelector("input") : list.current)?.focus();
   }, [anchor]);
+  useLayoutEffect(() => {
+    // Not in the search field on touch screens, where the keyboard would cover the emoji.
+    (matchMedia("(pointer: fine)").matches ? panel.current?.querySelector("input") : list.current)?.focus();
+    list.current?.scrollTo(0, 0);
+  }, [anchor, showsStickers]);
 
   const options = () => [...(list.current?.querySelectorAll<HTMLElement>("[role=option]") ?? [])];
   const setActiveElement = (next: HTMLElement | undefined, { scroll = true } = {}) => {
@@ -128,12 +154,21 @@ function Picker({ anchor, communityId, onDone }: Props) {
     const next = Math.min(all.length - 1, Math.max(0, (active ? all.indexOf(active.element) : -1) + step));
     setActiveElement(all[next]);
   };
+  const switchTo = (toStickers: boolean) => {
+    if (toStickers !== showsStickers) setActiveElement(undefined);
+    setShowsStickers(toStickers);
+  };
+  const choose = (char: string) => {
+    const sticker = stickers?.value?.find(({ id }) => id === char);
+    if (sticker) onSticker?.(sticker);
+    onDone(stickers ? undefined : char);
+  };
   const handleKey = onKeys({
     ArrowRight: move(direction()),
     ArrowLeft: move(-direction()),
     ArrowDown: move(columns),
     ArrowUp: move(-columns),
-    Enter: () => active && onDone(active.char),
+    Enter: () => active && choose(active.char),
   });
   const handleMouseOver = (event: Event) => {
     const option = (event.target as Element).closest<HTMLElement>("[role=option]");
@@ -141,7 +176,7 @@ function Picker({ anchor, communityId, onDone }: Props) {
   };
   const handleClick = (event: Event) => {
     const char = (event.target as Element).closest<HTMLElement>("[role=option]")?.dataset.emoji;
-    if (char) onDone(char);
+    if (char) choose(char);
   };
   return (
     <div
@@ -149,16 +184,26 @@ function Picker({ anchor, communityId, onDone }: Props) {
       popover="auto"
       role="dialog"
       aria-label={text.message.emoji}
-      class={css.picker}
+      class={stickers ? `${css.picker} ${css.stickers}` : css.picker}
       onToggle={(event) => event.newState === "closed" && onDone()}
     >
+      {communityId && onSticker && (
+        <div class={css.kinds}>
+          <button type="button" aria-pressed={!showsStickers} onClick={() => switchTo(false)}>
+            {text.message.emoji}
+          </button>
+          <button type="button" aria-pressed={showsStickers} onClick={() => switchTo(true)}>
+            {text.sticker.stickers}
+          </button>
+        </div>
+      )}
       <label class={css.search}>
         <Icon of={Search} />
         <input
           dir="auto"
           value={query}
-          placeholder={text.emoji.findEmoji}
-          aria-label={text.emoji.findEmoji}
+          placeholder={searchLabel}
+          aria-label={searchLabel}
           aria-controls="emoji-list"
           aria-activedescendant={active?.element.id}
           autocomplete="off"
@@ -166,7 +211,7 @@ function Picker({ anchor, communityId, onDone }: Props) {
           onKeyDown={handleKey}
         />
       </label>
-      {!query && (
+      {!query && !stickers && (
         <nav class={css.tabs}>
           {sections.map(({ key, title, icon = Clock }) => (
             <IconButton
@@ -184,23 +229,24 @@ function Picker({ anchor, communityId, onDone }: Props) {
         ref={list}
         id="emoji-list"
         role="listbox"
-        aria-label={text.message.emoji}
+        aria-label={stickers ? text.sticker.stickers : text.message.emoji}
         tabIndex={-1}
         class={css.list}
         onClick={handleClick}
         onMouseOver={handleMouseOver}
       >
-        {custom && <LoadError of={custom} />}
+        {custom && !stickers && <LoadError of={custom} />}
         {sections.map((section) => (
           <Group key={section.key} section={section} tone={tone} />
         ))}
-        {!emoji.value && (emoji.failure ? <LoadError of={emoji} /> : <p class={css.none}>{text.common.loading}</p>)}
-        {emoji.value && sections.length === 0 && <p class={css.none}>{text.emoji.noEmoji}</p>}
+        {!source.value && (source.failure ? <LoadError of={source} /> : <p class={css.none}>{text.common.loading}</p>)}
+        {source.value && sections.length === 0 && <p class={css.none}>{stickers ? noStickers : text.emoji.noEmoji}</p>}
       </div>
       <footer class={css.foot}>
-        <span>{active && <AnyEmoji emoji={active.char} />}</span>
+        <span>{active && !stickers && <AnyEmoji emoji={active.char} />}</span>
         <b>{active?.name}</b>
         <select
+          hidden={showsStickers}
           aria-label={text.emoji.skinTone}
           title={text.emoji.skinTone}
           value={tone}
@@ -251,12 +297,22 @@ function sectionsFor(query: string, communityId?: string): Section[] {
   ].filter(({ list }) => list.length > 0);
 }
 
+function stickerSections(query: string, communityId: string): Section[] {
+  const list = findStickers(communityId, query).map((sticker) => ({
+    char: sticker.id,
+    name: sticker.name,
+    tones: [],
+    sticker,
+  }));
+  return list.length > 0 ? [{ key: "stickers", title: communityOf(communityId)?.name ?? "", list }] : [];
+}
+
 /** A group of emoji. It is rendered only once, because there are thousands. `mark` sets the active emoji in the DOM. */
 const Group = memo(({ section: { key, title, list }, tone }: { section: Section; tone: number }) => (
   <div data-group={key} class={css.group} role="group" aria-label={title}>
     <p aria-hidden="true">{title}</p>
     <div class={css.grid} role="presentation">
-      {list.map(({ char, name, tones }, i) => {
+      {list.map(({ char, name, tones, sticker }, i) => {
         const shown = (tone > 0 && tones[tone - 1]) || char;
         return (
           <button
@@ -270,7 +326,7 @@ const Group = memo(({ section: { key, title, list }, tone }: { section: Section;
             title={name}
             data-emoji={shown}
           >
-            {isCustomReaction(char) ? <AnyEmoji emoji={char} /> : shown}
+            {sticker ? <StickerImage {...sticker} /> : isCustomReaction(char) ? <AnyEmoji emoji={char} /> : shown}
           </button>
         );
       })}

@@ -13,11 +13,20 @@ const asName = (text: string) =>
 const shorten = (name: string, length: number) => [...name].slice(0, length).join("");
 
 /** Removes what browsers, file managers and design tools add to the name of a file. */
-export const withoutCopySuffix = (stem: string) => stem.replace(/( ?\(\d+\)|( -)? (copy|kopie)( \d+)?|@\dx)+$/i, "");
+const withoutCopySuffix = (stem: string) => stem.replace(/( ?\(\d+\)|( -)? (copy|kopie)( \d+)?|@\dx)+$/i, "");
+
+/** The words in the name of a file without its extension: "sad_trombone (1)" becomes "sad trombone". */
+export function wordsOf(stem: string, maxLength: number): string {
+  const original = withoutCopySuffix(stem.normalize());
+  return shorten(original.replace(original.includes(" ") ? /[\s_]+/g : /[_-]+/g, " ").trim(), maxLength).trim();
+}
+
+export const withoutExtension = (filename: string) =>
+  filename.replace(/(\.(a?png|gif|webp|jpe?g|jfif|avif|bmp))+$/i, "");
 
 /** The name for the emoji in a file; undefined if the file's name has too few letters and digits. */
 export function nameFromFile(filename: string): string | undefined {
-  const original = withoutCopySuffix(filename.replace(/(\.(a?png|gif|webp|jpe?g|jfif|avif|bmp))+$/i, ""));
+  const original = withoutCopySuffix(withoutExtension(filename));
   const stem = original.replace(/^\d{4,6}[-_](?=\p{L})/u, ""); // the catalog number of sites that offer emoji
   const name = shorten(asName(stem), maxEmojiName).replace(/_$/, "");
   return emojiName.exec(name)?.[0] === name ? name : undefined;

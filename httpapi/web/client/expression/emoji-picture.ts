@@ -1,13 +1,15 @@
 import { maxEmojiSide } from "../sdk/limits";
 
-/** The limit of the resource type FileEmoji in package protocol. */
-const maxBytes = 256 * 1024;
-/** Still pictures are shrunk to this many pixels. */
-const stillSide = 128;
+export interface PictureLimits {
+  maxBytes: number;
+  /** Still pictures are shrunk to this many pixels. */
+  stillSide: number;
+}
+
 /** Larger files are not even read. */
 const maxInputBytes = 50 * 1024 * 1024;
 
-/** Why a file can't become an emoji. */
+/** Why a file can't become an emoji or sticker. */
 export type PictureProblem = "noPicture" | "tooLarge" | "animationTooLarge";
 
 /** The type of a picture that the server accepts as an emoji, by its content: saved files often have a wrong extension. */
@@ -26,7 +28,7 @@ export function inspect(bytes: Uint8Array): { type?: string; isAnimated: boolean
 }
 
 /** Returns what to upload for a file. A still picture is converted and shrunk as needed, which would end an animation. */
-export async function emojiPicture(file: Blob): Promise<Blob | PictureProblem> {
+export async function emojiPicture(file: Blob, { maxBytes, stillSide }: PictureLimits): Promise<Blob | PictureProblem> {
   if (file.size > maxInputBytes) return "tooLarge";
   const bitmap = await createImageBitmap(file).catch(() => undefined);
   if (!bitmap) return "noPicture";

@@ -1,22 +1,18 @@
 import { signal } from "@preact/signals";
-import { maxEmoji } from "../sdk/limits";
-import type { CustomEmoji } from "../sdk/types";
-import { customEmojiIn, keepEmoji } from "../state/emoji";
 import { convertIfHeic } from "../state/heic";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
-import { rest } from "../wire/rest";
-import { createWithFile } from "./community-file";
-import { freeName, nameFromFile } from "./emoji-name";
 import { emojiPicture } from "./emoji-picture";
+import type { ExpressionKind } from "./kind";
 
-/** A file that the user has chosen as an emoji. */
+/** A file that the user has chosen as an emoji or sticker. */
 export interface EmojiUpload {
+  kind: ExpressionKind;
   communityId: string;
   file: File;
-  /** Whether it gets a number if its name is taken. Otherwise it is skipped, so that a folder can be dropped again. */
-  mayBeNumbered?: boolean;
+  /** Whether it is added even if its name is taken. Otherwise it is skipped, so that a folder can be dropped again. */
+  keepsBoth?: boolean;
   state: "waiting" | "added" | "duplicate" | "refused" | "failed";
   /** Why it was not added. */
   problem?: string;
@@ -28,16 +24,16 @@ connectionState.subscribe((state) => {
   if (state === "ended") emojiUploads.value = [];
 });
 
-/** Adds files as emoji. Their results replace those of the earlier files, unless some of these still wait. */
-export function uploadEmoji(communityId: string, files: readonly File[]) {
-  const added = files.map((file): EmojiUpload => ({ communityId, file, state: "waiting" }));
+/** Adds files as emoji or stickers. Their results replace those of the earlier files, unless some of these still wait. */
+export function uploadEmoji(kind: ExpressionKind, communityId: string, files: readonly File[]) {
+  const added = files.map((file): EmojiUpload => ({ kind, communityId, file, state: "waiting" }));
   emojiUploads.value = [...(isRunning ? emojiUploads.value : []), ...added];
   void run();
 }
 
 /** Tries a file again that was not added. */
 export function uploadAgain(upload: EmojiUpload) {
-  update(upload, { state: "waiting", problem: undefined, mayBeNumbered: upload.state === "duplicate" });
+  update(upload, { state: "waiting", problem: undefined, keepsBoth: upload.state === "duplicate" });
   void run();
 }
 
@@ -60,20 +56,18 @@ type Result = Pick<EmojiUpload, "state" | "problem">;
 
 const failed = (reason: unknown): Result => ({ state: "failed", problem: explain(reason) });
 
-async function add({ communityId, file: chosen, mayBeNumbered }: EmojiUpload): Promise<Result> {
+async function add({ kind, communityId, file: chosen, keepsBoth }: EmojiUpload): Promise<Result> {
+  const { words } = kind;
   const file = await convertIfHeic(chosen, "png");
-  const existing = (await customEmojiIn(communityId).settled()) ?? [];
-  const isTaken = (name: string) => existing.some((emoji) => emoji.name === name);
-  const wanted = nameFromFile(file.name);
-  if (existing.length >= maxEmoji) return { state: "failed", problem: text.emoji.full };
-  const picture = await emojiPicture(file);
-  if (typeof picture === "string") return { state: "refused", problem: text.emoji.problems[picture] };
-  if (wanted && isTaken(wanted) && !mayBeNumbered)
-    return { state: "duplicate", problem: text.emoji.duplicate(`:${wanted}:`) };
-
-  const name = freeName(wanted ?? "emoji", isTaken);
-  const create = (fileId: string) =>
-    rest<CustomEmoji>("POST", `/api/custom-emoji/community/${communityId}`, { name, fileId });
-  keepEmoji({ emoji: await createWithFile(picture, "CUSTOM_EMOJI", communityId, create) });
+  const existing = (await kind.listIn(communityId).settled()) ?? [];
+  const isTaken = (name: string) => existing.some((other) => other.name === name);
+  const name = kind.nameFromFile(file.name);
+  if (existing.length >= kind.limit) return { state: "failed", problem: words.full };
+  const picture = await emojiPicture(file, kind.picture);
+  if (typeof picture === "string")
+    return { state: "refused", problem: { ...text.emoji.problems, ...words.problems }[picture] };
+  if (name && isTaken(name) && !keepsBoth)
+    return { state: "duplicate", problem: words.duplicate(kind.titleOf({ name })) };
+  await kind.create(communityId, picture, name, isTaken);
   return { state: "added" };
 }

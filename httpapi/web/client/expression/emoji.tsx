@@ -1,8 +1,9 @@
 import { CircleAlert, Pencil, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
-import { findCustomEmoji } from "../emoji/custom";
 import { EmojiImage } from "../emoji/image";
+import { StickerImage } from "../emoji/sticker";
 import { Button, IconButton } from "../parts/button";
+import { Choice } from "../parts/choice";
 import { openConfirm } from "../parts/confirm";
 import { TextField } from "../parts/field";
 import { FileDrop } from "../parts/file-drop";
@@ -11,60 +12,80 @@ import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
-import { maxEmoji } from "../sdk/limits";
-import type { CustomEmoji } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
-import { customEmojiIn, typedAs } from "../state/emoji";
 import { nameHere } from "../state/nickname";
 import { isDeleted, userOf } from "../state/user";
 import { text } from "../text";
-import { command } from "../wire/connection";
 import * as own from "./emoji.module.css";
 import { RenameEmoji } from "./emoji-rename";
 import { emojiUploads, uploadAgain, uploadEmoji } from "./emoji-upload";
+import { type Expression, type ExpressionKind, emojiKind, stickerKind } from "./kind";
+import { EditSticker } from "./sticker-edit";
 
 const rowsPerStep = 50;
 
-/** The page on which custom emoji are uploaded, renamed and deleted. */
+/** The page on which custom emoji and stickers are uploaded, renamed and deleted. */
 export function EmojiSettings({ communityId }: { communityId: string }) {
-  const list = customEmojiIn(communityId);
+  const [shown, setShown] = useState("emoji");
+  const options = [
+    { value: "emoji", name: text.message.emoji },
+    { value: "stickers", name: text.sticker.stickers },
+  ];
+  return (
+    <>
+      <p class={own.kinds}>
+        <Choice label={text.sticker.kinds} options={options} value={shown} onChange={setShown} />
+      </p>
+      <Collection key={shown} kind={shown === "emoji" ? emojiKind : stickerKind} communityId={communityId} />
+    </>
+  );
+}
+
+interface Props {
+  kind: ExpressionKind;
+  communityId: string;
+}
+
+function Collection({ kind, communityId }: Props) {
+  const { words } = kind;
+  const list = kind.listIn(communityId);
   const [query, setQuery] = useState("");
   const [shown, setShown] = useState(rowsPerStep);
   const count = list.value?.length;
-  const found = findCustomEmoji(communityId, query);
+  const found = kind.find(communityId, query);
   return (
     <>
-      <p class={css.lead}>{text.emoji.lead}</p>
+      <p class={css.lead}>{words.lead}</p>
       <section class={css.section}>
         <FileDrop
-          choose={text.emoji.choose}
+          choose={words.choose}
           orDrop={text.emoji.orDrop}
-          hint={text.emoji.hint}
+          hint={words.hint}
           accept="image/*"
           multiple
-          onFiles={(files) => uploadEmoji(communityId, files)}
+          onFiles={(files) => uploadEmoji(kind, communityId, files)}
         />
-        <UploadResults communityId={communityId} />
+        <UploadResults kind={kind} communityId={communityId} />
       </section>
       <section class={css.section}>
         <LoadError of={list} />
-        {count === 0 && <p class={css.none}>{text.emoji.none}</p>}
-        {!!count && <h2>{text.emoji.count({ used: count, count: maxEmoji })}</h2>}
+        {count === 0 && <p class={css.none}>{words.none}</p>}
+        {!!count && <h2>{words.count({ used: count, count: kind.limit })}</h2>}
         {!!count && (count > 10 || query) && (
           <TextField
             name="query"
             type="search"
-            label={text.emoji.search}
+            label={words.search}
             value={query}
             autocomplete="off"
             onInput={(event) => setQuery(event.currentTarget.value)}
           />
         )}
-        {!!count && found.length === 0 && <p class={css.none}>{text.emoji.noneFound}</p>}
+        {!!count && found.length === 0 && <p class={css.none}>{words.noneFound}</p>}
         <Rows>
-          {found.slice(0, shown).map((emoji) => (
-            <EmojiRow key={emoji.id} emoji={emoji} />
+          {found.slice(0, shown).map((expression) => (
+            <ExpressionRow key={expression.id} kind={kind} expression={expression} />
           ))}
         </Rows>
         {found.length > shown && <Button onClick={() => setShown(shown + rowsPerStep)}>{text.member.showMore}</Button>}
@@ -74,15 +95,15 @@ export function EmojiSettings({ communityId }: { communityId: string }) {
 }
 
 /** The progress of the uploads, and a row for each file that was not added. */
-function UploadResults({ communityId }: { communityId: string }) {
-  const uploads = emojiUploads.value.filter((upload) => upload.communityId === communityId);
+function UploadResults({ kind, communityId }: Props) {
+  const uploads = emojiUploads.value.filter((upload) => upload.kind === kind && upload.communityId === communityId);
   const waiting = uploads.filter(({ state }) => state === "waiting").length;
   const notAdded = uploads.filter(({ problem }) => problem);
   const skipped = notAdded.length > 0 ? ` ${text.emoji.skipped(notAdded.length)}` : "";
   const summary =
     waiting > 0
       ? text.emoji.uploading({ position: uploads.length - waiting + 1, total: uploads.length })
-      : text.emoji.added(uploads.length - notAdded.length) + skipped;
+      : kind.words.added(uploads.length - notAdded.length) + skipped;
   return (
     <>
       <p role="status" class={own.summary}>
@@ -108,28 +129,35 @@ function UploadResults({ communityId }: { communityId: string }) {
   );
 }
 
-function EmojiRow({ emoji }: { emoji: CustomEmoji }) {
-  const { communityId, id: emojiId, createdBy } = emoji;
-  const name = typedAs(emoji);
+function ExpressionRow({ kind, expression }: { kind: ExpressionKind; expression: Expression }) {
+  const { communityId, id, createdBy } = expression;
+  const name = kind.titleOf(expression);
+  const sticker = "keywords" in expression && expression;
   const creator = createdBy && !isDeleted(createdBy) && nameHere(userOf(createdBy));
   const confirmDelete = () =>
     openConfirm({
       title: text.emoji.deleteTitle(name),
-      note: withUndoNote(text.emoji.deleteNote),
-      button: text.emoji.deleteButton,
-      action: () => command("emoji.delete", { communityId, emojiId }).then(() => offerUndo(communityId, emojiId)),
+      note: withUndoNote(kind.words.deleteNote),
+      button: kind.words.deleteButton,
+      action: () => kind.remove(expression).then(() => offerUndo(communityId, id)),
     });
   return (
     <Row
       start={
-        <span class={own.picture} aria-hidden="true">
-          <EmojiImage emoji={emoji} />
+        <span class={sticker ? own.sticker : own.picture} aria-hidden="true">
+          {sticker ? <StickerImage {...sticker} /> : <EmojiImage emoji={expression} />}
         </span>
       }
       title={name}
       hint={creator && text.emoji.addedBy(creator)}
     >
-      <IconButton icon={Pencil} label={text.emoji.rename(name)} onClick={() => openDialog(RenameEmoji, { emoji })} />
+      <IconButton
+        icon={Pencil}
+        label={sticker ? text.sticker.edit(name) : text.emoji.rename(name)}
+        onClick={() =>
+          sticker ? openDialog(EditSticker, { sticker }) : openDialog(RenameEmoji, { emoji: expression })
+        }
+      />
       <IconButton icon={Trash2} label={text.emoji.delete(name)} onClick={confirmDelete} />
     </Row>
   );

@@ -184,6 +184,7 @@ export const reads: ReadonlySet<string> = new Set([
   "sso.settings",
   "staffMessage.list",
   "start.get",
+  "sticker.list",
   "storage.get",
   "storage.health",
   "storage.instance",

@@ -1,7 +1,7 @@
 import { computed, signal } from "@preact/signals";
 import { elapsed } from "../sdk/clock";
 import { type Failure, type FailureFacts, offline } from "../sdk/failure";
-import type { Message, SendMessage } from "../sdk/types";
+import type { CommunitySticker, Message, SendMessage } from "../sdk/types";
 import { newUuid } from "../sdk/uuid";
 import { command, on, onResync, read } from "../wire/connection";
 import { hasUnstored } from "../wire/memory";
@@ -30,6 +30,7 @@ export interface Outgoing {
   /** The message that it replies to inline. */
   reply?: ReplyTarget;
   spans: DraftSpan[];
+  sticker?: { id: string; name: string };
   /** It notifies no one. */
   silent?: boolean;
   /** When the user has sent it. */
@@ -80,13 +81,21 @@ export const outbox = computed<readonly Outgoing[]>(() =>
 /** Sends a message with the files and the reply target of its draft, as soon as there is a connection. */
 export function sendMessage(where: Conversation, spans: DraftSpan[], parent?: string, silent?: boolean) {
   const nonce = newUuid();
-  const draftId = parent ?? where.id;
+  moveFiles(parent ?? where.id, nonce);
+  enqueue({ nonce, where, parent, spans, silent });
+}
+
+/** Sends a sticker with the reply target of the draft, whose text and files stay. */
+export const sendSticker = (where: Conversation, { id, name }: CommunitySticker, parent?: string) =>
+  enqueue({ nonce: newUuid(), where, parent, spans: [], sticker: { id, name } });
+
+function enqueue(message: Omit<Outgoing, "at" | "state">) {
+  const draftId = message.parent ?? message.where.id;
   const reply = replyTargetOf(draftId);
   const at = new Date().toISOString();
   setReplyTarget(draftId, undefined);
-  moveFiles(draftId, nonce);
-  list.add(nonce, { nonce, where, parent, reply, spans, silent, at, state: "waiting", isDelayed: !canSendNow() });
-  void sendNext(where.id);
+  list.add(message.nonce, { ...message, reply, at, state: "waiting", isDelayed: !canSendNow() });
+  void sendNext(message.where.id);
 }
 
 /** Sends a refused message again. */
@@ -155,11 +164,14 @@ function request({ where, parent, nonce }: Outgoing, content: Content) {
     : command("message.send", { ...conversationFields(where), nonce, ...content });
 }
 
-type Content = Pick<SendMessage, "spans" | "attachments" | "delayed" | "silent" | "replyToId" | "silentReply">;
+type Content = Pick<
+  SendMessage,
+  "spans" | "attachments" | "stickerIds" | "delayed" | "silent" | "replyToId" | "silentReply"
+>;
 
 /** Makes one attempt. It throws only failures that may pass. */
 async function send(message: Outgoing) {
-  const { nonce, reply, silent } = message;
+  const { nonce, reply, silent, sticker } = message;
   // The user may discard it at any time, also in another tab.
   const isWanted = () => (list.get(nonce)?.state ?? "withdrawn") !== "withdrawn";
   list.update(nonce, { state: "sending", after: undefined, isDelayed: true, mayBeStored: true });
@@ -169,7 +181,8 @@ async function send(message: Outgoing) {
     if (!isWanted()) return;
     if (!canSendNow()) throw offline();
     const delayed = message.isDelayed || elapsed(Date.parse(message.at)) > longestPromptSend || undefined;
-    await request(message, { spans, attachments, delayed, silent, replyToId: reply?.id, silentReply: reply?.silent });
+    const content = { spans, attachments, stickerIds: sticker && [sticker.id] };
+    await request(message, { ...content, delayed, silent, replyToId: reply?.id, silentReply: reply?.silent });
   } catch (error) {
     const failure = error as Failure;
     if (failure.code !== "gone" && isWanted()) return handleFailure(message, failure); // gone: sent, and deleted since
@@ -211,8 +224,10 @@ function handleMessage({ message }: { message: Message }) {
   if (message.authorId !== me.peek()?.id) return;
   const { id } = conversationOf(message);
   const text = plainText(message.spans);
+  const isSame = ({ sticker, spans }: Outgoing) =>
+    sticker ? sticker.id === message.extra?.stickers?.[0]?.id : plainText(spans) === text;
   const all = outbox.peek();
-  const own = all.find((m) => m.where.id === id && m.mayBeStored && !m.arrived && plainText(m.spans) === text);
+  const own = all.find((m) => m.where.id === id && m.mayBeStored && !m.arrived && isSame(m));
   if (own) arrivedNonces.value = all.filter((m) => m.arrived || m === own).map(({ nonce }) => nonce);
 }
 on("newMessage", handleMessage);

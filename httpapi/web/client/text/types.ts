@@ -367,6 +367,11 @@ export type Texts = {
         "rename": string;
         "delete": string;
       };
+      "sticker": {
+        "create": string;
+        "update": string;
+        "delete": string;
+      };
       "sound": {
         "create": string;
         "update": string;
@@ -537,6 +542,7 @@ export type Texts = {
       "detectedAt": string;
       "durationSeconds": string;
       "emoji": string;
+      "keywords": string;
       "enabled": string;
       "location": string;
       "coverFile": string;
@@ -2569,6 +2575,7 @@ export type Texts = {
       "files": string;
       "attachments": string;
       "custom emoji": string;
+      "stickers": string;
       "exported files": string;
       "blocked users": string;
       "friendships": string;
@@ -2734,6 +2741,7 @@ export type Texts = {
       "COMMUNITY_BANNER": string;
       "MESSAGE_ATTACHMENT": string;
       "CUSTOM_EMOJI": string;
+      "STICKER": string;
       "SOUNDBOARD_SOUND": string;
       "REPLAY_CLIP": string;
       "MESSAGE_AVATAR": string;
@@ -2819,6 +2827,7 @@ export type Texts = {
       "communities": string;
       "directMessages": string;
       "emoji": string;
+      "stickers": string;
       "sounds": string;
       "events": string;
       "files": string;
@@ -3881,6 +3890,9 @@ export type Texts = {
     "EMOJI_NAME_TAKEN": string;
     "EMOJI_NOT_FOUND": string;
     "TOO_MANY_EMOJI": string;
+    "STICKER_NOT_FOUND": string;
+    "STICKER_NOT_USABLE": string;
+    "TOO_MANY_STICKERS": string;
     "SOUND_NAME_TAKEN": string;
     "SOUND_NOT_FOUND": string;
     "SOUND_TOO_LONG": string;
@@ -4703,6 +4715,33 @@ export type Texts = {
     "warningSent": string;
     "warnings": string;
   };
+  "sticker": {
+    "stickers": string;
+    "kinds": string;
+    "lead": string;
+    "choose": string;
+    "hint": string;
+    "added": (count: number) => string;
+    "problems": {
+      "animationTooLarge": string;
+    };
+    "duplicate": (name: Value) => string;
+    "full": string;
+    "count": (values: { count: number; used: Value }) => string;
+    "none": string;
+    "noneToSend": string;
+    "search": string;
+    "noneFound": string;
+    "edit": (name: Value) => string;
+    "name": string;
+    "keywords": string;
+    "keywordsHint": string;
+    "description": string;
+    "descriptionHint": string;
+    "save": string;
+    "deleteNote": string;
+    "deleteButton": string;
+  };
   "terms": {
     "title": string;
     "edit": string;
@@ -4768,6 +4807,7 @@ export type Texts = {
       "BAN": string;
       "ALIAS_GROUP": string;
       "EMOJI": string;
+      "STICKER": string;
       "SOUND": string;
       "EVENT": string;
       "AUTOMOD_RULE": string;
@@ -4786,6 +4826,7 @@ export type Texts = {
       "BAN": (count: number) => string;
       "ALIAS_GROUP": string;
       "EMOJI": string;
+      "STICKER": string;
       "SOUND": string;
       "EVENT": string;
       "AUTOMOD_RULE": string;

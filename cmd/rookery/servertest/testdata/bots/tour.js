@@ -194,6 +194,12 @@ async function manage(guild, general, ada) {
   await download(emoji.imageURL());
   await eventOf("messageReactionAdd", () => rules.react(emoji), (r) => r.emoji.id === emoji.id);
 
+  const [sticker] = await eventOf("stickerCreate", () => guild.stickers.create({ file: png, name: "Big dot", tags: "dot" }));
+  await download(sticker.url);
+  const [stuck] = await eventOf("messageCreate", () => general.send({ stickers: [sticker] }), (m) => m.stickers.has(sticker.id));
+  assert.equal((await stuck.stickers.first().fetch()).tags, "dot");
+  await eventOf("stickerDelete", () => sticker.delete());
+
   const poll = await general.send({ poll: { question: { text: "Tea?" }, answers: [{ text: "Yes" }, { text: "No" }], duration: 1 } });
   const [choice, voter] = await eventOf("messagePollVoteAdd", () => member("votes"));
   assert.deepEqual([choice.text, voter], ["Yes", ada.id]);

@@ -173,6 +173,10 @@ async def manage(guild, general, ada):
     assert await emoji.read()
     await event_of("raw_reaction_add", rules.add_reaction(emoji), lambda e: e.emoji.id == emoji.id)
 
+    sticker = await guild.create_sticker(name="Big dot", description="Round", emoji="dot", file=discord.File(io.BytesIO(PNG), "dot.png"))
+    assert await sticker.read() and (await sticker.edit(name="Dot")).description == "Round"
+    assert (await event_of("message", general.send(stickers=[sticker]), lambda m: m.stickers)).stickers[0].name == "Dot"
+
     webhook = await general.create_webhook(name="Bridge")
     bridged = await event_of("message", webhook.send("from afar", username="Grace"), lambda m: m.webhook_id)
     assert (bridged.webhook_id, bridged.author.name) == (webhook.id, "Grace")
