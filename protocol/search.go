@@ -67,18 +67,20 @@ type (
 // filters. The FileType MEDIA stands for images and videos, and NON_MEDIA for all other files. To list the files of one channel or DM,
 // set FileType alone, and page with Before.
 type SearchMessages struct {
-	CommunityID       *CommunityID `query:"communityId" json:"communityId" rule:"optionalBlank,uuid"`
-	ChannelID         *ChannelID   `query:"channelId" json:"channelId" rule:"optionalBlank,uuid"` // only with CommunityID
-	GroupID           *GroupID     `query:"groupId" json:"groupId" rule:"optionalBlank,uuid"`
-	Query             string       `query:"q" json:"q" rule:"optional,max=512,string"`
-	Limit             int          `query:"limit" json:"limit" rule:"queryInt=50"`
-	Offset            int          `query:"offset" json:"offset" rule:"queryOffset=0"` // counts from the ContinuationToken
-	AuthorID          *UserID      `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
-	HasAttachment     string       `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
-	FileType          string       `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER;MEDIA;NON_MEDIA"`
-	After             Instant      `query:"after" json:"after" rule:"optionalBlank,isoDate"`   // exclusive
-	Before            Instant      `query:"before" json:"before" rule:"optionalBlank,isoDate"` // exclusive
-	ContinuationToken string       `query:"continuationToken" json:"continuationToken" rule:"optional,max=100,string"`
+	CommunityID   *CommunityID `query:"communityId" json:"communityId" rule:"optionalBlank,uuid"`
+	ChannelID     *ChannelID   `query:"channelId" json:"channelId" rule:"optionalBlank,uuid"` // only with CommunityID
+	GroupID       *GroupID     `query:"groupId" json:"groupId" rule:"optionalBlank,uuid"`
+	Query         string       `query:"q" json:"q" rule:"optional,max=512,string"`
+	Limit         int          `query:"limit" json:"limit" rule:"queryInt=50"`
+	Offset        int          `query:"offset" json:"offset" rule:"queryOffset=0"` // counts from the ContinuationToken
+	AuthorID      *UserID      `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
+	HasAttachment string       `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
+
+	FileType string `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER;MEDIA;NON_MEDIA"`
+
+	After             Instant `query:"after" json:"after" rule:"optionalBlank,isoDate"`   // exclusive
+	Before            Instant `query:"before" json:"before" rule:"optionalBlank,isoDate"` // exclusive
+	ContinuationToken string  `query:"continuationToken" json:"continuationToken" rule:"optional,max=100,string"`
 
 	AuthorIDs string  `query:"authorIds" json:"authorIds" rule:"optional,max=369,string"` // up to 10 more authors, separated by commas
 	Mentions  *UserID `query:"mentions" json:"mentions" rule:"optionalBlank,uuid"`        // a user whom the text mentions by name
