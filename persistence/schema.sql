@@ -865,7 +865,7 @@ CREATE INDEX first_contact_recipient_id_idx ON first_contact USING btree (recipi
 CREATE TABLE former_username (
     id uuid NOT NULL DEFAULT gen_random_uuid(),
     user_id uuid NOT NULL,
-    username text NOT NULL,
+    username text COLLATE "C" NOT NULL,
     expires_at timestamp(3) with time zone NOT NULL,
     PRIMARY KEY (id),
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE

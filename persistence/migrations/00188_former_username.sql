@@ -9,7 +9,7 @@ CREATE INDEX app_user_status_expires_at_idx ON app_user (status_expires_at) WHER
 CREATE TABLE former_username (
     id         uuid           PRIMARY KEY DEFAULT gen_random_uuid(),
     user_id    uuid           NOT NULL REFERENCES app_user ON DELETE CASCADE,
-    username   text           NOT NULL, -- in lower case
+    username   text COLLATE "C" NOT NULL, -- in lower case
     expires_at timestamptz(3) NOT NULL
 );
 CREATE INDEX former_username_user_id_idx ON former_username (user_id);

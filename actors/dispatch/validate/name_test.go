@@ -54,6 +54,8 @@ var notShown = map[string]bool{
 	"user.register username":    true, "onboarding.setup adminUsername": true, "session.login username": true,
 	"replay.start roomName": true, "voice.token name": true, "voice.tokenGroup name": true, "import.create fileName": true, "import.semaphore fileName": true,
 	"emoji.create name": true, "emoji.rename name": true, // only visible letters, digits and _ are allowed
+
+	"account.setUsername username": true, // as in user.register
 }
 
 // textOf returns the text in a string, a *string or a protocol.Patch.
