@@ -23,7 +23,6 @@ import { textBoxFor } from "../composer/focus";
 import { pickEmoji } from "../emoji/picker";
 import { sourceText } from "../markdown/excerpt";
 import { RemoveMessage } from "../moderation/remove-message";
-import { RemoveReactions } from "../moderation/remove-reactions";
 import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
 import { openDialog, openDialogOnDemand } from "../parts/open";
@@ -179,7 +178,10 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         icon: Eraser,
         label: text.chat.removeReactions,
         group: own ? "more" : "moderate",
-        run: () => openDialog(RemoveReactions, { messageId: message.id }),
+        run: () =>
+          openDialogOnDemand(async () => (await import("../moderation/remove-reactions")).RemoveReactions, {
+            messageId: message.id,
+          }),
       },
     mayModerate &&
       !own && {
