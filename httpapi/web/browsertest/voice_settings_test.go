@@ -77,9 +77,7 @@ func TestVoiceSettings(t *testing.T) {
 	}
 	bea.HoldUntil("Hold to talk", `peak > 0`)
 	bea.See("Nothing gets through")
-	bea.Click("Push-to-talk key: V")
-	bea.Press("B")
-	bea.Until(`find("control", "Push-to-talk key: B")`)
+	bea.SeeNot("Push-to-talk key")
 	bea.Screenshot("voice-settings-phone")
 
 	bea.Click("Standard")
@@ -106,6 +104,10 @@ func TestVoiceSettings(t *testing.T) {
 	bea.Click("Start preview")
 	bea.Until(`document.querySelector("video")?.videoWidth > 0`)
 	bea.Screenshot("voice-settings")
+	bea.Click("Push to talk")
+	bea.Click("Push-to-talk key: V")
+	bea.Press("B")
+	bea.Until(`find("control", "Push-to-talk key: B")`)
 
 	bea.Go("/settings/profile")
 	bea.Until(`tracks.every((track) => track.readyState === "ended") && contexts.every((context) => context.state === "closed")`)

@@ -52,7 +52,7 @@ func TestWebhook(t *testing.T) {
 	bea.Click("Edit Alerts")
 	bea.See("The URL was shown only once.")
 
-	bea.Go(general)
+	bea.Open(general)
 	bea.See("Disk full")
 	bea.See("This is a test message.")
 	bea.Screenshot("webhook-messages")
