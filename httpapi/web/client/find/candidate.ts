@@ -149,12 +149,12 @@ export const isNewContact = ({ key, target }: Candidate) => target.kind === "per
  * are left out, because a post needs a title and tags. A stranger is listed only for their whole username.
  */
 export function destinationsFor(typed: string, found: User[]): Hit[] {
-  const wanted = fold(typed.replace(/^[#@]/, "")).trim();
+  const wanted = fold(typed.replace(/^[#@＃＠]/, "")).trim();
   const recentOrder = new Map(recent().map((id, i) => [id, i + 1])); // from 1, so that the open one is listed too
   const best = (all: Candidate[]) => bestHits(all, wanted, recentOrder, 20, true);
   const isWritable = ({ target }: Candidate) =>
     target.kind === "channel" && !target.channel.forum && !lacks("CREATE_MESSAGE", target.channel);
-  const channels = typed.startsWith("@") ? [] : channelsAndCommunities().filter(isWritable);
+  const channels = /^[@＠]/.test(typed) ? [] : channelsAndCommunities().filter(isWritable);
   const friends = [...(relations.value?.values() ?? [])]
     .filter(({ relation }) => relation === "friends")
     .map(({ user }) => user);
@@ -162,7 +162,7 @@ export function destinationsFor(typed: string, found: User[]): Hit[] {
   const contacts = [...friends, ...found.filter((user) => isMeant(user) && relationTo(user.id) !== "friends")];
   const isKnown = ({ key, target }: Candidate) =>
     target.kind !== "person" || isMeant(target.user) || (!!strangers.value && !strangerIn(key));
-  const people = typed.startsWith("#") ? [] : conversationsAndPeople(contacts).filter(isKnown);
+  const people = /^[#＃]/.test(typed) ? [] : conversationsAndPeople(contacts).filter(isKnown);
   // New contacts arrive later. They come last, so that they don't change what Enter chooses.
   return [channels, people.filter((one) => !isNewContact(one)), people.filter(isNewContact)].flatMap(best);
 }

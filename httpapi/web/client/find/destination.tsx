@@ -34,7 +34,7 @@ export function DestinationDialog({ title, preview, action, accepts = () => true
   const [isSending, setSending] = useState(false);
   const [failure, setFailure] = useState<Failure>();
   const id = useId();
-  const { found = [] } = useFoundPeople(typed);
+  const { found = [] } = useFoundPeople(/^[#＃]/.test(typed) ? "" : typed.replace(/^[@＠]/, ""));
   const destinations = destinationsFor(typed, found).filter(accepts);
   // Nothing is chosen at first, so that a stray Enter sends nothing.
   const chosen = destinations.find(({ key }) => key === chosenKey) ?? (typed ? destinations[0] : undefined);
