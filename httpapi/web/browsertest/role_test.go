@@ -33,7 +33,8 @@ func TestRoleFromEditorToMention(t *testing.T) {
 	bea.Until(`document.querySelector("dialog [data-item]:last-child").innerText.includes("Moderator")`)
 	bea.Screenshot("role-order")
 	bea.Click("Save")
-	bea.Until(`/Admin.*Night watch.*Moderator.*Member/s.test(document.querySelector("main nav")?.innerText) && !document.querySelector("dialog[open]")`)
+	bea.Until(`/Admin.*Night watch.*Moderator.*Member/s.test(document.querySelector("main nav[aria-label=Roles]")?.innerText) &&
+		!document.querySelector("dialog[open]")`)
 	bea.Until(focusHasReturned)
 
 	oskar.Open(general)

@@ -186,7 +186,7 @@ var screens = []screen{
 		openPath("C/settings/reports", "Spam or scam")(p)
 	}, pane},
 	{"reply to a report", func(p *webtest.Person) { p.Click("Reply and close"); p.See("Everyone who reported this") }, dialog},
-	{"custom emoji", openPath("C/settings/emoji", "No custom emoji yet"), pane},
+	{"custom emoji", func(p *webtest.Person) { closeDialogs(p); openPath("C/settings/emoji", "No custom emoji yet")(p) }, pane},
 	{"stickers", func(p *webtest.Person) { p.Click("Stickers"); p.See("No stickers yet") }, pane},
 	{"soundboard", openPath("C/settings/soundboard", "No sounds yet"), pane},
 	{"AutoMod", openPath("C/settings/automod", "Recommended protection"), pane},

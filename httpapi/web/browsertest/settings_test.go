@@ -124,7 +124,10 @@ func TestSwitcherFindsSettings(t *testing.T) {
 				continue
 			}
 			findInSwitcher(bea, ">"+tab)
-			bea.ClickOn(fmt.Sprintf(`document.querySelectorAll("[role=option]")[%d]`, index))
+			option := fmt.Sprintf(`document.querySelectorAll("[role=option]")[%d]`, index)
+			bea.Settle()
+			bea.Until(`(` + option + `.scrollIntoView({ block: "nearest" }), true)`)
+			bea.ClickOn(option)
 			expectRevealed(bea, name)
 		}
 	}
