@@ -215,7 +215,7 @@ func TestFailedDownloadsAreRetried(t *testing.T) {
 	t.Run("in the next import, with new links", func(t *testing.T) {
 		m := newMove(t)
 		m.answer(http.StatusServiceUnavailable, "", func(url string) bool { return !strings.HasPrefix(url, "/api/") })
-		if missing := m.run(withHistory).Missing; missing != 9 {
+		if missing := m.run(withHistory).Missing; missing != 10 {
 			t.Errorf("%d missing", missing)
 		}
 		execute(t, m.to, `UPDATE import_download SET path = regexp_replace(path, 'ex=\w+', 'ex=1')`)
@@ -228,6 +228,7 @@ func TestFailedDownloadsAreRetried(t *testing.T) {
 			"picture.png", "Wave.png")
 		m.want(`SELECT display_name FROM app_user WHERE avatar_file_id IS NOT NULL UNION ALL SELECT name FROM custom_emoji`,
 			"Olga", "sprout")
+		m.want(`SELECT name FROM sticker`, "Wave")
 	})
 }
 
