@@ -141,6 +141,7 @@ func TestDefaultLevelOfCommunity(t *testing.T) {
 		{"one member too many", func() { r.addMembers(1000, 1000) }, false},
 	} {
 		step.before()
+		r.exec(`DELETE FROM notification`) // while the table has only a few pages, Postgres reads it whole for each member
 		result, read, err := r.measureNotice(int64(i + 1))
 		isNotified := slices.ContainsFunc(result.Items, func(n protocol.AddedNotification) bool { return n.User == r.me })
 		if err != nil || isNotified != step.want || !step.want && len(result.Items) > 0 || read > 50*protocol.MaxNotifiedByDefault {

@@ -27,6 +27,7 @@ var downloadedSecrets = map[string][]string{
 	"a public key":                     {"instance_settings.vapid_public_key", "passkey.credential", "passkey.credential_id"},
 	"no secret": {
 		"deleted_account.username_hash", "deleted_nonce.hash", "instance_settings.icon", "notification_event.added", "search_shard.data",
+		"sticker.keywords",
 	},
 }
 
