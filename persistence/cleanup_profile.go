@@ -16,7 +16,8 @@ const isRestoring = `EXISTS (SELECT FROM trash_item WHERE id = $1 AND restoring)
 var (
 	trashProfile = query(`
 		WITH old AS (
-			SELECT display_name, bio, described_at, status, status_updated_at, status_expires_at, avatar_file_id, banner_file_id FROM app_user
+			SELECT display_name, bio, described_at, status, status_updated_at, status_expires_at, avatar_file_id, banner_file_id
+			FROM app_user
 			WHERE id = $2 AND (display_name <> username OR num_nonnulls(bio, status, avatar_file_id, banner_file_id) > 0)
 		), kept AS (
 			INSERT INTO trash_row (item_id, source, user_id, content) SELECT $1, 'profile', $2, to_jsonb(old) FROM old

@@ -37,7 +37,8 @@ var (
 		WHERE m.user_id = $1 AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id`)
 
 	insertCommunity = query(`
-		INSERT INTO community (id, name, created_at, avatar_file_id, banner_file_id, description, owner_id, language, default_notification_level)
+		INSERT INTO community
+			(id, name, created_at, avatar_file_id, banner_file_id, description, owner_id, language, default_notification_level)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, nullif($8, ''), $9)`)
 
 	// updateCommunity sets the avatar only if $4 is true, and the banner only if $6 is true. An unchanged picture must

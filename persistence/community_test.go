@@ -32,7 +32,9 @@ func newCommunity(name string, founder protocol.UserID, at protocol.Instant) per
 	id := protocol.NewID[protocol.CommunityID]()
 	role := protocol.Role{ID: protocol.NewID[protocol.RoleID](), Name: "Community Admin", Actions: []string{"READ_CHANNEL"}, CreatedAt: at, IsDefault: true}
 	return persistence.NewCommunity{
-		Community: protocol.Community{ID: id, Name: name, CreatedAt: at, DefaultNotificationLevel: protocol.LevelMentions}, Founder: founder,
+		Community: protocol.Community{
+			ID: id, Name: name, CreatedAt: at, DefaultNotificationLevel: protocol.LevelMentions,
+		}, Founder: founder,
 		Channels: []protocol.Channel{{ID: protocol.NewID[protocol.ChannelID](), Name: "general", CommunityID: id, CreatedAt: at, Type: "TEXT"}},
 		Roles:    []protocol.Role{role}, Admin: role.ID,
 	}

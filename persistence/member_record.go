@@ -25,7 +25,8 @@ var (
 			CASE WHEN m.id IS NULL THEN j.left_at END, coalesce(j.invite_code, used.code), coalesce(j.inviter_id, used.created_by),
 			ARRAY (SELECT role_id FROM role_assignment WHERE community_id = $1 AND user_id = $2 ORDER BY role_id),
 			(SELECT expires_at FROM community_timeout WHERE community_id = $1 AND user_id = $2 AND expires_at > $3),
-			EXISTS (SELECT FROM community_ban WHERE community_id = $1 AND user_id = $2 AND active AND (expires_at IS NULL OR expires_at > $3)),
+			EXISTS (SELECT FROM community_ban
+				WHERE community_id = $1 AND user_id = $2 AND active AND (expires_at IS NULL OR expires_at > $3)),
 			CASE WHEN last.joined_at IS NOT NULL THEN ` + formerUsernames + ` END
 		FROM app_user u LEFT JOIN membership m ON m.community_id = $1 AND m.user_id = $2
 		LEFT JOIN member_join j ON j.community_id = $1 AND j.user_id = $2 AND (m.id IS NULL OR j.joined_at = m.joined_at)

@@ -13,7 +13,8 @@ const currentStatus = `CASE WHEN u.status_expires_at <= now() THEN NULL ELSE u.s
 
 var (
 	selectExpiredStatuses = query(`SELECT id FROM app_user WHERE status_expires_at <= now() ORDER BY status_expires_at LIMIT $1`)
-	removeExpiredStatus   = query(`UPDATE app_user SET status = NULL, status_expires_at = NULL WHERE id = $1 AND status_expires_at <= now()`)
+	removeExpiredStatus   = query(`
+		UPDATE app_user SET status = NULL, status_expires_at = NULL WHERE id = $1 AND status_expires_at <= now()`)
 )
 
 // UsersWithExpiredStatus lists at most limit users for ExpireStatus.

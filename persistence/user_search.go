@@ -52,7 +52,8 @@ var (
 	// out nobody unless the caller $7 is a member too, or an instance owner ($8).
 	searchUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM (
-			SELECT ` + publicUserColumns + ` FROM app_user u WHERE NOT u.placeholder AND ($1 = '' OR ` + nameContains + `) AND ` + afterUser + `
+			SELECT ` + publicUserColumns + ` FROM app_user u
+			WHERE NOT u.placeholder AND ($1 = '' OR ` + nameContains + `) AND ` + afterUser + `
 				AND ($8 OR NOT ` + isApplicant + `) -- only owners find applicants
 			ORDER BY ` + byUsername + ` LIMIT ` + searchWindow + `
 		) AS u

@@ -30,7 +30,8 @@ func TestAnnounceDefaultLevel(t *testing.T) {
 	expectInformed("all messages", setLevel(protocol.LevelAll), 2)
 	expectInformed("only mentions", setLevel(protocol.LevelMentions), 0)
 	w.exec(`WITH u AS (
-			INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), i, 'x' FROM generate_series(2, $2::int) AS i RETURNING id
+			INSERT INTO app_user (id, username, password_hash)
+			SELECT gen_random_uuid(), i, 'x' FROM generate_series(2, $2::int) AS i RETURNING id
 		) INSERT INTO membership (id, user_id, community_id) SELECT id, id, $1 FROM u`, w.s.id, protocol.MaxNotifiedByDefault)
 	w.reload()
 	expectInformed("one member too many", setLevel(protocol.LevelAll), 0)

@@ -26,7 +26,8 @@ func TestStickers(t *testing.T) {
 		question := &protocol.AskEmoji{IDs: []protocol.EmojiID{protocol.EmojiID(wave.ID)}, Stickers: []protocol.StickerID{wave.ID}}
 		return w.run(w.s.answerEmoji(w.turn(admin), question)).reply.(*protocol.KnownEmoji)
 	}
-	emojiFile, hugeFile := w.newEmojiFile(admin, protocol.FileEmoji, 8), w.newEmojiFile(admin, protocol.FileSticker, protocol.MaxEmojiSide+1)
+	emojiFile := w.newEmojiFile(admin, protocol.FileEmoji, 8)
+	hugeFile := w.newEmojiFile(admin, protocol.FileSticker, protocol.MaxEmojiSide+1)
 	_, errInUse := w.db.DeleteFile(t.Context(), file, admin.UserID, w.now)
 
 	expectReason(t, "an emoji's file", w.newSticker(admin, "x", emojiFile).err, protocol.ReasonUploadTargetNotAllowed)

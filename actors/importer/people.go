@@ -123,7 +123,8 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	var changes []string
 	name := cleanName(c.Name, maxName, "Community", &changes)
 	description, createdAt := optionalText("description", c.Description, maxAbout, &changes), w.creationTime(c.CreatedAt, &changes)
-	if !w.addRow(importdb.Communities, location, KindCommunity, c.Key, id, changes, name, createdAt, description, new(c.notificationLevel())) {
+	if !w.addRow(importdb.Communities, location, KindCommunity, c.Key, id, changes,
+		name, createdAt, description, new(c.notificationLevel())) {
 		return nil
 	}
 	if _, isRemote := w.source.(Remote); isRemote {

@@ -85,13 +85,14 @@ func TestGuildOverRoughConnection(t *testing.T) {
 		`SELECT count(*)::text FROM message WHERE position_at IS NULL`:                                                                     {sampleMessages},
 		`SELECT display_name FROM app_user u JOIN community_timeout t ON t.user_id = u.id JOIN community_voice_mute v ON v.user_id = u.id`: {"Tom"},
 		`SELECT name FROM custom_emoji UNION ALL SELECT name FROM sound UNION ALL SELECT settings ->> 'words' FROM automod_rule`:           {"sprout", "Rain", `["slug*"]`},
-		`SELECT concat_ws(' ', s.name, s.keywords, f.resource_type, f.size > 0) FROM sticker s JOIN file f ON f.id = s.file_id`:            {"Wave hi STICKER t"},
 		`SELECT filename FROM file WHERE message_id IS NOT NULL AND size > 0 ORDER BY lower(filename)`:                                     {"bed.png", "picture.png", "plan ä.txt", "Wave.png"},
 		`SELECT size || description FROM file WHERE filename LIKE 'plan%'`:                                                                 {"11Alt text"},
 		`SELECT v.answers::text FROM poll_vote v JOIN poll p USING (message_id) WHERE p.ended_at IS NOT NULL ORDER BY 1`:                   {"1", "3"},
 		`SELECT count(*)::text FROM message_reaction r JOIN message m ON m.id = r.message_id AND m.pinned AND m.reply_count = 1`:           {"3"},
 		`SELECT search_text FROM message WHERE reply_to_id IS NOT NULL OR search_text ~ 'frost|odd' ORDER BY seq`:                          {"not me", "frost tonight", "odd fields"},
 		`SELECT search_text FROM message WHERE concat(spans, extra) ~ 'staff'`:                                                             {},
+		`SELECT concat_ws(' ', s.name, s.keywords, f.resource_type, f.size > 0)
+			FROM sticker s JOIN file f ON f.id = s.file_id`: {"Wave hi STICKER t"},
 		`SELECT concat_ws(' ', extra #>> '{thread,name}', reply_count, extra #>> '{thread,locked}', extra #>> '{thread,emptied}') FROM message m
 			JOIN channel c ON c.forum #>> '{tags,0,id}' = m.extra #>> '{thread,tagIds,0}' ORDER BY seq`: {
 			"Question 0 1 true", "Question 1 1", "Question 2 1", "Question 3 1", "Question 4 1 true",

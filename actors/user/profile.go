@@ -22,13 +22,17 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 	change := persistence.ProfileChange{
 		DisplayName: req.DisplayName, Avatar: avatar, Banner: banner,
 		Bio: trimmed(req.Bio), Status: trimmed(req.Status), At: t.Now,
-		StatusExpiresAt: protocol.Patch[protocol.Instant]{Given: req.StatusSeconds.Given, Value: secondsFromNow(t, req.StatusSeconds.Value)},
+		StatusExpiresAt: protocol.Patch[protocol.Instant]{
+			Given: req.StatusSeconds.Given, Value: secondsFromNow(t, req.StatusSeconds.Value),
+		},
 	}
 	if name := change.DisplayName.Value; name != nil { // package validate has already refused an empty name
 		*name = strings.TrimSpace(*name)
 	}
 	isRenamed := protocol.ValueOr(change.DisplayName.Or(s.user.DisplayName), "") != protocol.ValueOr(s.user.DisplayName, "")
-	return s.changeProfile(isRenamed, func(ctx context.Context) (persistence.Profile, error) { return s.db.ChangeProfile(ctx, s.id, change) })
+	return s.changeProfile(isRenamed, func(ctx context.Context) (persistence.Profile, error) {
+		return s.db.ChangeProfile(ctx, s.id, change)
+	})
 }
 
 func (s *State) setUsername(t turn.Turn, req protocol.SetUsername) (turn.Outcome, error) {

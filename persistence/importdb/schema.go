@@ -57,7 +57,8 @@ var (
 		column("created_at", "timestamptz"), column("updated_at", "timestamptz"))
 
 	Communities = newTable("community", freeName(" ", maxName),
-		column("name", "text"), column("created_at", "timestamptz"), column("description", "text"), column("default_notification_level", "text"))
+		column("name", "text"), column("created_at", "timestamptz"), column("description", "text"),
+		column("default_notification_level", "text"))
 
 	Members = newTable("membership", nil,
 		column("joined_at", "timestamptz"), reference("user_id", "app_user", mustExist), reference("community_id", "community", mustExist))

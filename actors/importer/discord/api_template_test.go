@@ -17,7 +17,8 @@ const legacyTemplate = `{"serialized_source_guild" : {"name": "Old", "roles": [
 func TestTemplateNotificationLevel(t *testing.T) {
 	t.Parallel()
 	for value, want := range map[string]string{"0": protocol.LevelAll, "1": protocol.LevelMentions} {
-		b, err := Reader{}.Blueprint(t.Context(), strings.Replace(legacyTemplate, `"name": "Old"`, `"default_message_notifications": `+value, 1))
+		source := strings.Replace(legacyTemplate, `"name": "Old"`, `"default_message_notifications": `+value, 1)
+		b, err := Reader{}.Blueprint(t.Context(), source)
 		if err != nil || b.DefaultNotificationLevel != want {
 			t.Errorf("%s: %+v, %v; want the level %s", value, b, err, want)
 		}
