@@ -42,10 +42,11 @@ func testSDKExample(t *testing.T, project sdkProject) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	survivorID := onlyNodeID(t, database)
 	doomed := joinCluster(t, database, []*node{survivor})
 	awaitMembers(t, survivor, 2)
 	bob := newSocketClient(t, "bob", owner.UserID, owner.Token, survivor)
-	channelID, channelName := channelOnOtherNode(t, database, bob, owner.Community)
+	channelID, channelName := channelOnOtherNode(t, database, survivorID, bob, owner.Community)
 
 	var expiry atomic.Pointer[time.Time]
 	var refreshes atomic.Int64

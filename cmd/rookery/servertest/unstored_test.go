@@ -22,11 +22,12 @@ func TestUnstoredMessageIsWithdrawn(t *testing.T) {
 		t.Fatal(err)
 	}
 	db := connectPool(t, database)
+	survivor := onlyNodeID(t, database)
 	second := joinCluster(t, database, []*node{first})
 	awaitMembers(t, first, 2)
 
 	bob, messages := newSocketClient(t, "bob", setup.UserID, setup.Token, first), showMessages(t, first, setup.Token)
-	channelID, _ := channelOnOtherNode(t, database, bob, setup.Community)
+	channelID, _ := channelOnOtherNode(t, database, survivor, bob, setup.Community)
 
 	lock := lockTable(t, db, "message", "EXCLUSIVE") // the node can't store messages
 	sent := make(chan error, 1)
@@ -35,10 +36,14 @@ func TestUnstoredMessageIsWithdrawn(t *testing.T) {
 		sent <- sender.Call(ctx, "POST", "/api/messages", load.MessageBody(channelID, "are you there"), nil)
 	}()
 	await(t, "a client receives the message", func() bool { return messages.count("are you there") == 1 })
+	const isBlocked = `NOT granted AND relation = 'message'::regclass
+		AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`
+	await(t, "the write waits for the lock", func() (waits bool) { // or it could begin after the termination below
+		return db.QueryRow(ctx, `SELECT EXISTS (SELECT FROM pg_locks WHERE `+isBlocked+`)`).Scan(&waits) == nil && waits
+	})
 	second.crash()
 	// Postgres still executes the statements of the killed node, unless its connections are terminated.
-	if _, err := db.Exec(ctx, `SELECT pg_terminate_backend(pid) FROM pg_locks
-		WHERE NOT granted AND relation = 'message'::regclass AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`); err != nil {
+	if _, err := db.Exec(ctx, `SELECT pg_terminate_backend(pid) FROM pg_locks WHERE `+isBlocked); err != nil {
 		t.Fatal(err)
 	}
 	if err := lock.Rollback(ctx); err != nil {
@@ -54,8 +59,18 @@ func TestUnstoredMessageIsWithdrawn(t *testing.T) {
 	expectCleanLogs(t, first)
 }
 
-// channelOnOtherNode creates a channel with the message "stored", on another node than its community.
-func channelOnOtherNode(t *testing.T, database string, creator *socketClient, community string) (id, name string) {
+// onlyNodeID returns the ID of a cluster's first node. Call it before another joins, to which any actor can move.
+func onlyNodeID(t *testing.T, database string) (id string) {
+	t.Helper()
+	db := connectDatabase(t, database)
+	if err := db.QueryRow(within(t), `SELECT node FROM actor_lease WHERE kind = 'community'`).Scan(&id); err != nil {
+		t.Fatal(err)
+	}
+	return id
+}
+
+// channelOnOtherNode creates a channel with the message "stored", on another node than the survivor.
+func channelOnOtherNode(t *testing.T, database, survivor string, creator *socketClient, community string) (id, name string) {
 	t.Helper()
 	db := connectDatabase(t, database)
 	ownerOf := func(kind, id string) (node string) {
@@ -66,7 +81,7 @@ func channelOnOtherNode(t *testing.T, database string, creator *socketClient, co
 		return node
 	}
 	var channel struct{ ID, Name string }
-	for n := 0; channel.ID == "" || ownerOf("channel", channel.ID) == ownerOf("community", community); n++ {
+	for n := 0; channel.ID == "" || ownerOf("channel", channel.ID) == survivor; n++ {
 		creator.call("POST", "/api/channels", map[string]any{
 			"name": fmt.Sprintf("c%d", n), "communityId": community, "type": "TEXT", "isPrivate": false,
 		}, &channel)
