@@ -423,6 +423,7 @@ func (conv *testConversation) checkReplyCounts(t testingT) {
 	t.Helper()
 	var wrong int
 	if err := conv.db.Pool().QueryRow(conv.ctx, `SELECT count(*) FROM message p WHERE coalesce(channel_id, direct_message_group_id) = $1
+		AND deleted_at IS NULL -- a hidden message is counted anew when it is restored
 		AND reply_count <> (SELECT count(*) FROM message r WHERE r.parent_message_id = p.id AND r.deleted_at IS NULL)`, conv.place().ID()).Scan(&wrong); err != nil {
 		t.Fatalf("count: %v", err)
 	}
