@@ -62,6 +62,11 @@ var synonyms = map[string]string{
 	"boot":                       "kick",
 	"got banned, got kicked":     "appeal",
 	"swear, profanity":           "automod",
+	"light mode":                 "dark mode",
+	"voice note, voice memo":     "voice message",
+	"ignore":                     "block",
+	"harass, bully":              "report/block",
+	"make new":                   "create",
 	"gdpr":                       "privacy",
 }
 
