@@ -90,7 +90,8 @@ var exportParts = []exportPart{
 	{"notifications.jsonl", query(`
 		SELECT json_build_object('desktopEnabled', desktop_enabled, 'playSound', play_sound, 'soundType', sound_type,
 			'doNotDisturb', do_not_disturb, 'dndStartTime', dnd_start_time, 'dndEndTime', dnd_end_time, 'timeZone', time_zone,
-			'defaultChannelLevel', default_channel_level, 'dmNotifications', dm_notifications)
+			'defaultChannelLevel', default_channel_level, 'overridesCommunities', overrides_communities,
+			'dmNotifications', dm_notifications)
 		FROM user_notification_settings WHERE user_id = $1`)},
 	{"memberships.jsonl", query(`
 		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `, ` + muteFields("m") + `,

@@ -123,6 +123,13 @@ func TestDefaultLevelOfCommunity(t *testing.T) {
 	r.addMembers(1, protocol.MaxNotifiedByDefault-int(r.count(`SELECT count(*) FROM membership`)))
 	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES ($1, $1, 'x', '{}')`, r.me)
 	change := func(sql string) func() { return func() { r.exec(sql) } }
+	choose := func(settings protocol.UpdateNotificationSettings) func() {
+		return func() {
+			if _, err := r.db.ChangeNotificationSettings(t.Context(), r.me, settings, protocol.Instant(1)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
 	for i, step := range []struct {
 		name   string
 		before func()
@@ -132,6 +139,9 @@ func TestDefaultLevelOfCommunity(t *testing.T) {
 		{"all messages", change(`UPDATE community SET default_notification_level = 'all'`), true},
 		{"untouched settings", change(`INSERT INTO user_notification_settings (id, user_id) SELECT id, id FROM app_user`), true},
 		{"nothing in the settings", change(`UPDATE user_notification_settings SET default_channel_level = 'none'`), false},
+		{"only mentions in the settings", choose(protocol.UpdateNotificationSettings{DefaultChannelLevel: new("mentions")}), false},
+		{"another setting", choose(protocol.UpdateNotificationSettings{PlaySound: new(false)}), false},
+		{"following again", choose(protocol.UpdateNotificationSettings{OverridesCommunities: new(false)}), true},
 		{"settings reset", change(`DELETE FROM user_notification_settings`), true},
 		{"own level in the community", change(`UPDATE membership SET notification_level = 'mentions'`), false},
 		{"own level removed", change(`UPDATE membership SET notification_level = NULL`), true},

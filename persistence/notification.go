@@ -39,11 +39,15 @@ func readNotificationsWhere(condition string) string {
 // nameOfThread is an SQL expression: the name of the thread or post that the message m is in or begins, or null.
 const nameOfThread = `(SELECT nullif(head.extra #>> '{thread,name}', '') FROM message head WHERE head.id = coalesce(m.parent_message_id, m.id))`
 
+// stickersOnly is an SQL expression: the part of the extra of the message m that shows its stickers, or null.
+const stickersOnly = `CASE WHEN m.extra -> 'stickers' IS NOT NULL
+	THEN json_build_object('stickers', m.extra -> 'stickers', 'fallbackSpans', m.extra -> 'fallbackSpans') END`
+
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
 // clients get them, with the text of the message if the user may still read it (conversationReadable).
 var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
-		m.id, m.spans, ` + attachmentList + `, m.channel_id, m.direct_message_group_id,
+		m.id, m.spans, ` + attachmentList + `, ` + stickersOnly + `, m.channel_id, m.direct_message_group_id,
 		c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END, ` + nameOfThread + `
 	FROM listed n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 	LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
@@ -93,7 +97,7 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
 	var messageID *protocol.MessageID // nil: the notification has no message, or the user may not read it
-	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.Attachments, &m.ChannelID, &m.DirectMessageGroupID,
+	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.Attachments, &m.Extra, &m.ChannelID, &m.DirectMessageGroupID,
 		&n.CommunityID, &n.ChannelName, &n.ThreadName)
 	if err := row.Scan(fields...); err != nil {
 		return n, err
@@ -193,7 +197,7 @@ func (db *DB) ClearNotifications(ctx context.Context, user protocol.UserID) (pro
 
 const (
 	settingsColumns = `s.id, s.user_id, s.desktop_enabled, s.play_sound, s.sound_type, s.do_not_disturb, s.dnd_start_time, s.dnd_end_time,
-	s.default_channel_level, s.dm_notifications, s.time_zone, s.time_zone, s.created_at, s.updated_at`
+	s.default_channel_level, s.dm_notifications, s.time_zone, s.time_zone, s.created_at, s.updated_at, s.overrides_communities`
 	overrideColumns = `o.id, o.user_id, o.channel_id, o.level, o.created_at, o.updated_at`
 )
 
@@ -204,15 +208,16 @@ var (
 	// instead, "is a value given" and the value: $8 and $9, $10 and $11, $14 and $15.
 	changeNotificationSettings = query(`
 		INSERT INTO user_notification_settings AS s (id, user_id, created_at, updated_at, desktop_enabled, play_sound, sound_type, do_not_disturb,
-			dnd_start_time, dnd_end_time, default_channel_level, dm_notifications, time_zone)
+			dnd_start_time, dnd_end_time, default_channel_level, dm_notifications, time_zone, overrides_communities)
 		VALUES ($1, $2, $3, $3, coalesce($4, true), coalesce($5, true), coalesce($6, 'default'), coalesce($7, false),
-			$9, $11, coalesce($12, 'mentions'), coalesce($13, true), $15)
+			$9, $11, coalesce($12, 'mentions'), coalesce($13, true), $15, coalesce($16, $12 = 'mentions', false))
 		ON CONFLICT (user_id) DO UPDATE SET updated_at = $3, desktop_enabled = coalesce($4, s.desktop_enabled),
 			play_sound = coalesce($5, s.play_sound), sound_type = coalesce($6, s.sound_type), do_not_disturb = coalesce($7, s.do_not_disturb),
 			dnd_start_time = CASE WHEN $8 THEN $9 ELSE s.dnd_start_time END,
 			dnd_end_time = CASE WHEN $10 THEN $11 ELSE s.dnd_end_time END,
 			default_channel_level = coalesce($12, s.default_channel_level), dm_notifications = coalesce($13, s.dm_notifications),
-			time_zone = CASE WHEN $14 THEN $15 ELSE s.time_zone END
+			time_zone = CASE WHEN $14 THEN $15 ELSE s.time_zone END,
+			overrides_communities = coalesce($16, $12 = 'mentions', s.overrides_communities)
 		RETURNING ` + settingsColumns)
 
 	selectOverride = query(`SELECT ` + overrideColumns + ` FROM channel_notification_override o WHERE o.user_id = $1 AND o.channel_id = $2`)
@@ -242,7 +247,7 @@ func (db *DB) ChangeNotificationSettings(
 	return readRowOrZero(ctx, db, "change notification settings", scanStruct[protocol.NotificationSettings], changeNotificationSettings,
 		protocol.NewRandomID[protocol.AnyID](), user, at, c.DesktopEnabled, c.PlaySound, c.SoundType, c.DoNotDisturb, // $1 to $7
 		c.DNDStartTime.Given, c.DNDStartTime.Value, c.DNDEndTime.Given, c.DNDEndTime.Value, // $8 to $11
-		c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value) // $12 to $15
+		c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value, c.OverridesCommunities) // $12 to $16
 }
 
 // ChannelOverride reads the notification level that a user has set for a channel; nil: the user's default level applies.

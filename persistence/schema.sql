@@ -2463,6 +2463,7 @@ CREATE TABLE user_notification_settings (
     created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     updated_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     time_zone text,
+    overrides_communities boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     UNIQUE (user_id),
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,

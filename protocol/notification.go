@@ -53,6 +53,7 @@ type NoticeMessage struct {
 	ChannelID            *ChannelID      `json:"channelId"`
 	DirectMessageGroupID *GroupID        `json:"directMessageGroupId"`
 	Attachments          []Attachment    `json:"attachments,omitempty"`
+	Extra                *MessageExtra   `json:"extra,omitempty"` // only the stickers
 }
 
 // NoticeChannel says which community the channel of a notification belongs to.
@@ -93,12 +94,15 @@ type NotificationSettings struct {
 	DoNotDisturb        bool    `json:"doNotDisturb"`        // all day, or from DNDStartTime to DNDEndTime if these are set
 	DNDStartTime        *string `json:"dndStartTime"`        // HH:mm
 	DNDEndTime          *string `json:"dndEndTime"`          // HH:mm
-	DefaultChannelLevel string  `json:"defaultChannelLevel"` // "all", "none", or "mentions", which follows each community's default
+	DefaultChannelLevel string  `json:"defaultChannelLevel"` // "all", "mentions" or "none"
 	DMNotifications     bool    `json:"dmNotifications"`
 	TimeZone            *string `json:"timeZone,omitempty"`    // of DNDStartTime and DNDEndTime; absent: the server's
 	DNDTimezone         *string `json:"dndTimezone,omitempty"` // TimeZone, as Semaphore Chat names it
 	CreatedAt           Instant `json:"createdAt"`
 	UpdatedAt           Instant `json:"updatedAt"`
+
+	// OverridesCommunities says that the user has chosen the level "mentions". Without it, that level follows each community's default.
+	OverridesCommunities bool `json:"overridesCommunities,omitempty"`
 }
 
 // ChannelOverride is a user's notification level for one channel. It overrides the user's default level.
@@ -143,6 +147,9 @@ type (
 		DMNotifications     *bool         `json:"dmNotifications" rule:"optional,bool"`
 		TimeZone            Patch[string] `json:"timeZone" rule:"optional,timeZone"`         // IANA name, such as Europe/Paris
 		DNDTimezone         Patch[string] `json:"dndTimezone" rule:"optionalBlank,timeZone"` // another name for TimeZone
+
+		// By default, OverridesCommunities is true if the request has the DefaultChannelLevel "mentions".
+		OverridesCommunities *bool `json:"overridesCommunities,omitempty" rule:"optional,bool"`
 	}
 	// GetChannelOverride returns the caller's notification level for a channel, or null if none is set.
 	GetChannelOverride struct {
@@ -169,6 +176,14 @@ type (
 		CustomMessage string `json:"customMessage" rule:"optional,string"` // ignored
 	}
 )
+
+// NeededRevision implements RevisionDependent.
+func (u *UpdateNotificationSettings) NeededRevision() Revision {
+	if u.OverridesCommunities != nil {
+		return 8
+	}
+	return 0
+}
 
 // TestNotification is the answer to SendTestNotification.
 type TestNotification struct {

@@ -17,17 +17,18 @@ type SavedMessage struct {
 
 // SavedContent is what lists show of a saved message, as it is now.
 type SavedContent struct {
-	CommunityID          *CommunityID `json:"communityId"`
-	ChannelID            *ChannelID   `json:"channelId"`
-	DirectMessageGroupID *GroupID     `json:"directMessageGroupId"`
-	ParentMessageID      *MessageID   `json:"parentMessageId"` // only for a reply in a thread
-	ChannelName          *string      `json:"channelName"`
-	ThreadName           *string      `json:"threadName"`
-	Author               *Author      `json:"author"` // with the nickname as displayName; null: the account was deleted
-	SentAt               Instant      `json:"sentAt"`
-	Spans                []Span       `json:"spans"`
-	AttachmentCount      int          `json:"attachmentCount"`
-	Attachments          []Attachment `json:"attachments,omitempty"`
+	CommunityID          *CommunityID  `json:"communityId"`
+	ChannelID            *ChannelID    `json:"channelId"`
+	DirectMessageGroupID *GroupID      `json:"directMessageGroupId"`
+	ParentMessageID      *MessageID    `json:"parentMessageId"` // only for a reply in a thread
+	ChannelName          *string       `json:"channelName"`
+	ThreadName           *string       `json:"threadName"`
+	Author               *Author       `json:"author"` // with the nickname as displayName; null: the account was deleted
+	SentAt               Instant       `json:"sentAt"`
+	Spans                []Span        `json:"spans"`
+	AttachmentCount      int           `json:"attachmentCount"`
+	Attachments          []Attachment  `json:"attachments,omitempty"`
+	Extra                *MessageExtra `json:"extra,omitempty"` // only the stickers
 }
 
 // Requests about the caller's saved messages. Saving and removing also dismiss the message's reminder from the inbox.

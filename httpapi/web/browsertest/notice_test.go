@@ -88,6 +88,13 @@ func TestDefaultNotificationLevel(t *testing.T) {
 	oskar.See("Default (all messages)")
 	bea.Post(bea.PathOf("general"), "Is the kettle on?")
 	oskar.Until(`document.title.startsWith("(1) ")`)
+
+	oskar.Go("/settings/notifications")
+	choose(oskar, "Channels", "Only mentions")
+	oskar.Until(`ask("GET", "/api/notifications/settings").then((settings) => settings.overridesCommunities)`)
+	oskar.Go(bea.PathOf("general"))
+	oskar.Click("Notifications")
+	oskar.See("Default (only mentions)")
 }
 
 // mention sends a message that mentions a user to the channel that is open.

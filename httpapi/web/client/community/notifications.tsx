@@ -24,7 +24,7 @@ import { command } from "../wire/connection";
 /** The dialog in which a member chooses what notifies them in a community. Every change applies at once. */
 export function CommunityNotifications({ communityId, onClose }: { communityId: string; onClose: () => void }) {
   const own = preferencesIn(communityId);
-  const setting = useRead("settings", "notification.settings", {}).value?.defaultChannelLevel;
+  const settings = useRead("settings", "notification.settings", {}).value;
   const change = (next: Omit<UpdatePreferences, "id">) =>
     command("preference.update", { id: communityId, ...next }).catch((reason) => {
       communityPreferences.change((all) => [...all]); // puts the control back
@@ -43,7 +43,7 @@ export function CommunityNotifications({ communityId, onClose }: { communityId: 
           hint={text.notice.communityHint}
           value={own?.level ?? ""}
           options={[
-            { value: "", name: text.notice.defaultLevels[defaultLevelIn(communityId, setting)] },
+            { value: "", name: text.notice.defaultLevels[defaultLevelIn(communityId, settings)] },
             ...allLevels.map((value) => ({ value, name: text.notice.levels[value] })),
           ]}
           onChange={(level) => change({ level: level || null })}

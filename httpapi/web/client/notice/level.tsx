@@ -31,7 +31,7 @@ export function NotificationLevel({ channel }: { channel: Channel }) {
 
 /** The level that the channels of a community inherit. */
 const levelIn = (communityId: string) =>
-  preferencesIn(communityId)?.level ?? defaultLevelIn(communityId, preference.value?.defaultChannelLevel);
+  preferencesIn(communityId)?.level ?? defaultLevelIn(communityId, preference.value);
 
 function LevelMenu({ channel: { id, communityId }, ...menu }: MenuProps & { channel: Channel }) {
   const level = levelOf(id) ?? null;

@@ -14,7 +14,7 @@ import { recall, remember } from "../wire/memory";
 import { desktopNotifications } from "../wire/secure";
 import { askPermission, enablePush, notificationsAllowed } from "./device";
 import { canInstall, install, isTouchDevice, mustInstallByHand } from "./install";
-import { changePreference } from "./preference";
+import { changePreference, preference } from "./preference";
 
 /** What the page offers. Each is also the localStorage entry that exists once the user has answered. */
 const currentOffer = signal<"notificationOffer" | "installOffer">();
@@ -23,8 +23,8 @@ let hasOffered = false;
 
 function offer() {
   if (hasOffered) return;
-  if (!mustInstallByHand && desktopNotifications?.permission === "default" && !recall("notificationOffer"))
-    currentOffer.value = "notificationOffer";
+  const isUndecided = desktopNotifications?.permission === "default" && preference.peek()?.desktopEnabled !== false;
+  if (!mustInstallByHand && isUndecided && !recall("notificationOffer")) currentOffer.value = "notificationOffer";
   else if (canInstall() && isTouchDevice && !recall("installOffer")) currentOffer.value = "installOffer";
   hasOffered = !!currentOffer.peek();
 }

@@ -9,7 +9,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import type { UpdateNotificationSettings } from "../sdk/types";
 import { Heading } from "../settings/heading";
-import { allLevels } from "../state/level";
+import { allLevels, chosenLevel, type Level } from "../state/level";
 import { instance } from "../state/me";
 import { text } from "../text";
 import { wallClock } from "../text/format";
@@ -23,6 +23,12 @@ import { playSound } from "./sound";
 
 const change = (next: UpdateNotificationSettings) => void changePreference(next).catch(toastFailure);
 
+/** Without a level, the user follows each community's default. */
+const settingsFor = (level: Level | ""): UpdateNotificationSettings =>
+  level && level !== "mentions"
+    ? { defaultChannelLevel: level }
+    : { defaultChannelLevel: "mentions", overridesCommunities: !!level };
+
 /** The settings page for notifications. Every change applies at once. */
 export function NotificationSettings() {
   useEffect(() => {
@@ -35,14 +41,14 @@ export function NotificationSettings() {
       <Heading>{text.notice.whatFor}</Heading>
       <Rows>
         <Row title={text.notice.channels} hint={text.notice.channelsHint}>
-          <Select
+          <Select<Level | "">
             label={text.notice.channels}
-            value={settings.defaultChannelLevel as "all" | "mentions" | "none"}
-            options={allLevels.map((value) => ({
-              value,
-              name: value === "mentions" ? text.notice.communityDefault : text.notice.levels[value],
-            }))}
-            onChange={(defaultChannelLevel) => change({ defaultChannelLevel })}
+            value={chosenLevel(settings) ?? ""}
+            options={[
+              { value: "", name: text.notice.communityDefault },
+              ...allLevels.map((value) => ({ value, name: text.notice.levels[value] })),
+            ]}
+            onChange={(level) => change(settingsFor(level))}
           />
         </Row>
         <SwitchRow

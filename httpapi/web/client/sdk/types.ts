@@ -6280,6 +6280,8 @@ export interface NoticeMessage {
   attachments?: Attachment[];
   channelId: string | null;
   directMessageGroupId: string | null;
+  /** only the stickers */
+  extra?: MessageExtra;
   id: string;
   /** a list of spans, as in a message */
   spans: Span[];
@@ -6315,7 +6317,7 @@ export interface NotificationPage {
 /** Says how a user wants to be notified. */
 export interface NotificationSettings {
   createdAt: string;
-  /** "all", "none", or "mentions", which follows each community's default */
+  /** "all", "mentions" or "none" */
   defaultChannelLevel: string;
   desktopEnabled: boolean;
   dmNotifications: boolean;
@@ -6328,6 +6330,8 @@ export interface NotificationSettings {
   /** all day, or from `dndStartTime` to `dndEndTime` if these are set */
   doNotDisturb: boolean;
   id: string;
+  /** Says that the user has chosen the level "mentions". Without it, that level follows each community's default. */
+  overridesCommunities?: boolean;
   playSound: boolean;
   soundType: string;
   /** of `dndStartTime` and `dndEndTime`; absent: the server's */
@@ -8085,6 +8089,8 @@ export interface SavedContent {
   channelName: string | null;
   communityId: string | null;
   directMessageGroupId: string | null;
+  /** only the stickers */
+  extra?: MessageExtra;
   /** only for a reply in a thread */
   parentMessageId: string | null;
   sentAt: string;
@@ -9582,6 +9588,8 @@ export interface UpdateNotificationSettings {
   /** another name for `timeZone` */
   dndTimezone?: string | null;
   doNotDisturb?: boolean | null;
+  /** By default, `overridesCommunities` is true if the request has the `defaultChannelLevel` "mentions". */
+  overridesCommunities?: boolean | null;
   playSound?: boolean | null;
   soundType?: "default" | "mention" | "dm" | null;
   /** IANA name, such as Europe/Paris */

@@ -1,5 +1,5 @@
 import { maxNotifiedByDefault } from "../sdk/limits";
-import type { SetChannelOverride } from "../sdk/types";
+import type { NotificationSettings, SetChannelOverride } from "../sdk/types";
 import { command, on, read } from "../wire/connection";
 import { communityOf } from "./community";
 import { permissionsIn } from "./community-permission";
@@ -21,11 +21,19 @@ const levels = resource<Level | null>({
 /** The level of a channel; null: the default level, undefined: not loaded yet. */
 export const levelOf = (channelId: string) => levels.at(channelId).value;
 
-/** The level in a community of a user who has chosen none there. `setting` is the one in the user's settings. */
-export function defaultLevelIn(communityId: string, setting = "mentions") {
-  if (setting !== "mentions") return setting as Level;
+/** The level that the user has chosen for all communities, if any. */
+export const chosenLevel = (settings?: NotificationSettings) =>
+  settings?.defaultChannelLevel !== "mentions" || settings.overridesCommunities
+    ? (settings?.defaultChannelLevel as Level | undefined)
+    : undefined;
+
+/** The level in a community of a user who has chosen none there. */
+export function defaultLevelIn(communityId: string, settings?: NotificationSettings): Level {
   const isSmall = () => (permissionsIn(communityId).value?.memberCount ?? 0) <= maxNotifiedByDefault;
-  return communityOf(communityId)?.defaultNotificationLevel === "all" && isSmall() ? "all" : "mentions";
+  return (
+    chosenLevel(settings) ??
+    (communityOf(communityId)?.defaultNotificationLevel === "all" && isSmall() ? "all" : "mentions")
+  );
 }
 
 /** Whether a channel never notifies the user; false until that is known. It sends no request: lists ask it per row. */
