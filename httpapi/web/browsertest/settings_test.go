@@ -28,6 +28,7 @@ var settingsLinks = [][2]string{
 	{"C/settings/overview", "Overview"},
 	{"C/settings/channels", "Channels"},
 	{"C/settings/emoji", "Emoji and sounds → Emoji"},
+	{"C/settings/stickers", "Emoji and sounds → Stickers"},
 	{"C/settings/soundboard", "Emoji and sounds → Soundboard"},
 	{"C/settings/bots", "Bots"},
 	{"C/settings/members", "Members → Members"},

@@ -29,8 +29,7 @@ func TestStickers(t *testing.T) {
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
 	openSettings := func() {
-		bea.Go("/c/" + webtest.Eval[string](bea, `localStorage.getItem("community")`) + "/settings/emoji")
-		bea.Click("Stickers")
+		bea.Go("/c/" + webtest.Eval[string](bea, `localStorage.getItem("community")`) + "/settings/stickers")
 	}
 	const pictures = `[...document.querySelectorAll("[data-message] img[alt^=Sticker]")].filter((image) => image.naturalWidth)`
 
@@ -70,6 +69,13 @@ func TestStickers(t *testing.T) {
 	oskar.Click("Hungry moon")
 	bea.Until(pictures + `.map((image) => image.width).join() === "160,160"`)
 	bea.Screenshot("sticker-messages")
+
+	last := webtest.Eval[string](bea, `[...document.querySelectorAll("[data-message]")].at(-1).dataset.message`)
+	webtest.Eval[any](bea, `ask("PUT", "/api/saved-messages/`+last+`", {})`)
+	bea.Go("/saved")
+	bea.Until(`document.querySelector("img[alt='Sticker: Hungry moon']")?.naturalWidth > 0`)
+	bea.SeeNot("Sticker: Hungry moon")
+	bea.Screenshot("sticker-saved")
 
 	openSettings()
 	bea.Click("Delete Party rook")

@@ -1,11 +1,12 @@
 import { Paperclip } from "lucide";
+import { SentStickers } from "../emoji/sticker";
 import { excerpt, excerptWithEmoji } from "../markdown/excerpt";
 import { Markdown } from "../markdown/markdown";
 import { Icon } from "../parts/icon";
 import type { Message } from "../sdk/types";
 import { isFolded } from "../state/block";
 import { conversationOf } from "../state/conversation";
-import { shownSpans } from "../state/extra";
+import { ownSpans, shownSpans } from "../state/extra";
 import { placesOf } from "../state/match";
 import { shownNameOf } from "../state/spoiler";
 import { isMedia, needsCover, withCover } from "../state/stranger-cover";
@@ -43,8 +44,9 @@ export function shownFilesOf(message: Previewed): ShownFile[] {
 /** The text and the files of a message in a list. It hides what the conversation hides. */
 export function MessagePreview({ message, communityId, words = [], isWhole }: Props) {
   if (isFolded(message)) return <i class={css.excerpt}>{text.reply.originalBlocked}</i>;
-  const spans = shownSpans({ editedAt: null, ...message });
-  const files = shownFilesOf(message);
+  const stickers = message.extra?.stickers;
+  const spans = (stickers ? ownSpans : shownSpans)({ editedAt: null, ...message });
+  const files = shownFilesOf(message).filter((file) => !stickers?.some(({ fileId }) => fileId === file.id));
   const media = files.filter(isMedia);
   const found = files.find((file) => placesOf(shownNameOf(file), words).length > 0);
   const others = files.filter((file) => file === found || !isMedia(file));
@@ -66,6 +68,11 @@ export function MessagePreview({ message, communityId, words = [], isWhole }: Pr
           ) : (
             excerptWithEmoji(spans, communityId)
           )}
+        </span>
+      )}
+      {stickers && (
+        <span class={css.stickers}>
+          <SentStickers message={message} communityId={communityId} />
         </span>
       )}
       {media.length > 0 && (

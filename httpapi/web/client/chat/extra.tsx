@@ -1,7 +1,7 @@
 import { Forward } from "lucide";
 import { Fragment } from "preact";
 import { Components } from "../command/components";
-import { SentSticker } from "../emoji/sticker";
+import { SentStickers } from "../emoji/sticker";
 import { withDirection } from "../grammar/direction";
 import { Icon } from "../parts/icon";
 import type { Forwarded, Message } from "../sdk/types";
@@ -56,8 +56,6 @@ export function Extra({ message, above }: Props) {
     ) : null;
   }
   const fileOf = (id: string | null | undefined) => attachments.find((file) => file.id === id);
-  const imageOf = (id?: string) => (fileOf(id)?.fileType === "IMAGE" ? id : undefined);
-  const origin = (extra?.forwarded ?? message).channelId;
   return (
     <>
       {extra?.embeds?.map((embed, i) => (
@@ -66,9 +64,7 @@ export function Extra({ message, above }: Props) {
           {embed.link ? <Preview embed={embed} message={message} /> : <Embed embed={embed} fileOf={fileOf} />}
         </Fragment>
       ))}
-      {extra?.stickers?.map((sticker, i) => (
-        <SentSticker key={i} sticker={{ ...sticker, fileId: imageOf(sticker.fileId) }} channelId={origin} />
-      ))}
+      <SentStickers message={message} />
     </>
   );
 }

@@ -2,7 +2,7 @@ import { signal } from "@preact/signals";
 import { CircleAlert, Clock } from "lucide";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { ComposerFiles, describeProgress } from "../composer/files";
-import { SentSticker } from "../emoji/sticker";
+import { SentStickers } from "../emoji/sticker";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
@@ -74,7 +74,9 @@ export function OutgoingRow({ message, follows, isElsewhere }: Props) {
         {!follows && <Head message={message} />}
         <div class={css.waiting}>
           <Markdown spans={message.spans} />
-          {message.sticker && <SentSticker sticker={message.sticker} channelId={message.where.id} />}
+          {message.sticker && (
+            <SentStickers message={{ extra: { stickers: [message.sticker] }, channelId: message.where.id }} />
+          )}
         </div>
         {failedFile || reason ? (
           <ComposerFiles draftId={nonce} />

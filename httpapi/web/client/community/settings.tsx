@@ -1,7 +1,7 @@
 import type { ComponentType } from "preact";
 import { CommunityBots } from "../bot/bots";
 import { Channels } from "../channel/channels";
-import { EmojiSettings } from "../expression/emoji";
+import { EmojiSettings, StickerSettings } from "../expression/emoji";
 import { SoundSettings } from "../expression/sounds";
 import { AuditLog } from "../moderation/audit-log";
 import { Bans } from "../moderation/bans";
@@ -31,6 +31,7 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   joining: Joining,
   groups: Groups,
   emoji: EmojiSettings,
+  stickers: StickerSettings,
   soundboard: SoundSettings,
   bots: CommunityBots,
   invites: Invites,

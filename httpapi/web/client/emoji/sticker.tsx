@@ -1,7 +1,7 @@
 import { fileUrl } from "../parts/avatar";
 import { freezeForLessMotion } from "../parts/freeze";
 import { retryOnce } from "../parts/retry-image";
-import type { Sticker } from "../sdk/types";
+import type { Message } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { openCommunity } from "../state/nickname";
 import { stickersIn } from "../state/sticker";
@@ -37,19 +37,33 @@ export const StickerImage = ({
   />
 );
 
-/**
- * A sticker in a message that was first sent in a channel. It shows only its name if it's deleted, or from a community
- * that the user isn't in.
- */
-export function SentSticker({ sticker, channelId }: { sticker: Sticker; channelId?: string | null }) {
-  const { id, name, fileId } = sticker;
-  const communityId = channelOf(channelId ?? "")?.communityId ?? openCommunity.value;
-  const list = id && communityId ? stickersIn(communityId) : undefined;
-  const image = fileId ? { fileId, name } : list?.value?.find((other) => other.id === id);
-  const isLoading = list && !list.value && !list.failure;
-  return image || isLoading ? (
-    <div class={css.sticker}>{image && <StickerImage {...image} />}</div>
-  ) : (
-    <p class={css.stickerName}>{labelOf(name)}</p>
+interface Props {
+  message: Partial<Pick<Message, "extra" | "attachments" | "channelId">>;
+  /** Whose stickers they are if the channel isn't known; by default, the open community's. */
+  communityId?: string | null;
+}
+
+/** The stickers of a message. Only the name is shown of one that is deleted, or from a community that the user isn't in. */
+export function SentStickers({ message, communityId }: Props) {
+  const origin =
+    channelOf((message.extra?.forwarded ?? message).channelId ?? "")?.communityId ?? communityId ?? openCommunity.value;
+  return (
+    <>
+      {message.extra?.stickers?.map(({ id, name, fileId }, i) => {
+        const isAttached = message.attachments?.some((file) => file.id === fileId && file.fileType === "IMAGE");
+        const list = id && origin ? stickersIn(origin) : undefined;
+        const image = fileId && isAttached ? { fileId, name } : list?.value?.find((other) => other.id === id);
+        const isLoading = list && !list.value && !list.failure;
+        return image || isLoading ? (
+          <span key={i} class={css.sticker}>
+            {image && <StickerImage {...image} />}
+          </span>
+        ) : (
+          <span key={i} class={css.stickerName}>
+            {labelOf(name)}
+          </span>
+        );
+      })}
+    </>
   );
 }

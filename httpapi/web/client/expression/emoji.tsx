@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import { EmojiImage } from "../emoji/image";
 import { StickerImage } from "../emoji/sticker";
 import { Button, IconButton } from "../parts/button";
-import { Choice } from "../parts/choice";
 import { openConfirm } from "../parts/confirm";
 import { TextField } from "../parts/field";
 import { FileDrop } from "../parts/file-drop";
@@ -25,28 +24,20 @@ import { EditSticker } from "./sticker-edit";
 
 const rowsPerStep = 50;
 
-/** The page on which custom emoji and stickers are uploaded, renamed and deleted. */
-export function EmojiSettings({ communityId }: { communityId: string }) {
-  const [shown, setShown] = useState("emoji");
-  const options = [
-    { value: "emoji", name: text.message.emoji },
-    { value: "stickers", name: text.sticker.stickers },
-  ];
-  return (
-    <>
-      <p class={own.kinds}>
-        <Choice label={text.sticker.kinds} options={options} value={shown} onChange={setShown} />
-      </p>
-      <Collection key={shown} kind={shown === "emoji" ? emojiKind : stickerKind} communityId={communityId} />
-    </>
-  );
-}
+export const EmojiSettings = ({ communityId }: { communityId: string }) => (
+  <Collection kind={emojiKind} communityId={communityId} />
+);
+
+export const StickerSettings = ({ communityId }: { communityId: string }) => (
+  <Collection kind={stickerKind} communityId={communityId} />
+);
 
 interface Props {
   kind: ExpressionKind;
   communityId: string;
 }
 
+/** The page on which custom emoji or stickers are uploaded, renamed and deleted. */
 function Collection({ kind, communityId }: Props) {
   const { words } = kind;
   const list = kind.listIn(communityId);

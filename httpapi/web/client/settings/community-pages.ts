@@ -14,6 +14,7 @@ const permissionsByPage = {
   joining: ["UPDATE_COMMUNITY"],
   groups: ["CREATE_ALIAS_GROUP", "UPDATE_ALIAS_GROUP"],
   emoji: ["MANAGE_EMOJIS"],
+  stickers: ["MANAGE_EMOJIS"],
   soundboard: ["CREATE_SOUNDBOARD_SOUND", "DELETE_SOUNDBOARD_SOUND"],
   bots: ["UPDATE_COMMUNITY"],
   invites: ["CREATE_INVITE", "UPDATE_COMMUNITY"],

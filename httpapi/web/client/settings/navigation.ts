@@ -96,7 +96,7 @@ export function communityScope(communityId: string): Scope {
         text.settings.community,
         page(MessageSquareText, tabs("overview")),
         page(Hash, tabs("channels")),
-        page(Smile, tabs("emoji", "soundboard"), text.settings.emojiAndSounds),
+        page(Smile, tabs("emoji", "stickers", "soundboard"), text.settings.emojiAndSounds),
         page(Bot, tabs("bots")),
       ),
       ...group(

@@ -1389,6 +1389,7 @@ export type Texts = {
       "raids": string;
       "groups": string;
       "emoji": string;
+      "stickers": string;
       "soundboard": string;
       "bots": string;
       "invites": string;
@@ -4717,7 +4718,6 @@ export type Texts = {
   };
   "sticker": {
     "stickers": string;
-    "kinds": string;
     "lead": string;
     "choose": string;
     "hint": string;
