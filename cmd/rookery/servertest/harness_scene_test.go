@@ -265,7 +265,7 @@ func (s *stage) newDeletedScene(t *testing.T, rows []row) *scene {
 		}
 	}
 	// the server keeps some rows of these
-	for _, table := range []string{"direct_message_group", "role", "app_user", "file", "report", "trash_account"} {
+	for _, table := range []string{"direct_message_group", "role", "app_user", "file", "report", "trash_account", "quarantine"} {
 		if _, err := s.db.Exec(within(t), "DELETE FROM "+table+" WHERE id = ANY ($1)", ids); err != nil {
 			t.Fatal(err)
 		}

@@ -284,6 +284,10 @@ func (v *viewer) applyUnreportedChanges(event string, m messageEvent) {
 		v.updateNotifications(func(n map[string]any) bool {
 			if quoted, _ := n["message"].(map[string]any); quoted != nil && m.Message != nil && quoted["id"] == m.Message["id"] {
 				quoted["spans"] = withoutLastSeen(m.Message["spans"])
+				delete(quoted, "attachments")
+				if files, _ := m.Message["attachments"].([]any); len(files) > 0 {
+					quoted["attachments"] = files
+				}
 			}
 			return true
 		})
