@@ -26,7 +26,8 @@ type Notice struct {
 	Seq     int64
 	Spans   []byte // JSON
 	Files   []protocol.Attachment
-	Deleted bool // nobody is notified, because the message, its thread, its author or its channel was deleted
+	Extra   *protocol.MessageExtra // only for a message with stickers, and only what shows them
+	Deleted bool                   // nobody is notified, because the message, its thread, its author or its channel was deleted
 
 	Community      protocol.CommunityID
 	ChannelName    *string
@@ -59,7 +60,7 @@ var (
 	// or if it is the community's default. That level is ignored for replies.
 	claimNotice = query(`
 		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
-			` + attachmentList + `,
+			` + attachmentList + `, ` + stickersOnly + `,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
 				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
 			c.community_id, c.name, ` + nameOfThread + `, coalesce(` + isGated + `, false), coalesce(c.view_overridden, false),

@@ -31,7 +31,8 @@ const chosenLevel = `CASE WHEN s.default_channel_level <> 'mentions' OR s.overri
 
 // levelOf returns an SQL expression: a user's notification level in a channel.
 func levelOf(user, channel string) string {
-	return `coalesce((SELECT o.level FROM channel_notification_override o WHERE o.user_id = ` + user + ` AND o.channel_id = ` + channel + `),
+	return `coalesce((SELECT o.level FROM channel_notification_override o
+			WHERE o.user_id = ` + user + ` AND o.channel_id = ` + channel + `),
 		(SELECT coalesce(
 			(SELECT own.notification_level FROM membership own WHERE own.community_id = place.community_id AND own.user_id = ` + user + `),
 			(SELECT ` + chosenLevel + ` FROM user_notification_settings s WHERE s.user_id = ` + user + `),
@@ -78,8 +79,10 @@ func notifyStatement(candidates string) string {
 			WHEN own.muted THEN p.as_follower
 			WHEN NOT own.suppress_everyone AND ($10::boolean OR p.user_id = ANY ($8::uuid[])) THEN 'USER_MENTION'
 			WHEN NOT own.suppress_roles AND (
-				cardinality($17::uuid[]) > 0 AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
-				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + `) THEN 'USER_MENTION'
+				cardinality($17::uuid[]) > 0
+					AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
+				OR ` + RowExists(`FROM alias_group_member g
+					WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + `) THEN 'USER_MENTION'
 			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, own.level, s.level, ` + defaultLevelIn("$6::uuid") + `) = 'all'
 				AND NOT ` + RowExists(`FROM app_user u WHERE u.id = p.user_id AND u.placeholder`) + ` THEN 'CHANNEL_MESSAGE'
 			ELSE p.as_follower END AS type
@@ -87,15 +90,19 @@ func notifyStatement(candidates string) string {
 			WHERE NOT ` + RowExists(`FROM notification n WHERE n.message_id = $1::uuid AND n.user_id = batch.user_id`) + ` OFFSET 0) AS p
 		LEFT JOIN LATERAL (SELECT dm_notifications, ` + chosenLevel + ` AS level FROM user_notification_settings s
 			WHERE user_id = p.user_id OFFSET 0) AS s ON true
-		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
-		LEFT JOIN LATERAL (SELECT notification_level AS level, suppress_everyone, suppress_roles, ` + mutedUntil("$2::uuid") + ` > now() AS muted
+		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override
+			WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
+		LEFT JOIN LATERAL (SELECT notification_level AS level, suppress_everyone, suppress_roles,
+				` + mutedUntil("$2::uuid") + ` > now() AS muted
 			FROM membership h WHERE h.user_id = p.user_id AND h.community_id = $6::uuid OFFSET 0) AS own ON true
 		WHERE ` + takesNotifications("p.user_id", "$5::uuid") + `
 			AND CASE WHEN $3::uuid IS NOT NULL
 				THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
-				ELSE ` + RowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE', $6::uuid, $2::uuid, $7::boolean, $16::boolean)`) + ` END
+				ELSE ` + RowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE',
+					$6::uuid, $2::uuid, $7::boolean, $16::boolean)`) + ` END
 	), added AS (
-		INSERT INTO notification (id, user_id, type, message_id, channel_id, direct_message_group_id, author_id, parent_message_id, created_at, read)
+		INSERT INTO notification (id, user_id, type, message_id, channel_id, direct_message_group_id, author_id, parent_message_id,
+			created_at, read)
 		SELECT ` + newNotificationID + `, user_id, type, $1::uuid, $2::uuid, $3::uuid, $5::uuid, $4::uuid, $14::timestamptz,
 			$4::uuid IS NULL AND $15::bigint <= coalesce(
 				(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = decided.user_id AND r.channel_id = $2::uuid),
@@ -108,9 +115,11 @@ func notifyStatement(candidates string) string {
 	), finished AS (
 		DELETE FROM notice WHERE message_id = $1::uuid AND (SELECT n FROM handled) < $13 AND NOT $18::boolean
 	), continued AS (
-		UPDATE notice SET after_user = h.last, queued_at = greatest(queued_at, now()) FROM handled h WHERE message_id = $1::uuid AND h.n >= $13
+		UPDATE notice SET after_user = h.last, queued_at = greatest(queued_at, now())
+		FROM handled h WHERE message_id = $1::uuid AND h.n >= $13
 	)
-	SELECT a.id, a.user_id, coalesce(a.type, ''), a.id IS NOT NULL AND ` + RowExists(`FROM push_subscription s WHERE s.user_id = a.user_id`) + `, h.n >= $13
+	SELECT a.id, a.user_id, coalesce(a.type, ''),
+		a.id IS NOT NULL AND ` + RowExists(`FROM push_subscription s WHERE s.user_id = a.user_id`) + `, h.n >= $13
 	FROM handled h LEFT JOIN added a ON NOT a.read`
 }
 
@@ -145,14 +154,16 @@ var (
 	// namedCandidates are the mentioned users, the members of mentioned alias groups, a thread's subscribers, and the
 	// users with the level "all". Each has an index, so the size of the community doesn't matter.
 	namedCandidates = nextBatch(`id`, `unnest($8::uuid[]) AS n (id) WHERE true`) + `
-		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
+		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id)
+			CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
 		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`) + `
 		UNION ` + nextWithLevelAll(`channel_notification_override WHERE channel_id = $2 AND level`) + `
 		UNION ` + nextWithLevelAll(`membership WHERE community_id = $6 AND notification_level`) + `
 		UNION ` + nextWithLevelAll(`membership WHERE community_id = $6 AND `+defaultLevelIn("$6::uuid")) + `
 		UNION ` + nextWithDefaultAll
 	notifyNamed = query(notifyStatement(namedCandidates + `
-		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m`))
+		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id)
+			CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m`))
 )
 
 // statement returns the fastest statement that finds all users whom the message notifies.

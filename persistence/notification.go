@@ -41,7 +41,8 @@ const nameOfThread = `(SELECT nullif(head.extra #>> '{thread,name}', '') FROM me
 
 // stickersOnly is an SQL expression: the part of the extra of the message m that shows its stickers, or null.
 const stickersOnly = `CASE WHEN m.extra -> 'stickers' IS NOT NULL
-	THEN json_build_object('stickers', m.extra -> 'stickers', 'fallbackSpans', m.extra -> 'fallbackSpans') END`
+	THEN json_build_object('stickers', m.extra -> 'stickers', 'fallbackSpans', m.extra -> 'fallbackSpans',
+		'forwarded', m.extra -> 'forwarded') END`
 
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
 // clients get them, with the text of the message if the user may still read it (conversationReadable).

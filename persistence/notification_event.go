@@ -193,7 +193,7 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 		ThreadName:     notice.ThreadName,
 		Message: &protocol.NoticeMessage{
 			ID: notice.Message, Spans: notice.Spans, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
-			Attachments: notice.Files,
+			Attachments: notice.Files, Extra: notice.Extra,
 		},
 	}, r.Items)
 	if err != nil {

@@ -3,6 +3,7 @@ package persistence_test
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"testing"
 
@@ -56,6 +57,20 @@ func (r *reader) notifyAll() {
 		if _, found, err = r.db.NotifyStep(r.t.Context(), farFuture, persistence.Attendance{}, nil); err != nil {
 			r.t.Fatal(err)
 		}
+	}
+}
+
+func TestNewNotificationHasStickers(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	m := r.message(1, "@me", "Sticker: Wave")
+	m.Spans[0].Type, m.Spans[0].UserID = protocol.SpanUser, &r.me
+	m.Extra = &protocol.MessageExtra{Stickers: []protocol.Sticker{{Name: "Wave"}}, FallbackSpans: 1}
+	r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
+	r.notifyAll()
+	const want = `"extra":{"stickers":[{"name":"Wave"}],"fallbackSpans":1}`
+	if got := string(r.events()[0].Added.Tail); !strings.Contains(got, want) {
+		t.Errorf("got %s, want %s in it", got, want)
 	}
 }
 

@@ -6280,7 +6280,7 @@ export interface NoticeMessage {
   attachments?: Attachment[];
   channelId: string | null;
   directMessageGroupId: string | null;
-  /** only the stickers */
+  /** only for a message with stickers, and only what shows them */
   extra?: MessageExtra;
   id: string;
   /** a list of spans, as in a message */
@@ -8089,7 +8089,7 @@ export interface SavedContent {
   channelName: string | null;
   communityId: string | null;
   directMessageGroupId: string | null;
-  /** only the stickers */
+  /** only for a message with stickers, and only what shows them */
   extra?: MessageExtra;
   /** only for a reply in a thread */
   parentMessageId: string | null;
