@@ -62,7 +62,7 @@ func TestFirstResult(t *testing.T) {
 func TestLabeledQueries(t *testing.T) {
 	t.Parallel()
 	for set, want := range map[string]struct{ first, topThree int }{
-		"tuning":    {23, 28},
+		"tuning":    {31, 36},
 		"held-out":  {17, 21},
 		"operators": {17, 25},
 	} {

@@ -56,7 +56,8 @@ var synonyms = map[string]string{
 	"logout, sign out, sign off": "log out",
 	"silence, shut up, unmute":   "mute",
 	"find, look up":              "search",
-	"unsend":                     "delete",
+	"unsend":                     "delete message",
+	"too many":                   "reduce/limit",
 	"typo":                       "edit",
 	"unfriend":                   "remove friend",
 	"boot":                       "kick",
@@ -66,7 +67,6 @@ var synonyms = map[string]string{
 	"voice note, voice memo":     "voice message",
 	"ignore":                     "block",
 	"harass, bully":              "report/block",
-	"make new":                   "create",
 	"gdpr":                       "privacy",
 }
 
