@@ -56,6 +56,12 @@ func TestToastsCoverNoControl(t *testing.T) {
 		})
 		closeDialogs(bea)
 	}
+	openGeneral(bea)
+	const positions = `[...document.querySelectorAll("main header, [data-message]")].map((e) => e.getBoundingClientRect().top).join()`
+	withToast := webtest.Eval[string](bea, positions)
 	bea.Click("Dismiss message")
 	bea.Until(`document.querySelector("#app nav").getBoundingClientRect().top === 0 && !find("control", "Dismiss message")`)
+	if got := webtest.Eval[string](bea, positions); got != withToast {
+		t.Errorf("on a phone, the conversation moved from %s to %s when the toast closed", withToast, got)
+	}
 }

@@ -14,7 +14,7 @@ import { Icon } from "../parts/icon";
 import { onDemand } from "../parts/on-demand";
 import { isFocusFree } from "../parts/page-focus";
 import { StaffMark } from "../parts/staff-mark";
-import { toast } from "../parts/toast";
+import { ToastDock, toast } from "../parts/toast";
 import { Members } from "../people/members";
 import { GroupPicture } from "../people/picture";
 import type { Failure } from "../sdk/failure";
@@ -129,6 +129,7 @@ export function Chat({ where, communityId, messageId }: Props) {
         {/* biome-ignore lint/a11y/noStaticElementInteractions: only a shortcut for what scrolling does as well */}
         <div class={css.talk} onKeyDown={onKeys({ Escape: handleEscape })}>
           {!channel?.forum && <OfferBar />}
+          {!channel?.forum && !isVoice && !openPanel && <ToastDock onPhones />}
           <Boundary key={where.id}>
             {channel?.forum ? (
               <Forum channel={channel} forum={channel.forum} messages={messages} />

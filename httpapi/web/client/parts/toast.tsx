@@ -71,8 +71,8 @@ export function toastFailure(reason: unknown) {
   if (!isCanceled(reason)) toast(explain(reason), "error");
 }
 
-/** The place for toasts in a sidebar, whose list gets shorter for them. */
-export const ToastDock = () => <div class={css.dock} />;
+/** The place for toasts beside a list, which gets shorter for them: in a sidebar, or on phones above the messages. */
+export const ToastDock = ({ onPhones = false }) => (narrow.value === onPhones ? <div class={css.dock} /> : null);
 
 /**
  * Puts the toasts where they cover nothing: in the dock, or else in a strip at the top of the window, for which the page
@@ -81,7 +81,7 @@ export const ToastDock = () => <div class={css.dock} />;
 function arrange(container: HTMLElement, list: HTMLElement) {
   // No one can reach a button outside of a modal dialog.
   const dialog = [...document.querySelectorAll("dialog:modal")].at(-1);
-  const dock = !narrow.peek() && !document.fullscreenElement && document.querySelector(`.${css.dock}`);
+  const dock = !document.fullscreenElement && document.querySelector(`.${css.dock}`);
   const parent = dialog || dock || document.body;
   if (container.parentNode !== parent) parent.append(container);
   const isStrip = parent !== dock && list.hasChildNodes();
