@@ -69,7 +69,9 @@ func TestRepliesAndForwards(t *testing.T) {
 	bea.Until(isWriting)
 	bea.Press("Shift+Tab")
 	bea.Until(`document.activeElement.closest("[data-message]")`)
-	bea.Press("f")
+	bea.Press("Enter")
+	bea.Until(`document.activeElement.closest("[role=menu]")`)
+	bea.Press("f") // also in the menu, which shows it
 	bea.Fill("Channel or DM", "announ")
 	bea.Screenshot("forward")
 	bea.Press("Enter")

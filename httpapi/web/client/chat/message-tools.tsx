@@ -139,7 +139,13 @@ function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Elemen
     actions
       .filter((action) => action.group === group)
       .map((action) => (
-        <MenuItem key={action.label} icon={action.icon} danger={action.danger} onClick={choose(action)}>
+        <MenuItem
+          key={action.label}
+          icon={action.icon}
+          danger={action.danger}
+          aria-keyshortcuts={action.key}
+          onClick={choose(action)}
+        >
           <span class={css.label}>{action.label}</span>
           {action.key && <kbd class={css.key} data-key={action.key === "Delete" ? text.chat.deleteKey : action.key} />}
         </MenuItem>

@@ -84,7 +84,10 @@ const items = (menu: Element) => [
 
 const isSubmenu = (menu: Element) => menu.matches("[role=menu] *");
 
-/** Arrow keys move the focus in a menu. A letter moves it to the next entry that begins with this letter. */
+/**
+ * Arrow keys move the focus in a menu. A key that an entry shows runs it. Another letter moves the focus to the next
+ * entry that begins with it.
+ */
 function handleKey(event: KeyboardEvent) {
   const menu = event.currentTarget as HTMLElement;
   const target = event.target as HTMLElement;
@@ -94,7 +97,11 @@ function handleKey(event: KeyboardEvent) {
   const [inward, outward] = direction() > 0 ? ["ArrowRight", "ArrowLeft"] : ["ArrowLeft", "ArrowRight"];
   const focused = all.indexOf(document.activeElement as HTMLElement);
   const next = { ArrowDown: focused + 1, ArrowUp: focused < 0 ? -1 : focused - 1, Home: 0, End: -1 }[key];
-  if (next !== undefined) {
+  const byShortcut = all.find((item) => item.getAttribute("aria-keyshortcuts") === key);
+  if (byShortcut) {
+    event.preventDefault();
+    byShortcut.click();
+  } else if (next !== undefined) {
     event.preventDefault();
     all.at(next % all.length)?.focus();
   } else if (key === inward && target.ariaHasPopup) {
@@ -135,6 +142,7 @@ interface ItemProps {
   opensMenu?: boolean;
   /** Whether the entry's submenu is open. `openMenu` keeps a menu open after a click on such an entry. */
   "aria-expanded"?: boolean;
+  "aria-keyshortcuts"?: string;
   onClick: (event: MouseEvent) => void;
   children: ComponentChildren;
 }
