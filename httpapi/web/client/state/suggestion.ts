@@ -58,10 +58,13 @@ on("nicknameChanged", forgetResults);
 
 /** Everything loaded that a word after "@" or "#" can mention, the best matches first. */
 export function mentionables(where: Conversation, sign: string, word: string): Mentionable[] {
+  // A member who is named "here" must not take the place of @here.
+  const typed = everybodyIn(where).filter(({ label }) => label === `@${fold(word)}`);
+  const untyped = everybodyIn(where).filter(({ label }) => label !== typed[0]?.label);
   const all =
     sign === "#"
       ? channelsOf(where)
-      : [...peopleIn(where, word), ...everybodyIn(where), ...aliases(aliasesIn(where)?.value), ...rolesIn(where)];
+      : [...typed, ...peopleIn(where, word), ...untyped, ...aliases(aliasesIn(where)?.value), ...rolesIn(where)];
   return rankByName(word, all, ({ label, user }) => [label.slice(1), ...(user ? [user.username, nameOf(user)] : [])])
     .slice(0, maxSuggestions)
     .map(({ candidate }) => candidate);
