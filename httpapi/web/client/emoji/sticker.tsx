@@ -55,7 +55,7 @@ export function SentStickers({ message, communityId }: Props) {
         const image = fileId && isAttached ? { fileId, name } : list?.value?.find((other) => other.id === id);
         const isLoading = list && !list.value && !list.failure;
         return image || isLoading ? (
-          <span key={i} class={css.sticker}>
+          <span key={i} class={css.sticker} title={image?.name}>
             {image && <StickerImage {...image} />}
           </span>
         ) : (
