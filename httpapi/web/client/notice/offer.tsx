@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import { BellRing, X } from "lucide";
+import { focusTextBox } from "../composer/focus";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toast, toastFailure } from "../parts/toast";
@@ -60,8 +61,12 @@ async function turnOn() {
 export function OfferBar() {
   if (!currentOffer.value) return null;
   const isAboutApp = currentOffer.value === "installOffer";
-  const accept = () => {
+  const close = () => {
     endOffer();
+    focusTextBox();
+  };
+  const accept = () => {
+    close();
     if (isAboutApp) install();
     else turnOn().catch(toastFailure);
   };
@@ -76,7 +81,7 @@ export function OfferBar() {
           {isAboutApp ? text.notice.install : text.notice.turnOn}
         </Button>
       )}
-      <IconButton icon={X} label={text.login.notNow} onClick={endOffer} />
+      <IconButton icon={X} label={text.login.notNow} onClick={close} />
     </div>
   );
 }
