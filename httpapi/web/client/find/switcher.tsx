@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { Bookmark, Calendar, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
+import { Bookmark, Calendar, Images, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
 import { OverlayBoundary } from "../parts/boundary";
 import { requestLogout } from "../settings/logout";
@@ -104,6 +104,11 @@ addAction(
   () => text.find.members,
   () => inConversation() && togglePanel({ show: "members" }),
   Users,
+);
+addAction(
+  () => text.chat.gallery,
+  () => inConversation() && togglePanel({ show: "gallery" }),
+  Images,
 );
 addAction(
   () => text.chat.settings,

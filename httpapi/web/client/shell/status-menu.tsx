@@ -5,6 +5,7 @@ import { type MenuProps, openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { me } from "../state/me";
 import { ownAvailability, setAvailability } from "../state/presence";
+import { addAction } from "../state/shortcut";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import * as css from "./status-menu.module.css";
@@ -15,6 +16,10 @@ const choices = [
   { value: "dnd", icon: CircleMinus, hint: "dndHint" },
   { value: "invisible", icon: Circle, hint: "invisibleHint" },
 ] as const;
+
+const openCustomStatus = () =>
+  openDialogOnDemand(async () => (await import("../account/custom-status")).CustomStatus, {});
+addAction(() => text.common.customStatus, openCustomStatus, Pencil);
 
 /** The user menu: how the user appears to others, and help. */
 export function StatusMenu({ anchor, onClose }: MenuProps) {
@@ -33,10 +38,7 @@ export function StatusMenu({ anchor, onClose }: MenuProps) {
           </span>
         </MenuItem>
       ))}
-      <MenuItem
-        icon={Pencil}
-        onClick={() => openDialogOnDemand(async () => (await import("../account/custom-status")).CustomStatus, {})}
-      >
+      <MenuItem icon={Pencil} onClick={openCustomStatus}>
         {text.common.customStatus}
       </MenuItem>
       {canInstall() && (
