@@ -6,7 +6,7 @@ import { Icon } from "../parts/icon";
 import type { Message } from "../sdk/types";
 import { isFolded } from "../state/block";
 import { conversationOf } from "../state/conversation";
-import { ownSpans, shownSpans } from "../state/extra";
+import { shownSpans } from "../state/extra";
 import { placesOf } from "../state/match";
 import { shownNameOf } from "../state/spoiler";
 import { isMedia, needsCover, withCover } from "../state/stranger-cover";
@@ -41,11 +41,22 @@ export function shownFilesOf(message: Previewed): ShownFile[] {
   return (needsCover(sent, () => loadedRows(conversationOf(message))) ? withCover(sent) : sent).attachments;
 }
 
+/** Removes the lines in which the server names the stickers for older clients. The rest of its description stays. */
+function withoutStickerNames(spans: Message["spans"], extra: Message["extra"]) {
+  if (!extra?.stickers) return spans;
+  const lines = extra.stickers.map(({ name }) => (name ? `Sticker: ${name}` : "Sticker"));
+  return spans.flatMap((span, i) => {
+    if (i < spans.length - (extra.fallbackSpans ?? 0)) return span;
+    const rest = (span.text ?? "").split("\n").filter((line) => !lines.includes(line));
+    return rest.some(Boolean) ? { ...span, text: rest.join("\n") } : [];
+  });
+}
+
 /** The text and the files of a message in a list. It hides what the conversation hides. */
 export function MessagePreview({ message, communityId, words = [], isWhole }: Props) {
   if (isFolded(message)) return <i class={css.excerpt}>{text.reply.originalBlocked}</i>;
   const stickers = message.extra?.stickers;
-  const spans = (stickers ? ownSpans : shownSpans)({ editedAt: null, ...message });
+  const spans = withoutStickerNames(shownSpans({ editedAt: null, ...message }), message.extra);
   const files = shownFilesOf(message).filter((file) => !stickers?.some(({ fileId }) => fileId === file.id));
   const media = files.filter(isMedia);
   const found = files.find((file) => placesOf(shownNameOf(file), words).length > 0);
