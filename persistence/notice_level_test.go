@@ -26,6 +26,10 @@ func (r *reader) addMembers(first, last int) {
 func TestLevelAllGrowth(t *testing.T) {
 	t.Parallel()
 	r, members := newReader(t), 0
+	// Once autovacuum has found that these have only a page or two, Postgres reads them whole for each member.
+	for _, table := range []string{"notification", "user_notification_settings", "channel_notification_override", "push_subscription"} {
+		r.exec(`ALTER TABLE ` + table + ` SET (autovacuum_enabled = false)`)
+	}
 	for i, c := range []struct {
 		members, chosen int
 		plans           string
@@ -142,6 +146,7 @@ func TestDefaultLevelOfCommunity(t *testing.T) {
 		{"only mentions in the settings", choose(protocol.UpdateNotificationSettings{DefaultChannelLevel: new("mentions")}), false},
 		{"another setting", choose(protocol.UpdateNotificationSettings{PlaySound: new(false)}), false},
 		{"following again", choose(protocol.UpdateNotificationSettings{OverridesCommunities: new(false)}), true},
+		{"same level again", choose(protocol.UpdateNotificationSettings{DefaultChannelLevel: new("mentions")}), true},
 		{"settings reset", change(`DELETE FROM user_notification_settings`), true},
 		{"own level in the community", change(`UPDATE membership SET notification_level = 'mentions'`), false},
 		{"own level removed", change(`UPDATE membership SET notification_level = NULL`), true},

@@ -42,7 +42,8 @@ const nameOfThread = `(SELECT nullif(head.extra #>> '{thread,name}', '') FROM me
 // stickersOnly is an SQL expression: the part of the extra of the message m that shows its stickers, or null.
 const stickersOnly = `CASE WHEN m.extra -> 'stickers' IS NOT NULL
 	THEN json_build_object('stickers', m.extra -> 'stickers', 'fallbackSpans', m.extra -> 'fallbackSpans',
-		'forwarded', m.extra -> 'forwarded') END`
+		'forwarded', CASE WHEN m.extra -> 'forwarded' IS NOT NULL
+			THEN json_build_object('channelId', m.extra #> '{forwarded,channelId}') END) END`
 
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
 // clients get them, with the text of the message if the user may still read it (conversationReadable).
@@ -211,14 +212,14 @@ var (
 		INSERT INTO user_notification_settings AS s (id, user_id, created_at, updated_at, desktop_enabled, play_sound, sound_type, do_not_disturb,
 			dnd_start_time, dnd_end_time, default_channel_level, dm_notifications, time_zone, overrides_communities)
 		VALUES ($1, $2, $3, $3, coalesce($4, true), coalesce($5, true), coalesce($6, 'default'), coalesce($7, false),
-			$9, $11, coalesce($12, 'mentions'), coalesce($13, true), $15, coalesce($16, $12 = 'mentions', false))
+			$9, $11, coalesce($12, 'mentions'), coalesce($13, true), $15, coalesce($16, false))
 		ON CONFLICT (user_id) DO UPDATE SET updated_at = $3, desktop_enabled = coalesce($4, s.desktop_enabled),
 			play_sound = coalesce($5, s.play_sound), sound_type = coalesce($6, s.sound_type), do_not_disturb = coalesce($7, s.do_not_disturb),
 			dnd_start_time = CASE WHEN $8 THEN $9 ELSE s.dnd_start_time END,
 			dnd_end_time = CASE WHEN $10 THEN $11 ELSE s.dnd_end_time END,
 			default_channel_level = coalesce($12, s.default_channel_level), dm_notifications = coalesce($13, s.dm_notifications),
 			time_zone = CASE WHEN $14 THEN $15 ELSE s.time_zone END,
-			overrides_communities = coalesce($16, $12 = 'mentions', s.overrides_communities)
+			overrides_communities = coalesce($16, nullif($12, s.default_channel_level) = 'mentions', s.overrides_communities)
 		RETURNING ` + settingsColumns)
 
 	selectOverride = query(`SELECT ` + overrideColumns + ` FROM channel_notification_override o WHERE o.user_id = $1 AND o.channel_id = $2`)

@@ -18,8 +18,8 @@ type Community struct {
 
 	Language string `json:"language,omitempty"` // a BCP 47 tag, the default for public pages; absent: English
 
-	// DefaultNotificationLevel applies to members who have no level for the channel or community, and whose DefaultChannelLevel is
-	// "mentions". With over MaxNotifiedByDefault members, "all" works like "mentions".
+	// DefaultNotificationLevel applies to members who have no level for the channel or community, and who haven't chosen a
+	// DefaultChannelLevel. With over MaxNotifiedByDefault members, "all" works like "mentions".
 	DefaultNotificationLevel string `json:"defaultNotificationLevel,omitempty" enum:"all,mentions"`
 }
 

@@ -148,7 +148,7 @@ type (
 		TimeZone            Patch[string] `json:"timeZone" rule:"optional,timeZone"`         // IANA name, such as Europe/Paris
 		DNDTimezone         Patch[string] `json:"dndTimezone" rule:"optionalBlank,timeZone"` // another name for TimeZone
 
-		// By default, OverridesCommunities is true if the request has the DefaultChannelLevel "mentions".
+		// Without OverridesCommunities, changing DefaultChannelLevel to "mentions" turns it on. Repeating the level doesn't.
 		OverridesCommunities *bool `json:"overridesCommunities,omitempty" rule:"optional,bool"`
 	}
 	// GetChannelOverride returns the caller's notification level for a channel, or null if none is set.

@@ -23,11 +23,12 @@ import { playSound } from "./sound";
 
 const change = (next: UpdateNotificationSettings) => void changePreference(next).catch(toastFailure);
 
-/** Without a level, the user follows each community's default. */
-const settingsFor = (level: Level | ""): UpdateNotificationSettings =>
-  level && level !== "mentions"
-    ? { defaultChannelLevel: level }
-    : { defaultChannelLevel: "mentions", overridesCommunities: !!level };
+/** Without a level, the user follows each community's default. Old nodes refuse the flag, so it is sent only if needed. */
+function changeLevel(level: Level | "") {
+  const defaultChannelLevel = level || "mentions";
+  const needsFlag = !level || defaultChannelLevel === preference.peek()?.defaultChannelLevel;
+  change({ defaultChannelLevel, ...(needsFlag && { overridesCommunities: !!level }) });
+}
 
 /** The settings page for notifications. Every change applies at once. */
 export function NotificationSettings() {
@@ -48,7 +49,7 @@ export function NotificationSettings() {
               { value: "", name: text.notice.communityDefault },
               ...allLevels.map((value) => ({ value, name: text.notice.levels[value] })),
             ]}
-            onChange={(level) => change(settingsFor(level))}
+            onChange={changeLevel}
           />
         </Row>
         <SwitchRow

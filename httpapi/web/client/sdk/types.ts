@@ -9588,7 +9588,7 @@ export interface UpdateNotificationSettings {
   /** another name for `timeZone` */
   dndTimezone?: string | null;
   doNotDisturb?: boolean | null;
-  /** By default, `overridesCommunities` is true if the request has the `defaultChannelLevel` "mentions". */
+  /** Without `overridesCommunities`, changing `defaultChannelLevel` to "mentions" turns it on. Repeating the level doesn't. */
   overridesCommunities?: boolean | null;
   playSound?: boolean | null;
   soundType?: "default" | "mention" | "dm" | null;
