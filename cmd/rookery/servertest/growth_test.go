@@ -191,7 +191,9 @@ func (g *grownScene) measure(r row) (large.Cost, answer) {
 	cost, err := g.postgres.Take(ctx)
 	g.check(err)
 	// A while after its start, a node looks once for users who haven't reconnected. No request causes that.
-	isOfStart := func(s large.Statement) bool { return strings.HasPrefix(s.SQL, "SELECT u.id FROM app_user u WHERE (u.last_seen") }
+	isOfStart := func(s large.Statement) bool {
+		return strings.HasPrefix(s.SQL, "SELECT u.id FROM app_user u WHERE (u.last_seen")
+	}
 	if i := slices.IndexFunc(cost.Statements, isOfStart); i >= 0 {
 		cost.Buffers -= cost.Statements[i].Buffers
 		cost.Statements = slices.Delete(cost.Statements, i, i+1)
