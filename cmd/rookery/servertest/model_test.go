@@ -203,22 +203,25 @@ func (v *viewer) fetchViews(t *testing.T, groups ...string) map[string]any {
 		case 500, 502, 503:
 			t.Errorf("%s as %s: %v", view.name, v.name, err)
 		}
-		got[view.name] = withoutLastSeen(body)
+		got[view.name] = withoutUnannounced(body)
 	}
 	return got
 }
 
-// withoutLastSeen removes lastSeen from a JSON value, because it changes without an event.
-func withoutLastSeen(body any) any {
+// withoutUnannounced removes from a JSON value what changes without an event of its own: lastSeen, and the quote of an
+// inline reply, which clients derive from the events about its original.
+func withoutUnannounced(body any) any {
 	switch b := body.(type) {
 	case map[string]any:
-		delete(b, "lastSeen")
+		for _, key := range []string{"lastSeen", "replyTo", "replyToId", "replyToDeleted"} {
+			delete(b, key)
+		}
 		for k := range b {
-			b[k] = withoutLastSeen(b[k])
+			b[k] = withoutUnannounced(b[k])
 		}
 	case []any:
 		for i := range b {
-			b[i] = withoutLastSeen(b[i])
+			b[i] = withoutUnannounced(b[i])
 		}
 	}
 	return body
@@ -283,7 +286,7 @@ func (v *viewer) applyUnreportedChanges(event string, m messageEvent) {
 		// show the old quote.
 		v.updateNotifications(func(n map[string]any) bool {
 			if quoted, _ := n["message"].(map[string]any); quoted != nil && m.Message != nil && quoted["id"] == m.Message["id"] {
-				quoted["spans"] = withoutLastSeen(m.Message["spans"])
+				quoted["spans"] = withoutUnannounced(m.Message["spans"])
 				delete(quoted, "attachments")
 				if files, _ := m.Message["attachments"].([]any); len(files) > 0 {
 					quoted["attachments"] = files
@@ -392,7 +395,7 @@ func (v *viewer) applyToPins(event string, m messageEvent) {
 	case event == "updateMessage":
 		changed := maps.Clone(m.Message)
 		changed["author"] = list[at].(map[string]any)["author"]
-		list[at] = withoutLastSeen(any(changed))
+		list[at] = withoutUnannounced(any(changed))
 	default:
 		applyToMessage(list[at].(map[string]any), event, m)
 	}
@@ -421,10 +424,10 @@ func (v *viewer) applyToMessages(event string, m messageEvent) {
 	at := slices.IndexFunc(list, func(x any) bool { return x.(map[string]any)["id"] == m.MessageID })
 	switch {
 	case (event == "newMessage" || event == "newDirectMessage") && at < 0:
-		list = append([]any{withoutLastSeen(any(m.Message))}, list...)
+		list = append([]any{withoutUnannounced(any(m.Message))}, list...)
 	case at < 0:
 	case event == "updateMessage":
-		list[at] = withoutLastSeen(any(m.Message))
+		list[at] = withoutUnannounced(any(m.Message))
 	case event == "deleteMessage":
 		list = slices.Delete(list, at, at+1)
 	default:
@@ -456,10 +459,10 @@ func (v *viewer) applyToThread(event string, m messageEvent) {
 	at := slices.IndexFunc(list, func(x any) bool { return x.(map[string]any)["id"] == m.ReplyID })
 	switch {
 	case event == "newThreadReply" && at < 0:
-		list = append(list, withoutLastSeen(any(m.Reply)))
+		list = append(list, withoutUnannounced(any(m.Reply)))
 	case at < 0:
 	case event == "updateThreadReply":
-		list[at] = withoutLastSeen(any(m.Reply))
+		list[at] = withoutUnannounced(any(m.Reply))
 	case event == "deleteThreadReply":
 		list = slices.Delete(list, at, at+1)
 	case m.MessageID != "":
