@@ -282,6 +282,9 @@ func (s *messageSimulation) verifyAround(v *viewer) {
 		if err := v.api.Call(within(s.t), "GET", path, nil, &page); err != nil {
 			s.t.Errorf("around as %s: %v", v.name, err)
 		}
+		for _, m := range page.Messages {
+			withoutUnannounced(m)
+		}
 		if want := shown[max(0, i-3):min(len(shown), i+4)]; encodeJSON(page.Messages) != encodeJSON(want) {
 			a, b := firstDifference(page.Messages, want)
 			s.t.Errorf("page around message %d as %s\n%s\nbut the viewer shows\n%s", i, v.name, a, b)
