@@ -76,7 +76,7 @@ func (m *videoMasks) scanForMember(ctx context.Context, f *storedFile, content i
 	case m.memberSlots <- struct{}{}:
 		defer func() { <-m.memberSlots }()
 	case <-ctx.Done():
-		return nil, errManyDownloads
+		return nil, unlessCanceled(ctx, errManyDownloads)
 	}
 	if r, ok := m.cache.Get(f.path); ok { // another request has found it meanwhile
 		return r.mask, r.refusal
@@ -91,7 +91,7 @@ func (m *videoMasks) scanForVisitor(ctx context.Context, f *storedFile, content 
 	case m.visitorSlot <- struct{}{}:
 		defer func() { <-m.visitorSlot }()
 	case <-ctx.Done():
-		return nil, errManyDownloads
+		return nil, unlessCanceled(ctx, errManyDownloads)
 	}
 	if r, ok := m.cache.Get(f.path); ok { // another request has found it meanwhile
 		return r.mask, r.refusal
@@ -99,7 +99,7 @@ func (m *videoMasks) scanForVisitor(ctx context.Context, f *storedFile, content 
 	select {
 	case <-time.After(time.Until(m.nextScan)):
 	case <-ctx.Done():
-		return nil, errManyDownloads
+		return nil, unlessCanceled(ctx, errManyDownloads)
 	}
 	start := time.Now()
 	credit := min(start.Sub(m.nextScan), scanShare*scanBurst)

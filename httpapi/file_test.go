@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"image"
 	"image/jpeg"
@@ -375,6 +376,22 @@ type deadlineRecorder struct {
 func (d *deadlineRecorder) SetReadDeadline(deadline time.Time) error {
 	d.deadline = deadline
 	return nil
+}
+
+func TestWhyWaitForSlotEnds(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		slots := newTransferSlots(1, 1, errManyUploads)
+		slots.taken <- struct{}{}
+		if _, err := slots.acquire(t.Context(), protocol.UserID{1}); !errors.Is(err, errManyUploads) {
+			t.Errorf("after waiting: %v, want a refusal", err)
+		}
+		left, leave := context.WithCancel(t.Context())
+		leave()
+		if _, err := slots.acquire(left, protocol.UserID{1}); !isCanceled(err) {
+			t.Errorf("after the client has left: %v, want a cancellation", err)
+		}
+	})
 }
 
 // TestPaceOfCrowdedUploads checks that clients must send faster while all slots for uploads are taken.

@@ -47,7 +47,7 @@ func (t *transferSlots) acquire(ctx context.Context, user protocol.UserID) (rele
 	case own.taken <- struct{}{}:
 	case <-ctx.Done():
 		t.removeUse(user)
-		return nil, t.refusal
+		return nil, unlessCanceled(ctx, t.refusal)
 	}
 	select {
 	case t.taken <- struct{}{}:
@@ -59,8 +59,16 @@ func (t *transferSlots) acquire(ctx context.Context, user protocol.UserID) (rele
 	case <-ctx.Done():
 		<-own.taken
 		t.removeUse(user)
-		return nil, t.refusal
+		return nil, unlessCanceled(ctx, t.refusal)
 	}
+}
+
+// unlessCanceled returns why a wait has ended. A client that has left was not refused, and the log must not say so.
+func unlessCanceled(ctx context.Context, refusal error) error {
+	if isCanceled(ctx.Err()) {
+		return ctx.Err()
+	}
+	return refusal
 }
 
 // isFull reports whether all slots of the node are taken.
