@@ -1,6 +1,6 @@
 package protocol
 
-// A Revision says what a node can do. It rises with each release, and nodes tell each other theirs.
+// A Revision says what a node can do. A release has one revision, which all its features share, and nodes tell each other theirs.
 //
 // During a rolling upgrade, any node may run the actor of a request. So an operation that older nodes don't know, or whose
 // effect they would ignore, sets Operation.Revision to the number that introduced it. For a new field, the request
@@ -8,10 +8,10 @@ package protocol
 type Revision int
 
 const (
-	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1.0.0.
-	OldestRevision Revision = 3
-	// CurrentRevision is the revision of this node.
-	CurrentRevision Revision = 8
+	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1.1.0.
+	OldestRevision Revision = 8
+	// CurrentRevision is the revision of this node: that of release 1.2.0.
+	CurrentRevision Revision = 9
 
 	// BatchingRevision has brought bundles of messages, compressed events, ImpliedEventsKey and MarkReads.
 	BatchingRevision Revision = 5
