@@ -38,14 +38,7 @@ func newPair(t testing.TB, synchronousStandbys string) *Pair {
 	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)
 	defer cancel()
 	dir := Dir(t)
-	// The superuser replicates and promotes, so it must be able to log in.
-	hbaFile := filepath.Join(dir, "pg_hba.conf")
-	const rules = "host all all 127.0.0.1/32 trust\nhost replication all 127.0.0.1/32 trust\n"
-	if err := os.WriteFile(hbaFile, []byte(rules), 0o644); err != nil { //nolint:gosec // Postgres runs as another user
-		t.Fatal(err)
-	}
-	settings := maps.Clone(fastSettings) // the usual settings for tests, such as fsync=off
-	settings["hba_file"] = hbaFile
+	settings := settingsWithSuperuser(t, dir) // who replicates and promotes
 	standbySettings := maps.Clone(settings)
 	standbySettings["max_standby_streaming_delay"] = "2s" // then a query that is in the way of the replay fails
 	// Starting the primary does not wait for a standby: embedded.Start creates the database without these settings.
@@ -57,6 +50,19 @@ func newPair(t testing.TB, synchronousStandbys string) *Pair {
 	p.copyPrimary(ctx, standbyDir)
 	p.standby = p.start(ctx, standbyDir, standbySettings)
 	return p
+}
+
+// settingsWithSuperuser returns the usual settings for tests, but lets the superuser log in. It writes a file to dir.
+func settingsWithSuperuser(t testing.TB, dir string) map[string]string {
+	t.Helper()
+	hbaFile := filepath.Join(dir, "pg_hba.conf")
+	const rules = "host all all 127.0.0.1/32 trust\nhost replication all 127.0.0.1/32 trust\n"
+	if err := os.WriteFile(hbaFile, []byte(rules), 0o644); err != nil { //nolint:gosec // Postgres runs as another user
+		t.Fatal(err)
+	}
+	settings := maps.Clone(fastSettings)
+	settings["hba_file"] = hbaFile
+	return settings
 }
 
 func (p *Pair) start(ctx context.Context, dir string, settings map[string]string) *embedded.Postgres {
