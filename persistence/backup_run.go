@@ -24,7 +24,7 @@ var (
 			coalesce((SELECT backs_up_to_data_folder FROM instance_settings), true),
 			now(), s.created_at, (SELECT min(created_at) FROM app_user WHERE role = 'OWNER'),
 			coalesce((SELECT ended_at FROM backup_run WHERE kind = 'SCHEDULED' ORDER BY id DESC LIMIT 1), now()), ` + keyID + `,
-			` + backupLocations + `, encode(sha256(uuid_send(s.id)), 'hex')
+			` + backupLocations + `, encode(sha256(uuid_send(s.id)), 'hex'), ` + backupKeys + ` <> ''
 		FROM backup_series s JOIN pg_database d ON d.datname = current_database()`)
 	selectBackupRuns = query(`
 		SELECT kind, name, started_at, is_running, error, files, missing_files, is_stored, is_encrypted,
@@ -66,6 +66,7 @@ type BackupState struct {
 	OtherSeries         int
 	BacksUpToDataFolder bool
 	KeyID               string // see KeyState
+	HasPublicKeys       bool   // see DB.BackupKeys
 
 	Now        time.Time  // by the clock of Postgres, like the other times
 	FirstStart time.Time  // since the server was created, restored, or upgraded to a release with scheduled backups
@@ -83,7 +84,7 @@ func (db *DB) BackupState(ctx context.Context) (s BackupState, err error) {
 	b.Queue(ensureBackupSeries)
 	b.Queue(selectBackupState).QueryRow(func(row pgx.Row) error {
 		return row.Scan(&s.Series, &s.Location, &s.OtherSeries, &s.BacksUpToDataFolder, &s.Now, &s.FirstStart, &s.SetUpAt, &s.LastEnd,
-			&s.KeyID, &s.Locations, &s.ChecksumKey)
+			&s.KeyID, &s.Locations, &s.ChecksumKey, &s.HasPublicKeys)
 	})
 	queueList(b, &s.Runs, scanStruct[protocol.Backup], selectBackupRuns)
 	err = db.pool.SendBatch(ctx, b).Close()

@@ -29,7 +29,7 @@ const (
 // IsDownloadableSecret is an SQL condition for the rows of instance_secret that a downloaded backup has. SecretRefresh gives
 // no login without the nonce of a token, and keeps users logged in after a restore, but an operator may have reused it as SecretAccess.
 const IsDownloadableSecret = `starts_with(name, '` + retiredPrefix + `') OR name IN ('encryption', 'clock', '` + accessSalt + `',
-	'` + sharedPrefix + SecretRefresh + `', '` + sharedPrefix + SecretCookies + `')
+	'` + sharedPrefix + SecretRefresh + `', '` + sharedPrefix + SecretCookies + `', 'backup-settings')
 	AND value IS DISTINCT FROM (SELECT value FROM instance_secret WHERE name = '` + sharedPrefix + SecretAccess + `')`
 
 var (

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -59,8 +58,7 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	case command.IsSet(identityFlagName):
 		return fmt.Errorf("--%s only opens backups: to encrypt one, use --%s, %w", identityFlagName, encryptToSetting, errUsage)
 	}
-	recipients, err := cfg.archiveRecipients()
-	if err := cmp.Or(err, requireDatabase(cfg)); err != nil {
+	if err := requireDatabase(cfg); err != nil {
 		return err
 	}
 	db, err := openOrCreateDatabase(ctx, cfg)
@@ -68,6 +66,10 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer db.close()
+	recipients, err := cfg.archiveRecipients(ctx, db.DB)
+	if err != nil {
+		return err
+	}
 	create := func(to io.Writer) (*backup.Summary, error) {
 		return writeArchive(ctx, cfg, db, int64(command.Uint32(allowMissingFlag)), to)
 	}

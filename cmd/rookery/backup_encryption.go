@@ -1,16 +1,19 @@
 package main
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 
 	"filippo.io/age"
 	"github.com/urfave/cli/v3"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 )
 
 const (
-	encryptToSetting = "backup-encrypt-to"
+	encryptToSetting = persistence.BackupKeysSetting
 	identityFlagName = "identity"
 )
 
@@ -23,9 +26,14 @@ func (c *backupConfig) recipients() ([]age.Recipient, error) {
 }
 
 // archiveRecipients returns the keys for "rookery backup". Those of the server apply unless the command has its own setting, so
-// that a cron job that can't see the server's settings doesn't write an archive in the clear.
-func (c *config) archiveRecipients() ([]age.Recipient, error) {
-	if err := c.settings.FallBack(encryptToSetting, c.lastStart().BackupEncryptTo, "the last start"); err != nil {
+// that a cron job that can't see the server's settings doesn't write an archive in the clear. The data directory's keys come
+// first, because a restore brings replaced keys back into the database.
+func (c *config) archiveRecipients(ctx context.Context, db *persistence.DB) ([]age.Recipient, error) {
+	remembered, err := db.BackupKeys(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.settings.FallBack(encryptToSetting, cmp.Or(c.lastStart().BackupEncryptTo, remembered), "the last start"); err != nil {
 		return nil, err
 	}
 	return c.backup.recipients()

@@ -88,7 +88,7 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	}
 	err = printSummary(command.Root().Writer, "restored "+archive.Name()+" into "+target, &archive.Summary)
 	printRestoreEffects(command.Root().Writer, archive.Options)
-	if command.String(identityFlagName) != "" {
+	if keys, _ := db.BackupKeys(ctx); keys != "" || command.String(identityFlagName) != "" { // the restore has succeeded anyway
 		fmt.Fprintln(command.Root().Writer, "settings aren't restored: to keep encrypting backups, set --"+encryptToSetting)
 	}
 	return err

@@ -29,8 +29,6 @@ type backupConfig struct {
 	to, schedule string
 	keep         int
 	encryptTo    string
-
-	forgottenKeys string // the last encryptTo, if this start lacks the setting
 }
 
 func (c *backupConfig) define(s *settings.Set) {
@@ -74,9 +72,6 @@ func (c *config) recallBackupSettings(ctx context.Context, db *persistence.DB) e
 	if err != nil {
 		return err
 	}
-	if !c.settings.IsSet(encryptToSetting) { // they aren't used, because a new operator may lack the private key
-		c.backup.forgottenKeys = last[encryptToSetting]
-	}
 	return errors.Join(
 		c.settings.FallBack(weekly, cmp.Or(last[weekly], "0"), origin), c.settings.FallBack(monthly, cmp.Or(last[monthly], "0"), origin))
 }
@@ -105,7 +100,7 @@ func (s *server) openBackups(ctx context.Context) error {
 	key, err := keyFileForBackup(ctx, s.cfg, s.db)
 	source := backup.Source{DB: s.db, Blobs: s.blobs, Release: version, EncryptionKey: key, Recipients: recipients}
 	plan := s.cfg.backupPlan()
-	plan.HasNoKeySetting, plan.HadKeys = !s.cfg.settings.IsSet(encryptToSetting), s.cfg.backup.forgottenKeys != ""
+	plan.HasNoKeySetting = !s.cfg.settings.IsSet(encryptToSetting)
 	s.backups = backup.NewScheduler(plan, source, s.log)
 	return err
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -25,7 +24,7 @@ type lastStart struct {
 func (c *config) recordStart() error {
 	content, err := json.Marshal(lastStart{
 		HasExternalDatabase: c.databaseURL != "", HasBucket: c.blobURL != "", Files: absolutePath(c.filesDir),
-		BackupEncryptTo: cmp.Or(c.backup.encryptTo, c.backup.forgottenKeys),
+		BackupEncryptTo: c.backup.encryptTo,
 	})
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", lastStartFile, err)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -38,6 +39,9 @@ func TestDownloadHasNoKeys(t *testing.T) {
 	from.exec(`INSERT INTO instance_secret (name, value) SELECT n, n FROM unnest($1::text[]) AS n`, []string{
 		"shared/jwt-refresh", "shared/cluster", "shared/voice", "tls/key", "imported-refresh-key/1", "a future secret",
 	})
+	if _, err := from.db.RememberBackupSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: "age1"}); err != nil {
+		t.Fatal(err)
+	}
 	from.exec(`INSERT INTO email_summary (user_id) VALUES ($1)`, ada)
 	from.exec(`INSERT INTO refresh_token (id, user_id, family_id, token_hash, expires_at, has_nonce)
 		SELECT gen_random_uuid(), $1, $1, sha256(n::text::bytea), now(), n FROM unnest('{t,f}'::bool[]) AS n`, ada)
@@ -55,7 +59,8 @@ func TestDownloadHasNoKeys(t *testing.T) {
 	expectSame(t, "restored secrets", to.texts(`
 		SELECT name FROM instance_secret WHERE name NOT IN ('clock', 'restoration', 'encryption')
 		UNION ALL SELECT 'has nonce: ' || has_nonce FROM refresh_token UNION ALL SELECT 'summary' FROM email_summary
-		UNION ALL SELECT 'subscription' FROM push_subscription ORDER BY 1`), []string{"has nonce: true", "shared/jwt-refresh", "summary"})
+		UNION ALL SELECT 'subscription' FROM push_subscription ORDER BY 1`),
+		[]string{"backup-settings", "has nonce: true", "shared/jwt-refresh", "summary"})
 
 	archive, err := backup.Open(file.Name(), nil)
 	if err != nil {

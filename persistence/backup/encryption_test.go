@@ -17,6 +17,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
@@ -178,6 +179,25 @@ func TestLostKeySettingExposesNothing(t *testing.T) {
 		unset.expectEntries("*.tar.zst", 0)
 		unset.expectEntries("files/*/*", 0)
 	}
+}
+
+// Another node gets keys, and later an empty value, while this one keeps running without the setting.
+func TestKeysOfAnotherNode(t *testing.T) {
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	s = s.scheduleWith(backup.Plan{Destination: blob.Address(s.to), HasNoKeySetting: true})
+	startOtherNode := func(keys string) {
+		_, err := s.db.RememberBackupSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: keys})
+		s.must(err)
+	}
+	startOtherNode(newKey().Recipient().String())
+	if problem := s.night().LastAttempt.Error; !strings.Contains(problem, "--backup-encrypt-to") {
+		t.Errorf("got %q", problem)
+	}
+	s.expectEntries("*.tar.zst", 0)
+	startOtherNode("")
+	s.goodNight()
+	s.expectEntries("*.tar.zst", 1)
 }
 
 func TestEncryptionKeepsUploadsThatStorageHasLost(t *testing.T) {

@@ -35,7 +35,6 @@ type Plan struct {
 	DataFolder   blob.Address // the default destination, which may have backups even if it isn't used
 
 	HasNoKeySetting bool // neither public keys nor an empty value
-	HadKeys         bool // at an earlier start, even before a restore
 }
 
 // ParseSchedule reads the five fields of a cron schedule.
@@ -123,10 +122,10 @@ func newestStored(state persistence.BackupState) *protocol.Backup {
 var errKeysUnset = errors.New("earlier backups are encrypted, but this node has no public keys" + RemedySeparator +
 	`set --backup-encrypt-to, or give it an empty value to store backups in the clear`)
 
-// checkKeySetting keeps a lost setting from exposing everything. The last backup counts too, because another node may have got
-// keys since this one started.
+// checkKeySetting keeps a lost setting from exposing everything. It doesn't fall back to the keys in the database, so that a new
+// operator, who may lack the private key, gets a warning.
 func (p Plan) checkKeySetting(state persistence.BackupState) error {
-	if last := newestStored(state); p.HasNoKeySetting && (p.HadKeys || last != nil && last.IsEncrypted) {
+	if last := newestStored(state); p.HasNoKeySetting && (state.HasPublicKeys || last != nil && last.IsEncrypted) {
 		return errKeysUnset
 	}
 	return nil

@@ -1,9 +1,12 @@
 package servertest
 
 import (
+	"bytes"
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -61,4 +64,42 @@ func TestEncryptedBackups(t *testing.T) {
 	}
 	runCommand(t, "backup", "--data", n.data, "--backup-encrypt-to", "", archive)
 	runCommand(t, "restore", "--data", t.TempDir(), "--database-url", pgtest.URL(t), archive)
+}
+
+// TestArchivesStayEncrypted runs rookery backup where only the database knows that the server encrypts its backups.
+func TestArchivesStayEncrypted(t *testing.T) {
+	t.Parallel()
+	key, keyFile := newBackupKey(t)
+	database, archive := pgtest.URL(t), filepath.Join(t.TempDir(), "archive")
+	n := startNode(t, "--database-url", database, "--backup-encrypt-to", key.Recipient().String())
+	if _, err := n.api().Setup(within(t)); err != nil {
+		t.Fatal(err)
+	}
+	expect := func(situation string, wantsEncrypted bool, args ...string) {
+		t.Helper()
+		args = append([]string{"backup"}, args...)
+		runCommand(t, append(args, archive)...)
+		file, fileErr := os.ReadFile(archive)
+		output, outputErr := exec.CommandContext(within(t), binary, append(args, "-")...).Output()
+		if err := errors.Join(fileErr, outputErr); err != nil {
+			t.Fatalf("%s: %v", situation, err)
+		}
+		for name, content := range map[string][]byte{"the file": file, "standard output": output} {
+			if _, err := age.Decrypt(bytes.NewReader(content), key); (err == nil) != wantsEncrypted {
+				t.Errorf("%s, %s is encrypted: %v, want %v", situation, name, err == nil, wantsEncrypted)
+			}
+		}
+	}
+	expect("without the data directory", true, "--data", t.TempDir(), "--database-url", database)
+
+	data := t.TempDir()
+	restored := []string{"--data", data, "--database-url", pgtest.URL(t)}
+	runCommand(t, slices.Concat([]string{"restore", "--identity", keyFile}, restored, []string{archive})...)
+	expect("after a restore", true, restored...)
+	expect("with an empty value", false, append(restored, "--backup-encrypt-to", "")...)
+	n = startNode(t, restored...)
+	expect("after a start without the setting", true, "--data", data)
+	n.crash()
+	startNode(t, append(restored, "--backup-encrypt-to", "")...)
+	expect("after a start with an empty value", false, "--data", data)
 }
