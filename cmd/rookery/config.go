@@ -205,6 +205,10 @@ func (c *config) normalize() {
 	if c.logLevel == "warning" {
 		c.logLevel = "warn"
 	}
+	// The Helm charts up to 1.1.0 append the port to the pod's address, without the brackets that IPv6 needs.
+	if host, isOfChart := strings.CutSuffix(c.clusterListen, ":7946"); isOfChart && net.ParseIP(host) != nil {
+		c.clusterListen = net.JoinHostPort(host, "7946")
+	}
 	// These settings are switches that have further values.
 	for _, s := range []struct {
 		value   *string

@@ -120,7 +120,7 @@ func (c *config) checkAddresses() error {
 			continue
 		}
 		if !isHostPort(addr) {
-			return fmt.Errorf("%s %q is not host:port", name, addr)
+			return fmt.Errorf("%s %q is not host:port, such as 127.0.0.1:3000 or [::1]:3000", name, addr)
 		}
 	}
 	return nil

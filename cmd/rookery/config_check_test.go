@@ -28,6 +28,7 @@ func TestCommandsAgreeOnInvalidSettings(t *testing.T) {
 		{"--database-url postgres://127.0.0.1/rookery --database-replica-url postgres://127.0.0.2/rookery?target_session_attrs=read-write", "must not have"},
 		{"--files /dev/null/x", "not a directory"},
 		{"--metrics-listen 127.0.0.1:99999", "--metrics-listen"},
+		{"--metrics-listen ::1:9464", "[::1]:"},
 		{"--cluster-listen 127.0.0.1:0 --cluster-advertise 127.0.0.1:99999", "--cluster-advertise"},
 		{"--vapid-public-key AAAA --vapid-private-key AAAA", "VAPID key"},
 		{"--public-url https://chat.test --tls-cert /nowhere.pem --tls-key /nowhere.pem", "/nowhere.pem"},

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"net"
 	"os"
 	"regexp"
 	"slices"
@@ -136,6 +137,21 @@ func TestAliases(t *testing.T) {
 	}
 	if !strings.Contains(help.String(), "(default: 15s)") {
 		t.Errorf("the help shows given values as defaults:\n%s", help.String())
+	}
+}
+
+func TestClusterListenOfCharts(t *testing.T) {
+	t.Parallel()
+	for given, want := range map[string]string{
+		"10.0.0.1:7946": "10.0.0.1", "[10.0.0.1]:7946": "10.0.0.1", "fd00::1:7946": "fd00::1", "[fd00::1]:7946": "fd00::1",
+		"fd00:::7946": "fd00::", "fd00:1:2:3:4:5:6:7946:7946": "fd00:1:2:3:4:5:6:7946",
+	} {
+		c, err := parseConfig([]string{"--cluster-listen", given}, io.Discard)
+		if err != nil {
+			t.Errorf("%s: %v", given, err)
+		} else if host, port, _ := net.SplitHostPort(c.clusterListen); host != want || port != "7946" {
+			t.Errorf("%s has become %s", given, c.clusterListen)
+		}
 	}
 }
 

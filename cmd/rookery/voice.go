@@ -170,7 +170,7 @@ func (c *config) mediaName() string {
 }
 
 // mediaIP returns the IP address to which browsers send voice and video. It prefers --media-address, then the address at
-// which the server listens for clients, then the first IPv4 address of this machine. It is nil for a name.
+// which the server listens for clients, then the first address of this machine. It is nil for a name.
 func (c *config) mediaIP() net.IP {
 	if c.mediaAddress == "localhost" {
 		return net.IPv4(127, 0, 0, 1)
@@ -192,15 +192,17 @@ func (c *config) mediaIP() net.IP {
 	if host == "localhost" {
 		return net.IPv4(127, 0, 0, 1)
 	}
-	return firstAddress()
+	addrs, _ := net.InterfaceAddrs() // after an error the list is empty
+	return firstAddress(addrs)
 }
 
-// firstAddress returns this machine's first IPv4 address that is neither loopback nor link-local, or else 127.0.0.1.
-func firstAddress() net.IP {
-	addrs, _ := net.InterfaceAddrs() // after an error the list is empty
-	for _, a := range addrs {
-		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && n.IP.IsGlobalUnicast() {
-			return n.IP
+// firstAddress returns the first address that is neither loopback nor link-local, or else 127.0.0.1. It prefers IPv4.
+func firstAddress(addrs []net.Addr) net.IP {
+	for _, wantsIPv4 := range []bool{true, false} {
+		for _, a := range addrs {
+			if n, ok := a.(*net.IPNet); ok && (n.IP.To4() != nil) == wantsIPv4 && n.IP.IsGlobalUnicast() {
+				return n.IP
+			}
 		}
 	}
 	return net.IPv4(127, 0, 0, 1)

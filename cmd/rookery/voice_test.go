@@ -2,6 +2,7 @@ package main
 
 import (
 	"io"
+	"net"
 	"strings"
 	"testing"
 )
@@ -17,6 +18,23 @@ func TestVoiceSettings(t *testing.T) {
 		_, err := parseConfig([]string{setting}, io.Discard)
 		if (err == nil) != isValid || err != nil && !strings.Contains(err.Error(), flag) {
 			t.Errorf("%s: got the error %v", setting, err)
+		}
+	}
+}
+
+func TestDefaultMediaAddress(t *testing.T) {
+	t.Parallel()
+	for machine, want := range map[string]string{
+		"127.0.0.1 ::1 fe80::1":             "127.0.0.1",
+		"127.0.0.1 2001:db8::1 10.0.0.1":    "10.0.0.1",
+		"127.0.0.1 ::1 fe80::1 2001:db8::1": "2001:db8::1",
+	} {
+		var addrs []net.Addr
+		for address := range strings.FieldsSeq(machine) {
+			addrs = append(addrs, &net.IPNet{IP: net.ParseIP(address)})
+		}
+		if got := firstAddress(addrs).String(); got != want {
+			t.Errorf("%s: got %s, want %s", machine, got, want)
 		}
 	}
 }

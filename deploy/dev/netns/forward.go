@@ -11,12 +11,18 @@ import (
 // Publish lets the test reach a TCP address on the namespace's loopback interface, at the same address of the machine.
 func (n Namespace) Publish(t testing.TB, address string) {
 	t.Helper()
+	n.PublishAt(t, address, address)
+}
+
+// PublishAt makes the TCP address target of the namespace available at an address of the machine.
+func (n Namespace) PublishAt(t testing.TB, address, target string) {
+	t.Helper()
 	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", address)
 	if err != nil {
 		t.Fatal(err)
 	}
 	go forward(t.Context(), listener, func(ctx context.Context) (net.Conn, error) {
-		return inside(n, func() (net.Conn, error) { return new(net.Dialer).DialContext(ctx, "tcp", address) })
+		return inside(n, func() (net.Conn, error) { return new(net.Dialer).DialContext(ctx, "tcp", target) })
 	})
 }
 

@@ -2,6 +2,7 @@ package netns
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strconv"
@@ -46,7 +47,10 @@ func New(t testing.TB) Namespace {
 func Connect(t testing.TB, name string, a Namespace, addressA string, b Namespace, addressB string) {
 	t.Helper()
 	// An automatic IPv6 address would become valid after a second or two. Chromium aborts its requests when addresses change.
-	const configure = "address add %s peer %s dev %[3]s\n link set %[3]s addrgenmode none\n link set %[3]s up"
+	configure := "address add %s peer %s dev %[3]s\n link set %[3]s addrgenmode none\n link set %[3]s up"
+	if isIPv6 := strings.Contains(addressA, ":"); isIPv6 { // nodad makes the address valid at once
+		configure = "link set %[3]s addrgenmode none\n link set %[3]s up\n address add %[1]s peer %[2]s dev %[3]s nodad"
+	}
 	create := fmt.Sprintf("link add name %[1]s type veth peer name %[1]s netns %s\n", name, b)
 	a.Run(t, create+fmt.Sprintf(configure, addressA, addressB, name), "ip", "-batch", "-")
 	b.Run(t, fmt.Sprintf(configure, addressB, addressA, name), "ip", "-batch", "-")
@@ -66,8 +70,28 @@ func (n Namespace) Run(t testing.TB, input string, command ...string) {
 // Wrap returns the path of a script that runs a program in the namespace.
 func (n Namespace) Wrap(t testing.TB, program string) string {
 	t.Helper()
+	return n.writeScript(t, fmt.Sprintf("exec nsenter --net --target %s %q \"$@\"", n, program))
+}
+
+// WrapWithHosts is like Wrap, but the program resolves a host name to these IP addresses.
+func (n Namespace) WrapWithHosts(t testing.TB, program, name string, ips ...string) string {
+	t.Helper()
+	hosts := "127.0.0.1 localhost\n"
+	for _, ip := range ips {
+		hosts += ip + " " + name + "\n"
+	}
+	path := filepath.Join(t.TempDir(), "hosts")
+	if err := os.WriteFile(path, []byte(hosts), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	const script = `exec unshare --mount sh -c 'mount --bind "$0" /etc/hosts && exec "$@"' %q %q "$@"`
+	return n.writeScript(t, fmt.Sprintf(script, path, n.Wrap(t, program)))
+}
+
+func (n Namespace) writeScript(t testing.TB, command string) string {
+	t.Helper()
 	path := filepath.Join(t.TempDir(), "run")
 	// Another process writes the file. If this one did, a parallel fork could keep it open, and it would be "busy".
-	n.Run(t, fmt.Sprintf("#!/bin/sh\nexec nsenter --net --target %s %q \"$@\"", n, program), "install", "/dev/stdin", path)
+	n.Run(t, "#!/bin/sh\n"+command, "install", "/dev/stdin", path)
 	return path
 }
