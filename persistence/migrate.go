@@ -49,6 +49,18 @@ func (db *DB) MigrateTo(ctx context.Context, version int64) error {
 	return db.LockMigrations(ctx, func() error { return db.migrate(ctx, version) })
 }
 
+// MigrateForRegistration is like Migrate, but only checks a database in which servers can already register.
+func (db *DB) MigrateForRegistration(ctx context.Context) error {
+	tables, err := Collect(ctx, db.pool, pgx.RowTo[string], selectTables)
+	if err != nil {
+		return OneLine(fmt.Errorf("list the tables of the database: %w", err))
+	}
+	if slices.Contains(tables, "server_registration") {
+		return db.MigrateTo(ctx, 0)
+	}
+	return db.Migrate(ctx)
+}
+
 // LockMigrations runs f while no other node migrates this database.
 func (db *DB) LockMigrations(ctx context.Context, f func() error) error {
 	conn, err := pgx.ConnectConfig(ctx, db.pool.Config().ConnConfig) // f may need all connections of the pool
@@ -85,7 +97,7 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 	if err != nil {
 		return OneLine(fmt.Errorf("find new migrations: %w", err))
 	}
-	if !pending {
+	if !pending || version == 0 {
 		return nil
 	}
 	db.log.Info("migrating the database, which takes minutes if it is large")

@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -14,6 +15,10 @@ const (
 	// RegistrationTimeout is how long a waiting server must see no heartbeat before it takes over. After a failover, a
 	// running server can need 15 seconds to find the new primary.
 	RegistrationTimeout = 20 * time.Second
+	// LongWait is longer than a deployment overlaps. A server that has waited so long was probably forgotten, so it yields.
+	LongWait = 10 * time.Minute
+	// YieldTimeout replaces RegistrationTimeout for a server that yields, even after a clean stop. It is enough for a reboot.
+	YieldTimeout = 15 * time.Minute
 )
 
 // ErrReplaced means that this server must stop, because what it has in memory may be outdated.
@@ -22,11 +27,15 @@ var ErrReplaced = errors.New("another server has taken over the database, becaus
 // A Registration keeps two servers from running the same actors: a database has either one server without
 // --cluster-listen, or the nodes of one cluster. It isn't an advisory lock, because each restart of Postgres would offer that
 // to a waiting server. It is not safe for concurrent use.
+//
+// A server migrates only after it has registered, so these statements must work with the schemas of earlier releases.
 type Registration struct {
 	db   *DB
 	name string
 
 	hasWaited   bool
+	isYielding  bool
+	firstSeenAt time.Time // when Try first returned a Rival
 	heartbeatAt time.Time // of the last Rival, by the database's clock, which may jump
 	silentSince time.Time // by the caller's clock
 	triedAt     time.Time
@@ -34,8 +43,8 @@ type Registration struct {
 
 // A Rival is a server that can't share the database with this one.
 type Rival struct {
-	Name    string
-	IsAlive bool // it has sent a heartbeat since the previous attempt
+	Name    string // empty: it has stopped, and this server yields to its restart
+	IsAlive bool   // it has sent a heartbeat since the previous attempt
 }
 
 var (
@@ -53,6 +62,9 @@ var (
 			WHERE application_name ~ '/[0-9a-f]{8}$'
 				AND NOT ($2 AND EXISTS (SELECT FROM cluster_node WHERE heartbeat_at > now() - interval '1 minute'))
 		) AS rival ORDER BY heartbeat_at DESC LIMIT 1`)
+
+	selectClusterIsRunning = query(`
+		SELECT EXISTS (SELECT FROM server_registration WHERE is_clustered AND heartbeat_at > now() - $1::interval)`)
 
 	// insertRegistration replaces all rivals. It also forgets the nodes that crashed long ago.
 	insertRegistration = query(`
@@ -75,11 +87,23 @@ func (db *DB) NewRegistration(name string) *Registration { return &Registration{
 // AfterOutage makes Try give a rival time to reconnect, instead of concluding that it has crashed.
 func (r *Registration) AfterOutage() { r.hasWaited = true }
 
+// Yield makes Try leave the database to other servers until it has been unused for YieldTimeout. Try calls it after LongWait.
+func (r *Registration) Yield() {
+	r.hasWaited = true
+	r.isYielding = true
+}
+
+// IsYielding reports whether Yield was called.
+func (r *Registration) IsYielding() bool { return r.isYielding }
+
 // Try registers the server, or returns a rival. Repeat it at least once per RegistrationInterval: a gap or an error restarts
-// the RegistrationTimeout, because Postgres may have been down for the rival too.
+// the timeout, because Postgres may have been down for the rival too.
 func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, err error) {
 	isClustered := r.db.referee != nil
 	err = pgx.BeginFunc(ctx, r.db.pool, func(tx pgx.Tx) error {
+		if err := r.announce(ctx, tx); err != nil {
+			return err
+		}
 		if _, err := tx.Exec(ctx, lockRegistrations); err != nil {
 			return err
 		}
@@ -91,7 +115,15 @@ func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, er
 			return err
 		}
 		// A rival without sessions has crashed. But if we have waited, Postgres may only have restarted.
-		if err == nil && (isConnected || r.hasWaited) {
+		mustWait := err == nil && (isConnected || r.hasWaited)
+		if !mustWait && r.isYielding {
+			var clusterIsRunning bool
+			if err := tx.QueryRow(ctx, selectClusterIsRunning, RegistrationTimeout).Scan(&clusterIsRunning); err != nil {
+				return err
+			}
+			mustWait = !clusterIsRunning // which is no rival, so this server joins it
+		}
+		if mustWait {
 			if rival = r.observe(name, heartbeatAt, now); rival != nil {
 				return nil
 			}
@@ -106,16 +138,27 @@ func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, er
 	return rival, TranslateError(err, "register the server")
 }
 
-// observe returns nil once the rivals have been silent for RegistrationTimeout.
+// observe returns nil once the rivals have been silent for long enough. heartbeatAt is zero if all have stopped.
 func (r *Registration) observe(name string, heartbeatAt, now time.Time) *Rival {
-	isAlive := !r.heartbeatAt.IsZero() && !heartbeatAt.Equal(r.heartbeatAt)
-	if isAlive || now.Sub(r.triedAt) > RegistrationInterval {
+	hasChanged := !heartbeatAt.Equal(r.heartbeatAt)
+	isAlive := hasChanged && !r.heartbeatAt.IsZero() && !heartbeatAt.IsZero()
+	if hasChanged || now.Sub(r.triedAt) > RegistrationInterval {
 		r.silentSince = now
+	}
+	if r.firstSeenAt.IsZero() {
+		r.firstSeenAt = now
+	}
+	if isAlive && now.Sub(r.firstSeenAt) >= LongWait {
+		r.Yield()
 	}
 	r.hasWaited = true
 	r.heartbeatAt = heartbeatAt
 	r.triedAt = now
-	if now.Sub(r.silentSince) >= RegistrationTimeout {
+	timeout := RegistrationTimeout
+	if r.isYielding {
+		timeout = YieldTimeout
+	}
+	if now.Sub(r.silentSince) >= timeout {
 		return nil
 	}
 	return &Rival{Name: name, IsAlive: isAlive}
@@ -130,8 +173,13 @@ func (r *Registration) Renew(ctx context.Context) error {
 	return TranslateError(err, "renew the server's registration")
 }
 
-// End lets a waiting server start at once.
+// End lets a waiting server start at once. But a server of 1.1.0 never yields. If one waits, End leaves the registration as a
+// crash would, which gives a restart the RegistrationTimeout.
 func (r *Registration) End(ctx context.Context) error {
+	waiters, _ := r.db.Waiters(ctx) // the next statement reports an outage
+	if slices.ContainsFunc(waiters, func(w Waiter) bool { return !w.CanYield }) {
+		return nil
+	}
 	_, err := r.db.pool.Exec(ctx, deleteRegistration, r.db.processTag)
 	return TranslateError(err, "end the server's registration")
 }

@@ -1,13 +1,16 @@
 package persistence_test
 
 import (
+	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -30,7 +33,11 @@ func newRegistrant(t *testing.T, url string, isClustered bool) *registrant {
 }
 
 func (r *registrant) registersWithin(d time.Duration) bool {
-	for end := r.now.Add(d); !r.now.After(end); r.now = r.now.Add(time.Second) {
+	step := time.Second
+	if d > time.Minute {
+		step = persistence.RegistrationInterval
+	}
+	for end := r.now.Add(d); !r.now.After(end); r.now = r.now.Add(step) {
 		rival, err := r.Try(r.t.Context(), r.now)
 		if err != nil {
 			r.t.Error(err)
@@ -105,4 +112,123 @@ func TestServerTakeover(t *testing.T) {
 	expect("it takes over from a silent server", waiting.registersWithin(almost))
 	expect("a clean stop needs no timeout", !crashed.registersWithin(0) && waiting.End(t.Context()) == nil && crashed.registersWithin(0))
 	expect("a takeover is noticed later", crashed.End(t.Context()) == nil && errors.Is(running.Renew(t.Context()), persistence.ErrReplaced))
+}
+
+// waitLong lets the server wait for LongWait, during which the other one is alive.
+func (r *registrant) waitLong(running *registrant) {
+	r.t.Helper()
+	registered := r.registersWithin(0)
+	r.now = r.now.Add(persistence.LongWait)
+	if registered || running.Renew(r.t.Context()) != nil || r.registersWithin(0) || !r.IsYielding() {
+		r.t.Fatal("the server doesn't yield after a long wait")
+	}
+}
+
+func TestLongWaiterYields(t *testing.T) {
+	t.Parallel()
+	const almost = persistence.YieldTimeout - 2*persistence.RegistrationInterval
+	stop := func(running, _ *registrant) { _ = running.End(running.t.Context()) }
+	crash := func(running, waiting *registrant) { waiting.disconnect(running) }
+	loseMachine := func(_, _ *registrant) {} // Postgres keeps its sessions
+	for name, c := range map[string]struct {
+		end                          func(running, waiting *registrant)
+		isClustered, waiterIsCluster bool
+	}{
+		"stop": {end: stop}, "crash": {end: crash}, "reboot": {end: loseMachine},
+		"stop of a cluster": {end: stop, isClustered: true}, "waiting cluster": {end: stop, waiterIsCluster: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			url := pgtest.URL(t)
+			running, waiting := newRegistrant(t, url, c.isClustered), newRegistrant(t, url, c.waiterIsCluster)
+			running.registersWithin(0)
+			waiting.waitLong(running)
+			c.end(running, waiting)
+			if waiting.registersWithin(almost) {
+				t.Fatal("the waiter has taken over during a restart")
+			}
+			restarted := newRegistrant(t, url, c.isClustered)
+			if !restarted.registersWithin(persistence.RegistrationTimeout) || waiting.registersWithin(time.Minute) {
+				t.Fatal("the restarted server doesn't get the database")
+			}
+			c.end(restarted, waiting)
+			if !waiting.registersWithin(persistence.YieldTimeout) {
+				t.Error("the waiter doesn't take over from a server that stays away")
+			}
+		})
+	}
+}
+
+func TestLongWaiterJoinsCluster(t *testing.T) {
+	t.Parallel()
+	url := pgtest.URL(t)
+	single, waiting, restarted := newRegistrant(t, url, false), newRegistrant(t, url, true), newRegistrant(t, url, true)
+	single.registersWithin(0)
+	waiting.waitLong(single)
+	if single.End(t.Context()) != nil || !restarted.registersWithin(0) || !waiting.registersWithin(0) {
+		t.Error("a node doesn't join the server that has restarted with --cluster-listen")
+	}
+}
+
+// A server that finds its own registration after a reboot must not yield to it, however long Postgres is down then.
+func TestOutageIsNoLongWait(t *testing.T) {
+	t.Parallel()
+	url := pgtest.URL(t)
+	lost, restarted := newRegistrant(t, url, false), newRegistrant(t, url, false)
+	lost.registersWithin(0)
+	restarted.registersWithin(0)
+	restarted.now = restarted.now.Add(time.Hour)
+	if !restarted.registersWithin(persistence.RegistrationTimeout) {
+		t.Error("the server yields to one that it has never seen alive")
+	}
+}
+
+func TestWaiters(t *testing.T) {
+	t.Parallel()
+	testWaiters(t, pgtest.URL(t))
+}
+
+func TestWaitersThroughPooler(t *testing.T) {
+	t.Parallel()
+	testWaiters(t, bouncertest.New(t, pgtest.URL(t), "session").URL())
+}
+
+func testWaiters(t *testing.T, url string) {
+	t.Helper()
+	running, waiting, old := newRegistrant(t, url, false), newRegistrant(t, url, false), newRegistrant(t, url, false)
+	running.registersWithin(0)
+	expectWaiter := func(canYield bool, attempt func(), then func()) {
+		t.Helper()
+		ctx, stop := context.WithCancel(t.Context())
+		var attempts sync.WaitGroup
+		defer attempts.Wait()
+		defer stop()
+		attempts.Go(func() {
+			for ctx.Err() == nil {
+				attempt()
+			}
+		})
+		pgtest.Eventually(t, "the waiter is listed", func() bool {
+			waiters, err := running.db.Waiters(ctx)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return slices.ContainsFunc(waiters, func(w persistence.Waiter) bool {
+				return w.CanYield == canYield && (w.Name == "server") == canYield
+			})
+		})
+		then()
+	}
+	expectWaiter(true, func() { _, _ = waiting.Try(t.Context(), waiting.now) }, func() {})
+	if waiters, err := running.db.Waiters(t.Context()); len(waiters) > 0 || err != nil {
+		t.Errorf("after the waiter has stopped: %v, %v", waiters, err)
+	}
+	attemptOfOldRelease := func() {
+		_, _ = old.db.Pool().Exec(t.Context(), `BEGIN; LOCK server_registration IN EXCLUSIVE MODE; COMMIT`)
+	}
+	expectWaiter(false, attemptOfOldRelease, func() {
+		if err := errors.Join(running.End(t.Context()), running.Renew(t.Context())); err != nil {
+			t.Errorf("a stop hands the database to a waiter of 1.1.0: %v", err)
+		}
+	})
 }

@@ -115,7 +115,7 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 		return nil, err
 	}
 	started = append(started, stopPostgres)
-	db, err := openDatabase(ctx, persistence.Config{URL: url, Log: log, IsClustered: cfg.clusterListen != ""})
+	db, err := openForRegistration(ctx, persistence.Config{URL: url, Log: log, IsClustered: cfg.clusterListen != ""})
 	if err != nil {
 		return nil, err
 	}
@@ -126,6 +126,9 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 	}
 	ctx, endRegistration := keepRegistered(ctx, registration)
 	started = append(started, endRegistration)
+	if err := migrate(ctx, db); err != nil {
+		return nil, err
+	}
 	keys, err := loadSecrets(ctx, &cfg, db)
 	if err != nil {
 		return nil, err

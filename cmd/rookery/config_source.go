@@ -47,6 +47,9 @@ func (c *config) useNextSettings(ctx context.Context) error {
 	if err := c.usePackagedFile(); err != nil || c.findServer(ctx) != nil {
 		return err
 	}
+	if _, isWaiting := errors.AsType[*admin.Waiting](c.serverProblem); isWaiting { // doctor says so
+		return nil
+	}
 	return c.requireLastDatabase(ctx)
 }
 

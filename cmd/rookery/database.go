@@ -23,46 +23,77 @@ const (
 
 // openDatabase connects to Postgres and migrates the schema.
 func openDatabase(ctx context.Context, cfg persistence.Config) (*persistence.DB, error) {
+	return openAndPrepare(ctx, cfg, migrate)
+}
+
+// openForRegistration leaves the schema as it is, because another server may be using it. Call migrate after registering.
+func openForRegistration(ctx context.Context, cfg persistence.Config) (*persistence.DB, error) {
+	return openAndPrepare(ctx, cfg, func(ctx context.Context, db *persistence.DB) error {
+		return adviseGrants(ctx, db, db.MigrateForRegistration(ctx))
+	})
+}
+
+func openAndPrepare(ctx context.Context, cfg persistence.Config,
+	prepare func(context.Context, *persistence.DB) error) (*persistence.DB, error) {
 	db, err := persistence.Open(ctx, cfg)
 	if err != nil {
 		return nil, err // it says that connecting failed
 	}
 	cfg.Log.Info("database opened", "max_connections", db.Connections())
-	if err = db.Migrate(ctx); err == nil {
-		err = jobs.Migrate(ctx, db) // the queue of background jobs has its own tables and migrations
+	if err := prepare(ctx, db); err != nil {
+		db.Close()
+		return nil, err
 	}
-	if err == nil {
-		return db, nil
-	}
-	defer db.Close()
-	if persistence.IsPermissionDenied(err) {
-		if grants, _ := db.MissingGrants(ctx); len(grants) > 0 { // after an error there is only no advice
-			return nil, fmt.Errorf("%w; run this as the owner of the database: %s", err, strings.Join(grants, "; "))
-		}
-	}
-	return nil, err
+	return db, nil
 }
 
-// awaitDatabase is like openDatabase, but waits for as long as Postgres is down. Meanwhile the clients of l get status 503.
+func migrate(ctx context.Context, db *persistence.DB) error {
+	err := db.Migrate(ctx)
+	if err == nil {
+		err = jobs.Migrate(ctx, db) // the queue of background jobs has its own tables and migrations
+	}
+	return adviseGrants(ctx, db, err)
+}
+
+// adviseGrants adds the remedy to an error about missing privileges.
+func adviseGrants(ctx context.Context, db *persistence.DB, err error) error {
+	if persistence.IsPermissionDenied(err) {
+		if grants, _ := db.MissingGrants(ctx); len(grants) > 0 { // after an error there is only no advice
+			return fmt.Errorf("%w; run this as the owner of the database: %s", err, strings.Join(grants, "; "))
+		}
+	}
+	return err
+}
+
+// awaitDatabase is like openForRegistration, but waits for as long as Postgres is down. Meanwhile the clients of l get status 503.
 func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) (db *persistence.DB, wasDown bool, err error) {
-	db, err = openDatabase(ctx, cfg)
+	db, err = openForRegistration(ctx, cfg)
 	if !persistence.IsDown(err) {
 		return db, false, err
 	}
 	defer refuseClients(l, unavailable("the server is waiting for its database"), cfg.Log)()
+	err = retryWhileDown(ctx, cfg.Log, err, func() (err error) {
+		db, err = openForRegistration(ctx, cfg)
+		return err
+	})
+	return db, true, err
+}
+
+// retryWhileDown calls retry for as long as the last error, which at first is err, means that Postgres is down.
+func retryWhileDown(ctx context.Context, log *slog.Logger, err error, retry func() error) error {
 	var loggedAt time.Time
 	for persistence.IsDown(err) && ctx.Err() == nil {
 		if time.Since(loggedAt) >= databaseLogInterval {
-			cfg.Log.Warn("waiting for the database: start Postgres, or correct --database-url", "error", err)
+			log.Warn("waiting for the database: start Postgres, or correct --database-url", "error", err)
 			loggedAt = time.Now()
 		}
 		select {
 		case <-ctx.Done():
 		case <-time.After(databaseRetry):
-			db, err = openDatabase(ctx, cfg)
+			err = retry()
 		}
 	}
-	return db, true, err
+	return err
 }
 
 func unavailable(reason string) http.HandlerFunc {

@@ -6,37 +6,32 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
-	"net/http"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 )
 
-const (
-	registrationRetry = 250 * time.Millisecond
-	waitingForRival   = "waiting until another server stops using this database: to run both, start both with --cluster-listen"
-)
-
-// awaitRegistration waits until this server may use the database. Meanwhile the clients of l get status 503.
-func awaitRegistration(ctx context.Context, r *persistence.Registration, l net.Listener, log *slog.Logger) error {
-	stopRefusing := func() {}
-	defer func() { stopRefusing() }()
-	var loggedAt time.Time
-	return register(ctx, r, func(rival *persistence.Rival) error {
-		if loggedAt.IsZero() {
-			pages := http.NewServeMux()
-			pages.Handle("/", unavailable(waitingForRival))
-			// An overlapping deployment stops the old server only when the new one is healthy.
-			pages.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
-			stopRefusing = refuseClients(l, pages, log)
-		}
-		if time.Since(loggedAt) >= databaseLogInterval {
-			log.Warn(waitingForRival, "other_server", rival.Name)
-			loggedAt = time.Now()
-		}
-		return nil
-	})
+// registerAndMigrate waits until this server may use the database, and then migrates it. The results are those of keepRegistered.
+func registerAndMigrate(ctx context.Context, cfg *config, db *persistence.DB, wasDown bool, l net.Listener,
+	log *slog.Logger) (registered context.Context, end func(), err error) {
+	name := cfg.displayName() + " at " + l.Addr().String()
+	registration := db.NewRegistration(name)
+	if wasDown {
+		registration.AfterOutage()
+	}
+	w := &waiter{registration: registration, record: newWaitRecord(cfg.data, name, db), dataDir: cfg.data, listener: l, log: log}
+	defer w.stopAnswering() // after the migration, during which a deployment keeps checking /healthz
+	if err := w.wait(ctx); err != nil {
+		return nil, nil, err
+	}
+	registered, end = keepRegistered(ctx, registration)
+	attempt := func() error { return migrate(registered, db) }
+	if err := retryWhileDown(registered, log, attempt(), attempt); err != nil {
+		end()
+		return nil, nil, err
+	}
+	return registered, end, nil
 }
 
 // refuseRival keeps a command's temporary server from starting beside a server that wouldn't notice its changes.
@@ -63,7 +58,7 @@ func register(ctx context.Context, r *persistence.Registration, onRival func(*pe
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
-		case <-time.After(registrationRetry):
+		case <-time.After(persistence.RegistrationRetry):
 		}
 	}
 }
@@ -80,7 +75,7 @@ func keepRegistered(ctx context.Context, r *persistence.Registration) (registere
 	return registered, func() {
 		stop()
 		cancel(nil)
-		_ = withTimeout(time.Second, r.End) // otherwise the next server treats this one as crashed
+		_ = withTimeout(2*time.Second, r.End) // otherwise the next server treats this one as crashed
 	}
 }
 

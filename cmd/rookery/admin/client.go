@@ -29,7 +29,7 @@ type client struct {
 }
 
 // connect connects to the server whose socket is in dir, and fetches its State. It returns errNoServer if no server
-// listens there.
+// listens there, and a *Waiting if the server waits for another one.
 func connect(ctx context.Context, dir string) (*client, error) {
 	c := &client{host: "localhost", http: &http.Client{Transport: &http.Transport{
 		DisableKeepAlives: true, // a Doctor would leave a connection open with each run
@@ -41,6 +41,9 @@ func connect(ctx context.Context, dir string) (*client, error) {
 	}
 	if err := json.Unmarshal(reply, &c.State); err != nil {
 		return nil, fmt.Errorf("read the state of the server: %w", err)
+	}
+	if c.Waiting != nil {
+		return nil, c.Waiting
 	}
 	if u, err := url.Parse(c.URL); err == nil {
 		c.host = u.Host

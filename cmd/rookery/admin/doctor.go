@@ -30,6 +30,8 @@ type examination struct {
 	nodes    []protocol.ClusterNode // the nodes that the running server lists
 	storage  protocol.StorageHealth // of the running server
 	findings []finding
+
+	isWaiting bool // the server waits for another one
 }
 
 func (e *examination) ok(subject, format string, args ...any) {
@@ -65,7 +67,9 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	e := &examination{Settings: h.Settings}
 	e.ok("settings", "they are valid; rookery config prints them") // otherwise this command would not have started
 	e.checkServer(ctx)
-	e.checkParts(ctx)
+	if !e.isWaiting { // the other checks would take it for stopped, and find its ports in use
+		e.checkParts(ctx)
+	}
 	if err := printResult(command, e.findings, e.write); err != nil {
 		return err
 	}
@@ -108,7 +112,12 @@ func (e *examination) write(out io.Writer) {
 func (e *examination) checkServer(ctx context.Context) {
 	const subject = "server"
 	c, err := connect(ctx, e.Data)
+	waiting, isWaiting := errors.AsType[*Waiting](err)
 	switch {
+	case isWaiting:
+		e.isWaiting = true
+		e.problem(subject, waiting.Remedy, "waiting, because %s", waiting.Reason)
+		return
 	case errors.Is(err, errNoServer):
 		e.ok(subject, "not running with the data directory %s", e.Data)
 		return

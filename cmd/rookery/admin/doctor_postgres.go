@@ -61,6 +61,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	if d.HasTables {
 		e.checkEncryption(ctx, db)
 		e.checkDataLoss(ctx, db)
+		e.checkWaiters(ctx, db)
 	}
 	e.checkReplicas(ctx, db)
 }

@@ -47,6 +47,8 @@ type State struct {
 	OpenFileLimit uint64 `json:"openFiles"`
 	// OutReason says why the node is out of its cluster. Such a node gives no Token.
 	OutReason string `json:"outReason"`
+	// Waiting is set instead of all other fields while the server waits for another one.
+	Waiting *Waiting `json:"waiting,omitempty"`
 	// Settings are those of the server, which may differ from those of the command. DatabaseURL is always set.
 	Settings Settings `json:"settings"`
 }
@@ -65,10 +67,6 @@ func answerWith[Reply any](read func(context.Context) (Reply, error)) http.Handl
 // Serve answers commands on a socket in a directory until stop is called. Only the user of this process can connect to
 // it, so Serve gives an owner's token to every caller.
 func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error) {
-	l, removeSocketFile, err := listen(ctx, dir)
-	if err != nil {
-		return nil, fmt.Errorf("listen for commands in %s: %w", dir, err)
-	}
 	paths := http.NewServeMux()
 	paths.Handle("/", cfg.API)
 	paths.HandleFunc("POST "+statePath, func(w http.ResponseWriter, r *http.Request) {
@@ -89,10 +87,18 @@ func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error)
 	paths.HandleFunc("POST "+storagePath, answerWith(cfg.Storage))
 	paths.HandleFunc("POST "+backupsPath, answerWith(cfg.Backups))
 	paths.HandleFunc("POST "+formerBackupsPath, cfg.serveFormerBackups)
-	server := &http.Server{Handler: paths, ReadHeaderTimeout: 10 * time.Second}
+	return serveSocket(ctx, dir, cfg.Log, paths)
+}
+
+func serveSocket(ctx context.Context, dir string, log *slog.Logger, handler http.Handler) (stop func(), err error) {
+	l, removeSocketFile, err := listen(ctx, dir)
+	if err != nil {
+		return nil, fmt.Errorf("listen for commands in %s: %w", dir, err)
+	}
+	server := &http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second}
 	go func() {
 		if err := server.Serve(l); !errors.Is(err, http.ErrServerClosed) {
-			cfg.Log.Error("commands such as rookery user can no longer reach this server", "error", err)
+			log.Error("commands such as rookery user can no longer reach this server", "error", err)
 		}
 	}()
 	return func() {

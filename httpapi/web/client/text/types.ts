@@ -1759,6 +1759,7 @@ export type Texts = {
       "storage owner": string;
       "test copy": string;
       "voice": string;
+      "waiter": string;
       "writes": string;
     };
   };
