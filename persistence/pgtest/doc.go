@@ -9,10 +9,11 @@
 //
 // All tests of a test binary share one server, which starts with the first of them in about a second. Each database is
 // a clone of a migrated template, which takes some tens of milliseconds. If ROOKERY_TEST_POSTGRES_URL is set, the tests
-// use that server instead; its role must be allowed to create databases. The command withpostgres runs many test
-// binaries with one server, so a query on sessions or locks must filter by the database of the test.
+// use that server instead; its role must be allowed to create databases, and autovacuum must be off. The command
+// withpostgres runs many test binaries with one server, so a query on sessions or locks must filter by the database of the test.
 //
-// The servers do not sync to disk, because no test can observe that. NewDurableServer does, for benchmarks.
+// The servers do not sync to disk, because no test can observe that, and have no autovacuum, so plans don't change by themselves.
+// NewDurableServer has both, for benchmarks.
 //
 // # Clean-up
 //

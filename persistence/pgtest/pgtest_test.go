@@ -30,6 +30,14 @@ func TestNewIsMigratedAndSeparate(t *testing.T) {
 	}
 }
 
+func TestSharedServerHasNoAutovacuum(t *testing.T) {
+	t.Parallel()
+	var setting string
+	if err := Empty(t).Pool().QueryRow(t.Context(), `SHOW autovacuum`).Scan(&setting); err != nil || setting != "off" {
+		t.Errorf("autovacuum is %q, so tests that count rows can fail at random: %v", setting, err)
+	}
+}
+
 // A private server can be stopped and started again. A second Stop does nothing.
 func TestServerStopsAndStarts(t *testing.T) {
 	t.Parallel()

@@ -24,16 +24,19 @@ const URLVariable = "ROOKERY_TEST_POSTGRES_URL"
 const startTimeout = 3 * time.Minute
 
 // fastSettings make tests fast. Without syncing, data survives the kill of a process, but not a loss of power.
-var fastSettings = map[string]string{
+var fastSettings = WithoutAutovacuum(map[string]string{
 	"fsync":            "off",
 	"full_page_writes": "off",
 	"max_connections":  "600",
 	"shared_buffers":   "64MB",
 	"max_wal_size":     "256MB",
-	// Postgres scans whole tables in a new database until autovacuum has collected statistics, so the pause is short.
-	// An even shorter pause would be costly: each run of autovacuum starts a process for every database.
-	"autovacuum_naptime":           "15s",
-	"autovacuum_vacuum_cost_delay": "0",
+})
+
+// WithoutAutovacuum adds to the settings of a server for tests. Autovacuum would change plans at a random moment, and with them
+// the rows and buffers that a test counts. A test that needs statistics runs ANALYZE.
+func WithoutAutovacuum(settings map[string]string) map[string]string {
+	settings["autovacuum"] = "off"
+	return settings
 }
 
 // reaper is a shell script. It waits for the end of its standard input, stops every server in the directory $1, and

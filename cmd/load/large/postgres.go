@@ -6,14 +6,16 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence/embedded"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// Postgres is a server with the default settings of Postgres, and with pg_stat_statements.
+// Postgres is a server with the default settings of Postgres, and with pg_stat_statements. In a test, it has no autovacuum.
 type Postgres struct {
 	*embedded.Postgres
 	// Admin is a connection of the superuser, whose statements don't count.
@@ -29,10 +31,14 @@ func StartPostgres(ctx context.Context, dir string) (*Postgres, error) {
 	if err := os.WriteFile(rules, []byte("local all postgres trust\nhost all all 127.0.0.1/32 scram-sha-256\n"), 0o644); err != nil {
 		return nil, err
 	}
-	server, err := embedded.Start(ctx, embedded.Config{Dir: filepath.Dir(data), Settings: map[string]string{
+	settings := map[string]string{
 		"hba_file": rules, "unix_socket_directories": data, "shared_preload_libraries": "pg_stat_statements",
 		"jit": "on", "wal_compression": "off", "autovacuum_naptime": "1min", "max_connections": "400",
-	}})
+	}
+	if testing.Testing() {
+		settings = pgtest.WithoutAutovacuum(settings)
+	}
+	server, err := embedded.Start(ctx, embedded.Config{Dir: filepath.Dir(data), Settings: settings})
 	if err != nil {
 		return nil, err
 	}
