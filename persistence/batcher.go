@@ -129,6 +129,10 @@ func (b *batcher[K, V]) runWithRetry(ctx context.Context, keys []K) (values map[
 // Postgres reuses one plan. Planning each call would take longer than running the query.
 const usersArg = `(SELECT $1::uuid[])::uuid[]` // without the second cast, = ANY would expect a set of rows
 
+// hiddenCount hides the value of a LIMIT or OFFSET from the planner, which then reads an index in order and stops early. Otherwise
+// it reads and sorts all rows whenever it expects fewer than that, as it does of a channel or community that its statistics lack.
+func hiddenCount(count string) string { return `(SELECT ` + count + `::bigint)` }
+
 // forEachUser returns a query that runs sql for each user in the array $1, and puts the user's ID before each row.
 // In sql, $1 is one user.
 func forEachUser(sql string) string {

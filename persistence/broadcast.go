@@ -35,10 +35,10 @@ var (
 				SELECT user_id FROM role_assignment WHERE role_id = r.id ORDER BY user_id LIMIT $5 + 1) AS a
 			OFFSET $5)`)
 
-	// notifyPresent is the statement of both passes.
+	// notifyPresent is the statement of both passes. A plain DISTINCT could hash all subscriptions for each batch.
 	notifyPresent = query(notifyStatement(namedCandidates + `
 		UNION ` + nextBatch(`id`, `unnest($20::uuid[]) AS n (id) WHERE true`) + `
-		UNION ` + nextBatch(`user_id`, `(SELECT DISTINCT user_id FROM push_subscription ORDER BY user_id) AS s
+		UNION ` + nextBatch(`user_id`, `(SELECT DISTINCT ON (user_id) user_id FROM push_subscription ORDER BY user_id) AS s
 			WHERE $18::boolean AND `+RowExists(`FROM membership h WHERE h.user_id = s.user_id AND h.community_id = $6`))))
 
 	insertBroadcast = query(`

@@ -50,8 +50,8 @@ var pagedExportParts = []pagedExportPart{exportedVotes, {
 			'deletedAt', ` + iso("m.deleted_at") + `, 'spans', m.spans, 'extra', m.extra,
 			'replyToId', m.reply_to_id, 'replyNotifies', m.reply_notifies,
 			'channelName', ch.name, 'communityId', o.id, 'communityName', o.name,
-			'fileIds', ARRAY (SELECT a.file_id FROM message_attachment a JOIN file f ON f.id = a.file_id
-				WHERE a.message_id = m.id AND f.deleted_at IS NULL ORDER BY a.position))
+			'fileIds', ARRAY (SELECT a.file_id FROM ` + filesOfMessage + `
+				AND f.deleted_at IS NULL ORDER BY a.position))
 		FROM message m LEFT JOIN channel ch ON ch.id = m.channel_id LEFT JOIN community o ON o.id = ch.community_id
 		WHERE m.id = ANY ($2::uuid[]) AND m.author_id IS NOT DISTINCT FROM $1 AND m.deleted_at IS NULL AND ` + threadVisible),
 }}

@@ -18,8 +18,7 @@ const messageColumns = `
 	m.spans,
 	r.emoji, r.users,
 	(SELECT string_agg(` + attachmentText + `, ',' ORDER BY a.position, a.id)
-		FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND f.deleted_at IS NULL
-			AND NOT ` + isQuarantined + `),
+		FROM ` + attachedFiles + `),
 	m.extra, m.reply_notifies, ` + originalColumn
 
 // messageTable is the FROM for messageColumns. The reactions are in the order in which they were made.
@@ -34,6 +33,10 @@ const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filena
 	|| CASE WHEN f.thumbnail_path IS NULL THEN 'false' ELSE 'true' END
 	|| ',"width":' || coalesce(nullif(f.width, 0)::text, 'null') || ',"height":' || coalesce(nullif(f.height, 0)::text, 'null')
 	|| ` + fileDetailsText + ` || '}'`
+
+// filesOfMessage is what follows FROM to select the attachments a and files f of the message m. With a plain join and without
+// statistics, Postgres reads all files for each message.
+const filesOfMessage = `message_attachment a, LATERAL (SELECT * FROM file WHERE id = a.file_id OFFSET 0) AS f WHERE a.message_id = m.id`
 
 // attachmentList is an SQL expression: the attachments of the message m as a JSON array, or null if it has none.
 const attachmentList = `(SELECT json_agg((` + attachmentText + `)::json ORDER BY a.position, a.id) FROM ` + attachedFiles + `)`

@@ -92,6 +92,10 @@ var (
 				AND m.extra -> 'forwarded' IS NULL -- the mentions in a forward notify no one
 		) AS mentions ON true`)
 
+	// useOnlyIndexScans makes the cost of a batch independent of statistics. Otherwise Postgres reads a small table whole for each
+	// user, and keeps that plan while the table grows. A bitmap scan reads all members before a LIMIT can stop it.
+	useOnlyIndexScans = query(disableTableScans + `, set_config('enable_bitmapscan', 'off', true)`)
+
 	selectAnyDueNotice = query(`SELECT coalesce(min(queued_at) <= now() + interval '1 millisecond', false) FROM notice`)
 
 	deleteNotice = query(`DELETE FROM notice WHERE message_id = $1`)
@@ -149,36 +153,42 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, who Attendan
 	if err := db.pool.QueryRow(ctx, selectAnyDueNotice).Scan(&isDue); err != nil || !isDue {
 		return r, false, TranslateError(err, "look for notices")
 	}
-	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		n, err := firstRowOrNil(ctx, tx, scanStruct[Notice], claimNotice)
-		if err != nil || n == nil {
-			return err
-		}
-		r.Notice, found = *n, true
-		notifiesNobody := n.Deleted || (n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers)
-		if notifiesNobody {
-			_, err := tx.Exec(ctx, deleteNotice, n.Message)
-			return err
-		}
-		if err := chooseBroadcast(ctx, tx, &r.Notice); err != nil {
-			return err
-		}
-		toPush, err := notifyBatch(ctx, tx, &r, who)
-		if err == nil && !r.More && r.Notice.Pass == firstPass {
-			err = storeBroadcast(ctx, tx, &r.Notice)
-		}
-		if err != nil {
-			return err
-		}
-		if err := storeNewNotificationEvent(ctx, tx, &r); err != nil { // the event informs the users' devices of r.Items
-			return err
-		}
-		if enqueue == nil || len(toPush) == 0 {
-			return nil
-		}
-		return pushNotifications(ctx, tx, toPush, enqueue)
-	})
-	return r, found, TranslateError(err, "make notifications")
+	err = db.InTx(ctx, func(tx pgx.Tx) error { return r.notify(ctx, tx, who, enqueue) })
+	return r, !r.Notice.Message.IsZero(), TranslateError(err, "make notifications")
+}
+
+// notify is the transaction of NotifyStep. It sets all fields but At.
+func (r *NotifyStepResult) notify(ctx context.Context, tx pgx.Tx, who Attendance, enqueue EnqueuePushes) error {
+	var n *Notice
+	b := &pgx.Batch{}
+	b.Queue(useOnlyIndexScans)
+	queueRowOrNil(b, &n, scanStruct[Notice], claimNotice)
+	if err := tx.SendBatch(ctx, b).Close(); err != nil || n == nil {
+		return err
+	}
+	r.Notice = *n
+	notifiesNobody := n.Deleted || (n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers)
+	if notifiesNobody {
+		_, err := tx.Exec(ctx, deleteNotice, n.Message)
+		return err
+	}
+	if err := chooseBroadcast(ctx, tx, &r.Notice); err != nil {
+		return err
+	}
+	toPush, err := notifyBatch(ctx, tx, r, who)
+	if err == nil && !r.More && r.Notice.Pass == firstPass {
+		err = storeBroadcast(ctx, tx, &r.Notice)
+	}
+	if err != nil {
+		return err
+	}
+	if err := storeNewNotificationEvent(ctx, tx, r); err != nil { // the event informs the users' devices of r.Items
+		return err
+	}
+	if enqueue == nil || len(toPush) == 0 {
+		return nil
+	}
+	return pushNotifications(ctx, tx, toPush, enqueue)
 }
 
 // args returns the arguments of n.statement for the next batch.

@@ -25,58 +25,67 @@ func (r *reader) addMembers(first, last int) {
 // "All messages" reads rows for one batch of members, and for those who chose it: for the channel, the community or by default.
 func TestLevelAllGrowth(t *testing.T) {
 	t.Parallel()
+	forEachStatistics(t, testLevelAllGrowth)
+}
+
+func testLevelAllGrowth(t *testing.T, s statistics) {
 	r, members := newReader(t), 0
-	// Once autovacuum has found that these have only a page or two, Postgres reads them whole for each member.
-	for _, table := range []string{"notification", "user_notification_settings", "channel_notification_override", "push_subscription"} {
-		r.exec(`ALTER TABLE ` + table + ` SET (autovacuum_enabled = false)`)
-	}
-	for i, c := range []struct {
-		members, chosen int
-		plans           string
-	}{{2000, 30, "auto"}, {10000, 30, "auto"}, {10000, 30, "force_generic_plan"}, {10000, 300, "auto"}} {
+	r.exec(`UPDATE community SET default_notification_level = 'all'`) // it has no effect at this size
+	r.exec(s.whileSmall)
+	for i, c := range []struct{ members, chosen int }{{2000, 30}, {10000, 30}, {10000, 300}} {
 		r.addMembers(members+1, c.members)
 		members = c.members
 		r.exec(`WITH u AS (SELECT id, i % 3 AS way FROM generate_series(1, $1::int) AS i JOIN app_user ON username = i::text),
 			c AS (INSERT INTO channel_notification_override (id, user_id, channel_id, level)
 				SELECT id, id, $2, 'all' FROM u WHERE way = 0 ON CONFLICT DO NOTHING),
 			m AS (UPDATE membership SET notification_level = 'all' WHERE user_id IN (SELECT id FROM u WHERE way = 1)),
+			r AS (INSERT INTO read_receipt (id, user_id, channel_id, last_read_seq, last_read_sent_at)
+				SELECT id, id, $2, 0, now() FROM u ON CONFLICT DO NOTHING),
 			s AS (INSERT INTO user_notification_settings (id, user_id, default_channel_level)
 				SELECT id, id, 'all' FROM u WHERE way = 2 ON CONFLICT DO NOTHING)
 			INSERT INTO push_subscription (id, user_id, endpoint, keys) SELECT id, id, id::text, '{}' FROM u ON CONFLICT DO NOTHING`,
 			c.chosen, r.channel)
-		r.exec(`ANALYZE app_user, membership, role_assignment`)
-		r.exec(`DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET plan_cache_mode = ` + c.plans + `', current_database()); END $$`)
-		step, read, err := r.measureNotice(int64(i + 1))
-		t.Logf("%+v: read %d rows and index entries", c, read)
-		if err != nil || step.More || len(step.Items) != c.chosen || read > persistence.NoticeBatch+30*c.chosen {
-			t.Errorf("%+v: %d notifications, more %v, %d rows read: %v", c, len(step.Items), step.More, read, err)
+		r.exec(s.afterGrowth)
+		step, read := r.measureNotice(int64(i + 1))
+		t.Logf("%+v: read %v", c, read)
+		maxRows := persistence.NoticeBatch + 3*protocol.MaxNotifiedByDefault + 30*c.chosen
+		if step.More || len(step.Items) != c.chosen || read.rows > maxRows {
+			t.Errorf("%+v: %d notifications, more %v, read %v", c, len(step.Items), step.More, read)
 		}
 	}
 }
 
-// measureNotice sends a message and counts the rows and index entries read, if a recipient has a push subscription.
-func (r *reader) measureNotice(seq int64) (step persistence.NotifyStepResult, read int, err error) {
+// measureNotice sends a message, and makes its first batch of notifications.
+func (r *reader) measureNotice(seq int64) (persistence.NotifyStepResult, reads) {
 	r.t.Helper()
 	m := r.message(seq, "news")
 	r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
-	r.db.Pool().Reset() // a new session counts from zero
-	count := func(ctx context.Context, tx pgx.Tx, _ []persistence.Push) error {
-		return tx.QueryRow(ctx, `SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
-			WHERE relnamespace = 'public'::regnamespace`).Scan(&read)
-	}
-	step, _, err = r.db.NotifyStep(r.t.Context(), farFuture, persistence.Attendance{}, count)
-	return step, read, err
+	return r.measureNotifyStep()
+}
+
+func (r *reader) measureNotifyStep() (step persistence.NotifyStepResult, read reads) {
+	r.t.Helper()
+	read = countReads(r.t, r.db, func(ctx context.Context, tx pgx.Tx) (err error) {
+		step, err = persistence.NotifyIn(ctx, tx, farFuture)
+		return err
+	})
+	return step, read
 }
 
 func TestLevelAllAmongOutsiders(t *testing.T) {
 	t.Parallel()
+	forEachStatistics(t, testLevelAllAmongOutsiders)
+}
+
+func testLevelAllAmongOutsiders(t *testing.T, s statistics) {
 	r := newReader(t)
+	r.exec(s.whileSmall)
 	r.exec(`INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), i, 'x' FROM generate_series(1, 5000) AS i`)
 	r.exec(`INSERT INTO user_notification_settings (id, user_id, default_channel_level) SELECT id, id, 'all' FROM app_user`)
 	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES ($1, $1, 'x', '{}')`, r.me)
-	r.exec(`ANALYZE app_user, membership, user_notification_settings`)
-	if step, read, err := r.measureNotice(1); err != nil || len(step.Items) != 1 || read > 1000 {
-		t.Errorf("%d notifications, %d rows read: %v", len(step.Items), read, err)
+	r.exec(s.afterGrowth)
+	if step, read := r.measureNotice(1); len(step.Items) != 1 || read.rows > 1000 {
+		t.Errorf("%d notifications, read %v", len(step.Items), read)
 	}
 }
 
@@ -123,7 +132,12 @@ func TestLevelAllInCrowd(t *testing.T) {
 // Each step follows the one before it.
 func TestDefaultLevelOfCommunity(t *testing.T) {
 	t.Parallel()
+	forEachStatistics(t, testDefaultLevelOfCommunity)
+}
+
+func testDefaultLevelOfCommunity(t *testing.T, s statistics) {
 	r := newReader(t)
+	r.exec(s.whileSmall)
 	r.addMembers(1, protocol.MaxNotifiedByDefault-int(r.count(`SELECT count(*) FROM membership`)))
 	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES ($1, $1, 'x', '{}')`, r.me)
 	change := func(sql string) func() { return func() { r.exec(sql) } }
@@ -156,11 +170,11 @@ func TestDefaultLevelOfCommunity(t *testing.T) {
 		{"one member too many", func() { r.addMembers(1000, 1000) }, false},
 	} {
 		step.before()
-		r.exec(`DELETE FROM notification`) // while the table has only a few pages, Postgres reads it whole for each member
-		result, read, err := r.measureNotice(int64(i + 1))
+		r.exec(s.afterGrowth)
+		result, read := r.measureNotice(int64(i + 1))
 		isNotified := slices.ContainsFunc(result.Items, func(n protocol.AddedNotification) bool { return n.User == r.me })
-		if err != nil || isNotified != step.want || !step.want && len(result.Items) > 0 || read > 50*protocol.MaxNotifiedByDefault {
-			t.Errorf("%s: notified %v of %d, %d rows read: %v", step.name, isNotified, len(result.Items), read, err)
+		if isNotified != step.want || !step.want && len(result.Items) > 0 || read.rows > 50*protocol.MaxNotifiedByDefault {
+			t.Errorf("%s: notified %v of %d, read %v", step.name, isNotified, len(result.Items), read)
 		}
 		_, opened, err := r.db.UnreadAtOpening(t.Context(), r.me, protocol.InChannel(r.channel), protocol.ReadPosition{})
 		if err != nil || opened.HasLevelAll != step.want {
@@ -175,7 +189,7 @@ func TestDefaultLevelSkipsPlaceholders(t *testing.T) {
 	r.addMembers(1, 3)
 	r.exec(`UPDATE community SET default_notification_level = 'all'`)
 	r.exec(`UPDATE app_user SET placeholder = true, password_hash = '' WHERE username IN ('1', '2', '3')`)
-	if result, _, err := r.measureNotice(1); err != nil || len(result.Items) != 1 || result.Items[0].User != r.me {
-		t.Errorf("notified %v: %v", result.Items, err)
+	if result, _ := r.measureNotice(1); len(result.Items) != 1 || result.Items[0].User != r.me {
+		t.Errorf("notified %v", result.Items)
 	}
 }

@@ -23,7 +23,7 @@ func takesNotifications(user, author string) string {
 func defaultLevelIn(community string) string {
 	return `coalesce((SELECT 'all' FROM community home WHERE home.id = ` + community + ` AND home.default_notification_level = 'all'
 		AND NOT ` + RowExists(`FROM membership crowd WHERE crowd.community_id = home.id
-			ORDER BY crowd.user_id OFFSET `+strconv.Itoa(protocol.MaxNotifiedByDefault)) + `), 'mentions')`
+			ORDER BY crowd.user_id OFFSET `+hiddenCount(strconv.Itoa(protocol.MaxNotifiedByDefault))) + `), 'mentions')`
 }
 
 // chosenLevel is an SQL expression: the level in the notification settings s, or null if it follows the communities.
@@ -38,6 +38,10 @@ func levelOf(user, channel string) string {
 			(SELECT ` + chosenLevel + ` FROM user_notification_settings s WHERE s.user_id = ` + user + `),
 			` + defaultLevelIn("place.community_id") + `) FROM channel place WHERE place.id = ` + channel + `), 'mentions')`
 }
+
+// byUserIndex ends a lookup of a user's row for one conversation. While the table is small, the index of the conversation alone
+// looks as cheap as that of both columns, and a cached plan would read the rows of all users for each. The order breaks the tie.
+func byUserIndex(user string) string { return `user_id = ANY (ARRAY [` + user + `]) ORDER BY user_id` }
 
 // notifyStatement returns the statement that makes the notifications of one message for the next batch of users.
 // candidates selects the users, and the statement decides which of them to notify. The arguments are:
@@ -91,7 +95,7 @@ func notifyStatement(candidates string) string {
 		LEFT JOIN LATERAL (SELECT dm_notifications, ` + chosenLevel + ` AS level FROM user_notification_settings s
 			WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override
-			WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
+			WHERE channel_id = $2::uuid AND ` + byUserIndex("p.user_id") + ` OFFSET 0) AS o ON true
 		LEFT JOIN LATERAL (SELECT notification_level AS level, suppress_everyone, suppress_roles,
 				` + mutedUntil("$2::uuid") + ` > now() AS muted
 			FROM membership h WHERE h.user_id = p.user_id AND h.community_id = $6::uuid OFFSET 0) AS own ON true
@@ -105,8 +109,9 @@ func notifyStatement(candidates string) string {
 			created_at, read)
 		SELECT ` + newNotificationID + `, user_id, type, $1::uuid, $2::uuid, $3::uuid, $5::uuid, $4::uuid, $14::timestamptz,
 			$4::uuid IS NULL AND $15::bigint <= coalesce(
-				(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = decided.user_id AND r.channel_id = $2::uuid),
-				(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = decided.user_id AND r.direct_message_group_id = $3::uuid), 0)
+				(SELECT last_read_seq FROM read_receipt WHERE channel_id = $2::uuid AND ` + byUserIndex("decided.user_id") + `),
+				(SELECT last_read_seq FROM read_receipt
+					WHERE direct_message_group_id = $3::uuid AND ` + byUserIndex("decided.user_id") + `), 0)
 		FROM decided WHERE type IS NOT NULL
 		ON CONFLICT (message_id, user_id, type) WHERE message_id IS NOT NULL DO NOTHING
 		RETURNING id, user_id, type, read

@@ -7,8 +7,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/jackc/pgx/v5"
-
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -160,41 +158,32 @@ func TestOneSender(t *testing.T) {
 // run at the same time.
 func TestNotifyGrowth(t *testing.T) {
 	t.Parallel()
+	forEachStatistics(t, testNotifyGrowth)
+}
+
+func testNotifyGrowth(t *testing.T, s statistics) {
 	r := newReader(t)
+	r.exec(s.whileSmall)
 	const members = 6 * persistence.NoticeBatch
 	r.exec(`INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'u' || i, 'x' FROM generate_series(1, $1::int) AS i`, members)
 	r.exec(`INSERT INTO membership (id, user_id, community_id) SELECT gen_random_uuid(), id, $1 FROM app_user WHERE username LIKE 'u%' ON CONFLICT DO NOTHING`, protocol.CommunityID{1})
 	r.exec(`INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), id, $1, $2 FROM app_user WHERE username LIKE 'u%' ON CONFLICT DO NOTHING`, protocol.CommunityID{1}, protocol.RoleID{1})
 	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) SELECT gen_random_uuid(), id, id::text, '{}' FROM app_user`)
-	r.exec(`ANALYZE`)
+	r.exec(s.afterGrowth)
 	special := protocol.SpecialChannel
 	all := r.message(1, "@channel")
 	all.Spans[0].Type, all.Spans[0].SpecialKind = protocol.SpanSpecial, &special
 	r.mustStore(&persistence.MessageRow{Message: all}, &persistence.NoticeRow{Message: all.ID})
-	// Postgres adds up the rows that a session has read, and resets the sum when the session reports it, once a second.
-	var read []int64
-	before := int64(0)
-	push := func(ctx context.Context, tx pgx.Tx, _ []persistence.Push) error {
-		var n int64
-		err := tx.QueryRow(ctx, `SELECT sum(coalesce(seq_tup_read, 0) + coalesce(idx_tup_fetch, 0)) FROM pg_stat_xact_user_tables`).Scan(&n)
-		if n < before {
-			before = 0
-		}
-		read, before = append(read, n-before), n
-		return err
-	}
-	noneConnected := persistence.Attendance{
-		Connected: func(context.Context, *persistence.Notice) ([]protocol.UserID, error) { return nil, nil },
-	}
+	const maxRowsPerUser = 20 // a broadcast reads 15 at this size
 	var order []string
 	for step := 0; ; step++ {
-		n, found, err := r.db.NotifyStep(t.Context(), farFuture, noneConnected, push)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !found {
+		n, read := r.measureNotifyStep()
+		if n.Notice.Message.IsZero() {
 			break
+		}
+		if read.rows > maxRowsPerUser*persistence.NoticeBatch {
+			t.Errorf("step %d read %v", step, read)
 		}
 		order = append(order, fmt.Sprint(n.Notice.Seq))
 		if step == 1 {
@@ -204,12 +193,6 @@ func TestNotifyGrowth(t *testing.T) {
 	// If both messages were queued in the same millisecond, the older one comes first. The last step is the second pass.
 	if got, want := fmt.Sprint(order), "[1 1 2 1 1 1 1 1 1]"; got != want && got != "[1 1 1 2 1 1 1 1 1]" {
 		t.Errorf("notifications were made in the order %v of messages, want %s", got, want)
-	}
-	const maxRowsPerUser = 20    // a broadcast reads 19 at this size
-	for i, n := range read[1:] { // the first step also counts the rows that the test has written above
-		if n > maxRowsPerUser*persistence.NoticeBatch {
-			t.Errorf("step %d read %d rows", i+1, n)
-		}
 	}
 }
 

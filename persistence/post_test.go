@@ -8,50 +8,30 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// planNode is a node of the result of EXPLAIN (ANALYZE, FORMAT JSON). Its numbers of rows are per loop.
-type planNode struct {
-	Table   string  `json:"Relation Name"`
-	Rows    float64 `json:"Actual Rows"`
-	Removed float64 `json:"Rows Removed by Filter"`
-	Loops   float64 `json:"Actual Loops"`
-	Plans   []planNode
-}
-
-func (n planNode) rowsRead() (rows float64) {
-	if n.Table != "" {
-		rows = (n.Rows + n.Removed) * n.Loops
-	}
-	for _, child := range n.Plans {
-		rows += child.rowsRead()
-	}
-	return rows
-}
-
 // The three statements of a first page read no more rows in a forum of 10,000 posts than in one of 100. In both, the
 // posts that a filter finds are the oldest, so a search from the newest would have to pass all others.
 func TestLargeForumOpensLikeSmallOne(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
+	forEachStatistics(t, testLargeForumOpensLikeSmallOne)
+}
+
+func testLargeForumOpensLikeSmallOne(t *testing.T, s statistics) {
 	m := newMessages(t)
 	small, large := m.channel, protocol.ChannelID{2}
 	rare, common := protocol.AnyID{1}, protocol.AnyID{2}
 	m.exec(`INSERT INTO channel (id, name, community_id) VALUES ($1, 'large', $2)`, large, protocol.CommunityID{1})
+	m.exec(s.whileSmall)
 	for forum, posts := range map[protocol.ChannelID]int{small: 100, large: 10_000} {
 		m.exec(`INSERT INTO message (id, channel_id, seq, sent_at, pinned, extra)
 			SELECT gen_random_uuid(), $1, n, '2020-01-01'::timestamptz + n * interval '1 minute', n = 1, json_build_object('thread',
 				json_build_object('name', 'post', 'solved', n <= 30, 'tagIds', ARRAY [CASE WHEN n <= 60 THEN $3::uuid ELSE $4::uuid END]))
-			FROM generate_series(1, $2::int) AS n`, forum, posts, rare, common)
+			FROM generate_series(1, $2::int) AS n, set_config('enable_seqscan', 'off', true) -- as in writebehind, for the trigger
+			`, forum, posts, rare, common)
 	}
-	m.exec(`ANALYZE message, thread_listing`)
-	rowsRead := func(sql string, args ...any) float64 {
-		t.Helper()
-		var explained []struct{ Plan planNode }
-		if err := m.db.Pool().QueryRow(t.Context(), `EXPLAIN (ANALYZE, FORMAT JSON) `+sql, args...).Scan(&explained); err != nil {
-			t.Fatal(err)
-		}
-		return explained[0].Plan.rowsRead()
-	}
-	open := func(f persistence.PostFilter, sort string) float64 {
+	m.exec(s.afterGrowth)
+	rowsRead := func(sql string, args ...any) int { return countReadsOf(t, m.db, sql, args...).rows }
+	open := func(f persistence.PostFilter, sort string) int {
 		t.Helper()
 		positions, err := m.db.PostPositions(t.Context(), f, sort, persistence.PostPosition{}, protocol.PostsPerPage)
 		if err != nil || len(positions) != protocol.PostsPerPage {

@@ -100,7 +100,7 @@ var (
 			coalesce((SELECT bot FROM app_user WHERE id = m.author_id), true), ` + wasImported + `, ` + hasNewAuthor + `,
 			m.sent_at, greatest(m.edited_at, nullif(` + namedAt + `, m.sent_at)), m.spans, m.extra,
 			(SELECT json_agg((` + attachmentText + `)::json ORDER BY a.position, a.id)
-				FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND ` + isPublicFile + `),
+				FROM ` + filesOfMessage + ` AND ` + isPublicFile + `),
 			(SELECT count(*) FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq DESC LIMIT $3) AS reply
 				WHERE ` + isPublic("reply") + `),
 			` + isStaffOf("m.author_id", "published.community_id") + `, ` + isOrphaned("m") + `,

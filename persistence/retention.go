@@ -51,7 +51,7 @@ var (
 	selectRetentionCandidates = forChannelsAndGroups(func(column string) string {
 		return query(`
 			SELECT m.id, m.seq, m.sent_at < $3, ` + isPostdated + `, ` + outlivesRetention + `
-			FROM message m WHERE m.` + column + ` = $1 AND m.seq > $2 ORDER BY m.seq LIMIT $4`)
+			FROM message m WHERE m.` + column + ` = $1 AND m.seq > $2 ORDER BY m.seq LIMIT ` + hiddenCount("$4"))
 	})
 
 	// selectExpiredBackdated returns up to $4 backdated messages after the seq $2 that must be deleted. $1 and $3 are as above.

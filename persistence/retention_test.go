@@ -1,11 +1,8 @@
 package persistence_test
 
 import (
-	"strings"
 	"testing"
 	"time"
-
-	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -69,6 +66,10 @@ func TestRetentionPeriods(t *testing.T) {
 // One step looks at few rows, however many messages a channel has.
 func TestExpiredMessagesUseIndex(t *testing.T) {
 	t.Parallel()
+	forEachStatistics(t, testExpiredMessagesUseIndex)
+}
+
+func testExpiredMessagesUseIndex(t *testing.T, s statistics) {
 	db := pgtest.New(t)
 	ada := addUser(t, db, "ada")
 	c := newCommunity("Nest", ada, protocol.InstantOf(time.Now()))
@@ -76,9 +77,10 @@ func TestExpiredMessagesUseIndex(t *testing.T) {
 		t.Fatal(err)
 	}
 	in := protocol.InChannel(c.Channels[0].ID)
+	run(t, db, s.whileSmall)
 	run(t, db, `INSERT INTO message (id, channel_id, seq, sent_at, pinned) SELECT gen_random_uuid(), $1, n, '2020-01-01'::timestamptz + n * interval '1 second', n = 2
 		FROM generate_series(1, 20000) AS n`, in.Channel)
-	run(t, db, `ANALYZE message`)
+	run(t, db, s.afterGrowth)
 	before := protocol.InstantOf(time.Date(2020, 1, 1, 0, 0, 10, 0, time.UTC)) // messages 1 to 9
 	b, err := db.ExpiredMessages(t.Context(), in, 0, before, 5)
 	if err != nil || len(b.Messages) != 4 || b.Through != 5 || !b.More {
@@ -90,16 +92,9 @@ func TestExpiredMessagesUseIndex(t *testing.T) {
 	if b, err = db.ExpiredMessages(t.Context(), in, b.Through, before, 5); err != nil || len(b.Messages) != 0 || b.More {
 		t.Fatalf("third batch = %+v, %v", b, err)
 	}
-	rows, err := db.Pool().Query(t.Context(), `EXPLAIN (ANALYZE, TIMING OFF, COSTS OFF) `+persistence.ExpiredMessagesSQL, in.ID(), 9000, time.Now(), 200)
-	if err != nil {
-		t.Fatal(err)
-	}
-	plan, err := pgx.CollectRows(rows, pgx.RowTo[string])
-	if err != nil {
-		t.Fatal(err)
-	}
-	if text := strings.Join(plan, "\n"); !strings.Contains(text, "message_channel_id_seq_key") || strings.Contains(text, "Seq Scan") {
-		t.Errorf("the plan reads more than the batch:\n%s", text)
+	const batch = 200
+	if read := countReadsOf(t, db, persistence.ExpiredMessagesSQL, in.ID(), 9000, time.Now(), batch); read.rows > 3*batch {
+		t.Errorf("a batch reads %v", read)
 	}
 }
 

@@ -1,6 +1,7 @@
 package persistence_test
 
 import (
+	"context"
 	"slices"
 	"testing"
 
@@ -86,43 +87,32 @@ func TestSearchListsFilesOfOneInstant(t *testing.T) {
 	}
 }
 
-// rowsRead returns how many rows and index entries Postgres reads for a search that finds a number of messages.
-func (m *messages) rowsRead(q persistence.MessageSearch, planMode string, wantFound int) int {
+// measureSearch runs a search that must find a number of messages.
+func (m *messages) measureSearch(q persistence.MessageSearch, wantFound int) reads {
 	m.t.Helper()
-	const count = `SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace = 'public'::regnamespace`
-	ctx := m.t.Context()
-	var before, after int
-	err := m.db.InTx(ctx, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, `SET LOCAL plan_cache_mode = `+planMode); err != nil {
-			return err
-		}
-		if err := tx.QueryRow(ctx, count).Scan(&before); err != nil {
-			return err
-		}
+	return countReads(m.t, m.db, func(ctx context.Context, tx pgx.Tx) error {
 		result, err := persistence.SearchIn(ctx, tx, q)
-		if err != nil {
-			return err
-		}
 		if len(result.Messages) != wantFound {
 			m.t.Errorf("%+v: found %d messages, want %d", q, len(result.Messages), wantFound)
 		}
-		return tx.QueryRow(ctx, count).Scan(&after)
+		return err
 	})
-	if err != nil {
-		m.t.Fatal(err)
-	}
-	return after - before
 }
 
 func TestPageOfFilesCostsTheSameInLongHistory(t *testing.T) {
 	t.Parallel()
+	forEachStatistics(t, testPageOfFilesCostsTheSameInLongHistory)
+}
+
+func testPageOfFilesCostsTheSameInLongHistory(t *testing.T, s statistics) {
 	const short, long, page = 1200, 12_000, 30
 	const maxRowsPerMessage = 60 // a scan of a table would cost both channels the same
 	const planningRows = 150     // the planner looks at the ends of indexes
 	m := newMessages(t)
+	m.exec(s.whileSmall)
 	frequent := [2]protocol.ChannelID{m.addHistory(short, 1, 10), m.addHistory(long, 1, 10)}
 	rare := [2]protocol.ChannelID{m.addHistory(short, 1, short/40), m.addHistory(long, 1, long/40)}
-	m.exec(`ANALYZE`)
+	m.exec(s.afterGrowth)
 	for _, c := range []struct {
 		name     string
 		channels [2]protocol.ChannelID
@@ -135,17 +125,15 @@ func TestPageOfFilesCostsTheSameInLongHistory(t *testing.T) {
 		{"rare files", rare, protocol.MediaFiles, 0, page},
 		{"only files of other types", frequent, protocol.NonMediaFiles, 0, 0},
 	} {
-		for _, planMode := range []string{"force_custom_plan", "force_generic_plan"} {
-			var rows [2]int
-			for i, channel := range c.channels {
-				q := filesOf(channel, c.fileType, page)
-				q.Before = c.before
-				rows[i] = m.rowsRead(q, planMode, c.found)
-			}
-			t.Logf("%s, %s: %d rows of a short history, %d of a long one", c.name, planMode, rows[0], rows[1])
-			if rows[1] > rows[0]+planningRows || rows[1] > maxRowsPerMessage*page {
-				t.Errorf("%s, %s: the long history costs too much", c.name, planMode)
-			}
+		var read [2]reads
+		for i, channel := range c.channels {
+			q := filesOf(channel, c.fileType, page)
+			q.Before = c.before
+			read[i] = m.measureSearch(q, c.found)
+		}
+		t.Logf("%s: %v of a short history, %v of a long one", c.name, read[0], read[1])
+		if read[1].rows > read[0].rows+planningRows || read[1].rows > maxRowsPerMessage*page {
+			t.Errorf("%s: the long history costs too much", c.name)
 		}
 	}
 }

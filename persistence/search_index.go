@@ -75,7 +75,7 @@ var (
 	// selectIndexedTexts returns an empty text for deleted messages.
 	selectIndexedTexts = query(`
 		SELECT m.seq, m.sent_at, m.author_id, CASE WHEN m.deleted_at IS NULL THEN ` + indexedText + ` ELSE '' END,
-			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
+			(SELECT array_agg(f.file_type) FROM ` + filesOfMessage + `)
 		FROM ` + messagesInRange)
 
 	// selectSegmentEnd returns the last seq of a segment that begins at seq $2 and ends at $3 at the latest. The next

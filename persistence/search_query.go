@@ -12,7 +12,7 @@ type searchStatements struct {
 const searchedColumns = `m.seq, m.id, m.sent_at, ` + PositionTime + `, ` + searchedText
 
 // indexedFiles selects the files f of a message m. It includes quarantined ones, because their release rebuilds no index.
-const indexedFiles = `message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND f.deleted_at IS NULL`
+const indexedFiles = filesOfMessage + ` AND f.deleted_at IS NULL`
 
 // attachedFiles selects those of indexedFiles that a search may find.
 const attachedFiles = indexedFiles + ` AND NOT ` + isQuarantined
