@@ -71,6 +71,11 @@ type SocketSessionTaken struct {
 	Unshown []OutOfFocusCount `json:"h"`
 	// GatewayState is what package gateway has saved of a bot's session. It has the missed events, and Events is empty.
 	GatewayState []byte `json:"g,omitempty"`
+
+	// ReportedIdle means that the client has reported its user as idle.
+	ReportedIdle bool `json:"d,omitempty"`
+	// ActiveHeartbeats is how many heartbeats without activity turn the session idle. 0: it is idle, or its state is unknown.
+	ActiveHeartbeats int32 `json:"a,omitempty"`
 }
 
 // OutOfFocusCount counts the messages that a session has not received, because their channel is outside of its Focus.

@@ -33,14 +33,17 @@ type conn struct {
 	backlog        atomic.Int32 // unfinished frames and requests; large ones count as several, see weightOf
 	heartbeatGroup uint8        // the server refreshes its connections one group at a time, to spread the work
 
+	// Only the actor changes these. The sessionActor reads them for a resume.
+	reportedIdle       atomic.Bool  // the client has reported that the user is away from the screen
+	inactiveHeartbeats atomic.Int32 // since the session began or had its last activity, see idle.go
+
 	// Everything below belongs to the actor. The small fields are together because padding costs memory per connection.
 	state               connState
 	socketClosed        bool
 	registered          bool  // the user actor and the relay know this connection
 	sessionEnded        bool  // the client cannot resume the session
 	closedByClient      bool  // the client closed the connection itself
-	reportedIdle        bool  // the client has reported that the user is away from the screen
-	inactiveHeartbeats  uint8 // since the login or the last activity, see idle.go
+	restoresFocus       bool  // native: the next focus follows a resume, and is no activity
 	isWebClient         bool  // native: see webClientName
 	refreshing          bool  // the login, presence and topics are being refreshed, see refresh
 	refreshRequested    bool  // another refresh must follow the running one

@@ -52,6 +52,7 @@
 //
 //   - The server refreshes the presence of open sockets, because browsers slow down the timers of background tabs.
 //   - A connection without activity turns idle (idle.go), because a needless push notification is better than a lost one.
+//     For the same reason a resume is no activity, even if it fails.
 //   - Limits.Events limits what clients send: all requests in Socket.IO, typing and presence in the native protocol. It
 //     counts per user and node, so that a user gains nothing by opening more sockets.
 package connection

@@ -7,15 +7,37 @@ import (
 	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
-// maxInactiveHeartbeats is how long a connection stays active without activity: five minutes, as in the clients.
-const maxInactiveHeartbeats = 10
+// heartbeatsUntilIdle without activity turn a connection idle. They take five minutes, as in the clients.
+const heartbeatsUntilIdle = 11
 
 // webClientName is in the hello of the web client. That client watches the user's input, and reports only changes. So its
 // silence means that the user is still reading.
 const webClientName = "rookery-web"
 
 // isIdle reports whether the user is away from the screen, so that this connection must not hold back push notifications.
-func (c *conn) isIdle() bool { return c.reportedIdle || c.inactiveHeartbeats > maxInactiveHeartbeats }
+func (c *conn) isIdle() bool {
+	return c.reportedIdle.Load() || c.inactiveHeartbeats.Load() >= heartbeatsUntilIdle
+}
+
+// handOverIdleState adds the idle state to a session that another connection resumes. Any goroutine may call it.
+func (c *conn) handOverIdleState(taken *protocol.SocketSessionTaken) {
+	taken.ReportedIdle = c.reportedIdle.Load()
+	taken.ActiveHeartbeats = heartbeatsUntilIdle - c.inactiveHeartbeats.Load()
+}
+
+// resumeIdleState continues the idle state of the session that the client has asked for. If that session is lost, taken is nil
+// or rebuilt, and the connection is idle until its first activity.
+func (c *conn) resumeIdleState(taken *protocol.SocketSessionTaken) {
+	// The web client starts over on each connection: it reports if its user is idle, and then sends its focus.
+	if taken == nil || c.isWebClient {
+		taken = &protocol.SocketSessionTaken{}
+	}
+	c.reportedIdle.Store(taken.ReportedIdle)
+	if !c.caller.Bot {
+		c.inactiveHeartbeats.Store(heartbeatsUntilIdle - taken.ActiveHeartbeats)
+	}
+	c.refreshIfIdleChanged(true /* wasIdle, see register */)
+}
 
 // setPresence records whether the user is idle: {"idle":true} means idle, and any other payload is activity.
 func (c *conn) setPresence(payload json.RawMessage) {
@@ -24,24 +46,25 @@ func (c *conn) setPresence(payload json.RawMessage) {
 	}
 	_ = boundedjson.Unmarshal(payload, &m) // after an error, m says active
 	wasIdle := c.isIdle()
-	c.reportedIdle = m.Idle == true // Idle can be any JSON value
-	c.inactiveHeartbeats = 0
+	c.reportedIdle.Store(m.Idle == true) // Idle can be any JSON value
+	c.inactiveHeartbeats.Store(0)
 	c.refreshIfIdleChanged(wasIdle)
 }
 
 // recordActivity does not overrule a client that has reported its user as idle.
 func (c *conn) recordActivity() {
 	wasIdle := c.isIdle()
-	c.inactiveHeartbeats = 0
+	c.inactiveHeartbeats.Store(0)
 	c.refreshIfIdleChanged(wasIdle)
 }
 
 // countInactiveHeartbeat makes the connection idle after too many heartbeats without activity.
 func (c *conn) countInactiveHeartbeat() {
-	if c.state != stateLive || c.isIdle() || c.isWebClient || c.caller.Bot {
+	hasSession := c.state == stateLive || c.state == stateParked
+	if !hasSession || c.isIdle() || c.isWebClient || c.caller.Bot {
 		return
 	}
-	c.inactiveHeartbeats++
+	c.inactiveHeartbeats.Add(1)
 	c.refreshIfIdleChanged(false /* wasIdle */)
 }
 

@@ -8,15 +8,21 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gobwas/ws"
+	"github.com/gobwas/ws/wsutil"
+
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const fiveMinutes = 10 // heartbeats
+const (
+	fiveMinutes = 10 // heartbeats
+	focusFrame  = `{"op":"focus","d":{"channels":[]}}`
+)
 
 // newIdleEnvironment returns an environment whose heartbeats come only from expectIdleAfter.
-func newIdleEnvironment(t *testing.T) *environment {
+func newIdleEnvironment(t *testing.T, options ...func(*settings)) *environment {
 	t.Helper()
-	env := newEnvironment(t, func(s *settings) { s.limits.Heartbeat = 24 * time.Hour })
+	env := newEnvironment(t, append(options, func(s *settings) { s.limits.Heartbeat = 24 * time.Hour })...)
 	env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) { return &protocol.None{}, nil }
 	return env
 }
@@ -24,7 +30,9 @@ func newIdleEnvironment(t *testing.T) *environment {
 // expectIdleAfter lets time pass, and checks what the user actor knows about the only connection.
 func (env *environment) expectIdleAfter(heartbeats int, want bool) {
 	env.t.Helper()
-	env.nodes[0].server.PassHeartbeats(heartbeats)
+	for _, node := range env.nodes {
+		node.server.PassHeartbeats(heartbeats)
+	}
 	env.update(func() {
 		if len(env.conns) != 1 {
 			env.t.Errorf("%d connections, want 1", len(env.conns))
@@ -95,6 +103,7 @@ func TestActivityWhileReportedIdle(t *testing.T) {
 // Bots and the web client are idle only when they report it, also after a resume.
 func TestSilentButActive(t *testing.T) {
 	t.Parallel()
+	comesBack := map[string]string{"web client": focusFrame, "bot": `{"op":"presence.online","d":{"idle":false}}`}
 	for name, fields := range map[string]string{
 		"web client": fmt.Sprintf(`"token":%q,"client":{"name":"rookery-web","version":"1"}`, token(newUser())),
 		"bot":        fmt.Sprintf(`"token":%q`, token(newUser())+"bot"),
@@ -115,6 +124,8 @@ func TestSilentButActive(t *testing.T) {
 				t.Fatal(got)
 			}
 			env.waitFor("the end of the old connection", func() bool { return env.disconnects == 1 })
+			env.expectIdleAfter(0, true)
+			c.sendAndAwait(comesBack[name])
 			env.expectIdleAfter(2*fiveMinutes, false)
 		})
 	}
@@ -131,4 +142,66 @@ func TestSocketIOIdle(t *testing.T) {
 		env.expectIdleAfter(1, false)
 	}
 	env.expectIdleAfter(fiveMinutes, true)
+}
+
+func TestResumeKeepsIdleState(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		reportsIdle, isLost bool
+		heartbeats          int // before the resume
+	}{
+		"active":   {heartbeats: 4},
+		"inactive": {heartbeats: fiveMinutes + 1},
+		"reported": {reportsIdle: true},
+		"lost":     {isLost: true},
+	} {
+		for node := range 2 {
+			t.Run(fmt.Sprint(name, " on node ", node), func(t *testing.T) {
+				t.Parallel()
+				env, u := newIdleEnvironment(t, func(s *settings) { s.nodes = 2 }), newUser()
+				c, ready := hello(t, env.nodes[0], u)
+				session := regexp.MustCompile(`"s_[\w-]{22}"`).FindString(ready)
+				c.sendAndAwait(fmt.Sprintf(`{"op":"presence.online","d":{"idle":%t}}`, test.reportsIdle))
+				isIdle := test.reportsIdle || test.heartbeats > fiveMinutes
+				env.expectIdleAfter(test.heartbeats, isIdle)
+				if test.isLost {
+					_ = wsutil.WriteClientMessage(c.conn, ws.OpClose, ws.NewCloseFrameBody(ws.StatusNormalClosure, ""))
+					env.waitFor("the end of the session", func() bool { return env.disconnects == 1 })
+				}
+
+				c = dial(t, env.nodes[node], "/ws", nil)
+				c.send(fmt.Sprintf(`{"op":"hello","d":{"token":%q,"resume":{"session":%s,"n":0}}}`, token(u), session))
+				if isResumed := strings.HasPrefix(c.next(), `{"ev":"resumed"`); isResumed == test.isLost {
+					t.Fatalf("resumed is %t", isResumed)
+				} else if !isResumed {
+					c.next() // ready
+				}
+				env.waitFor("the end of the old connection", func() bool { return env.disconnects == 1 })
+				c.sendAndAwait(focusFrame) // as the TypeScript client does by itself
+				env.expectIdleAfter(0, isIdle || test.isLost)
+				env.expectIdleAfter(fiveMinutes-test.heartbeats, isIdle || test.isLost)
+				env.expectIdleAfter(1, true)
+				c.sendAndAwait(focusFrame)
+				env.expectIdleAfter(0, test.reportsIdle)
+			})
+		}
+	}
+}
+
+func TestRecoveryKeepsIdleState(t *testing.T) {
+	t.Parallel()
+	for _, isIdle := range []bool{true, false} {
+		env, u, channel := newIdleEnvironment(t), newUser(), newChannel()
+		env.join(u, channel)
+		c := login(t, env.nodes[0], u)
+		env.publish(message(channel, 1, `{"message":{}}`)) // for an offset
+		c.expect(`42["newMessage",{"message":{}}]`)
+		c.send(fmt.Sprintf(`420["presenceOnline",{"idle":%t}]`, isIdle))
+		c.expect(`430["ACK"]`)
+		if _, isRecovered := c.reconnect(env.nodes[0], u); !isRecovered {
+			t.Fatal("the session was not recovered")
+		}
+		env.waitFor("the end of the old connection", func() bool { return env.disconnects == 1 })
+		env.expectIdleAfter(0, isIdle)
+	}
 }

@@ -127,7 +127,8 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 // register announces the connection to the user actor, and subscribes the socket to the user's topics.
 func (l *loginAttempt) register(ctx context.Context) (err error) {
 	nodeID := l.server.cfg.Node.ID()
-	connect := l.server.connectMessage(l.caller, false /* not idle */)
+	isIdle := l.toResume != nil // a resume is no activity; resumeIdleState corrects this
+	connect := l.server.connectMessage(l.caller, isIdle)
 	if l.connected, err = l.server.joinTopics(ctx, l.socket, l.conn.pid, l.caller, connect, l.toResume != nil); err != nil {
 		return err
 	}
@@ -192,6 +193,9 @@ func (c *conn) startSession(l *loginAttempt) {
 	// A refresh is a periodic check of the login. Every 16th refresh also reloads the account. The count starts at a
 	// random value, the first byte of the connection's id, so that connections do not all reload at once.
 	c.refreshedAt, c.refreshCount = socket.Now(), l.caller.Conn[0]
+	if l.toResume != nil {
+		c.resumeIdleState(l.resumed)
+	}
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
 			key: l.resumeKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(), gateway: gatewayClient(c.codec),

@@ -107,6 +107,7 @@ func (c *conn) onHello(r *rookeryws.Request) {
 	}
 	c.handshake.withoutUnread = hello.UnreadCounts != nil && !*hello.UnreadCounts // only an explicit false turns them off
 	c.isWebClient = hello.Client.Name == webClientName
+	c.restoresFocus = hello.Resume != nil && !c.isWebClient
 	c.wantsDittos, c.wantsCompression = hello.Dittos, hello.CompressedPages
 	if hello.Reactions == rookeryws.ReactionCounts {
 		c.wantsReactionCounts = true
@@ -134,9 +135,10 @@ func (c *conn) setFocus(r *rookeryws.Request) {
 		c.replyError(r.ID, errFocus)
 		return
 	}
-	if !focus.Repeat { // clients repeat by themselves
+	if !focus.Repeat && !c.restoresFocus { // clients repeat and restore it by themselves
 		c.recordActivity()
 	}
+	c.restoresFocus = false
 	switch {
 	case !c.focused: // the client gets all events
 	case c.state == stateLoggingIn:

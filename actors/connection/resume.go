@@ -111,6 +111,7 @@ func (a *sessionActor) Receive(ctx actor.Context) {
 	}
 	answer := func(taken *protocol.SocketSessionTaken) {
 		taken.SocketID = s.socketID
+		s.conn.handOverIdleState(taken)
 		ids := append(slices.Clone(s.resumeRequestIDs), m.RequestID) // the requests that have taken this session
 		taken.RequestIDs = ids[max(len(ids)-rememberedTakes, 0):]    // only the newest
 		reply(taken, nil)

@@ -237,6 +237,7 @@ export class Client {
     deadline = this.#deadline(),
     callers?: AbortSignal,
   ): Promise<Operations[K]["out"]> {
+    if (op === "presence.online") connection.isIdle = (request as { idle?: boolean }).idle === true;
     const fields = nonceFields[op] ?? [];
     const { nonce, clientNonce } = request as SendMessage;
     const first = fields[0] && !nonce && !clientNonce ? { ...request, [fields[0]]: newUuid() } : request;

@@ -24,6 +24,8 @@ const renewalCheckMs = 60_000;
 export class Connection {
   readonly socket: Socket;
   readonly login: Login;
+  /** What the program has reported last. A new session must learn it again. */
+  isIdle = false;
 
   readonly #setup: ConnectionSetup;
   readonly #tasks = new Set<AbortController>();
@@ -110,6 +112,7 @@ export class Connection {
   #changeState(state: ConnectionState) {
     const hasChanged = state !== this.#state;
     this.#state = state;
+    if (state === "online" && this.isIdle) this.socket.notify("presence.online", { idle: true });
     if (state === "online") for (const done of this.#waiters) done();
     if (state === "ended") {
       this.#end = new Failure("unauthorized", 401, "The login has ended.", unauthenticated);
