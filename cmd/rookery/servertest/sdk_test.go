@@ -197,7 +197,8 @@ func testSDKTerminal(t *testing.T, project sdkProject) {
 	bob.call("POST", "/api/auth/desktop/authorize", map[string]any{
 		"codeChallenge": request.Get("code_challenge"), "codeChallengeMethod": "S256", "password": load.Password,
 	}, &approval)
-	fetch(t, "GET", request.Get("redirect_uri")+"?code="+approval.Code+"&state="+request.Get("state"), "")
+	answer := url.Values{"code": {approval.Code}, "state": {request.Get("state")}, "iss": {n.url()}}
+	fetch(t, "GET", request.Get("redirect_uri")+"?"+answer.Encode(), "")
 
 	converse := func(typed string, want ...string) {
 		t.Helper()

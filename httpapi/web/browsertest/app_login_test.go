@@ -24,6 +24,9 @@ func startApp(t *testing.T, server *webtest.Server) testApp {
 	verifier := oauth2.GenerateVerifier()
 	routes := http.NewServeMux()
 	routes.HandleFunc("/callback", func(w http.ResponseWriter, r *http.Request) {
+		if issuer := r.FormValue("iss"); issuer != server.URL {
+			t.Errorf("the issuer is %q, want %q", issuer, server.URL)
+		}
 		if refusal := r.FormValue("error"); refusal != "" {
 			fmt.Fprintf(w, "state %s, error %s", r.FormValue("state"), refusal)
 			return
@@ -63,7 +66,7 @@ func TestAppLogin(t *testing.T) {
 	app := startApp(t, server)
 
 	oskar := server.NewVisitor(t, webtest.Phone)
-	oskar.Open(app.link(app.URL + "/callback"))
+	oskar.Open(app.link(app.URL + "/callback?iss=https://hostile.test"))
 	oskar.Click("Create account")
 	oskar.Fill("Username", "oskar")
 	fillAndSubmit(oskar, "Password", webtest.Password)
@@ -89,7 +92,7 @@ func TestAppLogin(t *testing.T) {
 	fillAndSubmit(oskar, "Your password", webtest.Password)
 	oskar.See("You can close this window.")
 	oskar.Screenshot("app-login-done")
-	oskar.Until(`/^com\.example\.perch:\/callback\?code=[\w-]{43}&state=kept$/.test(window.opened)`)
+	oskar.Until(`/^com\.example\.perch:\/callback\?code=[\w-]{43}&state=kept&iss=[^&]+$/.test(window.opened)`)
 
 	bea.Open(fmt.Sprintf("/#/desktop-login?port=%d&state=kept&code_challenge=%s", app.Listener.Addr().(*net.TCPAddr).Port, app.challenge))
 	bea.See("Log in to “Semaphore Chat”?")

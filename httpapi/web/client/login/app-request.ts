@@ -6,6 +6,8 @@ export interface AppRequest {
   scheme?: string;
   challenge: string;
   state?: string;
+  /** The origin of the page, which no link can forge. The app compares it with the server that it has asked (RFC 9207). */
+  issuer: string;
 }
 
 const maxName = 40;
@@ -13,7 +15,7 @@ const maxParameter = 1024;
 
 /** Returns undefined for an invalid URL. */
 export function readAppRequest(url: string): AppRequest | undefined {
-  const { pathname, search, hash } = new URL(url);
+  const { origin, pathname, search, hash } = new URL(url);
   const given = new URLSearchParams(hash.match(/\?.*/)?.[0] ?? search);
   const query = /^\/?#?\/?desktop-login/.test(pathname + hash) ? fromSemaphore(given) : given;
   const get = (name: string) => query.get(name) ?? "";
@@ -23,7 +25,7 @@ export function readAppRequest(url: string): AppRequest | undefined {
   const challenge = get("code_challenge");
   const hasChallenge = get("code_challenge_method") === "S256" && /^[\w-]{43}$/.test(challenge);
   return name && redirect && hasChallenge
-    ? { name, ...redirect, challenge, state: get("state") || undefined }
+    ? { name, ...redirect, challenge, state: get("state") || undefined, issuer: origin }
     : undefined;
 }
 
@@ -61,8 +63,9 @@ function readRedirect(address: string) {
 
 export type Answer = { code: string } | { error: "access_denied" };
 
-export function callbackUrl({ redirectUri, state }: AppRequest, answer: Answer) {
+export function callbackUrl({ redirectUri, state, issuer }: AppRequest, answer: Answer) {
   const url = new URL(redirectUri);
-  for (const [name, value] of Object.entries({ ...answer, state })) if (value) url.searchParams.set(name, value);
+  for (const [name, value] of Object.entries({ ...answer, state, iss: issuer }))
+    if (value) url.searchParams.set(name, value);
   return url.href;
 }

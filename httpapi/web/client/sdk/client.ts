@@ -118,7 +118,8 @@ export class Client {
 
   /**
    * Logs in through the user's browser, where single sign-on and passkeys work too. `redirectUri` is a loopback address
-   * or has the app's own URL scheme. If the user cancels, it fails with the code "canceled".
+   * or has the app's own URL scheme. If the user cancels, it fails with the code "canceled", and if another server
+   * has answered, with "invalid".
    */
   async logInThroughBrowser(redirectUri: string, open: OpenBrowser): Promise<PublicUser> {
     return this.logIn(await askInBrowser(this.#url, this.#options.name ?? defaultName, redirectUri, open));

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Answer, callbackUrl, readAppRequest } from "../login/app-request";
+import { askInBrowser } from "../sdk/browser-login";
 
 const challenge = "c".repeat(43);
+const iss = "iss=http%3A%2F%2Flocalhost";
 
 function semaphoreCallback(query: string) {
   const request = readAppRequest(`http://localhost/#/desktop-login?${query}`);
@@ -28,9 +30,12 @@ function callbackFor(redirect_uri: string, answer: Answer = { code: "C" }) {
 
 test("the code and the state go to Semaphore Chat's port", () => {
   const want = "http://127.0.0.1:5000/callback?code=C";
-  assert.equal(semaphoreCallback(`port=5000&challenge=${challenge}`), want);
-  assert.equal(semaphoreCallback(`port=5000&codeChallenge=${challenge}&state=a%26b`), `${want}&state=a%26b`);
-  assert.equal(semaphoreCallback(`redirect_uri=http://127.0.0.1:5000/callback&code_challenge=${challenge}`), want);
+  assert.equal(semaphoreCallback(`port=5000&challenge=${challenge}`), `${want}&${iss}`);
+  assert.equal(semaphoreCallback(`port=5000&codeChallenge=${challenge}&state=a%26b`), `${want}&state=a%26b&${iss}`);
+  assert.equal(
+    semaphoreCallback(`redirect_uri=http://127.0.0.1:5000/callback&code_challenge=${challenge}`),
+    `${want}&${iss}`,
+  );
 });
 
 test("Semaphore Chat's link can't send the code anywhere else", () => {
@@ -52,10 +57,35 @@ test("the answer goes to a loopback address or the app's scheme", () => {
     "com.example.perch:/callback",
     "com.example.perch://callback",
   ]) {
-    assert.equal(callbackFor(uri), `${uri}?code=C&state=S`);
-    assert.equal(callbackFor(uri, { error: "access_denied" }), `${uri}?error=access_denied&state=S`);
+    assert.equal(callbackFor(uri), `${uri}?code=C&state=S&${iss}`);
+    assert.equal(callbackFor(uri, { error: "access_denied" }), `${uri}?error=access_denied&state=S&${iss}`);
   }
-  assert.equal(callbackFor("com.example.perch:/?tab=2&code=X"), "com.example.perch:/?tab=2&code=C&state=S");
+  assert.equal(callbackFor("com.example.perch:/?tab=2&code=X"), `com.example.perch:/?tab=2&code=C&state=S&${iss}`);
+});
+
+test("an app takes only the answer of the server that it has asked", async () => {
+  const asked = "https://asked.test";
+  const outcome = (answer: Answer, pass: (page: string) => string, receive = (url: string) => url) =>
+    askInBrowser(new URL(`${asked}:443/`), "Perch", "com.example.perch:/", async (page) => {
+      const request = readAppRequest(pass(page));
+      return receive(request ? callbackUrl(request, answer) : "");
+    }).then(
+      () => "accepted",
+      ({ code }) => code,
+    );
+  const unchanged = (page: string) => page;
+  const passOn = (page: string) => page.replace(asked, "https://real.test");
+  const forge = (page: string) => passOn(page).replace("%2F&", `${encodeURIComponent(`/?iss=${asked}&iss=${asked}`)}&`);
+  const asOldRelease = (url: string) => url.replace(/&iss=.*/, "");
+  for (const [answer, usual] of [
+    [{ code: "C" }, "accepted"],
+    [{ error: "access_denied" }, "canceled"],
+  ] as const) {
+    assert.equal(await outcome(answer, unchanged), usual);
+    assert.equal(await outcome(answer, unchanged, asOldRelease), usual);
+    assert.equal(await outcome(answer, passOn), "invalid");
+    assert.equal(await outcome(answer, forge), "invalid");
+  }
 });
 
 test("an app's link can't send the code anywhere else", () => {
