@@ -31,7 +31,7 @@ PRELOAD := cmd/rookery/launcher/preload
 # A shallow clone lacks older commits.
 has-commit = $(shell git rev-parse -q --verify '$1^{commit}' 2>/dev/null)
 # The commit from which a cluster upgrades node by node.
-PREVIOUS_RELEASE := 7659a20f
+PREVIOUS_RELEASE := bb377a4b
 # The linter holds lines that were written after this commit to 140 columns.
 LONG_LINES_UNTIL := f2e9c24b
 test test-all soak pictures: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
@@ -165,7 +165,7 @@ tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTI
 tools-network: programs-network previous-release $(STOCK_CLIENTS) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-bots: programs-bots bots $(WEB)/node_modules
 tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules
-tools-browser: programs-browser previous-release $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules
+tools-browser: programs-browser $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules
 tools-race: programs-race
 
 programs-%:

@@ -6,8 +6,6 @@ import (
 	"math"
 	"strings"
 	"testing"
-
-	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // statementsPerOpening lets one person after the other open the client, so that they share no statement.
@@ -31,9 +29,7 @@ func statementsPerOpening(t *testing.T, binary string) (sum float64) {
 }
 
 func TestStatementsOfFirstScreen(t *testing.T) {
-	old, now := statementsPerOpening(t, testenv.File(t, "bin/rookery-7659a20f")), statementsPerOpening(t, serverBinary(t))
-	t.Logf("%.0f statements, and %.0f in release 1.0.0", now, old)
-	if now < 2 || now > 10 || now > old/3 {
-		t.Error("want 2 to 10 statements, and at most a third of the release's")
+	if count := statementsPerOpening(t, serverBinary(t)); count < 2 || count > 10 {
+		t.Errorf("%.0f statements, want 2 to 10", count)
 	}
 }

@@ -29,24 +29,23 @@ func measureEightNodes(t *testing.T, binary string, s shape, people int) (cost m
 	return cost
 }
 
-// TestTrafficBetweenNodes compares with the last release that wrote each envelope at once. The short version keeps the
-// rate of messages, because envelopes can share a write only if there are enough of them.
+// TestTrafficBetweenNodes limits the cost of a message, which is far higher if each envelope is written at once and
+// uncompressed. The short version keeps the rate of messages, because envelopes can share a write only if there are enough of them.
 func TestTrafficBetweenNodes(t *testing.T) {
-	oldBinary := testenv.File(t, "bin/rookery-7659a20f")
-	binary := serverBinary(t)
-	people := testenv.Size(400, spreadPeople)
+	testenv.Slow(t)
+	limits := map[string]struct{ writes, bytes float64 }{"communities": {25, 18_000}, "channels": {25, 19_000}, "channel": {105, 50_000}}
+	binary, people := serverBinary(t), testenv.Size(400, spreadPeople)
 	for _, s := range parseShapes("communities,channels,channel")[:testenv.Size(1, 3)] {
 		t.Run(s.name, func(t *testing.T) {
-			old := measureEightNodes(t, oldBinary, s, people)
 			cost := measureEightNodes(t, binary, s, people)
-			printSpread([]messageCost{cost}, []messageCost{old})
+			printSpread([]messageCost{cost}, nil)
 			if polls := cost.byType["*askPresence"].Messages; testenv.IsSoak() && polls > 0 { // without a warm-up, people still arrive
 				t.Errorf("%.0f requests for member lists that haven't changed", polls)
 			}
-			if got, limit := cost.perMessage(cost.wire.writes), old.perMessage(old.wire.writes)/3; got > limit {
-				t.Errorf("%.1f writes per message, want at most %.1f", got, limit)
+			if got, limit := cost.perMessage(cost.wire.writes), limits[s.name].writes; got > limit {
+				t.Errorf("%.1f writes per message, want at most %.0f", got, limit)
 			}
-			if got, limit := cost.perMessage(cost.wire.bytes), old.perMessage(old.wire.bytes)/2; got > limit {
+			if got, limit := cost.perMessage(cost.wire.bytes), limits[s.name].bytes; got > limit {
 				t.Errorf("%.0f bytes per message, want at most %.0f", got, limit)
 			}
 		})

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"filippo.io/age"
+
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -32,6 +34,7 @@ var releasedArchives = []releasedArchive{
 	{"1ae122e4", 87, 108, 10, "Grüße aus Łódź 👋 v1.2.3"},
 	{"d4d70ccd", 87, 124, 11, "Grüße aus Łódź 👋 v1.2.3"},
 	{"7659a20f", 87, 133, 12, "Grüße aus Łódź 👋 v1.2.3"},
+	{"bb377a4b", 90, 143, 17, "Grüße aus Łódź 👋 v1.2.3"},
 }
 
 // TestReleasedArchive restores each archive into a database with the newest schema, as a newer package leaves it, and
@@ -52,9 +55,23 @@ func TestReleasedScheduledBackup(t *testing.T) {
 	}
 }
 
-func (r releasedArchive) check(t *testing.T, source string) {
+// TestReleasedEncryptedBackup does the same with an encrypted archive and an encrypted destination.
+func TestReleasedEncryptedBackup(t *testing.T) {
 	t.Parallel()
-	archive, err := backup.Find(t.Context(), blob.Address(source), "", nil)
+	for _, r := range releasedArchives[4:] { // 1.1.0 introduced them
+		keys, err := backup.ReadIdentities(filepath.Join("testdata", r.release+"-key.txt"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range []string{r.release + ".tar.zst.age", r.release + "-encrypted"} {
+			t.Run(name, func(t *testing.T) { r.check(t, filepath.Join("testdata", name), keys...) })
+		}
+	}
+}
+
+func (r releasedArchive) check(t *testing.T, source string, keys ...age.Identity) {
+	t.Parallel()
+	archive, err := backup.Find(t.Context(), blob.Address(source), "", nil, keys...)
 	if err != nil {
 		t.Fatal(err)
 	}

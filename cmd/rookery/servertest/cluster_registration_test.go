@@ -6,7 +6,6 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -76,18 +75,29 @@ func TestReplacedServerExits(t *testing.T) {
 	second.awaitReadiness(t, http.StatusOK)
 }
 
-// Servers of revision 3 don't register.
 func TestWaitsForPreviousRelease(t *testing.T) {
 	t.Parallel()
 	url := pgtest.Empty(t).Pool().Config().ConnString()
-	old := startNode(t, programPrefix+testenv.File(t, "bin/rookery-"+string(previousRelease)), "--database-url", url)
-	for _, args := range [][]string{nil, {"--cluster-listen", freeAddr(t)}} {
-		n, _ := startWaiting(t, "1.0.0 or earlier", append(args, "--database-url", url)...)
-		n.crash()
+	old := startNode(t, programPrefix+previousProgram(t), "--database-url", url)
+	next, listening := startWaiting(t, old.addr, "--database-url", url)
+	stopNodes(t, old)
+	next.awaitListening(listening)
+}
+
+// A single server can skip releases. Those up to 1.0.0 don't register, so only the names of their sessions reveal them.
+func TestWaitsForUnregisteredServer(t *testing.T) {
+	t.Parallel()
+	url := pgtest.URL(t)
+	old := connectDatabase(t, url+"&application_name=rookery/9f3a61c0")
+	waitFor := func(args ...string) (*node, <-chan string) {
+		if err := old.Ping(within(t)); err != nil { // a sign of life
+			t.Fatal(err)
+		}
+		return startWaiting(t, "1.0.0 or earlier", append(args, "--database-url", url)...)
 	}
-	next, listening := startWaiting(t, "1.0.0 or earlier", "--database-url", url)
-	if err := old.stop(); err != nil {
-		t.Fatal(err)
-	}
+	clustered, _ := waitFor("--cluster-listen", freeAddr(t))
+	clustered.crash()
+	next, listening := waitFor()
+	_ = old.Close(within(t))
 	next.awaitListening(listening)
 }

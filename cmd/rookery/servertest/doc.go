@@ -38,10 +38,10 @@
 //		./cmd/rookery/servertest ./persistence ./protocol
 //
 // Move wire.txt to protocol/testdata, and queries.json.gz to persistence/testdata/release. In persistence/backup/testdata,
-// backup.tar.zst becomes COMMIT.tar.zst, and the folder scheduled becomes COMMIT-scheduled.
+// backup.* becomes COMMIT.*, and scheduled, encrypted and key.txt get the prefix "COMMIT-". The rest is COMMIT in testdata/release.
 //
 // Add the release to the lists in release_test.go, here and in package backup. Set PREVIOUS_RELEASE in the Makefile.
-// Raise both revisions in protocol/upgrade.go and the oldest compatible schema in a migration, and delete what only
+// Raise both revisions in protocol/upgrade.go by one, and the oldest compatible schema in a migration. Delete what only
 // nodes of the dropped revision needed: its gates and comments name it. Keep what reads its data.
 //
 // # Environment

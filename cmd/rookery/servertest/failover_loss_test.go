@@ -97,16 +97,15 @@ func (s *lossScene) makeLostChanges(nodes ...*node) {
 	}
 }
 
-// failOver returns when the nodes that restart themselves have done so, and all are ready.
-func (s *lossScene) failOver(restarting []*node, others ...*node) {
+// failOver returns when the nodes have restarted themselves, and are ready.
+func (s *lossScene) failOver(nodes []*node) {
 	s.t.Helper()
 	s.pair.KillPrimary()
 	s.pair.Promote()
 	promoted := time.Now()
-	for _, n := range restarting {
+	for _, n := range nodes {
 		await(s.t, n.addr+" restarts", func() bool { return n.countLogLines(listeningLine) == 2 })
 	}
-	nodes := slices.Concat(restarting, others)
 	for _, n := range nodes {
 		awaitMembers(s.t, n, len(nodes))
 		await(s.t, n.addr+" is ready", func() bool { return getStatus(within(s.t), s.t, n.url()+"/readyz") == http.StatusOK })
@@ -232,27 +231,6 @@ func TestFailoverWithLossOnOneServer(t *testing.T) {
 	if err := n.stop(); err != nil {
 		t.Errorf("the server ended with %v", err)
 	}
-}
-
-// A node of the previous release can't notice a loss, but drops what it has in memory when it's put out.
-func TestFailoverWithLossBesidePreviousRelease(t *testing.T) {
-	t.Parallel()
-	program, pair := previousProgram(t), pgtest.NewAsynchronousPair(t)
-	old := joinCluster(t, pair.URL(), nil, programPrefix+program)
-	s := newLossScene(t, pair, old)
-	upgraded := joinCluster(t, pair.URL(), []*node{old})
-	awaitMembers(t, old, 2)
-	awaitMembers(t, upgraded, 2)
-	s.makeLostChanges(old, upgraded)
-	primary := connectDatabase(t, pair.PrimaryURL())
-	await(t, "the new node commits a stamp", func() (isNewer bool) {
-		const sql = `SELECT max(stamp) > (SELECT max(sent_at) FROM message) FROM commit_stamp`
-		return primary.QueryRow(within(t), sql).Scan(&isNewer) == nil && isNewer
-	})
-	s.failOver([]*node{upgraded}, old)
-	s.expectReloaded(old, upgraded)
-	s.expectOneInboxMessage(upgraded)
-	expectCleanLogs(t, upgraded)
 }
 
 // An asynchronous standby has everything after a clean shutdown of the primary, although clients keep writing.

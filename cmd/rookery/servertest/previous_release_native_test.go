@@ -8,17 +8,16 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/cmd/load"
-	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// TestNativeVersions compares both versions of the protocol with release 1.0.0, in one cluster.
+// TestNativeVersions compares both versions of the protocol with version 1 of the previous release, in one cluster.
 func TestNativeVersions(t *testing.T) {
 	t.Parallel()
 	const text = "Has anyone tried the new trail behind the old mill? We could meet on Saturday around nine, and get lunch in town " +
 		"afterward. Maybe!" // 130 characters
 	database := pgtest.Empty(t).Pool().Config().ConnString()
-	old := joinCluster(t, database, nil, programPrefix+testenv.File(t, "bin/rookery-7659a20f"), "--backup-to=")
+	old := joinCluster(t, database, nil, programPrefix+previousProgram(t), "--backup-to=")
 	avatars := newAvatarTest(t, old)
 	owner := avatars.owner
 	profile := map[string]any{"displayName": "Margaret Olsen", "avatar": avatars.upload(old).ID}
@@ -34,7 +33,7 @@ func TestNativeVersions(t *testing.T) {
 		"passive": true, "reactions": "counts", "dittos": true, "compressedPages": true, "messageEndsTyping": true, "figures": false,
 	}
 	maps.Copy(withOptions, plain)
-	released := dialNativeOffering(t, old, owner.Token, withOptions, bothVersions...)
+	released := dialNativeWith(t, old, owner.Token, withOptions)
 	first := dialNativeWith(t, current, owner.Token, withOptions)
 	second := dialNativeOffering(t, current, owner.Token, plain, bothVersions...)
 	released.awaitEvent("ready")
@@ -45,7 +44,7 @@ func TestNativeVersions(t *testing.T) {
 	compare := func(what string, read func(*nativeClient) frame) frame {
 		t.Helper()
 		want, v1, v2 := read(released), read(first), read(second)
-		t.Logf("%s: %d bytes in release 1.0.0, %d in version 2", what, want.size, v2.size)
+		t.Logf("%s: %d bytes in version 1, %d in version 2", what, want.size, v2.size)
 		if v1.isBinary || !bytes.Equal(v1.tail, want.tail) {
 			t.Errorf("%s in version 1 is %s, binary: %t; want the text %s", what, v1.tail, v1.isBinary, want.tail)
 		}
@@ -68,13 +67,17 @@ func TestNativeVersions(t *testing.T) {
 		return c.call(1, "message.list", map[string]any{"channelId": owner.General, "limit": 2})
 	})
 
-	// The session changes its version with its node.
+	// The session moves to the old node and back, and changes its version each time.
 	for _, n := range []*node{old, current} {
 		second.conn.Close()
 		missed := author.call(4, "message.send", load.MessageBody(owner.General, "Missed"))
 		lastEvent := second.lastEvent
 		withOptions["resume"] = map[string]any{"session": session, "n": lastEvent}
-		second = dialNativeOffering(t, n, owner.Token, withOptions, bothVersions...)
+		if n == old {
+			second = dialNativeWith(t, n, owner.Token, withOptions)
+		} else {
+			second = dialNativeOffering(t, n, owner.Token, withOptions, bothVersions...)
+		}
 		second.lastEvent = lastEvent
 		session = gjson.GetBytes(second.awaitEvent("resumed").D, "session").Str
 		next := author.call(5, "message.send", load.MessageBody(owner.General, "Next"))
@@ -83,7 +86,7 @@ func TestNativeVersions(t *testing.T) {
 			t.Errorf("the resumed session got the messages %d and %d, want %s and %s", replayed.Seq, live.Seq, missed.OK, next.OK)
 		}
 		if live.isBinary != (n == current) {
-			t.Errorf("the resumed session gets binary frames: %t, want them only from the current release", live.isBinary)
+			t.Errorf("the resumed session gets binary frames: %t, want them only in version 2", live.isBinary)
 		}
 	}
 }

@@ -69,11 +69,6 @@ func TestUpgradeNodeByNode(t *testing.T) {
 
 	awaitMembers(t, upgraded, 1)
 	w.expectNewOperations(t, upgraded, true)
-	// One of those has made new members apply.
-	reopen := map[string]any{"communityId": w.owner.Community, "required": false, "questions": []string{}}
-	if got := (call{operationNamed("application.configure"), reopen}).send(t, upgraded, w.owner.Token); got.status >= 300 {
-		t.Fatalf("turning approval off: %s", got)
-	}
 
 	old.args = append(old.args, "--join", upgraded.gossip)
 	old.start()

@@ -22,6 +22,7 @@ import (
 	"testing"
 	"time"
 
+	"filippo.io/age"
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
@@ -57,6 +58,7 @@ func TestRecordRelease(t *testing.T) {
 	s.run("public.txt")
 	s.addBroadcast()
 	s.run("content.txt")
+	s.run("staff.txt")
 	stage.exec(t, `UPDATE saved_message SET remind_at = now() - interval '1 second' WHERE message_id = $1`, s.id("greeting"))
 	runJob(t, stage.db, "reminder.fire")
 	writeJSON(t, filepath.Join(dir, unfinishedFile), s.addUnfinished())
@@ -84,21 +86,38 @@ func TestRecordRelease(t *testing.T) {
 
 	n = startNode(t, append(storage, "--public-url", recordedURL)...) // with the settings of checkReleasedData
 	stage.nodes[0] = n
+	readAsBot(t, n, s.tokenOf("dice"), discord.EventReady) // so that it's online, as in checkReleasedData
 	writeJSON(t, filepath.Join(dir, "answers.json.gz"), slices.Concat(recordMatrix(t, scenes), s.recordReads(), s.recordPublicPages()))
 	recordDescription(t, dir, n)
 	stop()
 	recordData(t, dir, url, files)
 
-	backups := t.TempDir()
-	n.args = append(n.args, "--backup-to", backups)
 	n.start()
 	s.run("backup.txt")
-	if err := os.CopyFS(filepath.Join(dir, "scheduled"), os.DirFS(backups)); err != nil {
+	s.recordBackups(storage, filepath.Join(dir, "scheduled"), filepath.Join(dir, "backup.tar.zst"))
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
 		t.Fatal(err)
 	}
-	// The files of scenes have no content.
-	runCommand(t, append([]string{"backup", "--allow-missing", "1000", filepath.Join(dir, "backup.tar.zst")}, storage...)...)
+	if err := os.WriteFile(filepath.Join(dir, "key.txt"), []byte("# Only for tests.\n"+key.String()+"\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	n.args = append(n.args, "--backup-encrypt-to", key.Recipient().String())
+	s.recordBackups(storage, filepath.Join(dir, "encrypted"), filepath.Join(dir, "backup.tar.zst.age"))
 	stage.logEmptyColumns(t)
+}
+
+// recordBackups restarts the server with a new destination, and writes a scheduled backup and an archive.
+func (s *script) recordBackups(storage []string, folder, archive string) {
+	n, destination := s.stage.nodes[0], s.t.TempDir()
+	stopNodes(s.t, n)
+	n.args = append(n.args, "--backup-to", destination)
+	n.start()
+	s.run("backup-start.txt")
+	if err := os.CopyFS(folder, os.DirFS(destination)); err != nil {
+		s.t.Fatal(err)
+	}
+	runCommand(s.t, append([]string{"backup", "--allow-missing", "1000", archive}, storage...)...) // the files of scenes have no content
 }
 
 func encodedIcon(t *testing.T) string {

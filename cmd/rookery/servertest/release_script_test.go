@@ -23,7 +23,7 @@ import (
 //
 //	USER OPERATION [NAME=PATH …] [JSON]      a user of the scene calls an operation
 //	USER METHOD /ROUTE [NAME=PATH …] [JSON]  a request to Discord's API
-//	USER upload TYPE [NAME=PATH …] JSON      an upload of an image or of audio
+//	USER upload TYPE [NAME=PATH …] JSON      an upload of an image, of audio, or of a "unique" image
 //	USER call ROOM                           the user enters the call of a channel, or of "dm"
 //	USER hangUp                              and leaves it
 //	USER connect                             a bot connects to the gateway
@@ -116,8 +116,11 @@ func (s *script) perform(step scriptStep) answer {
 		return answer{status: http.StatusOK}
 	case "upload":
 		name, mimeType, content := "photo.png", "image/png", smallPNG(s.t)
-		if step.object == "audio" {
+		switch step.object {
+		case "audio":
 			name, mimeType, content = "horn.wav", "audio/wav", silentWAV(1)
+		case "unique":
+			content, _ = uniqueImage(s.t)
 		}
 		return uploader{s.t, n, token}.try(name, mimeType, bytes.NewReader(content), s.fill(s.t, step.body))
 	}

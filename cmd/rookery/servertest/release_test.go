@@ -33,11 +33,12 @@ const (
 	secondRelease   release = "1fa4d355"
 	thirdRelease    release = "1ae122e4"
 	fourthRelease   release = "d4d70ccd"
-	previousRelease release = "7659a20f" // 1.0.0, from which clusters are upgraded node by node
+	fifthRelease    release = "7659a20f" // 1.0.0
+	previousRelease release = "bb377a4b" // 1.1.0, from which clusters are upgraded node by node
 )
 
 // releases lists all releases whose data and programs must keep working.
-var releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease, previousRelease}
+var releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, previousRelease}
 
 // path returns the path of a file that was recorded with the release.
 func (r release) path(name string) string {
@@ -285,7 +286,8 @@ var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^/api/auth/sessions is another list`, `/signed-url\.(url|expiresAt) `, `^/api/account/export has another content`,
 	`^/api/storage/instance\.server\.`, `^/api/(start\.(serverTime|version)|instance/console|instance/nodes).*, was `,
 	`^READY\.session_id is "`, `\.(tokenUsedAt|lastSeen) is "`, `/newcomers\?.*\.since is "`,
-	`^/api/reports/community/.*=open\.reports\[\]\.(updatedAt is "|count is 4, was 3)`, // each start repeats the alert of a current raid
+	// Each start repeats the alert of a current raid.
+	`^/api/reports/community/.*=open\.reports\[\]\.(updatedAt is "|count is (4, was 3|5, was 4))`,
 	// These contain times that shiftTimes can't reach.
 	`audit.*\.continuationToken is "`, `\.interaction(_metadata)?\.id is "\d+"`,
 }, "|"))
@@ -306,7 +308,7 @@ var correctedValues = map[release][]string{
 	fourthRelease: {
 		fmt.Sprintf(`\.permissions is "%d"`, discord.AllPermissions), // a bot with every permission is an administrator
 	},
-	previousRelease: {
+	fifthRelease: {
 		`^/api/livekit/clips/user/\S+\.channelId is null`, // the caller can't read that channel
 	},
 }

@@ -18,7 +18,7 @@ func (s *script) addUnfinished() map[string]string {
 	upload.expect(upload.create(2*len(uploadHalf)), 0)
 	upload.expect(upload.put(0, uploadHalf), len(uploadHalf))
 	vars := map[string]string{"upload": upload.key}
-	for _, name := range []string{"me.name", "owner.name", "community", "attic", "wreck", "hold"} {
+	for _, name := range []string{"me.name", "owner.name", "community", "attic", "wreck", "hold", "quay", "pier", "jetsam", "castaway"} {
 		vars[name] = s.vars[name]
 	}
 	return vars
@@ -42,6 +42,9 @@ func (s *stage) checkUnfinished(t *testing.T, r release) {
 	upload.expect(upload.put(len(uploadHalf), uploadHalf), 2*len(uploadHalf))
 	vars["file"] = upload.expect(upload.finish(), 2*len(uploadHalf)).ID.String()
 	after.run("restore.txt")
+	if vars["quay"] != "" { // since 1.1.0
+		after.run("staff-restore.txt")
+	}
 	if got := getAs(t, s.nodes[0], upload.token, "/api/file/"+vars["file"]); got.body != strings.Repeat(string(uploadHalf), 2) {
 		t.Errorf("the completed upload has the status %d and %d bytes", got.status, len(got.body))
 	}

@@ -14,7 +14,7 @@ import (
 // TestRoundTrips counts the traffic until messages show with names and colors. It isn't parallel, because a starved browser
 // would miss its round.
 func TestRoundTrips(t *testing.T) { //nolint:paralleltest // see above
-	now := measureOpenings(t, webtest.Start(t, "--rate-limits", "off"), true)
+	now := measureOpenings(t, webtest.Start(t, "--rate-limits", "off"))
 	for name, limit := range map[string]int{"cold": 5, "warm": 3, "warm at /": 3, "3 unread": 1, "80 unread": 1, "after hover": 0} {
 		if now[name].RoundTrips > limit {
 			t.Errorf("%s: %d round trips, want at most %d", name, now[name].RoundTrips, limit)
@@ -23,13 +23,6 @@ func TestRoundTrips(t *testing.T) { //nolint:paralleltest // see above
 	if bytes := now["warm"].Received; bytes > 15_000 {
 		t.Errorf("a warm start downloads %d bytes, want at most 15 KB", bytes)
 	}
-	t.Run("against 7659a20f", func(t *testing.T) {
-		for name, before := range measureOpenings(t, webtest.StartRelease(t, "7659a20f", "--rate-limits", "off"), false) {
-			if now[name].RoundTrips >= before.RoundTrips {
-				t.Errorf("%s: %+v is no better than %+v", name, now[name], before)
-			}
-		}
-	})
 }
 
 // watchNames keeps the text of the page when a message last lacked its author's nickname or color.
@@ -41,7 +34,7 @@ const watchNames = `{
 		.observe(document, { subtree: true, childList: true });
 }`
 
-func measureOpenings(t *testing.T, server *webtest.Server, isCurrent bool) map[string]webtest.Traffic {
+func measureOpenings(t *testing.T, server *webtest.Server) map[string]webtest.Traffic {
 	t.Helper()
 	h, meter := newBusyHarbor(t, server), server.NewMeter(t)
 	reader := meter.Front.NewVisitor(t, webtest.Desktop)
@@ -56,7 +49,7 @@ func measureOpenings(t *testing.T, server *webtest.Server, isCurrent bool) map[s
 			reader.Until(fmt.Sprintf(`document.body.textContent.includes(%q) && hasAllNames()`, text))
 		})
 		t.Logf("%s: %+v", name, results[name])
-		if strings.Contains(webtest.Eval[string](reader, "withoutNames"), text) && isCurrent { // the offline copy lacks the text
+		if strings.Contains(webtest.Eval[string](reader, "withoutNames"), text) { // the offline copy lacks the text
 			t.Errorf("%s: names appeared late", name)
 		}
 	}
@@ -81,15 +74,13 @@ func measureOpenings(t *testing.T, server *webtest.Server, isCurrent bool) map[s
 
 	measure("3 unread", h.post(1, 3, h.authors[10:11]), func() { reader.Until(link(1) + ".click() ?? true") })
 	measure("80 unread", h.post(2, 80, h.authors[11:]), func() { reader.Until(link(2) + ".click() ?? true") })
-	if isCurrent {
-		text := h.post(3, 3, h.authors)
-		reader.Until(recordFramesNow + link(3) + `.dispatchEvent(new Event("pointerover", { bubbles: true }))`)
-		reader.Until(`sentFrames.some((frame) => frame.includes('"details":"unread"'))`)
-		if !webtest.Eval[bool](reader, link(3)+`.ariaLabel.includes("nread")`) {
-			t.Error("hovering has marked the channel as read")
-		}
-		measure("after hover", text, func() { reader.Until(link(3) + ".click() ?? true") })
+	text := h.post(3, 3, h.authors)
+	reader.Until(recordFramesNow + link(3) + `.dispatchEvent(new Event("pointerover", { bubbles: true }))`)
+	reader.Until(`sentFrames.some((frame) => frame.includes('"details":"unread"'))`)
+	if !webtest.Eval[bool](reader, link(3)+`.ariaLabel.includes("nread")`) {
+		t.Error("hovering has marked the channel as read")
 	}
+	measure("after hover", text, func() { reader.Until(link(3) + ".click() ?? true") })
 	return results
 }
 

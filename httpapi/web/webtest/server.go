@@ -70,15 +70,6 @@ func Start(t testing.TB, args ...string) *Server {
 	return start(t, pgtest.URL(t), args)
 }
 
-// StartRelease is like Start for the program of an earlier commit.
-func StartRelease(t testing.TB, commit string, args ...string) *Server {
-	t.Helper()
-	s := newServer(t, pgtest.URL(t), args)
-	s.binary = testenv.File(t, "bin/rookery-"+commit)
-	s.Launch(t)
-	return s
-}
-
 // insecureHost is a name that the browser resolves to 127.0.0.1. It looks public to the server, and unlike localhost it
 // is no secure context to the browser.
 const insecureHost = "chat.test"
