@@ -23,14 +23,9 @@ func TestCompressedEventsArriveWhole(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		payload := strings.Repeat(strings.Join(rapid.SliceOf(piece).Draw(t, "pieces"), ""), rapid.IntRange(1, 1000).Draw(t, "repeats"))
 		outgoing := outgoingMessage{value: &protocol.Fanout{Event: protocol.Event{Payload: []byte(payload)}}}
-		for _, revision := range []protocol.Revision{protocol.BatchingRevision, protocol.OldestRevision} {
-			env := must(outgoing.envelopeFor(nil, actorKey{}, &Member{revision: revision}))
-			if revision < protocol.BatchingRevision && env.Body[0] == compressedMark {
-				t.Fatal("an older node got a compressed event")
-			}
-			if got, err := decode(env); err != nil || string(got.(*protocol.Fanout).Payload) != payload {
-				t.Fatalf("got %v, %v", got, err)
-			}
+		env := must(outgoing.envelopeFor(nil, actorKey{}, &Member{}))
+		if got, err := decode(env); err != nil || string(got.(*protocol.Fanout).Payload) != payload {
+			t.Fatalf("got %v, %v", got, err)
 		}
 	})
 }

@@ -3,8 +3,6 @@ package cluster
 import (
 	"sync"
 	"time"
-
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 // A write to another node wakes several threads on both machines, which costs far more than a message in it. So messages
@@ -72,8 +70,7 @@ func (o *outbox) writeAll() {
 	o.messages, o.bytes, o.writtenAt, o.dueAt = nil, 0, time.Now(), time.Time{}
 }
 
-// setOutboxes gives each address in a new view an outbox, unless a member there can't read bundles. A restarted node and its
-// predecessor can both be members for a moment.
+// setOutboxes gives each address in a new view an outbox.
 func (n *Node) setOutboxes(v, old *View) {
 	v.outboxes = map[string]*outbox{}
 	for m := range v.others() {
@@ -82,11 +79,6 @@ func (n *Node) setOutboxes(v, old *View) {
 			o = newOutbox(func(messages []*queuedEnvelope) { n.write(m.endpoint, &bundle{n.system.Address(), messages}, nil) })
 		}
 		v.outboxes[m.endpoint.Address] = o
-	}
-	for m := range v.others() {
-		if m.revision < protocol.BatchingRevision {
-			delete(v.outboxes, m.endpoint.Address)
-		}
 	}
 }
 

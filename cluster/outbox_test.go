@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
-
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 type timedMessage struct {
@@ -87,16 +85,4 @@ func TestOutboxKeepsOrderAndDeadlines(t *testing.T) {
 			}
 		}
 	})
-}
-
-func TestOlderNodesGetNoBundles(t *testing.T) {
-	const current, older = protocol.BatchingRevision, protocol.BatchingRevision - 1
-	v := newView("self", []Member{
-		{ID: "self"}, {ID: "new", Port: 1, revision: current}, {ID: "old", Port: 2, revision: older},
-		{ID: "downgraded", Port: 3, revision: older}, {ID: "its predecessor", Port: 3, revision: current},
-	})
-	(&Node{}).setOutboxes(v, &View{})
-	if len(v.outboxes) != 1 || v.outboxes[":1"] == nil {
-		t.Errorf("got outboxes for %v", v.outboxes)
-	}
 }

@@ -3,7 +3,6 @@ package cluster
 import (
 	"slices"
 
-	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
@@ -37,7 +36,7 @@ func (m *Member) wantsAnyOf(keys []Key) bool {
 // Publish is SendToNodes for this node and for the others that are interested in at least one of the keys.
 func (n *Node) Publish(keys []Key, name string, msg any) { n.PublishIfWanted(keys, nil, name, msg) }
 
-// PublishIfWanted is Publish without the nodes that lack the key of an option, unless that is nil. Older nodes announce no options.
+// PublishIfWanted is Publish without the nodes that lack the key of an option, unless that is nil.
 func (n *Node) PublishIfWanted(keys []Key, option *Key, name string, msg any) {
 	view := n.topology.Load().view
 	outgoing := outgoingMessage{value: msg}
@@ -47,7 +46,7 @@ func (n *Node) PublishIfWanted(keys []Key, option *Key, name string, msg any) {
 	defer n.peerInterestMu.RUnlock()
 	for i := range view.Members {
 		m := &view.Members[i]
-		if m.wantsAnyOf(keys) && (option == nil || m.revision < protocol.BatchingRevision || m.wantsAnyOf([]Key{*option})) {
+		if m.wantsAnyOf(keys) && (option == nil || m.wantsAnyOf([]Key{*option})) {
 			n.sendToMember(m, actorKey{id: name}, &outgoing)
 		}
 	}

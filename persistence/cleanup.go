@@ -26,7 +26,7 @@ var (
 	limitCleanups = query(`
 		UPDATE cleanup SET sent_before = $3 WHERE community_id IS NOT DISTINCT FROM $1 AND user_id = $2 AND sent_before > $3`)
 
-	// adoptBanCleanups takes over the cleanups that nodes of release 1.0.0 store with their bans.
+	// adoptBanCleanups takes over the cleanups that release 1.0.0 has stored with their bans.
 	adoptBanCleanups = query(`
 		WITH old AS (
 			SELECT * FROM community_ban WHERE delete_messages_since IS NOT NULL FOR NO KEY UPDATE SKIP LOCKED

@@ -77,7 +77,7 @@ func (db *DB) LastDataLoss(ctx context.Context) (DataLoss, error) {
 // RecordDataLoss is for the successor of a process that has noticed a loss. It ends that process's registration, and returns
 // isNews if the owners need an email. If no other node has recorded the loss, it:
 //
-//   - makes the other nodes notice it. Those of release 1.0.0 drop their actors and caches, because they're put out.
+//   - makes the other nodes notice it.
 //   - raises all epochs, so that none is reused, and no activation from before the loss can write.
 //   - adds a message to the owners' inboxes.
 func (db *DB) RecordDataLoss(ctx context.Context, noticed NoticedDataLoss) (loss DataLoss, isNews bool, err error) {

@@ -17,8 +17,7 @@ var (
 	selectKeyState = query(`
 		SELECT ` + keyID + `, EXISTS (SELECT FROM key_holder h
 			WHERE NOT EXISTS (SELECT FROM app_user u WHERE u.id = h.user_id AND u.role = 'OWNER' AND NOT u.banned))`)
-	lockKeys        = query(`LOCK TABLE key_holder IN EXCLUSIVE MODE`)
-	deleteKeyHolder = query(`DELETE FROM key_holder WHERE id = $1`)
+	lockKeys = query(`LOCK TABLE key_holder IN EXCLUSIVE MODE`)
 
 	// endComputableTokens deletes the refresh tokens that a holder of the keys can compute, or all of that kind if $1 is true.
 	// A download may have waited for a slot between its audit entry and its snapshot.
@@ -40,18 +39,6 @@ type KeyState struct {
 // KeyState reads the KeyState.
 func (db *DB) KeyState(ctx context.Context) (KeyState, error) {
 	return readRowOrZero(ctx, db, "read the state of the keys", scanStruct[KeyState], selectKeyState)
-}
-
-// AuditDownloadWithoutKeys stores the record from WithAudit, and undoes the trigger that makes its actor a key holder.
-func (db *DB) AuditDownloadWithoutKeys(ctx context.Context) error {
-	record := AuditOf(ctx)
-	return TranslateError(pgx.BeginFunc(ctx, db.pool, func(tx pgx.Tx) error {
-		if err := storeAudit(ctx, tx, record); err != nil {
-			return err
-		}
-		_, err := tx.Exec(ctx, deleteKeyHolder, record.ID)
-		return err
-	}), "log the download of a backup")
 }
 
 // KeyReplacement has the arguments of ReplaceKeys.

@@ -170,7 +170,6 @@ CREATE INDEX audit_entry_server_idx ON audit_entry USING btree (created_at, id) 
 CREATE INDEX audit_entry_target_id_idx ON audit_entry USING btree (target_id, created_at) WHERE target_name IS NOT NULL;
 CREATE INDEX audit_entry_user_id_idx ON audit_entry USING btree (user_id, created_at) WHERE user_id IS NOT NULL;
 CREATE TRIGGER copies_forget_authors AFTER UPDATE OF actor_id, user_id ON audit_entry FOR EACH ROW EXECUTE FUNCTION copies_forget_authors();
-CREATE TRIGGER record_key_holder AFTER INSERT ON audit_entry FOR EACH ROW WHEN (new.kind = 'backup.download'::text) EXECUTE FUNCTION record_key_holder();
 
 -- 00110_automod.sql
 CREATE TABLE automod_rule (
@@ -3219,16 +3218,6 @@ AS $function$
 BEGIN
     INSERT INTO event_reminder AS p (event_id, former_start, changed_at) VALUES (OLD.id, OLD.starts_at, now())
     ON CONFLICT (event_id) DO UPDATE SET former_start = coalesce(p.former_start, OLD.starts_at), changed_at = now();
-    RETURN NULL;
-END $function$;
-
--- 00161_key_replacement.sql
-CREATE FUNCTION record_key_holder()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-    INSERT INTO key_holder VALUES (new.id, new.actor_id, new.created_at);
     RETURN NULL;
 END $function$;
 

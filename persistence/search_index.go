@@ -268,7 +268,7 @@ func buildSegment(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last
 		if text == "" && len(fileTypes) == 0 { // no search finds the message
 			return nil
 		}
-		terms = fulltext.AppendIndexed(terms[:0], text)
+		terms = fulltext.AppendTerms(terms[:0], fulltext.Fold(text))
 		if !author.IsZero() {
 			terms = append(terms, authorTerm(author))
 		}

@@ -23,6 +23,3 @@ type AuthorDeleted struct {
 
 // AccountRestored makes the actor of a user or conversation load its state again. It answers with *Done.
 type AccountRestored struct{}
-
-// NeededRevision implements RevisionDependent.
-func (*AccountRestored) NeededRevision() Revision { return TrashRevision }

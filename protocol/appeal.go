@@ -39,10 +39,10 @@ type (
 var (
 	ReportAppeal = Define[AppealSanction, None](Operation{
 		Name: "report.appeal", Method: "POST", Path: "/api/reports/appeal/{id}", Status: 204,
-		Home: KindEdge, PeopleOnly: true, Revision: OpenCommunityRevision,
+		Home: KindEdge, PeopleOnly: true,
 	})
 	ReportInquiry = Define[ContactModerators, None](Operation{
 		Name: "report.inquiry", Method: "POST", Path: "/api/reports/inquiry/{communityId}", Status: 204,
-		Home: KindEdge, PeopleOnly: true, Revision: OpenCommunityRevision,
+		Home: KindEdge, PeopleOnly: true,
 	})
 )

@@ -151,11 +151,11 @@ const ActionDecideApplications = ActionCreateMember
 var (
 	ApplicationSettings = DefineGranted[GetApprovalSettings, TimedGrant, ApprovalSettings](Operation{
 		Name: "application.settings", Method: "GET", Path: "/api/applications/{communityId}/settings",
-		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: OpenCommunityRevision,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
 	})
 	ApplicationConfigure = Define[SetApprovalSettings, ApprovalSettings](Operation{
 		Name: "application.configure", Method: "PUT", Path: "/api/applications/{communityId}/settings",
-		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: OpenCommunityRevision,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
 		Audit: LoggedChange(AuditCommunity),
 	})
 	ApplicationMine = Define[ListOwnApplications, OwnApplications](Operation{
@@ -172,12 +172,12 @@ var (
 	ApplicationApprove = Define[ApproveApplications, ApplicationDecisions](Operation{
 		Name: "application.approve", Method: "POST", Path: "/api/applications/{communityId}/approve", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionDecideApplications, PeopleOnly: true,
-		Revision: OpenCommunityRevision, Audit: Logged(),
+		Audit: Logged(),
 	})
 	ApplicationDecline = Define[DeclineApplications, ApplicationDecisions](Operation{
 		Name: "application.decline", Method: "POST", Path: "/api/applications/{communityId}/decline", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionDecideApplications, PeopleOnly: true,
-		Revision: OpenCommunityRevision, Audit: Logged(),
+		Audit: Logged(),
 	})
 )
 

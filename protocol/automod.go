@@ -45,13 +45,6 @@ type AutoModSettings struct {
 	ExemptChannelIDs []ChannelID `json:"exemptChannelIds,omitempty"` // those outside the caller's list are neither shown nor changed
 }
 
-func (r *AutoModSettings) neededRevision() Revision {
-	if r.SkipShort || r.RemoveCopies {
-		return OpenCommunityRevision
-	}
-	return 0
-}
-
 // AutoModRule is a rule of a community.
 type AutoModRule struct {
 	ID AnyID `json:"id"`
@@ -71,18 +64,12 @@ type CreateAutoModRule struct {
 	ID AnyID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// NeededRevision implements RevisionDependent.
-func (r *CreateAutoModRule) NeededRevision() Revision { return r.Rule.neededRevision() }
-
 // UpdateAutoModRule replaces all settings of an AutoMod rule.
 type UpdateAutoModRule struct {
 	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RuleID      AnyID           `path:"ruleId" json:"ruleId" rule:"pathUUID"`
 	Rule        AutoModSettings `json:"rule" rule:"object"`
 }
-
-// NeededRevision implements RevisionDependent.
-func (r *UpdateAutoModRule) NeededRevision() Revision { return r.Rule.neededRevision() }
 
 // DeleteAutoModRule deletes an AutoMod rule.
 type DeleteAutoModRule struct {

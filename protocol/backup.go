@@ -123,7 +123,7 @@ var (
 	// BackupReplaceKeys replaces the server's keys, so that those in existing backups are useless. It ends all access tokens and
 	// closes all sockets, including the caller's.
 	BackupReplaceKeys = Define[ReplaceKeys, BackupStatus](Operation{
-		Name: "backup.replaceKeys", Method: "POST", Path: "/api/instance/backups/replace-keys", Status: 200, Revision: 4,
+		Name: "backup.replaceKeys", Method: "POST", Path: "/api/instance/backups/replace-keys", Status: 200,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),
 	})
 	// BackupCheckDownload checks whether BackupDownload would be refused, and fails if so. Call it first, because a page can't see the

@@ -82,14 +82,6 @@ type UpdateCommunity struct {
 	LogRetentionDays     Patch[int] `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
 }
 
-// NeededRevision implements RevisionDependent.
-func (u *UpdateCommunity) NeededRevision() Revision {
-	if u.DefaultNotificationLevel != nil {
-		return 8
-	}
-	return 0
-}
-
 // DeleteCommunity deletes a community with its channels and messages.
 type DeleteCommunity GetCommunity
 

@@ -69,25 +69,11 @@ type CreateEmoji struct {
 	ID EmojiID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// NeededRevision implements RevisionDependent.
-func (c *CreateEmoji) NeededRevision() Revision { return revisionOfEmojiName(c.Name) }
-
 // RenameEmoji changes the name of a custom emoji. Earlier messages keep showing it.
 type RenameEmoji struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	EmojiID     EmojiID     `path:"emojiId" json:"emojiId" rule:"pathUUID"`
 	Name        string      `json:"name" rule:"nfc,emojiName,string"` // with the characters that CustomEmoji describes
-}
-
-// NeededRevision implements RevisionDependent.
-func (r *RenameEmoji) NeededRevision() Revision { return revisionOfEmojiName(r.Name) }
-
-// revisionOfEmojiName holds back names beyond ASCII, whose spans older nodes would turn into text.
-func revisionOfEmojiName(name string) Revision {
-	if utf8.RuneCountInString(name) < len(name) {
-		return 8
-	}
-	return 0
 }
 
 // DeleteEmoji deletes a custom emoji with its file.

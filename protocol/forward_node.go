@@ -6,5 +6,5 @@ type ClearForwards struct {
 	Messages []MessageID `json:"m"` // at most MaxErased
 }
 
-// RestoreForwards undoes ClearForwards, because the originals are back. It needs TrashRevision.
+// RestoreForwards undoes ClearForwards, because the originals are back.
 type RestoreForwards ClearForwards

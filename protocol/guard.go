@@ -30,11 +30,11 @@ type AddGuards struct {
 var (
 	GuardListMissing = Define[ListMissingGuards, GuardList](Operation{
 		Name: "guard.listMissing", Method: "GET", Path: "/api/guards/{communityId}/missing",
-		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: OpenCommunityRevision,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
 	})
 	GuardAdd = Define[AddGuards, GuardList](Operation{
 		Name: "guard.add", Method: "POST", Path: "/api/guards/{communityId}", Status: 200,
-		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: OpenCommunityRevision,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
 		Audit: LoggedChange(AuditRaidSettings),
 	})
 )

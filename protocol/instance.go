@@ -69,17 +69,6 @@ type UpdateInstanceSettings struct {
 	FirstContactsPerDay *int `json:"firstContactsPerDay,omitempty" rule:"optional,max=1000,min=0,int"`
 }
 
-// NeededRevision implements RevisionDependent.
-func (u *UpdateInstanceSettings) NeededRevision() Revision {
-	if u.FirstContactsPerDay != nil {
-		return OpenCommunityRevision
-	}
-	if u.InvitedPerDay != nil {
-		return 4
-	}
-	return 0
-}
-
 // InstanceStats contains counts for administrators.
 type InstanceStats struct {
 	TotalUsers       int64 `json:"totalUsers"`

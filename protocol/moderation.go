@@ -95,19 +95,6 @@ func CleanupSince(deleteMessageSeconds *int, now Instant) Instant {
 	return 0
 }
 
-// NeededRevision implements RevisionDependent.
-func (k *KickMember) NeededRevision() Revision { return revisionOfCleanup(k.DeleteMessageSeconds) }
-
-// NeededRevision implements RevisionDependent.
-func (m *TimeoutMember) NeededRevision() Revision { return revisionOfCleanup(m.DeleteMessageSeconds) }
-
-func revisionOfCleanup(deleteMessageSeconds *int) Revision {
-	if ValueOr(deleteMessageSeconds, 0) > 0 {
-		return OpenCommunityRevision
-	}
-	return 0
-}
-
 // Requests that read bans, timeouts and the moderation log.
 type (
 	// ListBans returns a page of a community's current bans, the newest first.

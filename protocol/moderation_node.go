@@ -5,8 +5,7 @@ package protocol
 type TimedGrant struct {
 	Now Instant `json:"n"` // the edge omits bans and timeouts that ended before this time; unused for other lists
 
-	// Audit is only for the moderation log. Nodes of revision 3 leave it out, which hides all channels.
-	Audit *AuditGrant `json:"a,omitempty"`
+	Audit *AuditGrant `json:"a,omitempty"` // only for the moderation log
 }
 
 // SetMemberMuted asks a community to mute or unmute a member in all its calls. The channel that sends it has checked the

@@ -177,14 +177,6 @@ type (
 	}
 )
 
-// NeededRevision implements RevisionDependent.
-func (u *UpdateNotificationSettings) NeededRevision() Revision {
-	if u.OverridesCommunities != nil {
-		return 8
-	}
-	return 0
-}
-
 // TestNotification is the answer to SendTestNotification.
 type TestNotification struct {
 	Success      bool              `json:"success"`

@@ -87,14 +87,6 @@ var (
 	})
 )
 
-// NeededRevision implements RevisionDependent.
-func (u *UpdatePreferences) NeededRevision() Revision {
-	if u.EventsSeenAt != nil {
-		return OpenCommunityRevision
-	}
-	return 0
-}
-
 // EventPreferencesUpdated reports that the user's community levels, channel mutes, order, folders or seen events have changed. The
 // user's own devices get it, with all of these preferences. There is no event when a mute expires.
 var EventPreferencesUpdated = DefineEvent[Preferences]("preferencesUpdated")

@@ -54,14 +54,6 @@ type UpdateProfile struct {
 	StatusSeconds Patch[int] `json:"statusSeconds" rule:"optional,max=2592000,min=60,int"`
 }
 
-// NeededRevision implements RevisionDependent.
-func (r *UpdateProfile) NeededRevision() Revision {
-	if r.StatusSeconds.Value != nil {
-		return 8
-	}
-	return 0
-}
-
 // Operations on profiles. A client may send one request for each user that it shows. The rate limits RatePerItem (REST
 // and sockets) and RateBurst (only REST) allow for that.
 var (

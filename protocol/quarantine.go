@@ -74,7 +74,7 @@ type (
 var (
 	QuarantineAdd = Define[QuarantineFile, None](Operation{
 		Name: "quarantine.add", Method: "POST", Path: "/api/quarantine", Status: 204,
-		Home: KindEdge, Permission: ActionReviewServerReports, Audit: Logged(), Revision: OpenCommunityRevision,
+		Home: KindEdge, Permission: ActionReviewServerReports, Audit: Logged(),
 	})
 	QuarantineList = Define[ListQuarantine, QuarantinePage](Operation{
 		Name: "quarantine.list", Method: "GET", Path: "/api/quarantine", Rate: RateBurst,

@@ -101,14 +101,6 @@ type UpdateRaidSettings struct {
 	HoldReported      *bool       `json:"holdReported" rule:"optional,bool"`
 }
 
-// NeededRevision implements RevisionDependent.
-func (r *UpdateRaidSettings) NeededRevision() Revision {
-	if r.HoldReported != nil {
-		return OpenCommunityRevision
-	}
-	return 0
-}
-
 // SetLockdown pauses invites or holds newcomers for a time from now on, at most 7 days. 0 ends the pause or the hold.
 type SetLockdown struct {
 	CommunityID  CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`

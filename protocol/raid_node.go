@@ -11,6 +11,3 @@ type NewcomersGrant struct {
 type ReportsAboutChanged struct {
 	User UserID `json:"u"`
 }
-
-// NeededRevision implements RevisionDependent.
-func (*ReportsAboutChanged) NeededRevision() Revision { return OpenCommunityRevision }

@@ -104,7 +104,7 @@ type SendersHaveRead struct {
 // stored in Postgres yet. Unread counts must include these messages. The answer is *Unstored.
 type AskUnstored struct {
 	User UserID `json:"u"`
-	// Unchecked asks for Recent instead of Places, which costs no statement. Nodes before FirstScreenRevision ignore it.
+	// Unchecked asks for Recent instead of Places, which costs no statement.
 	Unchecked bool `json:"n,omitempty"`
 }
 

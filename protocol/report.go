@@ -190,19 +190,6 @@ type (
 	}
 )
 
-// NeededRevision implements RevisionDependent.
-func (c *CloseReports) NeededRevision() Revision { return revisionOfReply(c.Reply) }
-
-// NeededRevision implements RevisionDependent.
-func (c *CloseServerReports) NeededRevision() Revision { return revisionOfReply(c.Reply) }
-
-func revisionOfReply(reply string) Revision {
-	if reply == "" {
-		return 0
-	}
-	return OpenCommunityRevision
-}
-
 // Operations on reports.
 var (
 	ReportCreateForMessage = Define[ReportMessage, None](Operation{

@@ -37,13 +37,6 @@ type Repeat struct {
 	LastDate  string `json:"lastDate,omitempty"` // the last day on which an occurrence can start, such as 2027-05-18; absent: no end
 }
 
-func (s *Schedule) neededRevision() Revision {
-	if s != nil && s.Repeat != nil && s.Repeat.LastDate != "" {
-		return 8
-	}
-	return 0
-}
-
 // Occurrence is one date of an event.
 type Occurrence struct {
 	OriginalStart Instant  `json:"originalStart"` // according to the Schedule; it identifies the occurrence

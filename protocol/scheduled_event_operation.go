@@ -71,12 +71,6 @@ type (
 	UploadForEvent UploadForCommunity
 )
 
-// NeededRevision implements RevisionDependent.
-func (r *CreateEvent) NeededRevision() Revision { return r.Schedule.neededRevision() }
-
-// NeededRevision implements RevisionDependent.
-func (r *UpdateEvent) NeededRevision() Revision { return r.Schedule.neededRevision() }
-
 // InterestedPage is the answer to ListInterested.
 type InterestedPage struct {
 	Users             []Author `json:"users"`

@@ -16,14 +16,6 @@ type SetUserBan struct {
 	Restore *bool `json:"restore,omitempty" rule:"optional,bool"`
 }
 
-// NeededRevision implements RevisionDependent.
-func (b *SetUserBan) NeededRevision() Revision {
-	if ValueOr(b.Reason, "") != "" || ValueOr(b.Restore, false) {
-		return OpenCommunityRevision
-	}
-	return revisionOfCleanup(b.DeleteMessageSeconds)
-}
-
 // BanUsers bans up to MaxBannedAtOnce accounts from the server, like SetUserBan. It also closes the open reports and alerts about
 // them in the server's queue.
 type BanUsers struct {
@@ -41,7 +33,7 @@ type BannedUsers struct {
 var (
 	UserBanMany = Define[BanUsers, BannedUsers](Operation{
 		Name: "user.banMany", Method: "POST", Path: "/api/users/admin/bans", Status: 200,
-		Home: KindInstance, Key: KeySingleton, Permission: ActionBanUser, Revision: OpenCommunityRevision,
+		Home: KindInstance, Key: KeySingleton, Permission: ActionBanUser,
 		Audit: Logged("deleteMessageSeconds"),
 	})
 )

@@ -76,7 +76,7 @@ var (
 	})
 	ModerationWarn = Define[WarnMember, Done](Operation{
 		Name: "moderation.warn", Method: "POST", Path: "/api/moderation/warn/{communityId}/{userId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser, Revision: OpenCommunityRevision, Audit: Logged(),
+		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser, Audit: Logged(),
 	})
 )
 

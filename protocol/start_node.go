@@ -1,7 +1,6 @@
 package protocol
 
 // AskSidebar asks a community what a member's first screen shows of it. The answer is *Sidebar, or ErrForbidden for others.
-// It needs FirstScreenRevision.
 type AskSidebar struct {
 	Caller       Caller `json:"c"`
 	OmitChannels bool   `json:"o"` // and categories

@@ -58,40 +58,24 @@ type DeleteSticker struct {
 var (
 	StickerList = Define[ListStickers, []CommunitySticker](Operation{
 		Name: "sticker.list", Method: "GET", Path: "/api/stickers/community/{communityId}", Rate: RateBurst,
-		Home: KindCommunity, Key: "communityId", Revision: 8,
+		Home: KindCommunity, Key: "communityId",
 	})
 	StickerCreate = Define[CreateSticker, CommunitySticker](Operation{
 		Name: "sticker.create", Method: "POST", Path: "/api/stickers/community/{communityId}",
-		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis, Revision: 8,
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
 		Audit: LoggedChange(AuditSticker),
 	})
 	StickerUpdate = Define[UpdateSticker, CommunitySticker](Operation{
 		Name: "sticker.update", Method: "PATCH", Path: "/api/stickers/community/{communityId}/{stickerId}",
-		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis, Revision: 8,
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
 		Audit: LoggedChange(AuditSticker),
 	})
 	StickerDelete = Define[DeleteSticker, None](Operation{
 		Name: "sticker.delete", Method: "DELETE", Path: "/api/stickers/community/{communityId}/{stickerId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis, Revision: 8,
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
 		Audit: LoggedChange(AuditSticker),
 	})
 )
-
-// NeededRevision implements RevisionDependent.
-func (m *SendMessage) NeededRevision() Revision { return revisionOfStickers(m.StickerIDs) }
-
-// NeededRevision implements RevisionDependent.
-func (r *SendThreadReply) NeededRevision() Revision { return revisionOfStickers(r.StickerIDs) }
-
-// NeededRevision implements RevisionDependent.
-func (p *CreatePost) NeededRevision() Revision { return revisionOfStickers(p.StickerIDs) }
-
-func revisionOfStickers(ids []StickerID) Revision {
-	if len(ids) > 0 {
-		return 8
-	}
-	return 0
-}
 
 // Events.
 var (

@@ -16,7 +16,7 @@ var (
 	})
 	// InstanceSetTerms replaces the text of the server's terms page. An empty text removes the page.
 	InstanceSetTerms = Define[Terms, Terms](Operation{
-		Name: "instance.setTerms", Method: "PUT", Path: "/api/instance/terms", Revision: OpenCommunityRevision,
+		Name: "instance.setTerms", Method: "PUT", Path: "/api/instance/terms",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings, Audit: LoggedChange(AuditTerms),
 	})
 )

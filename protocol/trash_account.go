@@ -28,12 +28,12 @@ var (
 	})
 	UserRestore = Define[RestoreUser, Success](Operation{
 		Name: "user.restore", Method: "POST", Path: "/api/trash/accounts/{id}/restore", Status: 200,
-		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser, OwnersOnly: true, Revision: TrashRevision,
+		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser, OwnersOnly: true,
 		Audit: Logged("sameDeleter"), HandsOver: HandsOverPermissions,
 	})
 	UserPurge = Define[PurgeUser, Success](Operation{
 		Name: "user.purge", Method: "POST", Path: "/api/trash/accounts/{id}/purge", Status: 202,
-		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser, OwnersOnly: true, Reauth: true, Revision: TrashRevision,
+		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser, OwnersOnly: true, Reauth: true,
 		Audit: Logged("eraseMessages"),
 	})
 )

@@ -85,14 +85,14 @@ type PurgeTrashItem RestoreTrashItem
 var (
 	TrashList = DefineGranted[ListTrash, TrashGrant, CommunityTrashPage](Operation{
 		Name: "trash.list", Method: "GET", Path: "/api/trash/items/{communityId}",
-		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Revision: TrashRevision,
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true,
 	})
 	TrashRestore = Define[RestoreTrashItem, RestoredTrashItem](Operation{
 		Name: "trash.restore", Method: "POST", Path: "/api/trash/items/{communityId}/{itemId}/restore", Status: 200,
-		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Revision: TrashRevision, Audit: Logged(),
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Audit: Logged(),
 	})
 	TrashPurge = Define[PurgeTrashItem, None](Operation{
 		Name: "trash.purge", Method: "DELETE", Path: "/api/trash/items/{communityId}/{itemId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Reauth: true, Revision: TrashRevision, Audit: Logged(),
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Reauth: true, Audit: Logged(),
 	})
 )

@@ -54,11 +54,11 @@ type UndoProgress struct {
 var (
 	AuditPreviewUndo = DefineGranted[PreviewUndo, TrashGrant, UndoPreview](Operation{
 		Name: "audit.previewUndo", Method: "GET", Path: "/api/audit-log/community/{communityId}/undo/{actorId}",
-		Home: KindCommunity, Key: "communityId", Permission: ActionViewModerationLogs, PeopleOnly: true, Revision: TrashRevision,
+		Home: KindCommunity, Key: "communityId", Permission: ActionViewModerationLogs, PeopleOnly: true,
 	})
 	AuditUndo = DefineGranted[UndoActions, TrashGrant, UndoProgress](Operation{
 		Name: "audit.undo", Method: "POST", Path: "/api/audit-log/community/{communityId}/undo/{actorId}", Status: 200,
-		Home: KindCommunity, Key: "communityId", Permission: ActionViewModerationLogs, PeopleOnly: true, Revision: TrashRevision,
+		Home: KindCommunity, Key: "communityId", Permission: ActionViewModerationLogs, PeopleOnly: true,
 		Audit: NotLogged,
 	})
 )

@@ -12,15 +12,6 @@ const (
 	OldestRevision Revision = 8
 	// CurrentRevision is the revision of this node: that of release 1.2.0.
 	CurrentRevision Revision = 9
-
-	// BatchingRevision has brought bundles of messages, compressed events, ImpliedEventsKey and MarkReads.
-	BatchingRevision Revision = 5
-	// FirstScreenRevision has brought the first screen from the memory of actors.
-	FirstScreenRevision Revision = 6
-	// TrashRevision has brought the trash for messages, roles, members and accounts.
-	TrashRevision Revision = 7
-	// OpenCommunityRevision has brought first contacts, cleanups with all sanctions, appeals, quarantine and applications.
-	OpenCommunityRevision Revision = 8
 )
 
 // ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.

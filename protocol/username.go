@@ -21,6 +21,6 @@ type SetUsername struct {
 var (
 	AccountSetUsername = Define[SetUsername, PublicUser](Operation{
 		Name: "account.setUsername", Method: "PUT", Path: "/api/account/username", Rate: RateNickname,
-		Home: KindUser, Key: KeyCaller, Reauth: true, Revision: 8,
+		Home: KindUser, Key: KeyCaller, Reauth: true,
 	})
 )

@@ -7,7 +7,7 @@ import (
 
 // watchRoster promises a node one protocol.RosterChanged, and reports whether it did. It can't for a list that is already outdated.
 func (s *State) watchRoster(node string, l memberList) bool {
-	if node == "" || l.isOutdated {
+	if l.isOutdated {
 		return false
 	}
 	if s.rosterWatchers == nil {

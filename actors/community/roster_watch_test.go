@@ -23,8 +23,8 @@ func TestRosterWatchers(t *testing.T) {
 	for _, u := range users {
 		report(u, true)
 	}
-	if !watch("one") || !watch("two") || watch("" /* an older node */) {
-		t.Fatal("the wrong nodes watch")
+	if !watch("one") || !watch("two") {
+		t.Fatal("a node doesn't watch")
 	}
 	same, first, second := report(users[0], true), report(users[0], false), report(users[1], false)
 	if same != 0 || first != 2 || second != 0 {

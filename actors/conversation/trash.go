@@ -43,7 +43,7 @@ func (s *State) continueRemoval(t turn.Turn, kind protocol.TrashKind, act *proto
 	if act.OfThread {
 		kind = protocol.TrashedThread
 	}
-	id := cmp.Or(act.Act, newRowID()) // older nodes send none
+	id := cmp.Or(act.Act, newRowID()) // a request without an audit record has none
 	return &removal{Removal: *act, item: persistence.TrashItemRow{
 		ID: protocol.TrashItemID(id, *s.channel), Act: id, Kind: kind, Channel: *s.channel,
 		Target: protocol.AnyID(act.Target), By: act.By, At: t.Now,

@@ -46,9 +46,6 @@ func (c *call) collectableMark() *protocol.Command[protocol.MarkRead] {
 	if runsHere := c.d.cfg.RunsHere; !isPlainMember || runsHere == nil || runsHere(c.kind, c.actorID) {
 		return nil
 	}
-	if !c.d.HasRevision(protocol.BatchingRevision) {
-		return nil
-	}
 	return mark
 }
 

@@ -29,26 +29,22 @@ func (l *askLog) AskAsync(_, _ string, msg any, _ time.Duration, _ func(any, err
 func TestMarksAreCollected(t *testing.T) {
 	mark, count := []*protocol.Operation{&protocol.ReceiptMark.Operation}, []*protocol.Operation{&protocol.ReceiptCount.Operation}
 	for name, c := range map[string]struct {
-		requests                        []*protocol.Operation // spread over almost a second
-		isLocal, isUpgrading, isAnOwner bool
-		wantsEcho, isStopping           bool
-		want                            []int
+		requests              []*protocol.Operation // spread over almost a second
+		isLocal, isAnOwner    bool
+		wantsEcho, isStopping bool
+		want                  []int
 	}{
-		"few readers":      {requests: slices.Repeat(mark, 10), want: []int{1, 5, 4}},
-		"many readers":     {requests: slices.Repeat(mark, 800), want: []int{1, 444, 355}},
-		"a full batch":     {requests: slices.Repeat(mark, 1000), want: []int{1, 500, 55, 444}},
-		"with an echo":     {requests: slices.Repeat(mark, 4), wantsEcho: true, want: []int{1, 1, 1, 1}},
-		"stopping":         {requests: slices.Repeat(mark, 4), isStopping: true, want: []int{1, 1, 1, 1}},
-		"order":            {requests: slices.Concat(mark, mark, count, mark, count), want: []int{1, 1, 0, 1, 0}},
-		"on this node":     {requests: slices.Repeat(mark, 3), isLocal: true, want: []int{0, 0, 0}},
-		"with older nodes": {requests: slices.Repeat(mark, 3), isUpgrading: true, want: []int{0, 0, 0}},
-		"an owner":         {requests: slices.Repeat(mark, 3), isAnOwner: true, want: []int{0, 0, 0}},
+		"few readers":  {requests: slices.Repeat(mark, 10), want: []int{1, 5, 4}},
+		"many readers": {requests: slices.Repeat(mark, 800), want: []int{1, 444, 355}},
+		"a full batch": {requests: slices.Repeat(mark, 1000), want: []int{1, 500, 55, 444}},
+		"with an echo": {requests: slices.Repeat(mark, 4), wantsEcho: true, want: []int{1, 1, 1, 1}},
+		"stopping":     {requests: slices.Repeat(mark, 4), isStopping: true, want: []int{1, 1, 1, 1}},
+		"order":        {requests: slices.Concat(mark, mark, count, mark, count), want: []int{1, 1, 0, 1, 0}},
+		"on this node": {requests: slices.Repeat(mark, 3), isLocal: true, want: []int{0, 0, 0}},
+		"an owner":     {requests: slices.Repeat(mark, 3), isAnOwner: true, want: []int{0, 0, 0}},
 	} {
 		channel, user, asks := protocol.NewID[protocol.ChannelID](), protocol.NewID[protocol.UserID](), &askLog{}
 		d := New(Config{Cluster: asks, RunsHere: func(protocol.Kind, string) bool { return c.isLocal }})
-		if c.isUpgrading {
-			d.cfg.LowestRevision = func() protocol.Revision { return protocol.OldestRevision }
-		}
 		d.channels.Add(channel, protocol.CommunityID{})
 		in := protocol.Input{Body: fmt.Appendf(nil, `{"channelId":"%s","lastReadMessageId":"%[1]s","echo":%t}`, channel, c.wantsEcho)}
 		synctest.Test(t, func(t *testing.T) {

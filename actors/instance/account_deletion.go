@@ -72,7 +72,7 @@ func (s *State) closeOwnAccount(t turn.Turn, erases bool) (turn.Outcome, error) 
 		return s.db.MustDelayErasure(ctx, t.Caller, user, t.Now)
 	}, func(_ turn.Turn, mustDelay bool) (turn.Outcome, error) {
 		switch {
-		case mustDelay && s.hasTrash():
+		case mustDelay:
 			return s.beginDeletion(t, persistence.AccountDeletion{User: user, By: user, At: t.Now, UsesTrash: true, ErasesLater: erases})
 		case erases:
 			return s.eraseAccount(t, user)
@@ -83,7 +83,7 @@ func (s *State) closeOwnAccount(t turn.Turn, erases bool) (turn.Outcome, error) 
 
 func (s *State) deleteAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	by := t.Caller.UserID
-	return s.beginDeletion(t, persistence.AccountDeletion{User: user, By: by, At: t.Now, UsesTrash: by != user && s.hasTrash()})
+	return s.beginDeletion(t, persistence.AccountDeletion{User: user, By: by, At: t.Now, UsesTrash: by != user})
 }
 
 func (s *State) beginDeletion(t turn.Turn, d persistence.AccountDeletion) (turn.Outcome, error) {
@@ -143,8 +143,6 @@ func (s *State) eraseUser(t turn.Turn, req protocol.EraseUser) (turn.Outcome, er
 		return turn.Outcome{}, protocol.Forbidden(protocol.ReasonOwnerRequired, "Only an instance owner can delete the messages of an account")
 	case req.ID == t.Caller.UserID:
 		return turn.Outcome{}, errDeleteSelf
-	case !s.hasTrash():
-		return s.eraseAccount(t, req.ID)
 	}
 	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 		return s.db.MustDelayErasure(ctx, t.Caller, req.ID, t.Now)

@@ -19,7 +19,7 @@ func (s *State) deleteBot(t turn.Turn, req protocol.DeleteBot) (turn.Outcome, er
 		if err != nil {
 			return err
 		}
-		deletion.UsesTrash = isOnProbation && s.hasTrash()
+		deletion.UsesTrash = isOnProbation
 		return s.db.BeginAccountDeletion(ctx, t.Lease, deletion)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		return s.deleteClosedAccount(t, req.BotID, &protocol.Success{Success: true}), nil

@@ -14,7 +14,6 @@ func New() *turn.Kind[State] {
 		s, err := load(ctx, env.DB, t)
 		if err == nil {
 			s.pushReport = env.PushReport
-			s.hasTrash = func() bool { return env.Node.View().LowestRevision() >= protocol.TrashRevision }
 		}
 		return s, err
 	}

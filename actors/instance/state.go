@@ -22,8 +22,7 @@ type State struct {
 	progressAt   map[protocol.UserID]protocol.Instant // when the deletion or merge of an account last made progress
 	stepDuration time.Duration                        // how long one step of a deletion or merge may run
 
-	hasTrash   func() bool // false while an older node could continue a deletion, and would keep nothing
-	trashSteps int         // how often settleTrash has run
+	trashSteps int // how often settleTrash has run
 
 	pushReport func(persistence.ReportAudience) // may be nil
 }
@@ -35,7 +34,7 @@ func load(ctx context.Context, db *persistence.DB, t turn.Turn) (*State, error) 
 		return nil, err
 	}
 	progressAt := map[protocol.UserID]protocol.Instant{}
-	return &State{db: db, rows: rows, progressAt: progressAt, stepDuration: defaultStepDuration, hasTrash: func() bool { return true }}, nil
+	return &State{db: db, rows: rows, progressAt: progressAt, stepDuration: defaultStepDuration}, nil
 }
 
 // needsSetup reports whether there are no users, and no invites with which the first user could register.

@@ -69,7 +69,7 @@ func (s *Service) grantBackupDownload(c command[protocol.None]) (protocol.None, 
 	if err := s.cfg.Backups.CheckDownload(); err != nil {
 		return protocol.None{}, err
 	}
-	if err := s.cfg.DB.AuditDownloadWithoutKeys(c); err != nil {
+	if err := s.cfg.DB.StoreAudit(c, persistence.AuditOf(c)); err != nil {
 		return protocol.None{}, err
 	}
 	s.reportBackupAction(c)

@@ -41,8 +41,6 @@ func (s *Service) clearForwards(c anyCommand, reply any) (any, error) {
 
 // withForwards runs after a user has restored messages, so that their forwards need not wait for the job.
 func withForwards[Req, Rep any](s *Service, c command[Req], reply *Rep) (Rep, error) { //nolint:unparam // a handler's signature
-	if s.dispatcher.HasRevision(protocol.TrashRevision) {
-		job.OrphanedForwards{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.RestoreSome(c)
-	}
+	job.OrphanedForwards{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.RestoreSome(c)
 	return *reply, nil
 }

@@ -70,7 +70,7 @@ func (r pageReader) countUnread(ctx context.Context) *protocol.Unread {
 	if err != nil {
 		return nil
 	}
-	if opened.NotifiedSeq > opened.Stored.Seq && r.dispatcher.HasRevision(protocol.FirstScreenRevision) {
+	if opened.NotifiedSeq > opened.Stored.Seq {
 		// Without it, the mark is written through.
 		r.cfg.Cluster.AskAsync(string(protocol.KindUser), r.caller.UserID.String(), &opened, detailsTimeout, func(any, error) {})
 	}

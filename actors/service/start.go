@@ -15,11 +15,8 @@ func init() {
 
 // completeFirstScreen completes the user actor's data for a client's first screen (protocol.Start). It adds the users in each
 // voice call, the replies of other operations, and the server's time and version.
-func (s *Service) completeFirstScreen(c anyCommand, reply any) (_ any, err error) {
-	if !s.dispatcher.HasRevision(protocol.FirstScreenRevision) { // an older user actor doesn't wait for unstored messages
-		reply, err = s.recountIfUnstored(c, reply)
-	}
-	start, err := cluster.ReplyAs[protocol.Start](reply, err)
+func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
+	start, err := cluster.ReplyAs[protocol.Start](reply, nil)
 	if err != nil {
 		return nil, err
 	}

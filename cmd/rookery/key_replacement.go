@@ -32,11 +32,10 @@ func (s *server) watchKeys(ctx context.Context) {
 	}
 }
 
-// checkKeys replaces the keys if a former owner has them. That waits for the end of a rolling upgrade, because older nodes
-// would keep accepting the old keys, and drop out of the cluster.
+// checkKeys replaces the keys if a former owner has them.
 func (s *server) checkKeys(ctx context.Context) error {
 	state, err := s.reloadKeys(ctx)
-	if err != nil || !state.IsExposed || !s.node.IsServing() || s.node.View().LowestRevision() < protocol.BackupReplaceKeys.Revision {
+	if err != nil || !state.IsExposed || !s.node.IsServing() {
 		return err
 	}
 	ctx = persistence.WithAudit(ctx, &protocol.AuditRecord{Kind: protocol.BackupReplaceKeys.Name, Source: protocol.AuditByServer})

@@ -72,7 +72,7 @@ func (c *folderChoice) find(ctx context.Context) (*Store, error) {
 	if isAnyInBoth || c.claim == "" {
 		return c.inFolder, nil
 	}
-	// A node of 1.0.0 may be about to store the first file.
+	// Release 1.0.0 may have claimed the top. Then other nodes may be about to store the first file there.
 	marker, err := c.atTop.readMarker(ctx, c.atTop.typeOfNewFiles, ownerMarker)
 	if strings.Contains(marker, strconv.Quote(c.claim)) {
 		return c.atTop, nil

@@ -38,7 +38,7 @@ func TestFolderInBucketURL(t *testing.T) {
 		"empty bucket":            {wantFolder: folder},
 		"another server at top":   {stored: []string{older, "storage-owner"}, wantFolder: folder},
 		"files of release 1.0.0":  {own: []string{older}, stored: []string{older}},
-		"running node of 1.0.0":   {claimsTop: true},
+		"claim of release 1.0.0":  {claimsTop: true},
 		"copy has begun":          {own: []string{older, newer}, stored: []string{older, newer, folder + newer}},
 		"copy is complete":        {own: []string{older}, stored: []string{older, folder + older}, claimsTop: true, wantFolder: folder},
 		"uploads since that copy": {own: []string{older, newer}, stored: []string{older, folder + newer}, wantFolder: folder},

@@ -13,7 +13,7 @@ import (
 // isFound reports whether a search finds the text, both in the index and by comparing.
 func isFound(query, text string) bool {
 	q := fulltext.Parse(query)
-	return hasTerms(fulltext.AppendIndexed(nil, text), q) && q.Match(fulltext.Fold(text)) != fulltext.NoMatch
+	return hasTerms(fulltext.AppendTerms(nil, fulltext.Fold(text)), q) && q.Match(fulltext.Fold(text)) != fulltext.NoMatch
 }
 
 func hasTerms(indexed []fulltext.Term, q fulltext.Query) bool {
@@ -64,7 +64,7 @@ func TestOtherWordsAreNoForms(t *testing.T) {
 	}
 }
 
-// The index hides no form. Segments of version 2 still have each word as it was typed, and new ones serve release 1.0.0.
+// The index hides no form. Segments of version 2 still have each word as it was typed.
 func TestTermsCoverForms(t *testing.T) {
 	t.Parallel()
 	pieces := rapid.SampledFrom([]string{
@@ -78,7 +78,7 @@ func TestTermsCoverForms(t *testing.T) {
 			t.Fatalf("%q lacks a term of %q", text, query)
 		}
 		old := fulltext.ParseForVersion(query, 2)
-		if !hasTerms(fulltext.AppendTerms(nil, fulltext.FoldVersion2(query)), old) || !hasTerms(fulltext.AppendIndexed(nil, query), old) {
+		if !hasTerms(fulltext.AppendTerms(nil, fulltext.FoldVersion2(query)), old) {
 			t.Fatalf("%q lacks a term of version 2", query)
 		}
 	})

@@ -57,13 +57,3 @@ func AppendTerms(list []Term, folded string) []Term {
 // Version is the version of the index. Raise it when a message gets other terms: segments of lower versions are then
 // built again. Segments of version 1 lack the names of files, and those of version 2 tell variants of letters apart.
 const Version = 3
-
-// AppendIndexed appends the terms with which a text is indexed. They include those of version 2, which nodes of release
-// 1.0.0 look up in segments of any version.
-func AppendIndexed(list []Term, text string) []Term {
-	withVariants := FoldVersion2(text)
-	if folded := withoutVariants(withVariants); folded != withVariants {
-		list = AppendTerms(list, folded)
-	}
-	return AppendTerms(list, withVariants)
-}

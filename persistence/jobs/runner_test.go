@@ -92,7 +92,7 @@ func TestMigrateConcurrently(t *testing.T) {
 func TestQueuesOfEarlierReleases(t *testing.T) {
 	t.Parallel()
 	db := newDB(t)
-	queues := []string{"default", "chore", "task", "task2", "task3"}
+	queues := []string{"default", "chore", "task", "task2", "task3", "task7", "task8"}
 	stored, err := db.Pool().Exec(t.Context(), `
 		INSERT INTO river.river_job (kind, args, max_attempts, queue, state)
 		SELECT 'test.queue', '{}', 10, queue, state

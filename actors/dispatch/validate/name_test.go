@@ -101,14 +101,3 @@ func TestCharactersOfNames(t *testing.T) {
 		}
 	}
 }
-
-func TestNewEmojiNamesWaitForUpgrade(t *testing.T) {
-	t.Parallel()
-	for name, want := range map[string]protocol.Revision{"party": 0, "草": 8, "café": 8} {
-		for _, req := range []protocol.RevisionDependent{&protocol.CreateEmoji{Name: name}, &protocol.RenameEmoji{Name: name}} {
-			if got := req.NeededRevision(); got != want {
-				t.Errorf("%T of %s needs revision %d, want %d", req, name, got, want)
-			}
-		}
-	}
-}

@@ -50,7 +50,7 @@ func (f OrphanedForwards) clearBatch(ctx context.Context, deleted []protocol.Mes
 	return clearedAny, err
 }
 
-// RestoreSome restores one batch of forwards after a user has restored something. All nodes need protocol.TrashRevision.
+// RestoreSome restores one batch of forwards after a user has restored something.
 func (f OrphanedForwards) RestoreSome(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), clearForwardsTimeout)
 	defer cancel()
@@ -61,7 +61,7 @@ func (f OrphanedForwards) RestoreSome(ctx context.Context) {
 
 // restoreForwards deletes the content that can't come back anymore, and gives one batch of forwards theirs back.
 func (w *Worker) restoreForwards(ctx context.Context, _ protocol.Instant) (more bool, err error) {
-	if err := w.DB.PurgeTrashedForwards(ctx); err != nil || w.Node.View().LowestRevision() < protocol.TrashRevision {
+	if err := w.DB.PurgeTrashedForwards(ctx); err != nil {
 		return false, err
 	}
 	return OrphanedForwards{DB: w.DB, Cluster: w.Node, Log: w.Log}.restoreBatch(ctx)

@@ -16,11 +16,7 @@ func (w *Worker) escalateReports(ctx context.Context, _ protocol.Instant, after 
 	return next, err
 }
 
-// alertToRemovals waits for a rolling upgrade to end, because older nodes would let every moderator dismiss the alerts.
 func (w *Worker) alertToRemovals(ctx context.Context, now protocol.Instant) (more bool, err error) {
-	if w.Node.View().LowestRevision() < protocol.TrashRevision {
-		return false, nil
-	}
 	changes, err := w.DB.AlertToRemovals(ctx, now)
 	if len(changes.Opened)+len(changes.Changed) > 0 {
 		w.Node.Send(string(protocol.KindInstance), protocol.InstanceKey, &changes)

@@ -66,9 +66,6 @@ func (r *Request) recentMessages(ctx context.Context) (recent []protocol.RecentM
 		if !ok {
 			continue
 		}
-		for _, place := range reply.Places { // from an older node; no stored message has the zero ID
-			recent = append(recent, protocol.RecentMessage{In: place})
-		}
 		for _, m := range reply.Recent {
 			if (readable[m.In.Channel] || !m.In.Group.IsZero()) && !isListed[m] {
 				recent, isListed[m] = append(recent, m), true

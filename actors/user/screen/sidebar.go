@@ -68,7 +68,8 @@ func (r *Request) askSidebar(ctx context.Context, id protocol.CommunityID) (*sid
 		limited, cancel = context.WithDeadline(ctx, r.othersDeadline)
 		defer cancel()
 	}
-	answer, err := r.askCommunity(limited, id)
+	question := &protocol.AskSidebar{Caller: r.Caller, OmitChannels: r.omitsChannels(id)}
+	answer, err := cluster.ReplyAs[protocol.Sidebar](r.Node.Ask(limited, string(protocol.KindCommunity), id.String(), question))
 	if protocol.HasCode(err, protocol.CodeForbidden) {
 		return nil, nil
 	}
@@ -80,28 +81,4 @@ func (r *Request) askSidebar(ctx context.Context, id protocol.CommunityID) (*sid
 		return nil, err
 	}
 	return &sidebar{answer, isUnavailable}, nil
-}
-
-func (r *Request) askCommunity(ctx context.Context, id protocol.CommunityID) (*protocol.Sidebar, error) {
-	ask := func(msg any) (any, error) { return r.Node.Ask(ctx, string(protocol.KindCommunity), id.String(), msg) }
-	if r.Node.View().LowestRevision() >= protocol.FirstScreenRevision {
-		return cluster.ReplyAs[protocol.Sidebar](ask(&protocol.AskSidebar{Caller: r.Caller, OmitChannels: r.omitsChannels(id)}))
-	}
-	s, err := r.DB.SidebarWithoutChannels(ctx, r.Caller.UserID, id)
-	if s == nil || err != nil {
-		return nil, err
-	}
-	list := protocol.ListChannels{CommunityID: id}
-	channels, err := cluster.ReplyAs[[]protocol.Channel](ask(&protocol.Command[protocol.ListChannels]{Caller: r.Caller, Req: list}))
-	var categories *[]protocol.Category
-	if err == nil {
-		command := &protocol.Command[protocol.ListCategories]{Caller: r.Caller, Req: protocol.ListCategories(list)}
-		categories, err = cluster.ReplyAs[[]protocol.Category](ask(command))
-	}
-	if err == nil {
-		s.Channels, s.Categories = *channels, *categories
-	} else if !protocol.HasCode(err, protocol.CodeForbidden) {
-		return nil, err
-	}
-	return s, nil
 }

@@ -1,7 +1,6 @@
 package servertest
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -44,9 +43,6 @@ func expectSidebarAgrees(t *testing.T, n *node, token string, got protocol.Start
 	want := protocol.StartCommunity{Community: got.Community, Channels: []protocol.StartChannel{}, Categories: []protocol.Category{}}
 	if row := replyOrNil[protocol.Community](t, n, token, "/api/community/"+id); row != nil {
 		want.Community = *row
-	}
-	for _, level := range []*string{&got.DefaultNotificationLevel, &want.DefaultNotificationLevel} {
-		*level = cmp.Or(*level, protocol.LevelMentions) // an actor on a node of release 1.0.0 leaves it out
 	}
 	if channels := replyOrNil[[]protocol.Channel](t, n, token, "/api/channels/community/"+id); channels != nil {
 		want.Categories = *replyOrNil[[]protocol.Category](t, n, token, "/api/categories/community/"+id)

@@ -125,8 +125,8 @@ func TestReplaceKeysInCluster(t *testing.T) {
 	socket := dialNative(t, b, session.AccessToken)
 	socket.awaitEvent("ready")
 
-	const downloadFromOlderNode = `INSERT INTO audit_entry (id, kind, source, actor_id) VALUES ($1, 'backup.download', 'USER', $1)`
-	if _, err := connectDatabase(t, database).Exec(within(t), downloadFromOlderNode, k.secondID); err != nil {
+	const downloadWithKeys = `INSERT INTO key_holder VALUES ($1, $1, now())`
+	if _, err := connectDatabase(t, database).Exec(within(t), downloadWithKeys, k.secondID); err != nil {
 		t.Fatal(err)
 	}
 	runCommand(t, "user", "make-owner", "--undo", "--data", b.data, "second")

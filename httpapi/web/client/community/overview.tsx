@@ -68,7 +68,7 @@ function About({ community }: { community: Community }) {
     const retention = mayInCommunity("DELETE_COMMUNITY", id)
       ? { messageRetentionDays, fileRetentionDays, logRetentionDays }
       : {};
-    // Only if changed: a community has no language until someone chooses one, and older nodes don't know the level.
+    // Only if changed: a community has no language until someone chooses one.
     const chosen = { language: draft.language, defaultNotificationLevel: draft.defaultNotificationLevel };
     await command("community.update", { id, name: name.trim(), description, avatar, banner, ...chosen, ...retention });
     setDraft({});

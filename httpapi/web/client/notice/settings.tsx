@@ -23,11 +23,9 @@ import { playSound } from "./sound";
 
 const change = (next: UpdateNotificationSettings) => void changePreference(next).catch(toastFailure);
 
-/** Without a level, the user follows each community's default. Old nodes refuse the flag, so it is sent only if needed. */
+/** Without a level, the user follows each community's default. */
 function changeLevel(level: Level | "") {
-  const defaultChannelLevel = level || "mentions";
-  const needsFlag = !level || defaultChannelLevel === preference.peek()?.defaultChannelLevel;
-  change({ defaultChannelLevel, ...(needsFlag && { overridesCommunities: !!level }) });
+  change({ defaultChannelLevel: level || "mentions", overridesCommunities: level === "mentions" });
 }
 
 /** The settings page for notifications. Every change applies at once. */

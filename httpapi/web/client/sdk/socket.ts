@@ -283,7 +283,7 @@ export class Socket {
       resume: session ? { session, n: this.#lastEvent, at: this.#positions.all() } : undefined,
       ...this.#env.hello,
       focus: this.#inFocus.channels,
-      // Version 2 implies the next six. A node of release 1.0 has only version 1.
+      // Version 2 implies the next six. A server of release 1.0 has only version 1.
       passive: true,
       reactions: "counts",
       dittos: true,

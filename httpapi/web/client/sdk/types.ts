@@ -2711,7 +2711,7 @@ export interface CommunityPermissions {
   hold?: Hold;
   /** absent: none */
   lockdown?: Lockdown;
-  /** absent if an older node answers */
+  /** absent before release 1.1.0 */
   memberCount?: number;
   /** of members; a client can spread its reloads after an event by it */
   onlineCount: number;
