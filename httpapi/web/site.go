@@ -166,6 +166,10 @@ func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, head, noScript 
 		content, _ = fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
 	}
 	w.Header().Set("Cache-Control", "no-cache")
+	// The client asks for this when a session ends, because scripts can't delete the files that the browser has cached.
+	if r.URL.RawQuery == "clear-cache" && r.Method == http.MethodHead && r.Header.Get("Sec-Fetch-Site") == "same-origin" {
+		w.Header().Set("Clear-Site-Data", `"cache"`)
+	}
 	if !s.isBuiltIn {
 		http.ServeContent(w, r, page, noTime, bytes.NewReader(appendNoScript(content, noScript)))
 		return

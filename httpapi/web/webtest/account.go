@@ -57,10 +57,15 @@ func (p *Person) SetUpInstance(name, community string) {
 	p.login(name)
 }
 
-// LogOut logs the user out with a REST request, whatever page is open.
+// LogOut logs the user out with a REST request, whatever page is open. It waits for a client that then loads again.
 func (p *Person) LogOut() {
 	p.t.Helper()
-	Ask[any](p, "POST", "/api/auth/logout", nil)
+	evalNow[bool](p, `{
+		const reloads = !!(window.app && localStorage["was-in"]) && !/^\/(reset|confirm-email|sso)/.test(location.pathname);
+		ask("POST", "/api/auth/logout").then(() => globalThis.awaitsLogout = reloads);
+		globalThis.awaitsLogout = true;
+	}`)
+	p.Until(`!globalThis.awaitsLogout`)
 }
 
 // SetUp calls SetUpInstance and opens the client.

@@ -1,6 +1,6 @@
 import { useLoad } from "../parts/use-load";
 import type { Tokens } from "../sdk/types";
-import { wasLoggedInKey } from "../state/me";
+import { startOver, wasLoggedInKey } from "../state/me";
 import { deleteStoredData } from "../state/stored-data";
 import { setAccessToken } from "../wire/access";
 import { connect, disconnect, read } from "../wire/connection";
@@ -34,5 +34,5 @@ export async function deleteAccount(currentPassword: string, erase: boolean) {
   }
   remember(wasLoggedInKey, undefined);
   await deleteStoredData();
-  location.assign("/");
+  startOver("/");
 }

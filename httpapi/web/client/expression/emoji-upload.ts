@@ -2,7 +2,6 @@ import { signal } from "@preact/signals";
 import { convertIfHeic } from "../state/heic";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { connectionState } from "../wire/connection";
 import { emojiPicture } from "./emoji-picture";
 import type { ExpressionKind } from "./kind";
 
@@ -20,9 +19,6 @@ export interface EmojiUpload {
 
 /** They go on when the user leaves the settings. */
 export const emojiUploads = signal<readonly EmojiUpload[]>([]);
-connectionState.subscribe((state) => {
-  if (state === "ended") emojiUploads.value = [];
-});
 
 /** Adds files as emoji or stickers. Their results replace those of the earlier files, unless some of these still wait. */
 export function uploadEmoji(kind: ExpressionKind, communityId: string, files: readonly File[]) {

@@ -36,7 +36,7 @@ export function restoreWhenOffline() {
       me.value ??= copy.user;
     });
   });
-  phase.subscribe((now) => now === "out" && loader.clear()); // the next user must not see it
+  phase.subscribe((now) => now === "out" && loader.clear()); // see `oneTimeRoutes`
 }
 
 /**

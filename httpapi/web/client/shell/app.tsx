@@ -24,7 +24,7 @@ import { call, cameraOn } from "../state/call";
 import { communities, communityOf } from "../state/community";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
-import { me, needsFactor, phase } from "../state/me";
+import { me, needsFactor } from "../state/me";
 import { drawer, narrow } from "../state/panel";
 import { isServerOwner } from "../state/permission";
 import { useLeaveForPublicPage } from "../state/public-page";
@@ -32,6 +32,7 @@ import { hasProbations } from "../state/retention";
 import { isSettings, lastCommunity, route } from "../state/route";
 import { unreadInInbox } from "../state/saved";
 import { exclusionHere } from "../state/staff-message";
+import { shownPhase } from "../state/storage-owner";
 import { text } from "../text";
 import * as css from "./app.module.css";
 import { Drawer } from "./drawer";
@@ -62,15 +63,16 @@ if (!lastCommunity()) loadStart().catch(() => undefined);
 
 export function App() {
   useTitle();
+  const phase = shownPhase.value;
   return (
     <>
-      {phase.value === "in" && <RegionKeys />}
-      <Boundary resetOn={phase.value}>
+      {phase === "in" && <RegionKeys />}
+      <Boundary resetOn={phase}>
         <Page />
       </Boundary>
-      {(phase.value === "in" ? isSettings(route.value) : phase.value !== "unreachable") && <ConnectionBar floating />}
+      {(phase === "in" ? isSettings(route.value) : phase !== "unreachable") && <ConnectionBar floating />}
       {call.value && cameraOn.value && <SelfView />}
-      {phase.value === "in" && !isApplicant.value && <FinderDialogs />}
+      {phase === "in" && !isApplicant.value && <FinderDialogs />}
       <LoadErrorBar />
       <Toasts />
     </>
@@ -78,7 +80,7 @@ export function App() {
 }
 
 function Page() {
-  switch (phase.value) {
+  switch (shownPhase.value) {
     case "in":
       return <LoggedIn />;
     case "starting":

@@ -16,5 +16,4 @@ onResync(() => loader.resync());
 connectionState.subscribe((state) => {
   if (state !== "connecting") isDisconnected.value = state === "waiting";
   if (state === "online") loader.resume();
-  if (state === "ended") loader.clear();
 });

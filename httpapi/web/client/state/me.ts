@@ -1,4 +1,4 @@
-import { effect, signal } from "@preact/signals";
+import { signal } from "@preact/signals";
 import type { Failure } from "../sdk/failure";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../sdk/types";
 import { clearAccessToken, renewAccessToken, setAccessToken } from "../wire/access";
@@ -12,8 +12,9 @@ import { deleteOfflineCopy } from "./file-store";
 import { fromScreen, loadWithScreen, onInitialData, requestInitialData } from "./initial-data";
 import { forgetKnownLists } from "./known-lists";
 import { loadable } from "./loader";
+import { route } from "./route";
 import { setupToken } from "./setup-token";
-import { deleteStoredData } from "./stored-data";
+import { clearHttpCache, closeNotifications, deleteStoredData } from "./stored-data";
 
 /**
  * Whether a user is logged in: "in" or "out". "setup": the instance is new, and somebody has to set it up first;
@@ -25,8 +26,12 @@ export const phase = signal<Phase>("starting");
 export const me = signal<PublicUser | undefined>(undefined);
 export const instance = signal<PublicSettings | undefined>(undefined);
 
-/** Whether the login has ended without the user logging out in this browser. */
-export const loginEnded = signal(false);
+/** The sessionStorage entry with the path that was open when the login ended. */
+export const endedAtKey = "ended-at";
+export const isWhereLoginEnded = () => sessionStorage.getItem(endedAtKey) === location.pathname;
+
+/** Whether the login has ended without the user logging out in this tab. */
+export const loginEnded = signal(isWhereLoginEnded());
 
 /** Whether the user has logged out, and the page is about to load again. */
 export const isLoggingOut = signal(false);
@@ -35,7 +40,8 @@ export const isLoggingOut = signal(false);
 export const needsFactor = signal(false);
 
 /**
- * The localStorage entry that exists while a user is logged in. It says at the start what to load first.
+ * The localStorage entry that exists while a user is logged in. It says at the start what to load first. Its value is
+ * "new" until the stored data is known to be that user's, and then "yes" (storage-owner.ts).
  */
 export const wasLoggedInKey = "was-in";
 
@@ -55,11 +61,11 @@ export async function start() {
   if (wasLoggedIn) showClient();
   try {
     await renewal;
-    if (!wasLoggedIn) showClient();
+    if (!wasLoggedIn) showClientAfterLogin();
   } catch (reason) {
     if ((reason as Failure).status === 401) {
-      disconnect();
-      await showLogin(publicInfo).catch(retry);
+      if (wasLoggedIn) endLogin();
+      else await showLogin(publicInfo).catch(retry);
     } else if (!wasLoggedIn) retry(reason as Failure); // a connection that was started retries by itself
   }
 }
@@ -71,11 +77,15 @@ function retry(failure?: Failure) {
 
 /** Shows the client for a user who is logged in, and connects. */
 function showClient() {
-  remember(wasLoggedInKey, "yes");
   loginEnded.value = false;
   phase.value = "in";
   connect();
   requestInitialData();
+}
+
+function showClientAfterLogin() {
+  remember(wasLoggedInKey, "new");
+  showClient();
 }
 
 /** Fetches what the pages for visitors need. */
@@ -90,6 +100,7 @@ async function showLogin(publicInfo = fetchPublicInfo()) {
   clearAccessToken();
   remember(wasLoggedInKey, undefined);
   void deleteOfflineCopy();
+  closeNotifications().catch(() => undefined);
   forgetKnownLists();
   me.value = undefined;
   const [status, settings] = await publicInfo;
@@ -104,7 +115,7 @@ export async function enter(tokens: Tokens, prepare?: () => Promise<unknown>) {
   forgetRetryKey();
   setAccessToken(tokens.accessToken);
   await prepare?.();
-  showClient();
+  showClientAfterLogin();
 }
 
 export async function updateProfile(change: UpdateProfile) {
@@ -117,7 +128,31 @@ export async function logout() {
   remember(wasLoggedInKey, undefined);
   remember(pendingLogoutKey, "yes");
   await Promise.allSettled([endSession(), deleteStoredData(), cacheStorage?.delete("share")]);
-  location.assign("/"); // loading the page again drops all data of this user
+  startOver("/");
+}
+
+/**
+ * Hides everything at once, and loads the page again. A page never serves a second login, so no module has to clear its
+ * memory. Other ways to navigate would leave the page in the back/forward cache.
+ */
+export function startOver(path?: string) {
+  phase.value = "starting";
+  addEventListener("beforeunload", (event) => event.stopImmediatePropagation(), { capture: true }); // no offer to stay
+  if (path) history.replaceState(null, "", path);
+  location.reload();
+}
+
+/** These pages show nothing of an account, and their links work only once. */
+const oneTimeRoutes = ["reset", "confirm-email", "sso"];
+
+/** Leaves a login that has ended elsewhere. Drafts and unsent messages stay in the storage, in case their author returns. */
+function endLogin() {
+  disconnect();
+  remember(wasLoggedInKey, undefined);
+  sessionStorage.setItem(endedAtKey, location.pathname);
+  loginEnded.value = true;
+  clearHttpCache();
+  route.subscribe(({ at }) => (oneTimeRoutes.includes(at) ? void showLogin().catch(retry) : startOver()));
 }
 
 /** Returns whether the server has confirmed it in time. */
@@ -129,8 +164,7 @@ async function endSession(): Promise<boolean> {
 }
 
 // Without a connection, the server can't tell this tab that the user has logged out in another.
-const followLogout = () =>
-  phase.peek() === "in" && !isLoggingOut.peek() && !recall(wasLoggedInKey) && location.reload();
+const followLogout = () => phase.peek() === "in" && !isLoggingOut.peek() && !recall(wasLoggedInKey) && endLogin();
 addEventListener("storage", ({ key }) => key === pendingLogoutKey && followLogout());
 addEventListener("storage", ({ key, newValue }) => key === wasLoggedInKey && !newValue && forgetKnownLists());
 document.addEventListener("visibilitychange", followLogout);
@@ -158,8 +192,8 @@ on("userProfileUpdated", (change) => {
 });
 
 // The server has ended the login.
-effect(() => {
-  if (connectionState.value !== "ended") return;
-  loginEnded.value = true;
-  showLogin().catch(retry);
+connectionState.subscribe((state) => {
+  if (state !== "ended") return;
+  cacheStorage?.delete("share").catch(() => undefined);
+  endLogin();
 });

@@ -1,11 +1,28 @@
+import { desktopNotifications, serviceWorker } from "../wire/secure";
 import { deleteStoredFiles } from "./file-store";
 
-/** Matches the localStorage entries with what a user has written, and with the conversations that they have opened. */
-const personalKey = /^(outbox$|uploads$|recent$|known-lists$|draft:|unread:|small:|channel:)/;
+/** Matches the entries about the device, or about a login in progress. Every other entry belongs to the user. */
+const deviceKey =
+  /^((look|members|hidesCallChat|muted|call|push|\w+Offer|ignoredAddressWarning|keeper|was-in|logging-out|refresh-key|sso|registering|setup-token)$|language|cached-language|display-name |link-events-seen-|folded:)/;
 
-/** Deletes the user's drafts, unsent messages, files and offline copy. The page must load again afterwards. */
+export function deleteEntries(storage: Storage) {
+  for (const key of Object.keys(storage)) if (!deviceKey.test(key)) storage.removeItem(key);
+}
+
+/** Deletes all that the browser has of the user. The page must load again afterwards. */
 export async function deleteStoredData() {
-  await deleteStoredFiles().catch(() => undefined); // there are none
-  for (const storage of [localStorage, sessionStorage])
-    for (const key of Object.keys(storage)) if (personalKey.test(key)) storage.removeItem(key);
+  clearHttpCache();
+  await Promise.allSettled([deleteStoredFiles(), closeNotifications()]);
+  deleteEntries(localStorage);
+  deleteEntries(sessionStorage);
+}
+
+/** Only a header of the server can delete cached files. If this fails, the next user's login tries again. */
+export function clearHttpCache() {
+  fetch("/?clear-cache", { method: "HEAD", keepalive: true }).catch(() => undefined);
+}
+
+export async function closeNotifications() {
+  if (desktopNotifications?.permission !== "granted") return;
+  for (const one of (await (await serviceWorker?.getRegistration())?.getNotifications()) ?? []) one.close();
 }

@@ -91,7 +91,9 @@ class User {
     this.device.setCondition("up");
     await this.use(tab);
     await this.device.pass(2 * minute);
-    return this.use(tab);
+    const client = await this.use(tab);
+    await this.device.pass(second); // the page loads again if its login has ended
+    return client;
   }
 }
 
