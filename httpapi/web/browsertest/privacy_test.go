@@ -181,6 +181,7 @@ func deleteKeepingMessages(t *testing.T, victor, bea, oskar *webtest.Person) {
 	inbox.See("victor messaged you")
 	inbox.See("@victor")
 
+	victor.Open("/healthz") // the client would load again before the answer arrives
 	webtest.Ask[any](victor, "DELETE", "/api/account", object{"currentPassword": webtest.Password})
 	tabs := map[string]*webtest.Person{"thread": bea, "pins": pins, "search": search, "dm": direct, "inbox": inbox}
 	for name, tab := range tabs {
