@@ -248,3 +248,24 @@ func TestMigrationKeepsEmailLanguages(t *testing.T) {
 		t.Errorf("the account's language is %q: %v", got, err)
 	}
 }
+
+func TestMigrationDropsSurplusSelectors(t *testing.T) {
+	t.Parallel()
+	db := pgtest.Empty(t)
+	if err := db.MigrateTo(t.Context(), 192); err != nil {
+		t.Fatal(err)
+	}
+	const oversized = `repeat(chr(65039), 9) || 'a' || repeat(chr(65039), 33000) || 'b'`
+	run(t, db, `INSERT INTO app_user (id, username, password_hash, bio, status)
+		VALUES ($1, 'u', 'x', `+oversized+`, repeat(chr(10084) || chr(65039), 128))`, protocol.UserID{1})
+	if _, err := newMigrator(t, db).Up(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	var bio, status string
+	if err := db.Pool().QueryRow(t.Context(), `SELECT bio, status FROM app_user`).Scan(&bio, &status); err != nil {
+		t.Fatal(err)
+	}
+	if bio != "a\uFE0Fb" || protocol.CountCharacters(status) != 128 || len(status) != 128*6 {
+		t.Errorf("the bio is %+.20q, and the status has %d bytes", bio, len(status))
+	}
+}

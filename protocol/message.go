@@ -312,8 +312,10 @@ type UserTyping struct {
 	Sender               *Sender    `json:"sender,omitempty"` // only with IsTyping
 }
 
-// CountCharacters returns the length of a string as the limits of the API count it: in code points, without
-// variation selectors, which only choose between the text and the picture form of an emoji.
+// CountCharacters returns the length of a string as the upper limits of the API count it: in code points, without variation
+// selectors, which only choose between the text and the picture form of an emoji. If most code points are selectors, it counts
+// those instead. So a text within a limit has at most 7 bytes for each allowed character.
 func CountCharacters(s string) int {
-	return utf8.RuneCountInString(s) - strings.Count(s, "\uFE0E") - strings.Count(s, "\uFE0F")
+	selectors := strings.Count(s, "\uFE0E") + strings.Count(s, "\uFE0F")
+	return max(utf8.RuneCountInString(s)-selectors, selectors)
 }

@@ -40,13 +40,12 @@ func NewPoll(req protocol.CreatePoll, now protocol.Instant) (*protocol.Poll, err
 // pollText returns a text in one line, without outer spaces.
 func pollText(field, text string, limit int) (string, error) {
 	text = strings.Join(strings.Fields(text), " ")
-	const maxBytesPerCharacter = 8 // CountCharacters doesn't count variation selectors
 	switch {
 	case !Storable(text):
 		return "", invalid(field, "isText", field+" must not contain NUL or invalid characters")
 	case !names.Visible(text):
 		return "", invalid(field, "isNotEmpty", field+" must have a character that can be seen")
-	case protocol.CountCharacters(text) > limit || len(text) > limit*maxBytesPerCharacter:
+	case protocol.CountCharacters(text) > limit:
 		return "", invalid(field, "maxLength", fmt.Sprintf("%s must not be longer than %d characters", field, limit))
 	}
 	return text, nil

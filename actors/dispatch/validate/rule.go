@@ -226,7 +226,12 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 	isText, isMin := kindOf(t) == reflect.String, name == "min"
 	expectedType, measure := gjson.Number, func(v jsonValue) float64 { return v.Num }
 	if isText {
-		expectedType, measure = gjson.String, func(v jsonValue) float64 { return float64(protocol.CountCharacters(v.Str)) }
+		expectedType, measure = gjson.String, func(v jsonValue) float64 {
+			if isMin { // selectors alone must not reach a minimum
+				v.Str = protocol.WithoutVariationSelectors(v.Str)
+			}
+			return float64(protocol.CountCharacters(v.Str))
+		}
 	}
 	var r rule
 	switch {

@@ -91,17 +91,26 @@ func furtherTextRows() (rows []row) {
 	return rows
 }
 
-// writeRow sends a row in a new scene, as the least privileged persona that may.
-func (w *erasureWalk) writeRow(r row) {
+// writerOf returns the least privileged persona that may send a row, unless the row writes no text.
+func (m *markers) writerOf(r row) (writer persona, ok bool) {
 	letters := "mMACIB"
 	if r.name == r.op.Name { // a variant for owners only repeats the request in a hidden channel
 		letters += "O"
 	}
 	i := strings.IndexAny(letters, r.cells)
-	if i < 0 || r.op.Method == http.MethodGet || len(w.textFields(r.op)) == 0 || w.exceptions.allow(r.name, "-", "skipped") {
+	if i < 0 || r.op.Method == http.MethodGet || len(m.textFields(r.op)) == 0 || m.exceptions.allow(r.name, "-", "skipped") {
+		return persona{}, false
+	}
+	return personaOf(letters[i]), true
+}
+
+// writeRow sends a row in a new scene.
+func (w *erasureWalk) writeRow(r row) {
+	writer, ok := w.writerOf(r)
+	if !ok {
 		return
 	}
-	s := w.stage.newSceneFor(w.t, personaOf(letters[i]), r.request)
+	s := w.stage.newSceneFor(w.t, writer, r.request)
 	got := w.write(call{r.op, s.fill(w.t, r.request)}, s.token)
 	switch {
 	case got.status >= 300:
