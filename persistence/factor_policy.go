@@ -22,6 +22,8 @@ var (
 	selectLacksFactor  = query(`SELECT ` + lacksFactor("$1"))
 	setFactorPolicy    = query(`UPDATE instance_settings SET two_factor_required = $1`)
 
+	selectMeetingFactorPolicy = query(`SELECT u.id FROM unnest($1::uuid[]) u (id) WHERE NOT ` + lacksFactor("u.id"))
+
 	selectUserWithBots = query(`SELECT $1::uuid UNION ALL SELECT user_id FROM bot WHERE owner_id = $1`)
 
 	selectHasPrivilegedRole = query(`
@@ -49,6 +51,11 @@ func (db *DB) SetFactorPolicy(ctx context.Context, policy protocol.FactorPolicy)
 // LacksFactor returns protocol.Caller.LacksFactor for a user or bot who isn't the caller.
 func (db *DB) LacksFactor(ctx context.Context, user protocol.UserID) (bool, error) {
 	return readValueOrZero[bool](ctx, db, "check two-factor policy", selectLacksFactor, user)
+}
+
+// MeetingFactorPolicy returns those of the users and bots whose privileges the policy doesn't suspend.
+func (db *DB) MeetingFactorPolicy(ctx context.Context, users []protocol.UserID) ([]protocol.UserID, error) {
+	return listRows(ctx, db, "check two-factor policy", pgx.RowTo[protocol.UserID], selectMeetingFactorPolicy, users)
 }
 
 // UserWithBots lists a user and the bots that the user owns.

@@ -183,6 +183,8 @@ type RoleAssigned struct {
 type UserKicked struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
-	ModeratorID UserID      `json:"moderatorId"` // equals UserID if the member left, or the account was deleted
-	Reason      *string     `json:"reason,omitempty"`
+	// ModeratorID equals UserID if the member left, or the account was deleted. Otherwise it is all zeros, except for readers of
+	// the moderation log.
+	ModeratorID UserID  `json:"moderatorId"`
+	Reason      *string `json:"reason,omitempty"` // only for the user and for readers of the moderation log
 }

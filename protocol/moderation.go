@@ -246,22 +246,22 @@ type (
 	UserBanned struct {
 		CommunityID CommunityID `json:"communityId"`
 		UserID      UserID      `json:"userId"`
-		ModeratorID UserID      `json:"moderatorId"`
-		Reason      *string     `json:"reason,omitempty"`
+		ModeratorID UserID      `json:"moderatorId"`         // all zeros, except for readers of the moderation log
+		Reason      *string     `json:"reason,omitempty"`    // only for the user and for readers of the moderation log
 		ExpiresAt   *Instant    `json:"expiresAt,omitempty"` // absent: never
 	}
 	// UserUnbanned reports that a user's ban was lifted. The community's members get it, but not that user.
 	UserUnbanned struct {
 		CommunityID CommunityID `json:"communityId"`
 		UserID      UserID      `json:"userId"`
-		ModeratorID UserID      `json:"moderatorId"`
+		ModeratorID UserID      `json:"moderatorId"` // all zeros, except for readers of the moderation log
 	}
 	// UserTimedOut reports that a member was timed out. All members of the community get it.
 	UserTimedOut struct {
 		CommunityID     CommunityID `json:"communityId"`
 		UserID          UserID      `json:"userId"`
-		ModeratorID     UserID      `json:"moderatorId"`
-		Reason          *string     `json:"reason,omitempty"`
+		ModeratorID     UserID      `json:"moderatorId"`      // all zeros, except for readers of the moderation log
+		Reason          *string     `json:"reason,omitempty"` // only for the user and for readers of the moderation log
 		DurationSeconds int         `json:"durationSeconds"`
 		ExpiresAt       Instant     `json:"expiresAt"`
 	}
@@ -269,7 +269,7 @@ type (
 	TimeoutRemoved struct {
 		CommunityID CommunityID `json:"communityId"`
 		UserID      UserID      `json:"userId"`
-		ModeratorID UserID      `json:"moderatorId"`
-		Reason      *string     `json:"reason,omitempty"`
+		ModeratorID UserID      `json:"moderatorId"`      // all zeros, except for readers of the moderation log
+		Reason      *string     `json:"reason,omitempty"` // only for the user and for readers of the moderation log
 	}
 )

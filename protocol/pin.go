@@ -78,6 +78,6 @@ type (
 	MessageUnpinned struct {
 		MessageID  MessageID `json:"messageId"`
 		ChannelID  ChannelID `json:"channelId"`
-		UnpinnedBy UserID    `json:"unpinnedBy"`
+		UnpinnedBy UserID    `json:"unpinnedBy"` // all zeros if someone other than its author deletes the message
 	}
 )

@@ -223,14 +223,17 @@ func (s *State) observes(user protocol.UserID, c protocol.Channel) bool {
 	return sightOf(s.member(user), s.channelFor(c, user)) == listed
 }
 
-// possibleObservers returns the members whose roles can list a channel without reading it. Usually they are few.
+// possibleObservers returns the members whose roles can list a channel without reading it, or read the moderation log.
+// Usually they are few.
 func (r *roster) possibleObservers() []protocol.UserID {
 	if r.observers != nil {
 		return r.observers
 	}
 	r.observers = []protocol.UserID{}
 	for u, set := range r.members {
-		if has := set.actions.Has; has(protocol.ActionUpdateChannel) || has(protocol.ActionReadChannel) && !has(protocol.ActionReadMessage) {
+		has := set.actions.Has
+		listsOnly := has(protocol.ActionReadChannel) && !has(protocol.ActionReadMessage)
+		if listsOnly || has(protocol.ActionUpdateChannel) || has(protocol.ActionViewModerationLogs) {
 			r.observers = append(r.observers, u)
 		}
 	}

@@ -36,6 +36,7 @@ type result struct {
 	reply         any
 	err           error
 	events        []protocol.Event
+	received      map[protocol.UserID][]protocol.Event // by the sockets in socketTopics
 	moveSockets   []protocol.MoveSockets
 	removeSockets []protocol.RemoveSockets
 	asks          []turn.Ask
@@ -121,11 +122,19 @@ func (w *world) complete(out turn.Outcome, err error) result {
 
 // publish records the events and changes of topics of an Outcome, and applies them to socketTopics.
 func (w *world) publish(r *result, out turn.Outcome) {
+	if r.received == nil {
+		r.received = map[protocol.UserID][]protocol.Event{}
+	}
 	r.moveSockets = append(r.moveSockets, out.MoveSockets...)
 	w.applyTopics(out.MoveSockets...)
 	for _, e := range out.Events {
 		r.trace = append(r.trace, e.Name)
 		w.applyToClientLists(e)
+		for u, topics := range w.socketTopics {
+			if !e.BotsOnly && !topics[e.Without] && slices.ContainsFunc(e.Topics, func(t protocol.Topic) bool { return topics[t] }) {
+				r.received[u] = append(r.received[u], e)
+			}
+		}
 	}
 	r.events = append(r.events, out.Events...)
 	for _, e := range out.RemoveSockets {

@@ -290,11 +290,9 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 }
 
 func (s *State) removeByModerator(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: t.Caller.UserID}
-	e := s.toMembersAnd(user, protocol.EventUserKicked.With(payload))
-	return s.endMembership(user, e, func(ctx context.Context) (persistence.LostAccess, error) {
-		act := s.logEntry(t, user, protocol.LogKick, nil /* reason */)
-		act.ErrIfOwner = errKickRank
+	act := s.logEntry(t, user, protocol.LogKick, nil /* reason */)
+	act.ErrIfOwner = errKickRank
+	return s.removeBySanction(act, nil /* until */, nil /* reply */, func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.RemoveMember(ctx, t.Lease, act)
 	})
 }
@@ -311,16 +309,9 @@ func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Out
 	// Only the caller's own devices get this event. It makes them load their list of communities again.
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
 	e := protocol.EventUserKicked.With(payload).To(protocol.UserTopic(user))
-	return s.endMembership(user, e, func(ctx context.Context) (persistence.LostAccess, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.LeaveCommunity(ctx, t.Lease, s.id, user, errLastAdminLeaves)
-	})
-}
-
-// endMembership deletes a membership with remove, and publishes the event.
-func (s *State) endMembership(
-	user protocol.UserID, e protocol.Event, remove func(context.Context) (persistence.LostAccess, error),
-) (turn.Outcome, error) {
-	return turn.AwaitResult(remove, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
+	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
 		return s.memberRemoved(t, user, lost.Aliases, nil /* reply */, e)
 	})
 }
@@ -329,11 +320,6 @@ func (s *State) endMembership(
 // instance owner, and protects those also from other instance owners.
 func (s *State) outranks(caller protocol.Caller, member protocol.UserID) bool {
 	return rules.Outranks(s.callerStanding(caller), s.standing(member))
-}
-
-// toMembersAnd addresses an event to all members and to a user who may have left the community.
-func (s *State) toMembersAnd(user protocol.UserID, e protocol.Event) protocol.Event {
-	return e.To(protocol.UserTopic(user), protocol.CommunityTopic(s.id))
 }
 
 func (s *State) channelIDs() []protocol.ChannelID {

@@ -58,19 +58,27 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	if !s.callerActions(t.Caller).Has(protocol.ActionUnbanUser) {
 		terms.ErrIfShorter = errBanIsLonger
 	}
-	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.BanMember(ctx, t.Lease, entry, terms)
-	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		reply := moderationReply("User banned successfully")
-		event := protocol.EventUserBanned.With(protocol.UserBanned{
-			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
-			ExpiresAt: req.ExpiresAt,
+	return s.removeBySanction(entry, req.ExpiresAt, moderationReply("User banned successfully"),
+		func(ctx context.Context) (persistence.LostAccess, error) {
+			return s.db.BanMember(ctx, t.Lease, entry, terms)
 		})
-		if !s.roster.has(entry.Target) { // gets no event, or a moderator could show a text to any user
-			return turn.Outcome{Reply: reply, Events: []protocol.Event{s.toMembers(event)}}, nil
+}
+
+// removeBySanction stores a kick or a ban that ends at until, and takes its target out of the state and its topics.
+func (s *State) removeBySanction(
+	act persistence.ModerationAct, until *protocol.Instant, reply any, store func(context.Context) (persistence.LostAccess, error),
+) (turn.Outcome, error) {
+	var lost persistence.LostAccess
+	return s.awaitSanction(func(ctx context.Context) (err error) {
+		lost, err = store(ctx)
+		return err
+	}, func(t turn.Turn, logReaders []protocol.UserID) (out turn.Outcome, err error) {
+		removal := s.removal(act, until)
+		out.Reply = reply
+		if s.roster.has(act.Target) {
+			out, err = s.memberRemoved(t, act.Target, lost.Aliases, reply)
 		}
-		// memberRemoved takes the user out of the state and its topics. lost.Aliases are the user's former alias groups.
-		return s.memberRemoved(t, entry.Target, lost.Aliases, reply, s.toMembersAnd(entry.Target, event))
+		return s.withSanctionEvents(out, t.Now, logReaders, removal), err
 	})
 }
 
@@ -78,11 +86,14 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 func (s *State) unbanMember(t turn.Turn, req protocol.UnbanMember) (turn.Outcome, error) {
 	entry := s.logEntry(t, req.UserID, protocol.LogUnban, req.Reason)
 	entry.ErrIfUnchanged = errNotBanned
-	return turn.Await(func(ctx context.Context) error {
+	return s.awaitSanction(func(ctx context.Context) error {
 		return s.db.UnbanMember(ctx, t.Lease, entry)
-	}, func(turn.Turn) (turn.Outcome, error) {
-		event := protocol.EventUserUnbanned.With(protocol.UserUnbanned{CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator})
-		return turn.Outcome{Reply: moderationReply("User unbanned successfully"), Events: []protocol.Event{s.toMembers(event)}}, nil
+	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
+		event := func(by protocol.UserID, _ *string) protocol.Event {
+			return protocol.EventUserUnbanned.With(protocol.UserUnbanned{CommunityID: s.id, UserID: entry.Target, ModeratorID: by})
+		}
+		out := turn.Outcome{Reply: moderationReply("User unbanned successfully")}
+		return s.withSanctionEvents(out, t.Now, logReaders, sanction{act: entry, event: event}), nil
 	})
 }
 
@@ -104,14 +115,8 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 	if cleanup.Since != 0 {
 		entry.Metadata = protocol.LogDetails{DeleteMessageSeconds: *req.DeleteMessageSeconds}.JSON()
 	}
-	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.KickMember(ctx, t.Lease, entry)
-	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		event := s.toMembersAnd(entry.Target, protocol.EventUserKicked.With(protocol.UserKicked{
-			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
-		}))
-		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User kicked successfully"), event)
-	})
+	return s.removeBySanction(entry, nil /* until */, moderationReply("User kicked successfully"),
+		func(ctx context.Context) (persistence.LostAccess, error) { return s.db.KickMember(ctx, t.Lease, entry) })
 }
 
 // timeoutMember prevents a member from writing and moderating for some time. The reply comes when all channels enforce it.
@@ -141,17 +146,26 @@ func (s *State) startTimeout(t turn.Turn, req protocol.TimeoutMember, reply any)
 	entry.Metadata = protocol.LogDetails{
 		DurationSeconds: req.DurationSeconds, ExpiresAt: &until, DeleteMessageSeconds: protocol.ValueOr(req.DeleteMessageSeconds, 0),
 	}.JSON()
-	return turn.Await(func(ctx context.Context) error {
+	return s.awaitSanction(func(ctx context.Context) error {
 		return s.db.TimeoutMember(ctx, t.Lease, entry, until)
-	}, func(t turn.Turn) (turn.Outcome, error) {
+	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
 		s.timeouts[entry.Target] = until
-		event := s.toMembers(protocol.EventUserTimedOut.With(protocol.UserTimedOut{
-			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
-			DurationSeconds: req.DurationSeconds, ExpiresAt: until,
-		}))
-		success := turn.Outcome{Reply: reply}
-		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), s.withMemberUpdate(t.Now, entry.Target, event)...)
+		return s.timeoutChanged(t, entry, logReaders, reply, func(by protocol.UserID, reason *string) protocol.Event {
+			return protocol.EventUserTimedOut.With(protocol.UserTimedOut{
+				CommunityID: s.id, UserID: entry.Target, ModeratorID: by, Reason: reason,
+				DurationSeconds: req.DurationSeconds, ExpiresAt: until,
+			})
+		})
 	})
+}
+
+// timeoutChanged publishes the start or end of a timeout, and replies when all channels know of it.
+func (s *State) timeoutChanged(
+	t turn.Turn, act persistence.ModerationAct, logReaders []protocol.UserID, reply any, event func(protocol.UserID, *string) protocol.Event,
+) (turn.Outcome, error) {
+	success := turn.Outcome{Reply: reply}
+	out, err := s.invalidateAccess(t, []protocol.UserID{act.Target}, replyIfAcknowledged(success), s.withMemberUpdate(t.Now, act.Target)...)
+	return s.withSanctionEvents(out, t.Now, logReaders, sanction{act: act, event: event, reachesTarget: s.roster.has(act.Target)}), err
 }
 
 // removeTimeout ends the timeout of a user with a lower rank. Only instance owners can end their own.
@@ -164,15 +178,16 @@ func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Out
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogRemoveTimeout, req.Reason)
 	entry.ErrIfUnchanged = errNotTimedOut
-	return turn.Await(func(ctx context.Context) error {
+	return s.awaitSanction(func(ctx context.Context) error {
 		return s.db.RemoveTimeout(ctx, t.Lease, entry)
-	}, func(t turn.Turn) (turn.Outcome, error) {
+	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
 		delete(s.timeouts, entry.Target)
-		event := s.toMembers(protocol.EventTimeoutRemoved.With(protocol.TimeoutRemoved{
-			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
-		}))
-		success := turn.Outcome{Reply: moderationReply("Timeout removed successfully")}
-		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), s.withMemberUpdate(t.Now, entry.Target, event)...)
+		reply := moderationReply("Timeout removed successfully")
+		return s.timeoutChanged(t, entry, logReaders, reply, func(by protocol.UserID, reason *string) protocol.Event {
+			return protocol.EventTimeoutRemoved.With(protocol.TimeoutRemoved{
+				CommunityID: s.id, UserID: entry.Target, ModeratorID: by, Reason: reason,
+			})
+		})
 	})
 }
 

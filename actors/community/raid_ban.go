@@ -57,23 +57,27 @@ func (s *State) kickRaiders(t turn.Turn, req protocol.KickRaiders) (turn.Outcome
 }
 
 func (s *State) removeRaiders(t turn.Turn, ban persistence.RaidBan) (turn.Outcome, error) {
-	return turn.AwaitResult(func(ctx context.Context) (persistence.BannedRaiders, error) {
-		return s.db.BanRaiders(ctx, t.Lease, ban)
-	}, func(t turn.Turn, banned persistence.BannedRaiders) (turn.Outcome, error) {
-		return s.raidersBanned(t, ban, banned)
+	var banned persistence.BannedRaiders
+	return s.awaitSanction(func(ctx context.Context) (err error) {
+		banned, err = s.db.BanRaiders(ctx, t.Lease, ban)
+		return err
+	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
+		if len(banned.Users) == 0 {
+			return turn.Outcome{Reply: &protocol.BannedRaiders{UserIDs: banned.Users}}, nil
+		}
+		removals := s.raidRemovals(ban.Act, banned.Users)
+		out, err := s.raidersBanned(t, ban, banned)
+		return s.withSanctionEvents(out, t.Now, logReaders, removals...), err
 	})
 }
 
 // raidersBanned is memberRemoved for many users, with one request to each channel.
 func (s *State) raidersBanned(t turn.Turn, ban persistence.RaidBan, banned persistence.BannedRaiders) (turn.Outcome, error) {
 	success := turn.Outcome{Reply: &protocol.BannedRaiders{UserIDs: banned.Users}}
-	if len(banned.Users) == 0 {
-		return success, nil
-	}
 	if ban.Act.Action != protocol.LogKick {
 		s.protection.LastRaid, s.detector.joins, s.detector.texts = ban.Raid, nil, nil
 	}
-	events := s.raidBanEvents(ban.Act, banned.Users)
+	var events []protocol.Event
 	members := slices.DeleteFunc(slices.Clone(banned.Users), func(user protocol.UserID) bool { return !s.roster.has(user) })
 	for _, user := range members {
 		events = append(events, s.forgetMember(t.Now, user)...)
@@ -91,24 +95,14 @@ func (s *State) raidersBanned(t turn.Turn, ban persistence.RaidBan, banned persi
 	return out, err
 }
 
-// raidBanEvents reports each ban to its member and to bots. Everyone else gets only the first, because clients reload
+// raidRemovals reports each ban to its member and to bots. Everyone else gets only the first, because clients reload
 // their lists after each.
-func (s *State) raidBanEvents(act persistence.ModerationAct, users []protocol.UserID) (events []protocol.Event) {
-	hasBots := s.hasBots()
+func (s *State) raidRemovals(act persistence.ModerationAct, users []protocol.UserID) []sanction {
+	list := make([]sanction, len(users))
 	for i, user := range users {
-		payload := protocol.UserBanned{CommunityID: s.id, UserID: user, ModeratorID: act.Moderator, Reason: act.Reason}
-		event := protocol.EventUserBanned.With(payload)
-		if act.Action == protocol.LogKick {
-			event = protocol.EventUserKicked.With(protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: act.Moderator, Reason: act.Reason})
-		}
-		if s.roster.has(user) {
-			events = append(events, event.To(protocol.UserTopic(user)))
-		}
-		if i == 0 {
-			events = append(events, s.toMembers(event))
-		} else if hasBots {
-			events = append(events, event.ToBots(protocol.CommunityTopic(s.id)))
-		}
+		act.Target = user
+		list[i] = s.removal(act, nil /* until */)
+		list[i].botsOnly = i > 0
 	}
-	return events
+	return list
 }

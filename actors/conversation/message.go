@@ -214,7 +214,11 @@ func (s *State) deletionEvents(t turn.Turn, m *protocol.Message) []protocol.Even
 func (s *State) deletionEventsForAll(t turn.Turn, m *protocol.Message) []protocol.Event {
 	var events []protocol.Event
 	if mayHavePinnedReply := m.ReplyCount > 0; s.channel != nil && (m.Pinned || mayHavePinnedReply) {
-		events = append(events, s.messageUnpinnedEvent(t, m.ID))
+		var by protocol.UserID // members must not learn which moderator deletes a message
+		if m.AuthorID != nil && *m.AuthorID == t.Caller.UserID {
+			by = t.Caller.UserID
+		}
+		events = append(events, s.messageUnpinnedEvent(t, m.ID, by))
 	}
 	events = append(events, s.messageDeletedEvent(t, m.ID, s.lastSeqWithout(m)))
 	if m.ParentMessageID == nil {

@@ -68,7 +68,7 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 		s.replaceMessage(e, &m, e.reactions /* unchanged */)
 		pinRow := &persistence.PinRow{ID: m.ID, Pinned: false}
 		logRow := s.moderationRow(t, m.ID, protocol.LogUnpin, req.Reason, nil /* no metadata */)
-		events := s.pinEvents(t, e, s.messageUnpinnedEvent(t, m.ID))
+		events := s.pinEvents(t, e, s.messageUnpinnedEvent(t, m.ID, t.Caller.UserID))
 		return s.moderationOutcome(m.ID, "Message unpinned successfully", []persistence.Row{pinRow, logRow}, events), nil
 	})
 }
@@ -105,8 +105,9 @@ func (s *State) pinEvents(t turn.Turn, e *entry, event protocol.Event) []protoco
 	return append(events, s.messageChangedEvents(e, true /* pinChanged */)...)
 }
 
-func (s *State) messageUnpinnedEvent(t turn.Turn, id protocol.MessageID) protocol.Event {
-	return s.recordEvent(t, protocol.EventMessageUnpinned.With(protocol.MessageUnpinned{MessageID: id, ChannelID: s.place.Channel, UnpinnedBy: t.Caller.UserID}))
+func (s *State) messageUnpinnedEvent(t turn.Turn, id protocol.MessageID, by protocol.UserID) protocol.Event {
+	payload := protocol.MessageUnpinned{MessageID: id, ChannelID: s.place.Channel, UnpinnedBy: by}
+	return s.recordEvent(t, protocol.EventMessageUnpinned.With(payload))
 }
 
 // grantPins replies with a grant to read the pins from Postgres.

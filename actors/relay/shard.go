@@ -152,7 +152,12 @@ func (s *shard) deliver(d *delivery) {
 	s.audiences.eachActive(d, func(sub *subscriber) {
 		visits++
 		switch {
-		case sub.connID == d.exceptConn, d.botsOnly && !sub.caller.Bot, hasExceptAudience && sub.isIn(d.exceptAudience):
+		case sub.connID == d.exceptConn, d.botsOnly && !sub.caller.Bot:
+			return
+		case hasExceptAudience && sub.isIn(d.exceptAudience):
+			if changesMembers { // it got another form of the event, whose topic doesn't name the community
+				s.notifyWatcher(sub, d.topics, d.name, now)
+			}
 			return
 		case sub.resumption.received(d): // an earlier socket of the session already got the event
 			return

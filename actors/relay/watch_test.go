@@ -49,3 +49,16 @@ func TestWatchTellsPresenceFromOtherChanges(t *testing.T) {
 		}
 	}
 }
+
+// A watcher that is left out of an event gets another form of it, whose topic isn't the community.
+func TestWatchNotifiesThoseLeftOut(t *testing.T) {
+	n := startNode(t, Config{})
+	community, informed := newCommunity(), protocol.AliasTopic(protocol.NewID[protocol.AliasGroupID]())
+	c := n.connect(socket.Native)
+	c.open(community, informed)
+	n.relay.WatchMembers(c.socket, c.caller, []protocol.Topic{community})
+	forOthers := event("userTimedOut", community)
+	forOthers.Without = informed
+	n.publish(forOthers)
+	c.expectChange(community)
+}

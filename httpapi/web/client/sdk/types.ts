@@ -5971,6 +5971,7 @@ export interface MessageRef {
 export interface MessageUnpinned {
   channelId: string;
   messageId: string;
+  /** all zeros if someone other than its author deletes the message */
   unpinnedBy: string;
 }
 
@@ -9262,7 +9263,9 @@ export interface TimeoutMember {
 
 export interface TimeoutRemoved {
   communityId: string;
+  /** all zeros, except for readers of the moderation log */
   moderatorId: string;
+  /** only for the user and for readers of the moderation log */
   reason?: string;
   userId: string;
 }
@@ -9789,7 +9792,9 @@ export interface UserBanned {
   communityId: string;
   /** absent: never */
   expiresAt?: string;
+  /** all zeros, except for readers of the moderation log */
   moderatorId: string;
+  /** only for the user and for readers of the moderation log */
   reason?: string;
   userId: string;
 }
@@ -9806,8 +9811,9 @@ export interface UserFactors {
 
 export interface UserKicked {
   communityId: string;
-  /** equals `userId` if the member left, or the account was deleted */
+  /** Equals `userId` if the member left, or the account was deleted. Otherwise it is all zeros, except for readers of the moderation log. */
   moderatorId: string;
+  /** only for the user and for readers of the moderation log */
   reason?: string;
   userId: string;
 }
@@ -9862,7 +9868,9 @@ export interface UserTimedOut {
   communityId: string;
   durationSeconds: number;
   expiresAt: string;
+  /** all zeros, except for readers of the moderation log */
   moderatorId: string;
+  /** only for the user and for readers of the moderation log */
   reason?: string;
   userId: string;
 }
@@ -9878,6 +9886,7 @@ export interface UserTyping {
 
 export interface UserUnbanned {
   communityId: string;
+  /** all zeros, except for readers of the moderation log */
   moderatorId: string;
   userId: string;
 }
