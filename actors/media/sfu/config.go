@@ -85,6 +85,7 @@ func orLoopback(ip net.IP) net.IP {
 }
 
 const (
+	mimeRED  = "audio/red" // Opus in which each packet repeats the one before, so a lost packet leaves no gap
 	mimeH264 = "video/h264"
 	mimeVP8  = "video/vp8"
 )
@@ -116,7 +117,7 @@ func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, err
 		"port": signalPort, "bind_addresses": []string{c.SignalAddress.String()}, "keys": object{c.Key: c.Secret},
 		"rtc": rtc,
 		"room": object{
-			"enabled_codecs":       []object{{"mime": "audio/opus"}, {"mime": mimeH264}, {"mime": mimeVP8}},
+			"enabled_codecs":       []object{{"mime": "audio/opus"}, {"mime": mimeRED}, {"mime": mimeH264}, {"mime": mimeVP8}},
 			"empty_timeout":        30, // seconds until a room ends that nobody has joined
 			"departure_timeout":    5,  // seconds until a room ends that everybody has left
 			"enable_remote_unmute": true,

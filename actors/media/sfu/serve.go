@@ -84,10 +84,15 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 		// LiveKit would announce node_ip in place of every address. A rule "external/local" leaves the others alone.
 		conf.RTC.NodeIP.V4, conf.RTC.NodeIP.V6 = localIP+"/"+localIP, ""
 	}
+	pairing, err := newRTXPairing(conf)
+	if err != nil {
+		return nil, err
+	}
 	server, err := service.InitializeServer(conf, node)
 	if err != nil {
 		return nil, fmt.Errorf("make the server: %w", err)
 	}
+	go pairing.serve(server.RoomManager())
 	return server, startTURN(conf, net.ParseIP(localIP), server.RoomManager())
 }
 
