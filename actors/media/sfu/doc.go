@@ -31,7 +31,7 @@
 // LiveKit's fork has, and "go install" refuses a module with replacements. So it lacks the checks of client input that came
 // with 1.13.6 to 1.14.1. Server.Forwarder makes those that signaling allows (signal_*.go), and childConfig turns off what
 // calls don't use. Media packets go straight to LiveKit; deploy/docs/security.md says what that leaves open.
-// It also needs help to use retransmissions, see rtxPairing.
+// It also needs help to use retransmissions, see retransmission.go.
 //
 // # Codecs
 //

@@ -13,6 +13,7 @@ import (
 	"github.com/livekit/livekit-server/pkg/config"
 	"github.com/livekit/livekit-server/pkg/rtc"
 	"github.com/livekit/livekit-server/pkg/service"
+	"github.com/livekit/mediatransportutil/pkg/nack"
 	"github.com/livekit/protocol/auth"
 	"github.com/livekit/protocol/livekit"
 	"github.com/livekit/protocol/webhook"
@@ -20,6 +21,14 @@ import (
 
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
+
+// repeatNACKs makes LiveKit ask for a lost packet for up to two seconds, instead of five times. It discards each request (NACK)
+// that falls due while it handles a packet of a repair stream. A browser that lacks the bandwidth for its best layer fills that
+// stream with padding, so most requests never leave. Browsers ignore repetitions within a round trip.
+func repeatNACKs() {
+	nack.NackQueueParamsDefault.MaxTries = 50
+	nack.NackQueueParamsDefault.MaxInterval = 40 * time.Millisecond
+}
 
 // pairingInterval is how long the first retransmissions of a layer may wait. LiveKit queues them meanwhile.
 const pairingInterval = 50 * time.Millisecond

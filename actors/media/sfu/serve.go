@@ -84,6 +84,7 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 		// LiveKit would announce node_ip in place of every address. A rule "external/local" leaves the others alone.
 		conf.RTC.NodeIP.V4, conf.RTC.NodeIP.V6 = localIP+"/"+localIP, ""
 	}
+	repeatNACKs()
 	pairing, err := newRTXPairing(conf)
 	if err != nil {
 		return nil, err
