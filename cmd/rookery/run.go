@@ -67,16 +67,16 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 		return err
 	}
 	defer db.Close()
+	recovery := &lossRecovery{db: db, log: log}
+	if err := recovery.record(ctx); err != nil { // first, or this process would wait for its predecessor
+		return unlessStopped(ctx, err)
+	}
 	registered, endRegistration, err := registerAndMigrate(ctx, cfg, db, wasDown, listener, log)
 	if err != nil {
 		return unlessStopped(ctx, err)
 	}
 	defer endRegistration()
 	defer repeat(waiterCheckInterval, watchWaiters(db, log))()
-	recovery := &lossRecovery{db: db, log: log}
-	if err := recovery.record(registered); err != nil {
-		return unlessStopped(ctx, err)
-	}
 	if cfg.databaseURL != "" { // the embedded Postgres can't go back while this process runs
 		stopWatching, err := recovery.watch(registered)
 		if err != nil {
