@@ -38,6 +38,9 @@
 // Clients publish H.264, because it plays everywhere and can be recorded and cut without re-encoding. Some clients, such as
 // Firefox on Linux and Android, are not allowed to publish H.264. Only these clients publish VP8, which can't be recorded.
 //
+// Browsers add redundancy to their speech (RED). Don't let LiveKit add it for other publishers (active_red_encoding): 1.13.5
+// makes the copies from a buffer that it has already reused.
+//
 // # Other servers
 //
 // Browsers learn their public address (STUN) from the child, not from third parties. The system chooses the UDP port for
