@@ -89,11 +89,8 @@ func (s *State) unbanMember(t turn.Turn, req protocol.UnbanMember) (turn.Outcome
 	return s.awaitSanction(func(ctx context.Context) error {
 		return s.db.UnbanMember(ctx, t.Lease, entry)
 	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
-		event := func(by protocol.UserID, _ *string) protocol.Event {
-			return protocol.EventUserUnbanned.With(protocol.UserUnbanned{CommunityID: s.id, UserID: entry.Target, ModeratorID: by})
-		}
 		out := turn.Outcome{Reply: moderationReply("User unbanned successfully")}
-		return s.withSanctionEvents(out, t.Now, logReaders, sanction{act: entry, event: event}), nil
+		return s.withSanctionEvents(out, t.Now, logReaders, s.endOfBan(entry)), nil
 	})
 }
 

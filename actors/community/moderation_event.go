@@ -29,6 +29,9 @@ func (s *State) awaitSanction(
 		candidates = append(candidates, topic.ID)
 	}
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.UserID, error) {
+		if len(candidates) == 0 {
+			return nil, store(ctx)
+		}
 		readers, err := s.db.MeetingFactorPolicy(ctx, candidates)
 		if err != nil {
 			return nil, err
@@ -46,6 +49,9 @@ func readsLog(m rules.Member) bool {
 //
 // An event can leave out only one topic. So the sockets that get more join a topic of their own while the events pass the relays.
 func (s *State) withSanctionEvents(out turn.Outcome, now protocol.Instant, logReaders []protocol.UserID, list ...sanction) turn.Outcome {
+	if len(list) == 0 {
+		return out
+	}
 	readers := slices.DeleteFunc(logReaders, func(u protocol.UserID) bool {
 		m := s.member(u)
 		m.Suspended = s.isSuspended(u) && s.timeouts[u] > now
@@ -78,6 +84,12 @@ func (s *State) withSanctionEvents(out turn.Outcome, now protocol.Instant, logRe
 		out.RemoveSockets = append(out.RemoveSockets, protocol.RemoveSockets{Topics: []protocol.Topic{informedTopic}})
 	}
 	return out
+}
+
+func (s *State) endOfBan(act persistence.ModerationAct) sanction {
+	return sanction{act: act, event: func(by protocol.UserID, _ *string) protocol.Event {
+		return protocol.EventUserUnbanned.With(protocol.UserUnbanned{CommunityID: s.id, UserID: act.Target, ModeratorID: by})
+	}}
 }
 
 // removal returns the sanction of a kick or a ban. until is the end of a ban; nil: never.

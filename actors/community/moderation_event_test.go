@@ -4,12 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestWhoLearnsOfSanctions(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
+	w.exec(persistence.EnsureSettings, protocol.NewID[protocol.AnyID]())
 	auditor := w.createCustomRole("Auditor", "VIEW_MODERATION_LOGS")
 	users := map[string]protocol.Caller{"admin": admin, "outside owner": w.newInstanceOwner("olga")}
 	for _, name := range []string{"target", "member", "reader", "silenced"} {
@@ -71,6 +73,12 @@ func TestWhoLearnsOfSanctions(t *testing.T) {
 	raid := protocol.KickRaiders{UserIDs: []protocol.UserID{id}, Reason: reason}
 	expect(w.run(w.s.kickRaiders(w.turn(admin), raid)), "userKicked", receivers(both, withReason))
 
+	// The trash can end a ban too.
+	w.mustSucceed(w.add(admin, target))
+	w.mustSucceed(w.ban(admin, target, nil))
+	trash := &crewWorld{world: w}
+	expect(trash.restore(admin, trash.newestItem()), "userUnbanned", receivers(withModerator, ""))
+
 	// A sanction ends the target's right to read the log.
 	w.mustSucceed(w.add(admin, target))
 	w.mustSucceed(w.assign(admin, target, auditor.ID))
@@ -78,7 +86,7 @@ func TestWhoLearnsOfSanctions(t *testing.T) {
 	expect(endTimeout(), "timeoutRemoved", receivers(both, both))
 
 	// So does the lack of a required second factor.
-	w.exec(`INSERT INTO instance_settings (id, two_factor_required) VALUES (gen_random_uuid(), true)`)
+	w.exec(`UPDATE instance_settings SET two_factor_required = true`)
 	w.exec(`INSERT INTO two_factor (user_id, backup_codes) VALUES ($1, '{}')`, admin.UserID)
 	want := receivers(both, withReason)
 	want["reader"] = bare

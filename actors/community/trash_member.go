@@ -21,10 +21,18 @@ func (s *State) restoreMembers(t turn.Turn, item persistence.TrashItemRow) (turn
 			}
 		}
 		by := t.Caller.UserID
-		return turn.AwaitResult(func(ctx context.Context) (persistence.RestoredMembers, error) {
-			return s.db.RestoreMembers(ctx, t.Lease, item, by, t.Now)
-		}, func(t turn.Turn, r persistence.RestoredMembers) (turn.Outcome, error) {
-			return s.membersRestored(t, by, r)
+		var restored persistence.RestoredMembers
+		return s.awaitSanction(func(ctx context.Context) (err error) {
+			restored, err = s.db.RestoreMembers(ctx, t.Lease, item, by, t.Now)
+			return err
+		}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
+			unbans := make([]sanction, len(restored.Unbanned))
+			for i, user := range restored.Unbanned {
+				unbans[i] = s.endOfBan(persistence.ModerationAct{Moderator: by, Target: user})
+				unbans[i].botsOnly = i > 0 // clients reload after each
+			}
+			out, err := s.membersRestored(t, restored.Members)
+			return s.withSanctionEvents(out, t.Now, logReaders, unbans...), err
 		})
 	})
 }
@@ -64,21 +72,13 @@ func (s *State) missingRoles(h persistence.Holdings) (missing []protocol.Role) {
 	return missing
 }
 
-// membersRestored sends all members one event for each role, and only the first unban, because clients reload after each.
-func (s *State) membersRestored(t turn.Turn, by protocol.UserID, r persistence.RestoredMembers) (turn.Outcome, error) {
+// membersRestored sends all members one event for each role, because clients reload after each.
+func (s *State) membersRestored(t turn.Turn, members []persistence.Holdings) (turn.Outcome, error) {
 	var events []protocol.Event
-	for i, user := range r.Unbanned {
-		event := protocol.EventUserUnbanned.With(protocol.UserUnbanned{CommunityID: s.id, UserID: user, ModeratorID: by})
-		if i == 0 {
-			events = append(events, s.toMembers(event))
-		} else if s.hasBots() {
-			events = append(events, event.ToBots(protocol.CommunityTopic(s.id)))
-		}
-	}
 	var users []protocol.UserID
 	sights := sightChange{channels: s.channelIDs()}
 	isAnnounced := map[protocol.RoleID]bool{}
-	for _, h := range r.Members {
+	for _, h := range members {
 		if !s.roster.has(h.User) { // added by another actor, so reloadMember follows
 			continue
 		}
