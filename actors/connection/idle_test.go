@@ -100,7 +100,7 @@ func TestActivityWhileReportedIdle(t *testing.T) {
 	env.expectIdleAfter(0, false)
 }
 
-// Bots and the web client are idle only when they report it, also after a resume.
+// Bots and the web client are idle only when they report it, also after a resume or a lost session.
 func TestSilentButActive(t *testing.T) {
 	t.Parallel()
 	comesBack := map[string]string{"web client": focusFrame, "bot": `{"op":"presence.online","d":{"idle":false}}`}
@@ -126,6 +126,17 @@ func TestSilentButActive(t *testing.T) {
 			env.waitFor("the end of the old connection", func() bool { return env.disconnects == 1 })
 			env.expectIdleAfter(0, true)
 			c.sendAndAwait(comesBack[name])
+			env.expectIdleAfter(2*fiveMinutes, false)
+
+			_ = wsutil.WriteClientMessage(c.conn, ws.OpClose, ws.NewCloseFrameBody(ws.StatusNormalClosure, ""))
+			env.waitFor("the end of the session", func() bool { return env.disconnects == 2 })
+			c = dial(t, env.nodes[0], "/ws", nil)
+			c.send(`{"op":"hello","d":{` + fields + `,"resume":{"session":` + session + `,"n":0}}}`)
+			if got := c.next(); !strings.HasPrefix(got, `{"ev":"reset"`) {
+				t.Fatal(got)
+			}
+			c.next() // ready
+			c.sendAndAwait(focusFrame)
 			env.expectIdleAfter(2*fiveMinutes, false)
 		})
 	}

@@ -238,7 +238,8 @@ export class Client {
     deadline = this.#deadline(),
     callers?: AbortSignal,
   ): Promise<Operations[K]["out"]> {
-    if (op === "presence.online") connection.isIdle = (request as { idle?: boolean }).idle === true;
+    const { idle } = request as { idle?: boolean };
+    const onAcknowledged = op === "presence.online" ? connection.keepPresence(idle === true) : undefined;
     const fields = nonceFields[op] ?? [];
     const { nonce, clientNonce } = request as SendMessage;
     const first = fields[0] && !nonce && !clientNonce ? { ...request, [fields[0]]: newUuid() } : request;
@@ -251,6 +252,7 @@ export class Client {
       };
       return retry(attempt, this.#refusals, { isSafe, deadline: () => deadline, signal });
     });
+    onAcknowledged?.();
     if (op === "account.password") await connection.login.adopt(reply as Tokens); // it has ended the old login
     return reply;
   }

@@ -24,8 +24,6 @@ const renewalCheckMs = 60_000;
 export class Connection {
   readonly socket: Socket;
   readonly login: Login;
-  /** What the program has reported last. A new session must learn it again. */
-  isIdle = false;
 
   readonly #setup: ConnectionSetup;
   readonly #tasks = new Set<AbortController>();
@@ -34,6 +32,8 @@ export class Connection {
   #cancelRenewal?: Cancel;
   /** Why the connection has ended. */
   #end?: Failure;
+  /** The program's last report, which is repeated after each reconnect. */
+  #presence?: { idle: boolean };
 
   constructor(setup: ConnectionSetup) {
     const { login, handlers, refusals, hello } = setup;
@@ -109,10 +109,26 @@ export class Connection {
     }
   }
 
+  /**
+   * Returns a function to call when the server has acknowledged the report. From then on only `true` is repeated, because
+   * `false` counts as activity.
+   */
+  keepPresence(idle: boolean): () => void {
+    const presence = { idle };
+    this.#presence = presence;
+    return () => {
+      if (!idle && this.#presence === presence) this.#presence = undefined;
+    };
+  }
+
+  #repeatPresence({ idle }: { idle: boolean }) {
+    this.socket.command("presence.online", { idle }).then(this.keepPresence(idle), () => undefined);
+  }
+
   #changeState(state: ConnectionState) {
     const hasChanged = state !== this.#state;
     this.#state = state;
-    if (state === "online" && this.isIdle) this.socket.notify("presence.online", { idle: true });
+    if (state === "online" && this.#presence) this.#repeatPresence(this.#presence);
     if (state === "online") for (const done of this.#waiters) done();
     if (state === "ended") {
       this.#end = new Failure("unauthorized", 401, "The login has ended.", unauthenticated);

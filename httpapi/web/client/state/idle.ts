@@ -29,8 +29,8 @@ export function watchIdleness() {
   });
   setInterval(report, 30_000);
 
-  // At the start of a connection the server assumes that the user is not idle. Only for the client name "rookery-web"
-  // in hello does it keep assuming that without activity.
+  // After the focus that the socket sends on each connection, the server assumes that the user is not idle. Only for
+  // the client name "rookery-web" in hello does it keep assuming that without activity.
   connectionState.subscribe((state) => {
     if (state !== "online") return;
     reportedIdle = false;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { Client } from "../sdk/client";
 import { FakeSocket } from "./server";
 
-test("a client repeats to a new session that its user is idle", async () => {
+test("a client repeats that its user is idle, and an unacknowledged report that they are back", async () => {
   Object.assign(globalThis, { fetch: async () => Response.json({ id: "ann" }) });
   const client = new Client({ url: "http://rookery.test" });
   const nextSession = async (cause: () => unknown) => {
@@ -19,8 +19,22 @@ test("a client repeats to a new session that its user is idle", async () => {
   for (const idle of [true, false]) {
     const report = client.call("presence.online", { idle }).catch(() => undefined); // the connection breaks first
     await new Promise((resolve) => setTimeout(resolve));
-    assert.deepEqual(await nextSession(() => FakeSocket.last.breakConnection()), idle ? [{ idle }] : []);
+    assert.deepEqual(await nextSession(() => FakeSocket.last.breakConnection()), [{ idle }]);
     await report;
+  }
+  const reconnect = () => nextSession(() => FakeSocket.last.breakConnection());
+  const acknowledge = () => {
+    FakeSocket.last.receive({ id: FakeSocket.last.requests("presence.online").at(-1)?.id, ok: null });
+    return new Promise((resolve) => setTimeout(resolve));
+  };
+  assert.deepEqual(await reconnect(), [{ idle: false }]);
+  await acknowledge();
+  assert.deepEqual(await reconnect(), []);
+  for (const idle of [true, false]) {
+    const report = client.call("presence.online", { idle });
+    await new Promise((resolve) => setTimeout(resolve));
+    await Promise.all([acknowledge(), report]);
+    assert.deepEqual(await reconnect(), idle ? [{ idle }] : []);
   }
   client.close();
 });
