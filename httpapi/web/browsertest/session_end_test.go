@@ -59,4 +59,10 @@ func TestNextAccountSeesNothing(t *testing.T) {
 		t.Errorf("ben's tab has %s", left)
 	}
 	tab.Until(storesNo("secret"))
+
+	// The offline copy goes even if the next page can't reach the server.
+	tab.Until(stores(`"ben"`))
+	tab.RunOnLoad(`globalThis.fetch = () => Promise.reject(new TypeError("offline"));`)
+	tab.LogOut()
+	tab.Until(storesNo(`"ben"`))
 }

@@ -95,12 +95,13 @@ const fetchPublicInfo = () =>
     rest<PublicSettings>("GET", "/api/instance/settings/public"),
   ]);
 
+const deleteReadableCopies = () => Promise.allSettled([deleteOfflineCopy(), closeNotifications()]);
+
 /** Shows the pages for people who are not logged in. */
 async function showLogin(publicInfo = fetchPublicInfo()) {
   clearAccessToken();
   remember(wasLoggedInKey, undefined);
-  void deleteOfflineCopy();
-  closeNotifications().catch(() => undefined);
+  void deleteReadableCopies();
   forgetKnownLists();
   me.value = undefined;
   const [status, settings] = await publicInfo;
@@ -152,7 +153,12 @@ function endLogin() {
   sessionStorage.setItem(endedAtKey, location.pathname);
   loginEnded.value = true;
   clearHttpCache();
-  route.subscribe(({ at }) => (oneTimeRoutes.includes(at) ? void showLogin().catch(retry) : startOver()));
+  route.subscribe(({ at }) => {
+    if (oneTimeRoutes.includes(at)) return void showLogin().catch(retry);
+    phase.value = "starting";
+    // The next page may never reach the server, and loading it would abort the deletion.
+    void deleteReadableCopies().then(() => startOver());
+  });
 }
 
 /** Returns whether the server has confirmed it in time. */
