@@ -258,6 +258,9 @@ func TestMigrationDropsSurplusSelectors(t *testing.T) {
 	const oversized = `repeat(chr(65039), 9) || 'a' || repeat(chr(65039), 33000) || 'b'`
 	run(t, db, `INSERT INTO app_user (id, username, password_hash, bio, status)
 		VALUES ($1, 'u', 'x', `+oversized+`, repeat(chr(10084) || chr(65039), 128))`, protocol.UserID{1})
+	run(t, db, `INSERT INTO community (id, name) VALUES ($1, 'c')`, protocol.CommunityID{1})
+	run(t, db, `INSERT INTO channel (id, name, community_id, forum) VALUES (gen_random_uuid(), 'f', $1,
+		jsonb_build_object('tagRequired', true, 'guidelines', `+oversized+`))`, protocol.CommunityID{1})
 	if _, err := newMigrator(t, db).Up(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -267,5 +270,10 @@ func TestMigrationDropsSurplusSelectors(t *testing.T) {
 	}
 	if bio != "a\uFE0Fb" || protocol.CountCharacters(status) != 128 || len(status) != 128*6 {
 		t.Errorf("the bio is %+.20q, and the status has %d bytes", bio, len(status))
+	}
+	var forum protocol.Forum
+	err := db.Pool().QueryRow(t.Context(), `SELECT forum FROM channel`).Scan(&forum)
+	if err != nil || forum.Guidelines != "a\uFE0Fb" || !forum.TagRequired {
+		t.Errorf("the guidelines are %+.20q, and tagRequired is %t: %v", forum.Guidelines, forum.TagRequired, err)
 	}
 }
