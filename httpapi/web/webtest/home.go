@@ -104,3 +104,26 @@ func (h *Home) ChangeOutsideNetwork(t testing.TB) {
 	netns.Connect(t, "wan", h.internet, "198.51.100.8", h.router, ispAddress)
 	h.internet.Run(t, "route add default via "+ispAddress, "ip", "-batch", "-")
 }
+
+// A Link connects a browser of a Home to the router.
+type Link string
+
+// The links of the Inside and Outside browsers.
+const (
+	InsideLink  Link = "wifi"
+	OutsideLink Link = "wan"
+)
+
+// DropMedia drops a share of the media packets on one link at random, in both directions, and none on the other link.
+func (h *Home) DropMedia(t testing.TB, link Link, percent int) {
+	t.Helper()
+	h.router.Run(t, fmt.Sprintf(`table ip loss
+		delete table ip loss
+		table ip loss {
+			chain media {
+				type filter hook forward priority 0
+				iifname %[1]s udp dport 7882 numgen random mod 100 < %[2]d drop
+				oifname %[1]s udp sport 7882 numgen random mod 100 < %[2]d drop
+			}
+		}`, link, percent), "nft", "-f", "-")
+}
