@@ -20,7 +20,7 @@ test("a message is measured as the server measures it", async () => {
     assert.equal(explain(longest), undefined);
     assert.equal(explain(longest, "!"), "This message has 20,001 characters. Shorten it to 20,000 or fewer.");
   }
-  assert.match(explain("x" + "\uFE0F".repeat(33_000)) ?? "", /has 33,000 characters/);
+  assert.ok(explain(`x${"\uFE0F".repeat(33_000)}`)?.includes("has 33,000 characters"));
   assert.equal(explain(..."x".repeat(100)), undefined);
   assert.equal(explain(..."x".repeat(101)), "This message has too many mentions. Split it into several messages.");
   await setLanguage("de-DE");
