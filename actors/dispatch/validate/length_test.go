@@ -33,7 +33,7 @@ func TestRealTextFitsUpToTheLimit(t *testing.T) {
 	for text, characters := range map[string]int{
 		"\u2764\uFE0F":              1,
 		"\u2764\uFE0E":              1,
-		"\u2764\uFE0F\uFE0F ":       2, // some keyboards repeat the selector
+		"\u2764\uFE0F\uFE0F!":       2, // some keyboards repeat the selector
 		"1\uFE0F\u20E3":             2,
 		"🇩🇪":                        2,
 		"🏳\uFE0F\u200D\u26A7\uFE0F": 3,
