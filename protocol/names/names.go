@@ -67,9 +67,9 @@ func Printable(text string) bool {
 func isSpace(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Z, r) || isFiller(r) }
 
 // isFiller reports whether a character looks like a space although Unicode classifies it as a
-// letter or a symbol: the fillers of the Korean script, and the Braille pattern without dots.
+// letter or a symbol: the fillers of the Korean script, the Braille pattern without dots, and the object replacement character.
 func isFiller(r rune) bool {
-	return r == 0x115f || r == 0x1160 || r == 0x2800 || r == 0x3164 || r == 0xffa0
+	return r == 0x115f || r == 0x1160 || r == 0x2800 || r == 0x3164 || r == 0xffa0 || r == 0xfffc
 }
 
 // isInvisible reports whether a character has no form of its own. Some change how the characters next to them look.

@@ -20,7 +20,7 @@ func TestClean(t *testing.T) {
 		"a\u00a0b\u3000c":             "a b c",
 		"\u200b\u2060\ufeff\u00ad":    "",
 		"\u200d\u200c":                "",
-		"\u3164 \u2800":               "",
+		"\u3164 \u2800\ufffc":         "",
 		"\u0301":                      "",
 		"\ufe0f":                      "",
 		"ad\u200bmin":                 "admin",
