@@ -119,7 +119,7 @@ func parseForwarded(s string) netip.Addr {
 	if a := parseAddrPort(s); a.IsValid() {
 		return a
 	}
-	a, _ := netip.ParseAddr(s)
+	a, _ := netip.ParseAddr(strings.Trim(s, "[]"))
 	return a.Unmap().WithZone("")
 }
 

@@ -81,3 +81,11 @@ func TestSignalPath(t *testing.T) {
 		}
 	}
 }
+
+func TestParseForwarded(t *testing.T) {
+	for _, text := range []string{"2001:db8::1", "[2001:db8::1]", "[2001:db8::1]:443"} {
+		if got := parseForwarded(text).String(); got != "2001:db8::1" {
+			t.Errorf("%s is read as %s", text, got)
+		}
+	}
+}
