@@ -1,4 +1,4 @@
-import { phase } from "../state/me";
+import { isLogoutPending, phase } from "../state/me";
 import { isBeingRead, unreadItems } from "../state/notification";
 import { go, route } from "../state/route";
 import { readReminderAt, unreadReminders } from "../state/saved";
@@ -28,9 +28,9 @@ export function listenForNotifications() {
     // If this fails, the settings show whether push notifications are still on, and the next connection tries again.
     if (desktopNotifications?.permission === "granted") renewPush().catch(() => undefined);
   });
-  // While nobody is logged in, the browser must not show push notifications.
+  // While nobody is logged in, the browser must not show push notifications, even if the server missed the logout.
   phase.subscribe((state) => {
-    if (state === "out" && desktopNotifications?.permission === "granted") void unregister();
+    if ((state === "out" || isLogoutPending()) && desktopNotifications?.permission === "granted") void unregister();
   });
   // The service worker receives clicks on notifications. It informs the page which path to open.
   serviceWorker?.addEventListener("message", ({ data }) => {
