@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"maps"
 	"path/filepath"
 	"strconv"
@@ -62,12 +63,17 @@ func (c *backupConfig) check() error {
 }
 
 // recallBackupSettings keeps a start that lacks a setting from exposing backups, or deleting months of them.
-func (c *config) recallBackupSettings(ctx context.Context, db *persistence.DB) error {
+func (c *config) recallBackupSettings(ctx context.Context, db *persistence.DB, log *slog.Logger) error {
 	const weekly, monthly, origin = "backup-keep-weekly", "backup-keep-monthly", "an earlier start"
 	given := map[string]string{
 		weekly: strconv.Itoa(c.backup.keepWeekly), monthly: strconv.Itoa(c.backup.keepMonthly), encryptToSetting: c.backup.encryptTo,
 	}
 	maps.DeleteFunc(given, func(name, _ string) bool { return !c.settings.IsSet(name) })
+	if keys, isGiven := given[encryptToSetting]; isGiven && keys == "" { // perhaps a variable that has expanded to nothing
+		if before, _ := db.BackupKeys(ctx); before != "" { // the next statement reports an outage
+			log.Warn("backups are no longer encrypted, because --" + encryptToSetting + " or its variable is empty")
+		}
+	}
 	last, err := db.RememberBackupSettings(ctx, given)
 	if err != nil {
 		return err

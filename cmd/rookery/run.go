@@ -107,7 +107,7 @@ func runServer(ctx context.Context, cfg *config, db *persistence.DB, recovery *l
 	if err != nil {
 		return err
 	}
-	if err := cfg.recallBackupSettings(ctx, db); err != nil {
+	if err := cfg.recallBackupSettings(ctx, db, log); err != nil {
 		return err
 	}
 	if err := cfg.recordStart(); err != nil {

@@ -100,6 +100,9 @@ func TestArchivesStayEncrypted(t *testing.T) {
 	n = startNode(t, restored...)
 	expect("after a start without the setting", true, "--data", data)
 	n.crash()
-	startNode(t, append(restored, "--backup-encrypt-to", "")...)
+	n = startNode(t, append(restored, "--backup-encrypt-to", "")...)
+	if !n.hasLogged("no longer encrypted") {
+		t.Error("the log doesn't warn that encryption has ended")
+	}
 	expect("after a start with an empty value", false, "--data", data)
 }
