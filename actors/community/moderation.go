@@ -158,7 +158,8 @@ func (s *State) startTimeout(t turn.Turn, req protocol.TimeoutMember, reply any)
 
 // timeoutChanged publishes the start or end of a timeout, and replies when all channels know of it.
 func (s *State) timeoutChanged(
-	t turn.Turn, act persistence.ModerationAct, logReaders []protocol.UserID, reply any, event func(protocol.UserID, *string) protocol.Event,
+	t turn.Turn, act persistence.ModerationAct, logReaders []protocol.UserID, reply any,
+	event func(protocol.UserID, *string) protocol.Event,
 ) (turn.Outcome, error) {
 	success := turn.Outcome{Reply: reply}
 	out, err := s.invalidateAccess(t, []protocol.UserID{act.Target}, replyIfAcknowledged(success), s.withMemberUpdate(t.Now, act.Target)...)

@@ -96,7 +96,9 @@ func (s *State) endOfBan(act persistence.ModerationAct) sanction {
 func (s *State) removal(act persistence.ModerationAct, until *protocol.Instant) sanction {
 	return sanction{act: act, reachesTarget: s.roster.has(act.Target), event: func(by protocol.UserID, reason *string) protocol.Event {
 		if act.Action == protocol.LogKick {
-			return protocol.EventUserKicked.With(protocol.UserKicked{CommunityID: s.id, UserID: act.Target, ModeratorID: by, Reason: reason})
+			return protocol.EventUserKicked.With(protocol.UserKicked{
+				CommunityID: s.id, UserID: act.Target, ModeratorID: by, Reason: reason,
+			})
 		}
 		return protocol.EventUserBanned.With(protocol.UserBanned{
 			CommunityID: s.id, UserID: act.Target, ModeratorID: by, Reason: reason, ExpiresAt: until,
