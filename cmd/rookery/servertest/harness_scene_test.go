@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -68,8 +69,9 @@ type stage struct {
 	hash           string // of load.Password
 	ownerID        string // user who set the instance up
 	instanceRoles  map[string]protocol.AnyID
-	files          string     // directory of uploads; only the shared stage has one
-	instanceActor  sync.Mutex // see awaitCapacity
+	files          string       // directory of uploads; only the shared stage has one
+	instanceActor  sync.Mutex   // see awaitCapacity
+	scenes         atomic.Int64 // see analyzeAsItGrows
 }
 
 // newStage sets up an instance on running nodes.
@@ -208,6 +210,7 @@ func (s *stage) newCommunity(t *testing.T, p persona) *scene {
 // prepareCommunity adds users and a community to a new scene, without storing them.
 func (s *stage) prepareCommunity(t *testing.T, p persona) *scene {
 	t.Helper()
+	s.analyzeAsItGrows(t)
 	scene := &scene{stage: s, caller: p, vars: map[string]string{}}
 	scene.addUsers(t)
 	scene.addCommunity()
@@ -312,5 +315,16 @@ func (s *stage) exec(t *testing.T, sql string, args ...any) {
 	t.Helper()
 	if _, err := s.db.Exec(within(t), sql, args...); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// analyzeAsItGrows counts a scene, and stands in for autovacuum whenever their number has doubled. Otherwise the nodes would keep
+// the plans that they made for empty tables, which take minutes with hundreds of scenes.
+func (s *stage) analyzeAsItGrows(t *testing.T) {
+	t.Helper()
+	if n := s.scenes.Add(1); n >= 16 && n&(n-1) == 0 {
+		if _, err := s.db.Exec(within(t), `ANALYZE (SKIP_LOCKED)`); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
