@@ -7,12 +7,14 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestChangeUsername(t *testing.T) {
 	t.Parallel()
-	it := newAccountTrashTest(t, sharedStage(t))
+	database := pgtest.URL(t) // its own, because the test waits until no account is being deleted or merged
+	it := newAccountTrashTest(t, newStage(t, database, startCluster(t, database, 2)...))
 	const record = `{"communityId":"$community","userId":"$target"}`
 	old, name := it.vars["target.name"], "wren-"+newID().String()[:18]
 	it.vars["wren"] = name
