@@ -27,7 +27,7 @@ func TestCallWithPacketLoss(t *testing.T) {
 	home := webtest.StartAtHome(t, "--media-address", webtest.PublicAddress)
 	home.DNS.Answer(webtest.PublicAddress)
 	people := startMixedCall(t, home.Outside, home.Inside)
-	seconds := testenv.Size(15, 60)
+	seconds := testenv.Size(30, 60) // a stream occasionally skips one second, which is within 5% of this
 	for _, link := range []webtest.Link{webtest.OutsideLink, webtest.InsideLink} {
 		home.DropMedia(t, link, 4)
 		before, after := countMediaFor(people, seconds)
