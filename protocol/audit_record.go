@@ -143,15 +143,16 @@ func NewAuditRecord(kind string, by Caller) *AuditRecord {
 
 // AuditRecord returns the record of a command for the actor at home, or nil if it has none. Nothing in a DM has one.
 // The types of the request's fields say whom and what the command affects.
-func (o *Operation) AuditRecord(cmd AnyCommand, home Origin) *AuditRecord {
+func (o *Operation) AuditRecord(command AnyCommand, home Origin) *AuditRecord {
 	if !o.IsLogged() || home.Kind == KindDM {
 		return nil
 	}
-	r := NewAuditRecord(o.Name, cmd.By())
+	cmd := command.Parts()
+	r := NewAuditRecord(o.Name, cmd.Caller)
 	r.Subject, r.ID = o.Audit.Subject, auditIDOf(cmd)
 	r.HandsOver = o.HandsOver
-	r.Caller = cmd.By()
-	for field, value := range reflect.ValueOf(cmd).Elem().FieldByName("Req").Fields() {
+	r.Caller = cmd.Caller
+	for field, value := range reflect.ValueOf(cmd.Req).Elem().Fields() {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		r.readField(name, value)
 		if slices.Contains(o.Audit.Fields, name) {
@@ -172,11 +173,11 @@ func (o *Operation) AuditRecord(cmd AnyCommand, home Origin) *AuditRecord {
 }
 
 // auditIDOf returns the same ID for all repetitions of a command.
-func auditIDOf(cmd AnyCommand) AnyID {
-	if cmd.CommandID() == 0 {
+func auditIDOf(cmd CommandParts) AnyID {
+	if cmd.ID == 0 {
 		return NewID[AnyID]()
 	}
-	return AnyID(uuid.NewSHA1(uuid.UUID(cmd.By().UserID), binary.BigEndian.AppendUint64(nil, cmd.CommandID())))
+	return AnyID(uuid.NewSHA1(uuid.UUID(cmd.Caller.UserID), binary.BigEndian.AppendUint64(nil, cmd.ID)))
 }
 
 func (r *AuditRecord) readField(name string, value reflect.Value) {

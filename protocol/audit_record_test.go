@@ -36,7 +36,7 @@ func TestPrivilegedOperationsAreLogged(t *testing.T) {
 
 func TestRepeatedCommandHasOneAuditID(t *testing.T) {
 	idOf := func(command uint64) AnyID {
-		return ModerationKick.AuditRecord(&Command[KickMember]{ID: command}, Origin{Kind: KindCommunity}).ID
+		return ModerationKick.Operation.AuditRecord(&Command[KickMember]{ID: command}, Origin{Kind: KindCommunity}).ID
 	}
 	if first, repeated, other := idOf(1), idOf(1), idOf(2); first != repeated || first == other {
 		t.Errorf("first %s, repeated %s, other command %s", first, repeated, other)

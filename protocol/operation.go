@@ -218,7 +218,13 @@ func (o *Operation) SuccessStatus() int {
 
 // Op is an operation with the Go types of its request and reply. Packages pass it when they
 // register a handler, so that the compiler checks the handler's types.
-type Op[Req, Rep any] struct{ Operation }
+type Op[Req, Rep any] struct {
+	Operation Operation // not embedded: its methods would be compiled again for each operation, in every package that uses it
+	*operationFields
+}
+
+// operationFields gives an Op the fields of its Operation, without the methods.
+type operationFields Operation
 
 // Command carries a request from the edge to the actor that executes it. Nodes exchange it under these field names.
 type Command[Req any] struct {
@@ -229,29 +235,22 @@ type Command[Req any] struct {
 	Trace   string `json:",omitempty"` // the parent of the actor's tracing span; empty: the request is not traced
 }
 
-// AnyCommand gives access to the parts of a Command that do not depend on the request's type.
-type AnyCommand interface {
-	CommandID() uint64
-	By() Caller
-	ValidationError() *Error
-	TraceParent() string
-	SetTraceParent(parent string)
+// AnyCommand is a pointer to a Command with any type of request.
+type AnyCommand interface{ Parts() CommandParts }
+
+// CommandParts has the fields of a Command, for code that doesn't know the type of its request.
+type CommandParts struct {
+	ID      uint64
+	Caller  Caller
+	Req     any // a pointer into the command, like Trace
+	Invalid *Error
+	Trace   *string
 }
 
-// CommandID returns the command's ID.
-func (c *Command[Req]) CommandID() uint64 { return c.ID }
-
-// By returns the caller.
-func (c *Command[Req]) By() Caller { return c.Caller }
-
-// ValidationError returns why the request is invalid, or nil.
-func (c *Command[Req]) ValidationError() *Error { return c.Invalid }
-
-// TraceParent returns the parent of the actor's tracing span, or "" if the request is not traced.
-func (c *Command[Req]) TraceParent() string { return c.Trace }
-
-// SetTraceParent sets the parent of the actor's tracing span.
-func (c *Command[Req]) SetTraceParent(parent string) { c.Trace = parent }
+// Parts implements AnyCommand. Add no other method: each is compiled for hundreds of types of request, in every package that uses them.
+func (c *Command[Req]) Parts() CommandParts {
+	return CommandParts{ID: c.ID, Caller: c.Caller, Req: &c.Req, Invalid: c.Invalid, Trace: &c.Trace}
+}
 
 // None is a request or reply without content.
 type None struct{}
@@ -267,7 +266,8 @@ func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 	o.request = reflect.TypeFor[Req]()
 	o.reply = reflect.TypeFor[Rep]()
 	o.command = reflect.TypeFor[Command[Req]]()
-	op := &Op[Req, Rep]{o}
+	op := &Op[Req, Rep]{Operation: o}
+	op.operationFields = (*operationFields)(&op.Operation)
 	operations = append(operations, &op.Operation)
 	// Register the command (op/) and the reply (re/) as types that nodes may send each other.
 	addWireType("op/"+o.Name, op.command)

@@ -23,10 +23,13 @@ type RevisionDependent interface {
 	NeededRevision() Revision
 }
 
-// NeededRevision implements RevisionDependent.
-func (c *Command[Req]) NeededRevision() Revision {
-	if req, isDependent := any(&c.Req).(RevisionDependent); isDependent {
-		return req.NeededRevision()
+// RevisionNeededBy returns the revision that a message or the request of a command needs, or 0.
+func RevisionNeededBy(msg any) Revision {
+	if cmd, isCommand := msg.(AnyCommand); isCommand {
+		msg = cmd.Parts().Req
+	}
+	if dependent, isDependent := msg.(RevisionDependent); isDependent {
+		return dependent.NeededRevision()
 	}
 	return 0
 }

@@ -31,7 +31,7 @@ func (w *world) newEvent(by protocol.Caller, req protocol.CreateEvent) protocol.
 func (w *world) updateEvent(by protocol.Caller, req protocol.UpdateEvent) result {
 	w.t.Helper()
 	t := w.turn(by)
-	t.Audit = protocol.ScheduledEventUpdate.AuditRecord(&protocol.Command[protocol.UpdateEvent]{Caller: by, Req: req}, t.Self)
+	t.Audit = protocol.ScheduledEventUpdate.Operation.AuditRecord(&protocol.Command[protocol.UpdateEvent]{Caller: by, Req: req}, t.Self)
 	out, err := forOrganizers((*State).updateEvent)(w.s, t, req)
 	return w.complete(turn.Audit{Record: t.Audit}.AddTo(out), err)
 }

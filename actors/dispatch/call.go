@@ -151,7 +151,7 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 		return err
 	}
 	if parent := trace.ParentOf(ctx); parent != "" { // the request is traced, see package trace
-		c.command.(protocol.AnyCommand).SetTraceParent(parent)
+		*c.command.(protocol.AnyCommand).Parts().Trace = parent
 	}
 	if c.route.beforeActor != nil {
 		return c.route.beforeActor(ctx, c.command)
@@ -160,7 +160,7 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 }
 
 func (c *call) mustWaitForUpgrade() bool {
-	needed := max(c.route.op.Revision, c.command.(protocol.RevisionDependent).NeededRevision())
+	needed := max(c.route.op.Revision, protocol.RevisionNeededBy(c.command))
 	return !c.d.HasRevision(needed)
 }
 

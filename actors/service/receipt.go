@@ -67,7 +67,7 @@ func (s *Service) readers(c command[protocol.ListReaders], g *protocol.ReadGrant
 
 func (s *Service) listUnread(c anyCommand, reply any) (any, error) {
 	reply, err := s.recountIfUnstored(c, reply)
-	if counts, ok := reply.(*[]protocol.Unread); ok && err == nil && c.By().UsesFlags {
+	if counts, ok := reply.(*[]protocol.Unread); ok && err == nil && c.Parts().Caller.UsesFlags {
 		return toReply(s.cfg.DB.PlaceUnread(c, *counts))
 	}
 	return reply, err
@@ -75,7 +75,7 @@ func (s *Service) listUnread(c anyCommand, reply any) (any, error) {
 
 // recountIfUnstored returns reply, the caller's unread counts. If messages are unstored, it waits and asks again.
 func (s *Service) recountIfUnstored(c anyCommand, reply any) (any, error) {
-	caller := c.By()
+	caller := c.Parts().Caller
 	if !s.awaitUnstored(c, caller, true /* alsoChannels */) {
 		return reply, nil
 	}

@@ -32,7 +32,7 @@ func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
 			answer, _ := s.cfg.Cluster.Ask(c, string(protocol.KindVoiceRoom), place.ID().String(), &protocol.AskVoice{})
 			if view, ok := answer.(*protocol.VoiceView); ok { // otherwise the call is omitted below
 				call.Users = view.Users
-				if view.Ring != nil && !slices.Contains(view.Ring.Responded, c.By().UserID) {
+				if view.Ring != nil && !slices.Contains(view.Ring.Responded, c.Parts().Caller.UserID) {
 					call.RingingSince = &view.Ring.Since
 				}
 			}
@@ -43,8 +43,8 @@ func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
 	start.Calls = slices.DeleteFunc(start.Calls, func(call protocol.StartCall) bool { return len(call.Users) == 0 })
 	start.OmitKnown(c.AnyCommand.(*protocol.Command[protocol.GetStart]).Req)
 	start.ServerTime, start.Version = now(), s.cfg.Version
-	start.IsApplicant = c.By().Applicant
-	if caller := c.By(); caller.LacksFactor {
+	start.IsApplicant = c.Parts().Caller.Applicant
+	if caller := c.Parts().Caller; caller.LacksFactor {
 		start.NeedsFactor, err = s.cfg.DB.HasPrivilegedRole(c, caller.UserID)
 	}
 	return start, err
@@ -53,9 +53,9 @@ func (s *Service) completeFirstScreen(c anyCommand, reply any) (any, error) {
 // completeScreen runs the operations themselves, with their permission checks. Their actors answer from memory.
 func (s *Service) completeScreen(c anyCommand, screen *protocol.Screen, asks *sync.WaitGroup) {
 	shown := c.AnyCommand.(*protocol.Command[protocol.GetStart]).Req.CommunityID
-	in := protocol.Input{Path: map[string]string{"communityId": shown, "userId": c.By().UserID.String()}}
+	in := protocol.Input{Path: map[string]string{"communityId": shown, "userId": c.Parts().Caller.UserID.String()}}
 	run := func(op *protocol.Operation) any {
-		reply, _ := s.dispatcher.Do(c, op, c.By(), in) // a client that misses the reply asks for it, and gets the error
+		reply, _ := s.dispatcher.Do(c, op, c.Parts().Caller, in) // a client that misses the reply asks for it, and gets the error
 		return reply
 	}
 	asks.Go(func() { screen.Instance, _ = run(&protocol.InstancePublic.Operation).(*protocol.PublicSettings) })

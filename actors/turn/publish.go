@@ -91,7 +91,7 @@ func keysOf(topics []protocol.Topic, readers []cluster.Key) (keys []cluster.Key)
 // send sends messages to other actors, except those that some node would not understand. Any goroutine may call it.
 func (a *activation[S]) send(list []Message) {
 	for _, m := range list {
-		if newer, ok := m.Msg.(protocol.RevisionDependent); ok && newer.NeededRevision() > a.env.Node.View().LowestRevision() {
+		if needed := protocol.RevisionNeededBy(m.Msg); needed > 0 && needed > a.env.Node.View().LowestRevision() {
 			continue
 		}
 		switch {

@@ -31,13 +31,13 @@ type commandCache = simplelru.LRU[uint64, *recentCommand] // by command id
 // rememberCommand records that a structural command starts. The returned function answers the command and its repetitions.
 func (a *activation[S]) rememberCommand(r request) replyFunc {
 	cmd, ok := r.msg.(protocol.AnyCommand)
-	if !ok || cmd.CommandID() == 0 { // only commands with an id are repeated
+	if !ok || cmd.Parts().ID == 0 { // only commands with an id are repeated
 		return r.reply
 	}
 	if a.recentCommands == nil {
 		a.recentCommands, _ = simplelru.NewLRU[uint64, *recentCommand](maxCommands, nil) // fails only for sizes below one
 	}
-	id, recent := cmd.CommandID(), &recentCommand{}
+	id, recent := cmd.Parts().ID, &recentCommand{}
 	a.recentCommands.Add(id, recent)
 	a.pendingWork.Add(1) // the activation must not stop before it has answered the repetitions
 	return func(value any, err error) {
@@ -74,7 +74,7 @@ func (a *activation[S]) answerIfRepeated(r request) bool {
 	if !ok || a.recentCommands == nil {
 		return false
 	}
-	first, isRepeated := a.recentCommands.Get(cmd.CommandID())
+	first, isRepeated := a.recentCommands.Get(cmd.Parts().ID)
 	switch {
 	case !isRepeated:
 		return false

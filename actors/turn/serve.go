@@ -50,14 +50,15 @@ func (a *activation[S]) serve(r request) {
 	}
 	t := a.newTurn()
 	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // only commands of clients need a permission, messages of actors do not
-		t.Caller = cmd.By()
+		parts := cmd.Parts()
+		t.Caller = parts.Caller
 		if a.kind.BeforeCommand != nil {
 			a.kind.BeforeCommand(a.state, t)
 		}
 		repliesOnlySuccess := h.successReply() != nil // the handler is structural, and its reply says only "success"
 		if h.has(RunsOnce) || repliesOnlySuccess {
 			// t.Lease identifies the writer to Postgres. The handler's transaction stores this id, so that repeats are detected.
-			t.Lease.Command = int64(cmd.CommandID())
+			t.Lease.Command = int64(parts.ID)
 		}
 		// A command can remove its own caller's permission, so authorize may refuse the repeat of a successful command.
 		// successIfStored turns that refusal into success if it finds the command in Postgres.
@@ -65,8 +66,8 @@ func (a *activation[S]) serve(r request) {
 		if !a.authorize(t, h.op, request{msg: r.msg, reply: replyUnlessStored}) {
 			return
 		}
-		if invalid := cmd.ValidationError(); invalid != nil {
-			r.reply(nil, invalid)
+		if parts.Invalid != nil {
+			r.reply(nil, parts.Invalid)
 			return
 		}
 	}
@@ -103,10 +104,10 @@ func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 // startSpan begins the tracing span of a request. The reply function that it returns ends the span.
 func (a *activation[S]) startSpan(msg any, reply replyFunc) (trace.Span, replyFunc) {
 	cmd, ok := msg.(protocol.AnyCommand)
-	if !ok || cmd.TraceParent() == "" {
+	if !ok || *cmd.Parts().Trace == "" {
 		return trace.Span{}, reply
 	}
-	span := trace.Continue(cmd.TraceParent(), string(a.kind.Name))
+	span := trace.Continue(*cmd.Parts().Trace, string(a.kind.Name))
 	return span, func(value any, err error) {
 		span.End(err)
 		reply(value, err)

@@ -26,8 +26,8 @@ func (s *Cluster) Ask(_ context.Context, kind, id string, msg any) (any, error) 
 	defer s.mu.Unlock()
 	s.Kind, s.ID, s.Msg = kind, id, msg
 	s.Asked++
-	if cmd, ok := msg.(protocol.AnyCommand); ok && cmd.ValidationError() != nil {
-		return nil, cmd.ValidationError()
+	if cmd, ok := msg.(protocol.AnyCommand); ok && cmd.Parts().Invalid != nil {
+		return nil, cmd.Parts().Invalid
 	}
 	return s.Reply, s.Err
 }

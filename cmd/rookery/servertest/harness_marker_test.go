@@ -77,7 +77,7 @@ func (m *markers) visit(parent textField, types []reflect.Type, objects []any, f
 		f := textField{parent.operation, strings.TrimPrefix(parent.path+"."+name, ".")}
 		typ, container := elementOf(field.Type)
 		if field.Type == reflect.TypeFor[json.RawMessage]() && name == "content" { // of a bot's answer
-			typ = protocol.MessageEdit.Request()
+			typ = protocol.MessageEdit.Operation.Request()
 		}
 		canHaveText := typ.Kind() == reflect.String || typ.Kind() == reflect.Struct && !slices.Contains(types, typ)
 		if !canHaveText || notFreeText.MatchString(string(field.Tag)) || name == "" || m.exceptions.allow(f.operation, f.path, "skipped") {
