@@ -4,22 +4,17 @@ SHELL := /bin/bash
 # Two calls of apt-get can't run at once, and Go uses all cores anyway.
 .NOTPARALLEL:
 unexport CDPATH
-# Only the command line chooses a part of the tests, not the environment.
+# The parts of the tests, in running order. A test names its part with testenv.Part, or else is in quick.
+PARTS := quick client packages server operations network bots media browser packaging race
+SOAK_ONLY_PARTS := long repeat
+# Only the command line chooses a part, not the environment.
 PART :=
 
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
 GOTESTSUM := gotest.tools/gotestsum@v1.13.0
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.10.0
-# On macOS the media server needs cgo.
-CGO := $(if $(filter Darwin,$(shell uname)),1,0)
-# The same for every target, so that nothing is compiled twice.
-export CGO_ENABLED := $(CGO)
-override GOFLAGS := $(shell grep ^- deploy/package/goflags) $(or $(GOFLAGS),$(shell go env GOFLAGS 2>/dev/null))
-export GOFLAGS
-# Property tests check the same cases in each run, so that a commit passes or fails for its own sake. soak draws new ones.
-test test-all: export RAPID_SEED ?= 1
-test test-all: export RAPID_CHECKS ?= 15
-soak: export RAPID_CHECKS ?= 500
+# Other flags of a release, such as -trimpath, would keep make from sharing the build cache with plain go commands.
+SERVER_FLAGS := $(shell grep ^-tags deploy/package/goflags) -ldflags '-s -w'
 # The linter's cache names files by their folder, so each checkout has its own.
 check: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 # The sources of the web client.
@@ -34,7 +29,6 @@ has-commit = $(shell git rev-parse -q --verify '$1^{commit}' 2>/dev/null)
 PREVIOUS_RELEASE := bb377a4b
 # The linter holds lines that were written after this commit to 140 columns.
 LONG_LINES_UNTIL := f2e9c24b
-test test-all soak pictures: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
 
 .PHONY: help
 help: ## show this help
@@ -46,7 +40,7 @@ go:
 
 .PHONY: build
 build: go ## build bin/rookery
-	go build -ldflags '-s -w' -o bin/rookery ./cmd/rookery
+	go build $(SERVER_FLAGS) -o bin/rookery ./cmd/rookery
 
 .PHONY: release
 release: go $(WEB)/node_modules ## build tarballs, Debian packages and the TypeScript client into dist/
@@ -70,22 +64,19 @@ run: go programs-run build ## install what is missing, build and start the serve
 	@exec bin/rookery serve
 
 .PHONY: test test-all soak
-test: go ## run the quick tests, which need only Go and Postgres
-	@deploy/dev/test.sh parts quick
-test-all: go ## install what is missing and run all parts of deploy/dev/parts.txt, or PART=name
-	@deploy/dev/test.sh parts $(PART)
-soak: export ROOKERY_TEST_SOAK := 1
-soak: go ## fault, load and exhaustive tests at full length: all parts of deploy/dev/soak.txt, or PART=name
-	@deploy/dev/test.sh soak $(PART)
+test: go programs-run ## install Postgres if it is missing, and run the quick tests
+	go test ./...
+# choose returns PART if it names some of the given parts, and all of them if it is empty.
+choose = $(if $(filter-out $1,$(PART)),$(error There is no part $(filter-out $1,$(PART)). Choose from: $1),$(or $(PART),$1))
+test-all: go ## install what is missing and run all parts of the tests, or PART=name
+	@deploy/dev/test.sh $(call choose,$(PARTS))
+soak: go ## the same tests at full length with new random cases, and the longest ones; also takes PART=name
+	@ROOKERY_TEST_SOAK=1 deploy/dev/test.sh $(call choose,$(PARTS) $(SOAK_ONLY_PARTS))
 
 .PHONY: test-client
 test-client: $(WEB)/node_modules
 	go run ./httpapi/web/bundle -tests bin/webtests
 	node --test --test-reporter=dot bin/webtests/*.test.mjs $(WEB)/tests/*/*.test.mjs
-
-.PHONY: test-repeatedly
-test-repeatedly:
-	deploy/dev/repeat.sh
 
 # The Helm chart and the compose file.
 .PHONY: test-manifests
@@ -100,9 +91,9 @@ web: $(WEB)/node_modules ## build the web client and the API's descriptions into
 # A palette of 256 colors makes a screenshot less than half the size.
 TO_PALETTE := split[a][b];[a]palettegen=reserve_transparent=0[p];[b][p]paletteuse=dither=none
 .PHONY: pictures
-pictures: programs-browser runner build ## take the screenshots of the README and the guides again
+pictures: go programs-run programs-browser ## take the screenshots of the README and the guides again
 	shots=$$(mktemp -d) && trap 'rm -rf "$$shots"' EXIT && \
-		ROOKERY_TEST_PICTURES=$$shots bin/withpostgres go test -count=1 -vet=off ./httpapi/web/browsertest -run 'TestShowcase|TestBusyServer' && \
+		ROOKERY_TEST_PICTURES=$$shots go test -count=1 -vet=off ./httpapi/web/browsertest -run 'TestShowcase|TestBusyServer' && \
 		for shot in $$shots/readme-*.png $$shots/guide-*.png; do \
 			ffmpeg -v error -y -i $$shot -vf '$(TO_PALETTE)' -compression_level 9 deploy/docs/images/$${shot##*/} || exit; \
 		done
@@ -120,10 +111,9 @@ notices: go $(WEB)/node_modules ## collect the license texts of the dependencies
 	go run ./httpapi/license/generate
 
 .PHONY: check
-check: programs-check check-bots ## format, vet, lint, and check types and texts, before every commit
+check: programs-check check-bots ## format, lint, and check types and texts, before every commit
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	go test -count=1 -vet=off ./protocol/locales -run TestTextsAre
-	go vet ./...
 	go run $(GOLANGCI) run
 	$(if $(call has-commit,$(LONG_LINES_UNTIL)),go run $(GOLANGCI) run --enable-only lll --new-from-rev $(LONG_LINES_UNTIL),\
 		@echo "This clone lacks the history, so the length of new lines was not checked")
@@ -156,17 +146,22 @@ bench: programs-run build ## benchmarks: ratios within one run
 STOCK_CLIENTS := cmd/rookery/servertest/testdata/client/node_modules
 IDENTITY_PROVIDER := actors/service/sso/ssotest/testdata/provider/node_modules
 ASYNCAPI_PARSER := httpapi/testdata/asyncapi/node_modules
-.PHONY: test-tools tools-client tools-server tools-network tools-bots tools-media tools-browser tools-race
-test-tools: ## install and build what all tests need, to run some of them with go test
-	@deploy/dev/install.sh run server network bots media browser packaging race
-	@$(MAKE) --no-print-directory runner build $(addprefix tools-,client server network bots media browser race)
+CLOUD_EMULATORS := bin/fake-gcs-server persistence/testdata/azurite/node_modules
+.PHONY: test-tools $(addprefix tools-,$(PARTS) $(SOAK_ONLY_PARTS))
+test-tools: ## install and build what all parts need, to run some of their tests with go test -run
+	@deploy/dev/install.sh run $(PARTS)
+	@$(MAKE) --no-print-directory $(addprefix tools-,$(PARTS))
 tools-client: $(WEB)/node_modules
-tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(ASYNCAPI_PARSER) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
+tools-packages: programs-packages bin/versitygw bin/pebble $(ASYNCAPI_PARSER) $(if $(ROOKERY_TEST_SOAK),$(CLOUD_EMULATORS))
+tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
+tools-operations: $(STOCK_CLIENTS)
 tools-network: programs-network previous-release $(STOCK_CLIENTS) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-bots: programs-bots bots $(WEB)/node_modules
 tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules
 tools-browser: programs-browser $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules
-tools-race: programs-race
+tools-packaging: programs-packaging
+tools-race: programs-race $(if $(ROOKERY_TEST_SOAK),tools-bots tools-media)
+tools-long: tools-network tools-browser $(CLOUD_EMULATORS)
 
 programs-%:
 	@deploy/dev/install.sh $*
@@ -174,14 +169,13 @@ programs-%:
 .PHONY: runner bots previous-release
 runner: go programs-run
 	GOBIN="$(CURDIR)/bin" go install $(GOTESTSUM)
-	go build -o bin/withpostgres ./persistence/pgtest/withpostgres
 bots: $(EXAMPLES)/tickets/node_modules
 	go -C $(EXAMPLES)/starboard build -o "$(CURDIR)/bin/starboard"
 	go -C $(TOURS)/discordgo build -o "$(CURDIR)/bin/discordgo-tour"
 previous-release: $(if $(call has-commit,$(PREVIOUS_RELEASE)),bin/rookery-$(PREVIOUS_RELEASE))
 bin/rookery-$(PREVIOUS_RELEASE):
 	sources=$$(mktemp -d) && trap 'rm -rf "$$sources"' EXIT && git archive $(PREVIOUS_RELEASE) | tar -x -C "$$sources" && \
-		go -C "$$sources" build -ldflags '-s -w' -o "$(CURDIR)/$@" ./cmd/rookery
+		go -C "$$sources" build $(SERVER_FLAGS) -o "$(CURDIR)/$@" ./cmd/rookery
 # An S3 server.
 bin/versitygw: persistence/testdata/versitygw/go.mod
 	go -C $(<D) build -ldflags=-s -o "$(CURDIR)/$@" github.com/versity/versitygw/cmd/versitygw

@@ -268,4 +268,7 @@ require (
 
 ignore ./httpapi/web/client/node_modules
 
-tool filippo.io/age/cmd/age
+tool (
+	filippo.io/age/cmd/age
+	github.com/rookery-chat/rookery/cmd/rookery
+)

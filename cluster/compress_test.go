@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -20,7 +21,7 @@ func TestEventDictionaryNeverChanges(t *testing.T) {
 
 func TestCompressedEventsArriveWhole(t *testing.T) {
 	piece := rapid.OneOf(rapid.String(), rapid.SampledFrom(strings.SplitAfter(protocol.EventDictionary, `":"`)))
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		payload := strings.Repeat(strings.Join(rapid.SliceOf(piece).Draw(t, "pieces"), ""), rapid.IntRange(1, 1000).Draw(t, "repeats"))
 		outgoing := outgoingMessage{value: &protocol.Fanout{Event: protocol.Event{Payload: []byte(payload)}}}
 		env := must(outgoing.envelopeFor(nil, actorKey{}, &Member{}))

@@ -9,10 +9,13 @@ import (
 	"github.com/asynkron/protoactor-go/remote"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // A node can stop and start again within reconnectDelay. The failed attempt in between must not end the new connection.
 func TestFailedAttemptSparesLaterConnection(t *testing.T) {
+	testenv.Part(t, "packages")
 	const address = "127.0.0.1:1"
 	for _, isReplaced := range []bool{false, true} {
 		var ends connectionEnds

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // startInterestedPair is startSenderAndReceiver, after the receiver has announced its keys: none.
@@ -183,6 +185,7 @@ func TestExtendInterest(t *testing.T) {
 
 // A node gets everything until its list is complete, and announces the list again under a new id.
 func TestInterestSurvivesRejoin(t *testing.T) {
+	testenv.Part(t, "packages")
 	for _, whoRejoins := range []string{"sender", "receiver"} {
 		t.Run(whoRejoins, func(t *testing.T) {
 			sender, receiver, _ := startInterestedPair(t)

@@ -12,6 +12,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"github.com/asynkron/protoactor-go/remote"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
@@ -124,6 +125,7 @@ func (l blockingLog) Handle(ctx context.Context, r slog.Record) error {
 
 // The end of a connection must not end the next ones, even with much traffic.
 func TestConnectionEndsOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	sender, receiver, texts, _ := startSenderAndReceiver(t)
 	var ended atomic.Int64
 	sender.system.EventStream.Subscribe(func(e any) {
@@ -179,6 +181,7 @@ func TestAskAfterLostTry(t *testing.T) {
 
 // If the reply to an ask gets lost, the actor receives the ask again.
 func TestLostReply(t *testing.T) {
+	testenv.Part(t, "packages")
 	a, b := startPair(t)
 	a.resendDelay.set(time.Millisecond)
 	first := true

@@ -5,10 +5,12 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/deploy/dev/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // A node that was put out rejoins under a new id, and no view of the others has both ids.
 func TestRejoin(t *testing.T) {
+	testenv.Part(t, "packages")
 	a, b := startPair(t)
 	oldID := b.ID()
 	oldPair := b.topology.Load().view.find(a.ID()).sent.pair

@@ -13,6 +13,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -100,6 +101,7 @@ func startMember(t testing.TB, db *database, others ...*cluster.Node) *cluster.N
 // All nodes reach the same activation of each actor, the actors are distributed over the nodes, and they
 // keep their state when a node leaves. Each node adds 1 to each counter.
 func TestThreeNodes(t *testing.T) {
+	testenv.Part(t, "packages")
 	db := newDatabase()
 	a := startMember(t, db)
 	b := startMember(t, db, a)
@@ -187,6 +189,7 @@ func (tr *traffic) end(t *testing.T) {
 
 // When a node joins and leaves during traffic, no ask fails, no actor runs twice at a time, and no sum is lost.
 func TestMovesUnderLoad(t *testing.T) {
+	testenv.Part(t, "packages")
 	const actors = 200
 	db := newDatabase()
 	a := startMember(t, db)

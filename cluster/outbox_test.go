@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 type timedMessage struct {
@@ -63,7 +65,7 @@ func TestOutboxKeepsOrderAndDeadlines(t *testing.T) {
 	message := rapid.Custom(func(t *rapid.T) timedMessage {
 		return timedMessage{pauses.Draw(t, "after"), rapid.Bool().Draw(t, "canWait"), rapid.Int64Range(0, fullBundle).Draw(t, "size")}
 	})
-	rapid.Check(t, func(rt *rapid.T) {
+	testenv.Check(t, func(rt *rapid.T) {
 		messages := rapid.SliceOfN(message, 20, 200).Draw(rt, "messages")
 		var order []uint32
 		writtenAt := map[int]time.Duration{}

@@ -149,7 +149,7 @@ func isMember(n *cluster.Node, id string) bool {
 // One node asks actors on three others, of which one is killed, one paused and one terminated. Every ask
 // must be answered, and after each change every actor must run exactly once.
 func TestProcesses(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "network")
 	url := pgtest.FewConnections(pgtest.URL(t))
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: url, IsClustered: true})
 	if err != nil {

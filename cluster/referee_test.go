@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -86,7 +87,7 @@ func TestWhoIsPutOut(t *testing.T) {
 }
 
 func TestRemainingMembersReachEachOther(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		ids := strings.Split("abcdefghi", "")[:rapid.IntRange(1, 9).Draw(t, "nodes")]
 		s := situationOf(strings.Join(ids, " "))
 		side, sizes := map[string]int{}, map[int]int{}

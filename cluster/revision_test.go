@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/deploy/dev/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -69,6 +70,7 @@ func TestTooOldNodeIsRefused(t *testing.T) {
 }
 
 func TestLowestRevision(t *testing.T) {
+	testenv.Part(t, "packages")
 	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret})
 	referee := refereeOf(t)
 	for revision, want := range map[protocol.Revision]protocol.Revision{

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // authority is a certificate authority for nodes on the loopback address.
@@ -65,6 +66,7 @@ func (a *authority) config(t *testing.T) *tls.Config {
 
 // A node without the right secret and certificate does not become a member and gets no answers.
 func TestSecretAndCertificates(t *testing.T) {
+	testenv.Part(t, "packages")
 	ca := newAuthority(t)
 	secret := []byte("0123456789abcdef0123456789abcdef")
 	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: secret, TLS: ca.config(t), Prepare: spawnEcho})

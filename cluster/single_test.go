@@ -13,6 +13,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -232,6 +233,7 @@ func TestIdleRelease(t *testing.T) {
 
 // An actor that ignores Release is killed, and its open asks are sent again.
 func TestReleaseTimeout(t *testing.T) {
+	testenv.Part(t, "packages")
 	received := make(chan struct{})
 	n := startNode(t, cluster.Config{Kinds: []cluster.Kind{newKind("ignores-release", func(ctx actor.Context) {
 		if _, ok := ctx.Message().(later); ok {

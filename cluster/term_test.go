@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -17,6 +18,7 @@ func currentTerm(n *Node) *term {
 
 // A node that is put out stops serving, and returns under a new id.
 func TestPutOutAndReturn(t *testing.T) {
+	testenv.Part(t, "packages")
 	a := startCluster(t, 1)[0]
 	b := startNode(t, Config{Listen: "127.0.0.1:0"})
 	<-currentTerm(b).joined

@@ -29,6 +29,7 @@ func TestAlertsGroupByJob(t *testing.T) {
 }
 
 func TestAlertsWithPromtool(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	testenv.Program(t, "promtool")
 	if out, err := exec.Command("promtool", "test", "rules", "testdata/alerts.yml").CombinedOutput(); err != nil {

@@ -30,6 +30,7 @@ const (
 
 // TestLoadBalancers runs the cluster recipes of proxy.md in the real programs.
 func TestLoadBalancers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, name := range []string{"nginx", "caddy", "haproxy"} {
 		for _, fault := range []string{"down", "draining", "unready"} {

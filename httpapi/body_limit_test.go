@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // announce sends a request that announces length bytes but has only start, and returns the response.
@@ -35,6 +37,7 @@ func announce(t *testing.T, addr, path, contentType string, length int64, start 
 
 // The server refuses a request by its Content-Length, without waiting for the body, and names the limit.
 func TestAnnouncedLengthIsRefused(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := newFileServer(t)
 	if _, err := server.db.Pool().Exec(t.Context(), `UPDATE app_user SET storage_quota_bytes = 50 << 20`); err != nil {

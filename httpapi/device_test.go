@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -17,6 +18,7 @@ func refreshBody(r reply) string {
 
 // TestAppSession logs in, refreshes, repeats the refresh and logs out, all without cookies.
 func TestAppSession(t *testing.T) {
+	testenv.Part(t, "packages")
 	const page = "https://app.test"
 	server := newTestServerWith(t, httpapi.Config{CORSOrigins: []string{page}}, nil)
 	for kind, header := range map[string]map[string]string{
@@ -63,6 +65,7 @@ func TestAppSession(t *testing.T) {
 
 // TestPageCannotReadRefreshToken tries the headers with which other clients get their refresh token in the body.
 func TestPageCannotReadRefreshToken(t *testing.T) {
+	testenv.Part(t, "packages")
 	server := newTestServer(t)
 	web := server.client(chrome)
 	web.login()

@@ -52,6 +52,7 @@ func readDocument(t *testing.T) (raw []byte, doc openAPI) {
 
 // TestDocumentHasExpectedOperations checks the document against expectedOperations.
 func TestDocumentHasExpectedOperations(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	_, doc := readDocument(t)
 	for line := range strings.Lines(strings.TrimSpace(expectedOperations)) {
@@ -96,6 +97,7 @@ func TestDocumentHasExpectedOperations(t *testing.T) {
 // TestOperationIDs checks that ids are unique and have the form Tag + "Controller_" + method,
 // because generated clients derive the names of functions from them.
 func TestOperationIDs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	_, doc := readDocument(t)
 	form := regexp.MustCompile(`^([A-Z][A-Za-z]*)Controller_[a-z][A-Za-z]*$`)
@@ -117,6 +119,7 @@ func TestOperationIDs(t *testing.T) {
 // TestDocumentHasEveryOperation checks that each operation is described with its errors, and that
 // no type of a message between actors appears in the document.
 func TestDocumentHasEveryOperation(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	raw, doc := readDocument(t)
 	for _, op := range protocol.Operations() {
@@ -171,6 +174,7 @@ var openAPISchema []byte
 // TestDocumentIsValid checks the document against openAPISchema, and that each schema in it is
 // valid JSON Schema 2020-12 without broken references.
 func TestDocumentIsValid(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	raw, _ := readDocument(t)
 	parse := func(b []byte) any {
@@ -231,6 +235,7 @@ func schemasIn(v any, at string) (places []string) {
 
 // TestServeDocs checks the headers and content of the documentation, and that it can be turned off.
 func TestServeDocs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	addr := startServer(t, Config{APIDocs: true, Service: limitedService(time.Now)}, nil)
 	page := call(t, addr, "GET", "/api-docs/", "")
@@ -261,6 +266,7 @@ func TestServeDocs(t *testing.T) {
 // TestPageNamesTheTransport checks that the page explains how to connect, because most Socket.IO
 // clients start with long polling, which this server refuses.
 func TestPageNamesTheTransport(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	page := testDocs().page
 	if !bytes.Contains(page, []byte(`transports: ["websocket"]`)) {
@@ -270,6 +276,7 @@ func TestPageNamesTheTransport(t *testing.T) {
 
 // TestAsyncAPIHasEverything checks that each operation of sockets and each event is described.
 func TestAsyncAPIHasEverything(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	var doc struct {
 		Operations map[string]struct{ Action, Summary string }
@@ -301,6 +308,7 @@ func TestAsyncAPIHasEverything(t *testing.T) {
 
 // TestAsyncAPIIsValid gives the document to the official parser.
 func TestAsyncAPIIsValid(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	testenv.File(t, "httpapi/testdata/asyncapi/node_modules")
 	parser := exec.CommandContext(t.Context(), testenv.Program(t, "node"), "testdata/asyncapi/parse.js")

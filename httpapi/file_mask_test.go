@@ -16,6 +16,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -28,6 +29,7 @@ const (
 var complexVideo = "\x00\x00\x00\x00moov" + strings.Repeat("\x00\x00\x00\x08trak", 2000)
 
 func TestVideoLosesPosition(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := newFileServer(t)
 	a := server.upload(uploadForm("notes.txt", "text/plain", []byte(videoWithPosition), protocol.FileAttachment))
@@ -70,6 +72,7 @@ func TestVideoLosesPosition(t *testing.T) {
 }
 
 func TestRefusedVideos(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := newFileServer(t)
 	if _, err := server.db.Pool().Exec(t.Context(), `UPDATE app_user SET storage_quota_bytes = 20000`); err != nil {
@@ -109,6 +112,7 @@ func (v slowVideo) Read(p []byte) (int, error) {
 
 // For 1,000 simulated seconds, 20 visitors request videos that aren't cached.
 func TestVideoScansGetTheirShare(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		masks, end := newVideoMasks(), time.Now().Add(1000*time.Second)

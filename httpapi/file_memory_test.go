@@ -25,6 +25,7 @@ func (zeros) Read(p []byte) (int, error) {
 // TestFileMemory checks that an upload and a download of a large file need little memory. It does
 // not run in parallel, because the memory of other tests would count too.
 func TestFileMemory(t *testing.T) {
+	testenv.Part(t, "packages")
 	size := int64(testenv.Size(80, 500)) << 20
 	server := newFileServer(t)
 	head := "\x00\x00\x00\x18ftypmp42\x00\x00\x00\x00" // of an MP4 file

@@ -308,8 +308,8 @@ func TestQuotaOfParallelUploads(t *testing.T) {
 // TestStalledUpload checks that the server answers when a client stops sending, and that it deletes
 // what it has received.
 func TestStalledUpload(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	server := newFileServer(t)
 	server.http.uploadTimePer128KiB = time.Second
 	whole := uploadForm("a.png", "image/png", makePNG(t), "USER_AVATAR")

@@ -5,10 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestTextIsReadableOrDownload(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := newFileServer(t)
 	const utf8, unknown, japanese = "text/plain; charset=utf-8", "text/plain", "\x93\xfa\x96\x7b\x8c\xea"

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/license"
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
@@ -40,6 +41,7 @@ func newOtherClient(t *testing.T) *web.Site {
 // TestFront requests paths outside the API from a server with the built-in web client, with another
 // client, and without one. A browser that opens a page accepts HTML, curl accepts everything.
 func TestFront(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const curl, browser = "*/*", "text/html,application/xhtml+xml,*/*;q=0.8"
 	builtIn, other, none := New(Config{Web: web.BuiltIn()}), New(Config{Web: newOtherClient(t)}), New(Config{})

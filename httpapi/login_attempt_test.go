@@ -15,7 +15,7 @@ import (
 // TestLoginAttempts exceeds the limits for login attempts at one account: from one network, and
 // from all new networks together. The owner must still be able to log in from a known network.
 func TestLoginAttempts(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	proxy, err := httpapi.ParseTrustProxy("1")
 	if err != nil {
 		t.Fatal(err)

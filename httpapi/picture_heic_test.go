@@ -16,6 +16,7 @@ import (
 
 // TestHEIC uploads a photo as Samsung writes it: the index follows the data, and the maker's own box follows the index.
 func TestHEIC(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
 	const position = "52.5N 13.4E"
@@ -53,6 +54,7 @@ func TestHEIC(t *testing.T) {
 }
 
 func TestHEICAsPicture(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
 	photo, err := os.ReadFile("../persistence/filecheck/picture/testdata/index-last.heic")

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -32,6 +33,7 @@ func (server *fileServer) uploadPhoto() (f protocol.File, content []byte, path s
 
 // Imports of earlier releases stored images unchecked.
 func TestPreviewOfStoredImageWithoutHeight(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := newFileServer(t)
 	f, content, path := server.uploadPhoto()
@@ -46,6 +48,7 @@ func TestPreviewOfStoredImageWithoutHeight(t *testing.T) {
 }
 
 func TestPreviewOfEarlierReleaseIsReplaced(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := newFileServer(t)
 	f, _, _ := server.uploadPhoto()

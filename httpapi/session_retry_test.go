@@ -5,11 +5,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestRefreshRetry loses the answer to a refresh, and sends the same token again.
 func TestRefreshRetry(t *testing.T) {
+	testenv.Part(t, "packages")
 	const (
 		path     = "/api/auth/refresh"
 		key      = `{"retryKey":"6f1c1c5e-8a0e-4c53-9d0b-0d6a3f6f8a11"}`

@@ -23,6 +23,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/operation"
@@ -773,6 +774,7 @@ func (c *client) loginAgain(before *client) {
 // TestReplacedSessions ends a session that has replaced two others. These are no longer listed, so
 // they must end with it.
 func TestReplacedSessions(t *testing.T) {
+	testenv.Part(t, "packages")
 	server := newTestServer(t)
 	web, first, second, third := server.client(chrome), server.client(firefox), server.client(firefox), server.client(firefox)
 	all := []*client{web, first, second, third}

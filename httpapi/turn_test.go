@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // sharedPort is an HTTPS port whose TURN server is an echo. An address may have two sockets.
@@ -67,6 +69,7 @@ func (p sharedPort) expectHTTP(conn net.Conn, want string) {
 }
 
 func TestHTTPSAndTURNSharePort(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	p := startSharedPort(t)
 	slow := p.dialTLS() // begins its handshake only after the next client is served

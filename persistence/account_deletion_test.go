@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -78,6 +79,7 @@ func referringRows(t *testing.T, db *persistence.DB, user protocol.UserID) map[s
 
 // DetachDeletedUser removes a user with many rows in small transactions. After that DeleteUserRow has little to do.
 func TestDetachDeletedUser(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	mia := busyUser(t, m)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -19,6 +20,7 @@ import (
 
 // Every table that refers to a user is part of the export of an account, unless this test has a reason to leave it out.
 func TestExportIsComplete(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	notExported := map[string]string{
 		"alias_group_member":     "the community's own list of people",
@@ -93,6 +95,7 @@ func (s *claimScene) addFileMessage(name string, channel protocol.ChannelID, gro
 
 // An export has no message, file or name from a place that its user cannot read now.
 func TestExportHasOnlyWhatIsReadable(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	former := newCommunity("hidden community", s.ada, s.now)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -41,6 +42,7 @@ func (s *claimScene) useResetLink() error {
 
 // Only an owner gets a link to something that is hidden from them. A link stops working when something hidden is added.
 func TestLinksOpenNothingHidden(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	// In these statements $1 is the user whom the link is for, and "<name>" is the ID of a user.
 	const (
@@ -111,6 +113,7 @@ func TestLinksOpenNothingHidden(t *testing.T) {
 
 // An account has the history of its reset links and of the placeholder that it has claimed.
 func TestLinkEvents(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s, mia := newLinkScene(t)
 	must := func(err error) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -13,6 +14,7 @@ import (
 
 // If a client repeats a request because it got no answer, it gets the group that the first request has created.
 func TestCreateAliasAgain(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	ada, nest := addUser(t, db, "ada"), protocol.CommunityID{1}
@@ -33,6 +35,7 @@ func TestCreateAliasAgain(t *testing.T) {
 // If somebody has locked one of many messages that mention an alias group, DeleteAlias removes the mentions from all
 // others first. When the lock is released, it removes the last one and deletes the group.
 func TestDeleteAliasOfManyMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	group, dm, nest := protocol.AliasGroupID{5}, protocol.GroupID{6}, protocol.CommunityID{1}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -28,6 +29,7 @@ func readAudit(t *testing.T, db *persistence.DB, community protocol.CommunityID)
 }
 
 func TestAuditEntryCommitsWithItsChange(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	ada := addUser(t, db, "ada")
@@ -87,6 +89,7 @@ func TestAuditKeepsRequestedFalse(t *testing.T) {
 }
 
 func TestAuditLogOverTime(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db, ctx, now := pgtest.New(t), t.Context(), protocol.InstantOf(time.Now())
 	ada, bob := addUser(t, db, "ada"), addUser(t, db, "bob")

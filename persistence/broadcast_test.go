@@ -6,6 +6,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -56,6 +57,7 @@ func (r *reader) inbox() protocol.NotificationPage {
 }
 
 func TestBroadcastWhileAbsent(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r, role := newReaderInCrowd(t), protocol.RoleID{1}.String()
 	for _, c := range []struct {
@@ -97,6 +99,7 @@ func TestBroadcastWhileAbsent(t *testing.T) {
 }
 
 func TestBroadcastNotifiesOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r, ctx := newReaderInCrowd(t), t.Context()
 	check := func(_ any, err error) {
@@ -130,6 +133,7 @@ func TestBroadcastNotifiesOnce(t *testing.T) {
 }
 
 func TestBroadcastInHiddenChannel(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r, staff := newReaderInCrowd(t), protocol.RoleID{2}
 	r.hideExceptFor(staff)
@@ -144,6 +148,7 @@ func TestBroadcastInHiddenChannel(t *testing.T) {
 }
 
 func TestMarkingReadCoversMissedMentionInThread(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReaderInCrowd(t)
 	parent := r.message(1, "topic")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/caddyserver/certmagic"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -18,6 +19,7 @@ var _ certmagic.Storage = (*persistence.Certificates)(nil)
 
 // Keys behave like paths of files, as certmagic expects.
 func TestCertificateKeys(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	ctx, c := t.Context(), pgtest.New(t).Certificates()
 	binary := []byte{0, 1, 0xff}
@@ -66,6 +68,7 @@ func TestCertificateKeys(t *testing.T) {
 
 // One caller at a time has a lock, on all nodes together.
 func TestCertificateLock(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	node, other := db.Certificates(), db.Certificates()
@@ -92,6 +95,7 @@ func TestCertificateLock(t *testing.T) {
 // The lock of a node that has crashed expires, and another node takes it. If the first node then calls Unlock, the other
 // node keeps the lock.
 func TestCertificateLockExpires(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	crashed, next := db.Certificates(), db.Certificates()

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
@@ -34,6 +35,7 @@ func (m *messages) count(sql string, args ...any) (n int64) {
 
 // Clips that are stored at the same time cannot exceed the quota. A refused clip leaves no rows.
 func TestClipsKeepToTheQuota(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	m.exec(`UPDATE app_user SET storage_quota_bytes = 35 WHERE id = $1`, m.user)
@@ -68,6 +70,7 @@ func TestClipsKeepToTheQuota(t *testing.T) {
 // A clip stays in the library of its owner when the messages that show it, or their channel, are deleted. Other files
 // of these messages are deleted.
 func TestClipsOutliveMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	c := m.clip(10)
@@ -145,6 +148,7 @@ func isNoClip(err error) bool {
 
 // Users see and change only their own clips. Others see the public ones.
 func TestClipLibrary(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	ctx := t.Context()
@@ -213,6 +217,7 @@ func TestClipLibrary(t *testing.T) {
 // A deleted clip leaves no row, no bytes, no thumbnail, and does not count for the quota. If several requests delete it
 // at the same time, one succeeds.
 func TestDeleteClip(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	ctx := t.Context()
@@ -274,6 +279,7 @@ func TestDeleteClip(t *testing.T) {
 
 // MessagesWithFile returns the messages that show a clip, in pages. It leaves out removed messages.
 func TestMessagesWithClips(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	c, shared := m.mustClip(1, 1), map[protocol.MessageID]bool{}
@@ -311,6 +317,7 @@ func TestMessagesWithClips(t *testing.T) {
 
 // The export of an account lists the clips.
 func TestExportHasClips(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	c := m.mustClip(42, 1_700_000_000_000)

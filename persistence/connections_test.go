@@ -4,12 +4,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // The pool and the two connections outside of it stay within pool_max_conns. Config.MaxConns is the size of the pool alone.
 func TestConnectionLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dsn := pgtest.URL(t)
 	for _, row := range []struct {
@@ -40,6 +42,7 @@ func TestConnectionLimit(t *testing.T) {
 
 // The name of a session begins with the application_name of the URL, so that an operator recognises it.
 func TestApplicationName(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: pgtest.URL(t) + "&application_name=chat"})
 	if err != nil {
@@ -54,6 +57,7 @@ func TestApplicationName(t *testing.T) {
 
 // CheckWritable fails if the database answers but is read-only.
 func TestCheckWritable(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: pgtest.URL(t), MaxConns: 1}) // SET changes only one connection
 	if err != nil {

@@ -77,7 +77,7 @@ func (w *watcher) record(noticed persistence.NoticedDataLoss) (loss persistence.
 
 // Each server does one thing that the standby doesn't receive.
 func TestLostCommitsAreNoticed(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	t.Parallel()
 	ctx, pair := t.Context(), pgtest.NewAsynchronousPair(t)
 	inTx := func(sql string) func(pgx.Tx) error {
@@ -143,7 +143,7 @@ func TestLostCommitsAreNoticed(t *testing.T) {
 
 // The second failover loses the record of the first, and the epochs that it has raised.
 func TestLossOfRecordedLoss(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	t.Parallel()
 	pair := pgtest.NewAsynchronousPair(t)
 	first := newWatcher(t, pair.URL())
@@ -167,6 +167,7 @@ func TestLossOfRecordedLoss(t *testing.T) {
 }
 
 func TestLossOfCommitThatWasOvertaken(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, slow := newWatcher(t, pgtest.URL(t)), &pgx.Batch{}
 	stamp := w.QueueStamp(slow)
@@ -180,7 +181,7 @@ func TestLossOfCommitThatWasOvertaken(t *testing.T) {
 }
 
 func TestCrashIsNoLoss(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := pgtest.NewServer(t)
 	asynchronous, err := url.Parse(server.URL())
@@ -204,6 +205,7 @@ func TestCrashIsNoLoss(t *testing.T) {
 }
 
 func TestLossBehindPooler(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	bouncer := bouncertest.New(t, pgtest.URL(t), "session")
 	w := newWatcher(t, bouncer.URL())
@@ -219,6 +221,7 @@ func TestLossBehindPooler(t *testing.T) {
 }
 
 func TestLossOfTables(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for sql, isLoss := range map[string]bool{
 		`DROP TABLE commit_stamp`:                   true,  // a snapshot from before the upgrade
@@ -234,6 +237,7 @@ func TestLossOfTables(t *testing.T) {
 }
 
 func TestClockAhead(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	if ahead, err := pgtest.New(t).ClockAhead(t.Context()); err != nil || ahead.Abs() > time.Second {
 		t.Errorf("the clock of this machine is %v ahead of itself, %v", ahead, err)

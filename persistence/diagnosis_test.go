@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestDiagnose examines a database that is in order, and one that allows few connections.
 func TestDiagnose(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	d, err := db.Diagnose(t.Context())

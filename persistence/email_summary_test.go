@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -43,6 +44,7 @@ func (r *reader) summary() []persistence.Missed {
 }
 
 func TestSummaryOfReplies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	reply := r.replyToFollower(nil)
@@ -67,6 +69,7 @@ func TestSummaryOfReplies(t *testing.T) {
 }
 
 func TestSummaryOfGroup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r, group := newReader(t), protocol.GroupID{1}
 	r.addMembers(1, 2)
@@ -87,6 +90,7 @@ func TestSummaryOfGroup(t *testing.T) {
 }
 
 func TestSummaryOfBroadcast(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReaderInCrowd(t)
 	r.broadcast("channel")
@@ -97,6 +101,7 @@ func TestSummaryOfBroadcast(t *testing.T) {
 }
 
 func TestSummaryAfterFailedCatchUp(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReaderInCrowd(t)
 	r.replyToFollower(nil)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -23,6 +24,7 @@ func unlockAndEncrypt(t *testing.T, db *persistence.DB, keys persistence.Encrypt
 }
 
 func TestEncryptionIsBoundToPurposeAndRow(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	if _, err := db.Encrypt("test", "row", nil); err == nil {
@@ -47,6 +49,7 @@ func TestEncryptionIsBoundToPurposeAndRow(t *testing.T) {
 
 // Each row is a start of a node. The secret must survive all of them.
 func TestEncryptionKeyMoves(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	type keys = persistence.EncryptionKeys
 	db := pgtest.New(t)
@@ -88,6 +91,7 @@ func TestEncryptionKeyMoves(t *testing.T) {
 }
 
 func TestEncryptionOfEarlierWebhookSecrets(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	id := protocol.NewID[protocol.WebhookID]()

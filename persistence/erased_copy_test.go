@@ -3,11 +3,13 @@ package persistence_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestMigrationRemovesErasedCopies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := &messages{t: t, db: pgtest.Empty(t)}
 	if err := m.db.MigrateTo(t.Context(), 116); err != nil {
@@ -36,6 +38,7 @@ func TestMigrationRemovesErasedCopies(t *testing.T) {
 }
 
 func TestMigrationCleansLogs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := &messages{t: t, db: pgtest.Empty(t)}
 	if err := m.db.MigrateTo(t.Context(), 157); err != nil {

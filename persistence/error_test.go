@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -51,6 +52,7 @@ func seededDB(t *testing.T) *persistence.DB {
 
 // Each statement violates a constraint of the schema.
 func TestSchemaRefuses(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := seededDB(t)
 	rows := []struct{ sql, constraint string }{
@@ -112,6 +114,7 @@ func constraintOf(pe *pgconn.PgError) string {
 
 // Deleting a row also deletes or changes the rows that refer to it. Each query of want must return true.
 func TestSchemaDeletes(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	rows := []struct {
 		name, do string
@@ -158,6 +161,7 @@ func TestSchemaDeletes(t *testing.T) {
 // Without an index on a foreign key, Postgres reads the whole table whenever a row is deleted to which the key may
 // refer.
 func TestEveryForeignKeyIsIndexed(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	rows, err := db.Pool().Query(t.Context(), `

@@ -17,6 +17,7 @@ import (
 
 // A server becomes read-only without closing its connections. Each of them leaves the pool after its first failed write.
 func TestReadOnlyConnectionsLeavePool(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	var held []*pgxpool.Conn
@@ -86,6 +87,7 @@ func unresponsiveServer(t *testing.T) (address string, wakeUp func()) {
 
 // The machine of the first server is lost. Only the first connection waits for it.
 func TestUnresponsiveServerIsSkipped(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	unresponsive, wakeUp := unresponsiveServer(t)
 	u, err := url.Parse(pgtest.URL(t))

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/freeport"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/embedded"
@@ -16,6 +17,7 @@ import (
 
 // CheckFencedWrite finds faults that leave reading intact, and leaves no row behind.
 func TestCheckFencedWrite(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, row := range map[string]struct{ fault, want string }{
 		"no fault":     {`SELECT`, ""},
@@ -43,6 +45,7 @@ func TestCheckFencedWrite(t *testing.T) {
 
 // An external Postgres was updated and not restarted. The session of the pool still works, but new ones don't.
 func TestCheckFencedWriteTriesNewSession(t *testing.T) {
+	testenv.Part(t, "packages")
 	installed := pgtest.CopyInstallation(t)
 	t.Setenv("PATH", installed.Path())
 	settings := map[string]string{"fsync": "off", "shared_preload_libraries": ""}
@@ -69,6 +72,7 @@ func TestCheckFencedWriteTriesNewSession(t *testing.T) {
 
 // Waiting cures a server that is down, but not a mistake in the URL.
 func TestIsDown(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	direct := pgtest.URL(t)
 	closed, err := freeport.Addr()
@@ -112,6 +116,7 @@ func TestIsDown(t *testing.T) {
 
 // The role of the tests owns its database, so it can revoke its own privileges.
 func TestMissingGrants(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.Empty(t)
 	database, role := db.Pool().Config().ConnConfig.Database, db.Pool().Config().ConnConfig.User

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -20,6 +21,7 @@ func (s *claimScene) makeAdmin(user protocol.UserID) {
 
 // There is no way for the last admin who can log in to go.
 func TestLastAdminStays(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	ctx, id := t.Context(), s.community.Community.ID
@@ -71,6 +73,7 @@ func TestLastAdminStays(t *testing.T) {
 
 // A deleted username is reserved for 30 days, also against registrations with a claim link.
 func TestDeletedUsernameIsReserved(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	if _, err := s.db.DeleteUserRow(t.Context(), s.instance, addUser(t, s.db, "marguerite"), s.now); err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -160,8 +161,13 @@ func TestTakeLeaseWaitsForWriter(t *testing.T) {
 
 // A node stops in the middle of a transaction. Another node can still take the lease, and the transaction is rolled back.
 func TestTakeLeaseFromUnresponsiveWriter(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	db := pgtest.New(t)
+	takeLeaseFromUnresponsiveWriter(t, pgtest.New(t))
+}
+
+func takeLeaseFromUnresponsiveWriter(t *testing.T, db *persistence.DB) {
+	t.Helper()
 	lease := pgtest.TakeLease(t, db, "channel", "a")
 	err := db.Fenced(t.Context(), lease, func(tx pgx.Tx) error {
 		if _, err := tx.Exec(t.Context(), `INSERT INTO instance_secret (name, value) VALUES ('late', '')`); err != nil {

@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestCompleteMembers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r, community := newReader(t), protocol.CommunityID{1}
 	r.exec(`WITH given (username, display, nickname) AS (VALUES ('a', 'Ada Zola', NULL), ('b', NULL, 'zora'), ('c', 'Zoë', NULL),

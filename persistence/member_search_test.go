@@ -4,10 +4,12 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestSearchInLargeCommunity(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.exec(`WITH u AS (INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'fan' || i, 'x' FROM generate_series(1000, 3200) AS i RETURNING *)
@@ -29,6 +31,7 @@ func TestSearchInLargeCommunity(t *testing.T) {
 }
 
 func TestNicknamesMatchWithEqualLetters(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.exec(`WITH u AS (INSERT INTO app_user (id, username, password_hash) VALUES (gen_random_uuid(), 'fan', 'x') RETURNING id)

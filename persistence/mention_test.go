@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -126,6 +127,7 @@ func TestMentionsLoseDeletedName(t *testing.T) {
 // Migration 78 removes the names that earlier releases have left in mentions. It keeps those of people whom an import has
 // never known, as long as they cannot be confused with deleted users.
 func TestMigrationRemovesDeletedNames(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, c := range map[string]struct{ importedUsers, wantImported string }{
 		"a placeholder was merged":     {`('app_user', $1), ('claimed placeholder', $1)`, "@Bob"},
@@ -165,6 +167,7 @@ func TestMigrationRemovesDeletedNames(t *testing.T) {
 
 // Migration 8 moves the spans from a table of their own into their message.
 func TestSpansMove(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := &messages{t: t, db: pgtest.Empty(t)}
 	if _, err := newMigrator(t, m.db).UpTo(t.Context(), 7); err != nil {

@@ -19,6 +19,7 @@ import (
 
 // Migrate creates all tables, and does nothing when it runs again.
 func TestMigrateTwice(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.Empty(t)
 	for range 2 {
@@ -39,6 +40,7 @@ func TestMigrateTwice(t *testing.T) {
 
 // Nodes may migrate the same database at the same time.
 func TestMigrateConcurrently(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.Empty(t)
 	var nodes sync.WaitGroup
@@ -54,8 +56,8 @@ func TestMigrateConcurrently(t *testing.T) {
 
 // A migration that waits for a long transaction, such as a backup, does not stop the queries of other nodes.
 func TestMigrateDuringBackup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	db := pgtest.Empty(t)
 	if err := db.MigrateTo(t.Context(), 60); err != nil {
 		t.Fatal(err)
@@ -114,6 +116,7 @@ func TestIndexesSortByCodePoint(t *testing.T) {
 // Migration 47 changes collations. Nodes of the previous version still run at that time, so their prepared statements must
 // keep working. The migration can also be repeated after an interruption.
 func TestCollationMigrationKeepsStatements(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.Empty(t)
 	provider := newMigrator(t, db)
@@ -177,6 +180,7 @@ func newMigrator(t *testing.T, db *persistence.DB) *goose.Provider {
 // Migration 49 normalises names of communities: it removes invisible characters and unnecessary spaces. It keeps a name if the
 // normalised one is already in use.
 func TestMigrationNormalisesNames(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.Empty(t)
 	provider := newMigrator(t, db)
@@ -203,6 +207,7 @@ func TestMigrationNormalisesNames(t *testing.T) {
 
 // A conversation continues after the highest seq that a user has read, even if that message was deleted without a trace.
 func TestMigrationKeepsReadSeqs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.Empty(t)
 	if err := db.MigrateTo(t.Context(), 70); err != nil {
@@ -234,6 +239,7 @@ func TestMigrationKeepsReadSeqs(t *testing.T) {
 }
 
 func TestMigrationKeepsEmailLanguages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db, user := pgtest.Empty(t), protocol.UserID{1}
 	if err := db.MigrateTo(t.Context(), 156); err != nil {
@@ -250,6 +256,7 @@ func TestMigrationKeepsEmailLanguages(t *testing.T) {
 }
 
 func TestMigrationDropsSurplusSelectors(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.Empty(t)
 	if err := db.MigrateTo(t.Context(), 192); err != nil {

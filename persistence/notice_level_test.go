@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -24,6 +25,7 @@ func (r *reader) addMembers(first, last int) {
 
 // "All messages" reads rows for one batch of members, and for those who chose it: for the channel, the community or by default.
 func TestLevelAllGrowth(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	forEachStatistics(t, testLevelAllGrowth)
 }
@@ -73,6 +75,7 @@ func (r *reader) measureNotifyStep() (step persistence.NotifyStepResult, read re
 }
 
 func TestLevelAllAmongOutsiders(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	forEachStatistics(t, testLevelAllAmongOutsiders)
 }
@@ -90,6 +93,7 @@ func testLevelAllAmongOutsiders(t *testing.T, s statistics) {
 }
 
 func TestLevelAllKeepsMentions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.exec(`INSERT INTO notification (id, user_id, type, author_id, created_at)
@@ -106,6 +110,7 @@ func TestLevelAllKeepsMentions(t *testing.T) {
 }
 
 func TestLevelAllInCrowd(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReaderInCrowd(t)
 	r.exec(`UPDATE membership SET notification_level = 'all', suppress_everyone = true WHERE user_id = $1`, r.me)
@@ -131,6 +136,7 @@ func TestLevelAllInCrowd(t *testing.T) {
 
 // Each step follows the one before it.
 func TestDefaultLevelOfCommunity(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	forEachStatistics(t, testDefaultLevelOfCommunity)
 }
@@ -184,6 +190,7 @@ func testDefaultLevelOfCommunity(t *testing.T, s statistics) {
 }
 
 func TestDefaultLevelSkipsPlaceholders(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.addMembers(1, 3)

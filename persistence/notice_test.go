@@ -7,12 +7,14 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // If a message is deleted while its notifications are made, none of them stays.
 func TestNotifyOfWhatIsDeleted(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	deleted := func(m *protocol.Message) persistence.Row { return &persistence.DeleteMessageRow{ID: m.ID, At: 1} }
 	removed := func(m *protocol.Message) persistence.Row {
@@ -77,6 +79,7 @@ func TestNotifyOfWhatIsDeleted(t *testing.T) {
 
 // A node whose clock is behind that of the database finds a message that was just stored.
 func TestNotifyAtOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	m := r.message(1, "all")
@@ -89,6 +92,7 @@ func TestNotifyAtOnce(t *testing.T) {
 
 // In a group of direct messages @here notifies all members, so nobody needs to know who is online.
 func TestNotifyHereInGroup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	group := protocol.NewID[protocol.GroupID]()
@@ -110,6 +114,7 @@ func TestNotifyHereInGroup(t *testing.T) {
 
 // PostponeNotice delays only the message that failed, and does nothing while a node is handling that message again.
 func TestPostponeNotice(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	failed, next := r.message(1, "a"), r.message(2, "b")
@@ -145,6 +150,7 @@ func TestPostponeNotice(t *testing.T) {
 // A message that has failed for a day is deleted from the queue. A message that nobody has tried, because no node was
 // running, stays.
 func TestSweepNotices(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	failed, waited := r.message(1, "a"), r.message(2, "b")
@@ -170,6 +176,7 @@ func TestSweepNotices(t *testing.T) {
 
 // Old notifications are deleted step by step, and so are those beyond the largest number of a user.
 func TestSweepNotifications(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	add := func(n int, age string) {
@@ -215,6 +222,7 @@ func (m *messages) await(sql string, args ...any) {
 
 // If a user reads a message before the notification is made, or while it is made, the notification counts as read.
 func TestNotifyOfWhatWasRead(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, tt := range []struct {
 		name      string

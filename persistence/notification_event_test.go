@@ -7,6 +7,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -59,6 +60,7 @@ func (r *reader) notifyAll() {
 }
 
 func TestNewNotificationHasStickers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	m := r.message(1, "@me", "Sticker: Wave")
@@ -75,6 +77,7 @@ func TestNewNotificationHasStickers(t *testing.T) {
 // Devices receive events in the order in which notifications were made and read, and the read receipt last. If a node
 // crashes while it sends events, the next one sends them again.
 func TestNotificationEventsInOrder(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	const n = 120
@@ -116,6 +119,7 @@ func TestNotificationEventsInOrder(t *testing.T) {
 
 // Several nodes that want to send events do so one after the other, in the order of the events.
 func TestOneSender(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.exec(`INSERT INTO notification_event (users) SELECT 1 FROM generate_series(1, 500)`)
@@ -157,6 +161,7 @@ func TestOneSender(t *testing.T) {
 // members. Between two steps other messages have their turn. The test counts rows instead of time, because other tests
 // run at the same time.
 func TestNotifyGrowth(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	forEachStatistics(t, testNotifyGrowth)
 }
@@ -198,6 +203,7 @@ func testNotifyGrowth(t *testing.T, s statistics) {
 
 // Postgres doesn't plan the check of new notifications for each message, which would be a third of a direct message's cost.
 func TestRecheckIsPlannedOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.mention(1)

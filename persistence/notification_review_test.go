@@ -3,6 +3,7 @@ package persistence_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -20,6 +21,7 @@ func (m *messages) review() {
 
 // Users who lose the right to read a conversation lose its notifications on all devices, and no others.
 func TestNotificationsGoWithTheRightToRead(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, tt := range []struct {
 		name, before, change string
@@ -86,6 +88,7 @@ func TestNotificationsGoWithTheRightToRead(t *testing.T) {
 // A user loses the right to read while the notification is made, so the review does not see it yet. Sending the event
 // deletes the notification.
 func TestNotifiedOfWhatIsNotReadable(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.mention(1)
@@ -103,6 +106,7 @@ func TestNotifiedOfWhatIsNotReadable(t *testing.T) {
 // If an edit removes a mention, its notification is deleted. A notification stays if the user is still mentioned, or if it
 // has another reason, such as a reply in a thread.
 func TestMentionEditedOut(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	m := r.mention(1)
@@ -148,6 +152,7 @@ func (r *reader) replyToFollower(mentioned *protocol.UserID) *protocol.Message {
 }
 
 func TestMentionOfFollower(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	reply := r.replyToFollower(&r.me)
@@ -165,6 +170,7 @@ func TestMentionOfFollower(t *testing.T) {
 }
 
 func TestMentionOfFollowerAfterReadingChannel(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	r.replyToFollower(&r.me)
@@ -178,6 +184,7 @@ func TestMentionOfFollowerAfterReadingChannel(t *testing.T) {
 
 // Messages count as unread only if they were sent after the user could read them.
 func TestUnreadSinceJoining(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const afterTwo = `to_timestamp(1700000000.003)` // after two of the four messages were sent
 	for _, tt := range []struct {
@@ -235,6 +242,7 @@ func TestUnreadSinceJoining(t *testing.T) {
 
 // The database stores when a private channel became public.
 func TestChannelOpened(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	for _, step := range []struct {
@@ -251,6 +259,7 @@ func TestChannelOpened(t *testing.T) {
 // A message with very many notifications is hidden at once. The notifications are deleted in steps, so that other
 // writes do not have to wait.
 func TestDeletedMessageToMany(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReader(t)
 	const many = 2*persistence.NoticeBatch + 1

@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -187,7 +188,7 @@ func newCommunityModel(roles int, channels []channelModel, users []userModel) *c
 func TestPermissionsAgreeWithRules(t *testing.T) {
 	t.Parallel()
 	db, ctx := pgtest.New(t), t.Context()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		check := func(err error) {
 			if err != nil {
 				t.Fatal(err)
@@ -272,6 +273,7 @@ func (m *communityModel) queueComparison(b *pgx.Batch, u userModel, i int) {
 // Every query that depends on who may read a channel follows package rules, for every kind of user in every kind of
 // channel. The table names the three that deliberately ask something else.
 func TestQueriesFollowRules(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const reader, lister, manager, onlyMessages = 0, 1, 2, 3 // roles
 	const everyone = 0                                       // target of an override

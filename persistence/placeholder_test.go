@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -77,6 +78,7 @@ func expectStatus(t *testing.T, what string, err error, want int) {
 
 // A link works only while its creator may still make it, and only until it expires.
 func TestClaimLinkNeedsItsCreator(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, change := range map[string]string{
 		"creator without the role":    `DELETE FROM role_assignment`,
@@ -111,6 +113,7 @@ func TestClaimLinkNeedsItsCreator(t *testing.T) {
 
 // An administrator of a community can make links only for placeholders who are members there and nowhere else.
 func TestClaimLinkOfCommunity(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	other := newCommunity("Other", s.ada, s.now)
@@ -129,6 +132,7 @@ func TestClaimLinkOfCommunity(t *testing.T) {
 // A person registers with a link: the placeholder becomes the account, with its name but without rights that the creator of the
 // link could not give. The link works once.
 func TestRegisterByClaim(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	run(t, s.db, `INSERT INTO role_assignment (id, user_id, community_id, role_id)
@@ -160,6 +164,7 @@ func TestRegisterByClaim(t *testing.T) {
 // An account gets everything of a placeholder. Where both have the same, one stays. Repeated calls change nothing more, and
 // nobody else can use the link.
 func TestMergePlaceholder(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	bob, eve := addUser(t, s.db, "bob"), addUser(t, s.db, "eve")
@@ -241,6 +246,7 @@ func TestMergePlaceholder(t *testing.T) {
 // Nobody can give a placeholder a password or a role of the instance, not even with SQL. People cannot
 // write to a placeholder, or add it to a community.
 func TestPlaceholderHasNoPassword(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	for _, sql := range []string{`UPDATE app_user SET password_hash = 'x' WHERE id = $1`, `UPDATE app_user SET role = 'OWNER' WHERE id = $1`} {
@@ -268,6 +274,7 @@ func TestPlaceholderHasNoPassword(t *testing.T) {
 }
 
 func TestMergeWaitsForLockedThread(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	run(t, s.db, `INSERT INTO message (id, channel_id, seq, author_id, spans, extra)

@@ -11,8 +11,8 @@ import (
 // The three statements of a first page read no more rows in a forum of 10,000 posts than in one of 100. In both, the
 // posts that a filter finds are the oldest, so a search from the newest would have to pass all others.
 func TestLargeForumOpensLikeSmallOne(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	forEachStatistics(t, testLargeForumOpensLikeSmallOne)
 }
 

@@ -4,11 +4,13 @@ import (
 	"context"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestWhatNotifies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r, community, category := newReader(t), protocol.CommunityID{1}, protocol.AnyID{7}
 	r.exec(`WITH k AS (INSERT INTO category (id, name, community_id) VALUES ($1, 'k', $2)) UPDATE channel SET category_id = $1`, category, community)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -35,6 +36,7 @@ const publishedWithSchema136 = `
 		(gen_random_uuid(), @id, 'USER', 'nickname.set', '2018-01-01', NULL, false, md5('cleared2017')::uuid)`
 
 func TestMigrationRecoversPublicHistory(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db, channel := pgtest.Empty(t), protocol.ChannelID{1}
 	check := func(err error) {

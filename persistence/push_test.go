@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -75,6 +76,7 @@ func (l *logins) wantSubscribed(when string, want ...string) {
 // If a user ends a session, its browser receives no pushes any more. After a logout it still receives them, because
 // browsers do not subscribe again after the next login.
 func TestSubscriptionsEndWithLogins(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	l := newLogins(t)
 	l.open(1, "laptop", "a")
@@ -111,6 +113,7 @@ func TestSubscriptionsEndWithLogins(t *testing.T) {
 
 // A new password deletes all push subscriptions. Only a new session can subscribe again.
 func TestSubscriptionsEndWithPassword(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	l := newLogins(t)
 	l.open(1, "laptop", "a")
@@ -134,6 +137,7 @@ func TestSubscriptionsEndWithPassword(t *testing.T) {
 
 // SubscribeToPushes waits for a transaction that is ending the session, and then returns an error.
 func TestSubscribeWhileSessionEnds(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	l := newLogins(t)
 	l.open(1, "stranger", "")
@@ -163,6 +167,7 @@ func TestSubscribeWhileSessionEnds(t *testing.T) {
 }
 
 func TestSubscriptionsExpireWithSessions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	l := newLogins(t)
 	sweepLater := func() {

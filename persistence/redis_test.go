@@ -8,12 +8,14 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/redistest"
 )
 
 // Commands reach all three nodes of a cluster, even if the URL names only one or two.
 func TestRedisCluster(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()

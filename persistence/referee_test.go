@@ -4,12 +4,14 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestReferee(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: pgtest.FewConnections(pgtest.URL(t)), IsClustered: true})
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -93,6 +94,7 @@ func (r *reminded) replaceEvent(start int) {
 
 // A message and an event are due. Something changes before they fire, or between that and the push.
 func TestRemindersCheckAccess(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const toGroup = `INSERT INTO direct_message_group (id) SELECT id FROM message;
 		UPDATE message SET channel_id = NULL, direct_message_group_id = id;`
@@ -149,6 +151,7 @@ func TestRemindersCheckAccess(t *testing.T) {
 }
 
 func TestRemindersOfClosedAccount(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReminded(t)
 	r.saveNew(1)
@@ -166,6 +169,7 @@ func TestRemindersOfClosedAccount(t *testing.T) {
 }
 
 func TestMessageReminderTiming(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReminded(t)
 	expect := func(minute, wantFired, wantPushes int) []persistence.ReminderPush {
@@ -204,6 +208,7 @@ func TestMessageReminderTiming(t *testing.T) {
 }
 
 func TestSavedMessageLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReminded(t)
 	r.exec(`INSERT INTO saved_message SELECT $1, gen_random_uuid(), '2020-01-01' FROM generate_series(2, $2::int)`,
@@ -225,6 +230,7 @@ func TestSavedMessageLimit(t *testing.T) {
 
 // The event starts at minute 60. In each step, something may happen to it, and then the job runs.
 func TestEventReminderTiming(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const (
 		keep   = `starts_at = $1` // also how a repeating event gets to its next date
@@ -295,6 +301,7 @@ func TestEventReminderTiming(t *testing.T) {
 }
 
 func TestArchivedChannelRemindsOfNoEvent(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReminded(t)
 	for archivedAt, want := range map[string]int{"now()": 0, "NULL": 1} {
@@ -308,6 +315,7 @@ func TestArchivedChannelRemindsOfNoEvent(t *testing.T) {
 
 // The channel of an event is deleted. Something changes before the reminder fires, or after it.
 func TestReminderOfDeletedChannel(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for change, want := range map[string]int{
 		`SELECT`:                               1,

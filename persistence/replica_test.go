@@ -166,8 +166,8 @@ func (n *replicaNode) interruptRead(timeout time.Duration, interrupt func()) (re
 
 // Whatever happens to a real standby, searches and exports have the data of the primary. The steps share the two servers.
 func TestReplica(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	pair := pgtest.NewAsynchronousPair(t)
 	primary, standby := pair.PrimaryURL(), pair.StandbyURL()
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: primary})

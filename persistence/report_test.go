@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -19,6 +20,7 @@ func (s *claimScene) reportByAda(accused protocol.UserID, at protocol.Instant) e
 }
 
 func TestRefusedReports(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	owner := addUser(t, s.db, "olga")
@@ -41,6 +43,7 @@ func TestRefusedReports(t *testing.T) {
 }
 
 func TestOnlyOpenReportsOutliveAccused(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	run(t, s.db, `UPDATE app_user SET role = 'OWNER' WHERE id = $1`, s.ada)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -62,6 +63,7 @@ func (s retentionScene) write(count, age int) {
 
 // The test writes and reads the columns directly, because no statement may skip the wait.
 func TestShorterRetentionWaits(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newRetentionScene(t)
 	play := func(table, kind, steps, want string) {
@@ -107,6 +109,7 @@ func TestShorterRetentionWaits(t *testing.T) {
 }
 
 func TestOwnersLearnOfShorterRetention(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newRetentionScene(t)
 	bob, olga := addUser(t, s.db, "bob"), addUser(t, s.db, "olga")

@@ -3,11 +3,13 @@ package persistence_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestPreviewRetention(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newRetentionScene(t)
 	s.write(10, 40)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -11,6 +12,7 @@ import (
 
 // The shortest of the periods of instance, community and channel counts. Direct messages have that of the instance.
 func TestRetentionPeriods(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	now := time.Now().Truncate(time.Millisecond)
@@ -65,6 +67,7 @@ func TestRetentionPeriods(t *testing.T) {
 
 // One step looks at few rows, however many messages a channel has.
 func TestExpiredMessagesUseIndex(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	forEachStatistics(t, testExpiredMessagesUseIndex)
 }
@@ -100,6 +103,7 @@ func testExpiredMessagesUseIndex(t *testing.T, s statistics) {
 
 // Old entries of the moderation log are deleted in small steps. The shorter period counts.
 func TestExpireModerationLogs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	now := protocol.InstantOf(time.Now())
@@ -132,6 +136,7 @@ func TestExpireModerationLogs(t *testing.T) {
 
 // A period for logs also shortens how long data about earlier logins is kept.
 func TestLogRetentionOfLogins(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	ada := addUser(t, db, "ada")
@@ -148,6 +153,7 @@ func TestLogRetentionOfLogins(t *testing.T) {
 
 // Files are deleted before their messages if they have a shorter period. Readers of the messages receive the deletion.
 func TestExpireFiles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	now := time.Now().Truncate(time.Millisecond)
@@ -205,6 +211,7 @@ func TestExpireFiles(t *testing.T) {
 }
 
 func TestRetentionPassesMisdatedMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newRetentionScene(t)
 	run(t, s.db, `UPDATE channel SET message_retention_days = 30`)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -27,6 +28,7 @@ func storedKind(t *testing.T, db *persistence.DB, id protocol.RoleID) (kind prot
 
 // Roles that an earlier release has stored get their kinds, whether it did so before the migration or after it.
 func TestKindsOfReleasedRoles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	type role struct {
 		name                   string
@@ -80,6 +82,7 @@ func TestKindsOfReleasedRoles(t *testing.T) {
 
 // The default roles of the instance are neither created again nor overlooked if they have other names.
 func TestInstanceRolesAreFoundByKind(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	instance := pgtest.TakeLease(t, db, "instance", "instance")

@@ -9,12 +9,14 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // Postgres accepts every statement of this package and of importdb with the newest schema.
 func TestPrepareAllQueries(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	conn, err := db.Pool().Acquire(t.Context())

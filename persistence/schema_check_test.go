@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -45,6 +46,7 @@ func TestMigrateNewerSchema(t *testing.T) {
 
 // A database with tables of another application is refused and stays as it is.
 func TestMigrateForeignDatabase(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, c := range map[string]struct {
 		tables  string

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -12,6 +13,7 @@ import (
 // A search that is out of time from the start still finds everything, step by step. At each step it has found all matches
 // since the time that it reports.
 func TestSearchContinues(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	for i := range 140 { // more segments than two batches

@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -18,6 +19,7 @@ func filesOf(channel protocol.ChannelID, fileType string, limit int) persistence
 
 // The list of a channel's files follows new and deleted messages, and the corrections that an import makes.
 func TestSearchListsFiles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	for round := range 5 {
@@ -69,6 +71,7 @@ func (m *messages) addHistory(length, perMillisecond, fileEvery int) protocol.Ch
 
 // An import can give many messages the same time. Pages by offset still list each of them once.
 func TestSearchListsFilesOfOneInstant(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	q := filesOf(m.addHistory(7, 100, 1), protocol.MediaFiles, 3)
@@ -100,6 +103,7 @@ func (m *messages) measureSearch(q persistence.MessageSearch, wantFound int) rea
 }
 
 func TestPageOfFilesCostsTheSameInLongHistory(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	forEachStatistics(t, testPageOfFilesCostsTheSameInLongHistory)
 }
@@ -139,6 +143,7 @@ func testPageOfFilesCostsTheSameInLongHistory(t *testing.T, s statistics) {
 }
 
 func TestUpgradeListsExistingFiles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := &messages{t: t, db: pgtest.Empty(t)}
 	if err := m.db.MigrateTo(t.Context(), 187); err != nil {

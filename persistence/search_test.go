@@ -19,6 +19,7 @@ import (
 // Random searches return the expected results while messages are added, changed and deleted, whether the index is up to
 // date or not.
 func TestSearchFindsAllMatches(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	for round := range testenv.Size(8, 25) {
@@ -47,6 +48,7 @@ func TestSearchFindsAllMatches(t *testing.T) {
 
 // Searches find common and rare words in an index with several segments.
 func TestSearchInSeveralSegments(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	s.addRandom(3)
@@ -69,6 +71,7 @@ func TestSearchInSeveralSegments(t *testing.T) {
 // A message without text is found by its file: once a segment of version 1 has been built again, and without an
 // index. It is not found when the file is deleted.
 func TestSearchFindsFileNames(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	for range 200 {
@@ -107,8 +110,8 @@ func TestSearchFindsFileNames(t *testing.T) {
 
 // No segment has more text than the limit allows, not even when segments are merged or messages become longer.
 func TestSearchInLongMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	s := newSearchModel(t)
 	long := strings.Repeat("a lot of text ", protocol.MaxMessageText/14)
 	checkSegments := func(when string, atLeast int64) {
@@ -144,6 +147,7 @@ func TestSearchInLongMessages(t *testing.T) {
 
 // A search in a group finds its messages, whether they are indexed or not. A search in a channel does not find them.
 func TestSearchInGroup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	group := protocol.NewID[protocol.GroupID]()
@@ -176,6 +180,7 @@ func TestSearchInGroup(t *testing.T) {
 
 // The words of deleted messages leave the index after an hour.
 func TestDeletedMessageLeavesTheIndex(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	s.addRandom(1500)
@@ -222,6 +227,7 @@ func TestDeletedMessageLeavesTheIndex(t *testing.T) {
 
 // Searches find thread replies, but not after the first message of the thread was removed.
 func TestSearchFindsReplies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMessages(t)
 	parent, reply := m.message(1, "question"), m.message(2, "answer")
@@ -248,6 +254,7 @@ func TestSearchFindsReplies(t *testing.T) {
 
 // SweepSearch deletes all rows of the index that belong to deleted channels.
 func TestSearchIsSwept(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	s.addRandom(500)
@@ -272,6 +279,7 @@ func TestSearchIsSwept(t *testing.T) {
 // A segment is built again after its messages have changed. If all of them were deleted, the segment is deleted. A
 // change that is committed while the segment is being built is indexed later.
 func TestRebuildSegments(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	s.addRandom(3000)
@@ -321,6 +329,7 @@ func TestRebuildSegments(t *testing.T) {
 // Searches find messages in segments of earlier versions. After the segments were built again, searches find the messages by
 // the rules of the present version.
 func TestSegmentsOfEarlierVersions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for version, fold := range []func(string) string{fulltext.FoldVersion0, fulltext.FoldVersion2, fulltext.FoldVersion2} {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {
@@ -381,6 +390,7 @@ func checkSegmentsOfVersion(t *testing.T, version int, fold func(string) string)
 
 // A search in very many channels finds messages that are not in the index yet, even if one channel has most of them.
 func TestSearchInManyChannels(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newSearchModel(t)
 	s.add("needle")

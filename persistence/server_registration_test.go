@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -61,6 +62,7 @@ func (r *registrant) disconnect(other *registrant) {
 }
 
 func TestServersRegisterAtOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, c := range []struct {
 		areClustered []bool
@@ -87,6 +89,7 @@ func TestServersRegisterAtOnce(t *testing.T) {
 }
 
 func TestServerTakeover(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const almost = persistence.RegistrationTimeout - 2*time.Second
 	url := pgtest.URL(t)
@@ -125,6 +128,7 @@ func (r *registrant) waitLong(running *registrant) {
 }
 
 func TestLongWaiterYields(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const almost = persistence.YieldTimeout - 2*persistence.RegistrationInterval
 	stop := func(running, _ *registrant) { _ = running.End(running.t.Context()) }
@@ -160,6 +164,7 @@ func TestLongWaiterYields(t *testing.T) {
 }
 
 func TestLongWaiterJoinsCluster(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	url := pgtest.URL(t)
 	single, waiting, restarted := newRegistrant(t, url, false), newRegistrant(t, url, true), newRegistrant(t, url, true)
@@ -172,6 +177,7 @@ func TestLongWaiterJoinsCluster(t *testing.T) {
 
 // A server that finds its own registration after a reboot must not yield to it, however long Postgres is down then.
 func TestOutageIsNoLongWait(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	url := pgtest.URL(t)
 	lost, restarted := newRegistrant(t, url, false), newRegistrant(t, url, false)
@@ -184,11 +190,13 @@ func TestOutageIsNoLongWait(t *testing.T) {
 }
 
 func TestWaiters(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	testWaiters(t, pgtest.URL(t))
 }
 
 func TestWaitersThroughPooler(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	testWaiters(t, bouncertest.New(t, pgtest.URL(t), "session").URL())
 }

@@ -5,11 +5,13 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 func TestSessionsIgnoreDatabaseDefaults(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	settings := []struct{ name, ofDatabase, want string }{
 		{"jit", "on", "off"},

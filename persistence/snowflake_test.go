@@ -3,6 +3,7 @@ package persistence_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -37,6 +38,7 @@ func recordImport(t *testing.T, db *persistence.DB, origin string, kind discord.
 }
 
 func TestSnowflakesOfImports(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	for _, c := range []struct {
@@ -66,6 +68,7 @@ func TestSnowflakesOfImports(t *testing.T) {
 }
 
 func TestSnowflakesAreUniqueAndExpire(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	first := discord.RefTo(discord.KindRole, protocol.NewID[protocol.AnyID]())
@@ -85,6 +88,7 @@ func TestSnowflakesAreUniqueAndExpire(t *testing.T) {
 
 // Whichever of the two users a bot has seen before the claim, the account ends up with the ID from Discord.
 func TestSnowflakeOfClaimedPlaceholder(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const onDiscord = 80351110224678912
 	for _, wasSeen := range []bool{false, true} {

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgtype"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -18,6 +19,7 @@ import (
 // Postgres may answer an EXISTS by hashing its result for all outer rows. With stale statistics it does so even if the subquery
 // pairs everyone in a community, and then two users wait for millions of rows.
 func TestNoStatementHashesPairs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	conn, err := pgtest.New(t).Pool().Acquire(t.Context())
 	if err != nil {
@@ -62,6 +64,7 @@ const insertCrowd = `
 // Postgres expects one row of a community that has filled since the last statistics, and may then join two of its lists by
 // comparing every pair.
 func TestReadsOfNewCommunityAreLinear(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const crowd = 1000
 	ctx := t.Context()

@@ -5,12 +5,14 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Administrators can read how much users store. RecountStorage corrects wrong sums.
 func TestStorage(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	run(t, db, `INSERT INTO instance_settings (id) VALUES (gen_random_uuid())`)
@@ -46,6 +48,7 @@ func TestStorage(t *testing.T) {
 
 // RecountStorage may run while users upload and delete files: it changes no sum that is right.
 func TestRecountBesideUploads(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	run(t, db, `INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'u' || n, 'x' FROM generate_series(1, 1100) AS n`)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -11,6 +12,7 @@ import (
 // SweepLeases deletes old leases of users, communities and channels that were deleted. It keeps leases of existing objects,
 // leases that were taken less than a day ago, and leases of actors of other kinds.
 func TestSweepLeases(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	user, deleted := protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID]()
@@ -38,6 +40,7 @@ func TestSweepLeases(t *testing.T) {
 
 // SweepSecrets deletes only expired secrets.
 func TestSweepSecrets(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	run(t, db, `INSERT INTO instance_secret (name, value, expires_at) VALUES
@@ -57,6 +60,7 @@ func TestSweepSecrets(t *testing.T) {
 // SweepSessions deletes refresh tokens that have expired or were used more than a week ago, expired revocations, and
 // sessions that were replaced more than 30 days ago.
 func TestSweepSessions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	user := protocol.NewID[protocol.AnyID]()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -15,6 +16,7 @@ import (
 
 // Whatever the deletion of an account removes through a foreign key comes back with it, unless this test has a reason.
 func TestAccountTrashCoversForeignKeys(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	reasons := map[string][]string{
 		"sessions and links stay ended": {
@@ -51,6 +53,7 @@ func TestAccountTrashCoversForeignKeys(t *testing.T) {
 
 // Each step stands on its own, so a crash between two of them loses nothing.
 func TestLargeAccountComesBackInBatches(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m, ctx := newMessages(t), t.Context()
 	check := func(err error) {

@@ -185,9 +185,7 @@ func TestAdvanceAtOnce(t *testing.T) {
 // This test measures how long counting takes with 500 channels, one of which has a million unread messages. It checks
 // only the counts.
 func TestUnreadSize(t *testing.T) {
-	if !testenv.IsSoak() {
-		t.Skip("writes a million messages")
-	}
+	testenv.Part(t, "long")
 	r := newReader(t)
 	r.exec(`INSERT INTO channel (id, name, community_id) SELECT gen_random_uuid(), 'n' || i, $1 FROM generate_series(1, 499) AS i`, protocol.CommunityID{1})
 	r.exec(`INSERT INTO message (id, channel_id, seq, author_id, spans) SELECT gen_random_uuid(), $1, i, $2, '[]' FROM generate_series(1, 1000000) AS i`, r.channel, r.user)

@@ -35,6 +35,7 @@ func uid(n int) protocol.UserID {
 // Users are found by a part of their username or display name, in other spellings, too. Members of a community can be
 // left out.
 func TestSearchUsers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	fold := func() {
@@ -120,8 +121,8 @@ func TestSearchUsers(t *testing.T) {
 
 // A search for a rare name uses the index of names, and does not read all users.
 func TestPeopleSearchReadsFewRows(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	db := pgtest.New(t)
 	nest := protocol.CommunityID(uid(90))
 	run(t, db, `INSERT INTO community (id, name) VALUES ($1, 'nest')`, nest)
@@ -163,6 +164,7 @@ func checkNameIndexIsUsed(t *testing.T, db *persistence.DB, part string, nest pr
 
 // Users and accounts are listed page by page, and accounts can be filtered.
 func TestListUsers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	for i := range 7 {

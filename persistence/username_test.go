@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -21,6 +22,7 @@ func (s *claimScene) register(n persistence.NewUser) (string, error) {
 }
 
 func TestFormerUsernameIsReserved(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	wren := addUser(t, s.db, "Wren-Bot")
@@ -58,6 +60,7 @@ func TestFormerUsernameIsReserved(t *testing.T) {
 
 // A writer that began before the change was committed doesn't get the name either.
 func TestUsernameIsReservedDuringItsChange(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	tx, err := s.db.Pool().Begin(t.Context())
@@ -84,6 +87,7 @@ func TestUsernameIsReservedDuringItsChange(t *testing.T) {
 }
 
 func TestUsernamesCannotBeHoarded(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newClaimScene(t)
 	run(t, s.db, `UPDATE app_user SET display_name = username`)

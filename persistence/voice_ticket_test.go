@@ -5,12 +5,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // A ticket is valid for one user in one call, as long as the login session lasts.
 func TestVoiceTickets(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := pgtest.New(t)
 	ada, bea := protocol.UserID{1}, protocol.UserID{2}

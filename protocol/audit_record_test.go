@@ -9,6 +9,8 @@ import (
 	"unicode/utf8"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // everydayActions are the permissions with which members read, and change only what is their own.
@@ -44,7 +46,7 @@ func TestRepeatedCommandHasOneAuditID(t *testing.T) {
 }
 
 func TestAuditReasonSurvivesEncoding(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		reason := rapid.StringMatching(`\pL[\pL %+/]{0,50}\pL`).Draw(t, "reason")
 		if got := ParseAuditReason(url.PathEscape(reason)); got != reason {
 			t.Fatalf("got %q", got)

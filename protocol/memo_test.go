@@ -7,12 +7,13 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestParseMemoKeepsValidValues(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		levels := rapid.SliceOfN(rapid.Byte(), 1, protocol.MaxWaveformLevels).Draw(r, "levels")
 		want := protocol.Memo{
 			DurationMs: rapid.IntRange(1, protocol.MaxMemoDurationMs).Draw(r, "duration"), Waveform: base64.StdEncoding.EncodeToString(levels),

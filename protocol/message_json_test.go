@@ -7,13 +7,14 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // AppendJSON writes the same text as encoding/json without HTML escapes.
 func TestAppendJSONMatchesEncodingJSON(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		m := rapid.Make[protocol.Message]().Draw(r, "message")
 		// For nil slices, AppendJSON writes [] but encoding/json writes null. So the message must not contain any.
 		if m.Spans == nil {

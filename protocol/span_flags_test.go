@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
@@ -78,7 +79,7 @@ func TestMarkdownBecomesFlags(t *testing.T) {
 func TestLiteralTextStaysAsTyped(t *testing.T) {
 	t.Parallel()
 	pieces := []string{"a", " ", "*", "**", "_", "`", "```", "\n", "\\", "||", "> ", "# ", "- ", "1. ", ":smile:", "https://example.org/", "."}
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(pieces), 1, 12).Draw(r, "text"), "")
 		sent := []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: &text}}
 		protocol.MarkLiteral(sent)

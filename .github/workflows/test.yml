@@ -18,7 +18,9 @@ jobs:
           - check
           - test-all PART=quick
           - test-all PART=client
+          - test-all PART=packages
           - test-all PART=server
+          - test-all PART=operations
           - test-all PART=network
           - test-all PART=bots
           - test-all PART=media

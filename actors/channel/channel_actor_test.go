@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -106,6 +107,7 @@ func TestRefusedMessage(t *testing.T) {
 
 // After a user has sent a message, a timer stores that he has read the channel up to it.
 func TestReceiptTimer(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	n := startNode(t)
 	channel := n.newChannel()

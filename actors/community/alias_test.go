@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -46,6 +47,7 @@ func topicsOf(callers ...protocol.Caller) []protocol.Topic {
 }
 
 func TestAliasGroups(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia, moe, eve := w.newMember(admin, "mia"), w.newMember(admin, "moe"), w.newUser("eve")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,6 +35,7 @@ func (w *world) joinBot(admin protocol.Caller) result {
 }
 
 func TestBotsLearnOfEachChangeOfAMember(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, hasBots := range []bool{true, false} {
 		w, admin := newWorldWithCommunity(t)
@@ -81,6 +83,7 @@ func TestBotsLearnOfEachChangeOfAMember(t *testing.T) {
 
 // A channel that only an instance owner has used has never asked the community, and still has the settings from Postgres.
 func TestAllChannelsLearnOfTheFirstBot(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	channel := w.newChannel(admin, "quiet", protocol.ChannelText, public)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -56,6 +57,7 @@ func (w *world) categoriesOf(user protocol.Caller) (names []string) {
 }
 
 func TestLayout(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	a, b := w.newCategory(admin, "A"), w.newCategory(admin, "B")
@@ -127,6 +129,7 @@ func TestLayout(t *testing.T) {
 }
 
 func TestMovedChannelIsSyncedIfItsOverridesAreEqual(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	open, staff := w.newCategory(admin, "Open"), w.newCategory(admin, "Staff")
@@ -153,6 +156,7 @@ func TestMovedChannelIsSyncedIfItsOverridesAreEqual(t *testing.T) {
 }
 
 func TestCategoryLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`INSERT INTO category (id, name, community_id, position)
@@ -166,6 +170,7 @@ func TestCategoryLimit(t *testing.T) {
 
 // A member learns of a category only through a channel in it that the member may see.
 func TestCategoryIsHiddenWithItsChannels(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	member := w.newMember(admin, "bea")
@@ -225,6 +230,7 @@ func TestCategoryIsHiddenWithItsChannels(t *testing.T) {
 }
 
 func TestTopicAndArchive(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	id := *w.idOf("general")

@@ -3,6 +3,7 @@ package community
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -16,6 +17,7 @@ func newWorldFromDiscord(t *testing.T) (*world, protocol.Caller) {
 }
 
 func TestVoiceChatFollowsJoining(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldFromDiscord(t)
 	mod, c := w.newMember(admin, "mod"), w.newChannel(admin, "board", protocol.ChannelVoice, public)
@@ -39,6 +41,7 @@ func TestVoiceChatFollowsJoining(t *testing.T) {
 }
 
 func TestDeniedDeletionCoversRetention(t *testing.T) {
+	testenv.Part(t, "packages")
 	w, admin := newWorldFromDiscord(t)
 	manager, c := w.newMember(admin, "manager"), w.newChannel(admin, "records", protocol.ChannelText, false)
 	w.mustSucceed(w.assign(admin, manager, w.createCustomRole("Manager", "UPDATE_CHANNEL", "DELETE_CHANNEL").ID))

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -45,6 +46,7 @@ func (w *world) remove(by, target protocol.Caller) result {
 }
 
 func TestLeaveCommunity(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	secret := w.newChannel(admin, "secret", protocol.ChannelText, private)
@@ -97,6 +99,7 @@ func TestLeaveCommunity(t *testing.T) {
 }
 
 func TestRemoveMember(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mod, second, mia := w.newMember(admin, "mod"), w.newMember(admin, "second"), w.newMember(admin, "mia")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -30,6 +31,7 @@ func expectReason(t *testing.T, what string, err error, want protocol.Reason) {
 }
 
 func TestEmoji(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	file := w.newEmojiFile(admin, protocol.FileEmoji, protocol.MaxEmojiSide)
@@ -67,6 +69,7 @@ func TestEmoji(t *testing.T) {
 }
 
 func TestEmojiLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	file := w.newEmojiFile(admin, protocol.FileEmoji, 8)
@@ -78,6 +81,7 @@ func TestEmojiLimit(t *testing.T) {
 }
 
 func TestEmojiAndStickerOutliveTheirCreator(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia := w.newMember(admin, "mia")

@@ -5,11 +5,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestHoldAfterReports(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{})
 	mia, recent := w.newMember(admin, "mia"), w.newMember(admin, "recent")

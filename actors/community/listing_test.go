@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -105,6 +106,7 @@ func groupAt(groups []protocol.RosterGroup, index int) protocol.RosterGroup {
 // Each group is sorted by name, also after a member has joined or got another name. Members who were online
 // shortly before the community was loaded count as online.
 func TestRosterByName(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, ada := newWorldWithCommunity(t)
 	names, ids := map[protocol.UserID]string{ada.UserID: "ada"}, map[string]protocol.UserID{}
@@ -150,6 +152,7 @@ func TestRosterByName(t *testing.T) {
 
 // A node gets several parts of the list without a query, and learns which of its users may see them.
 func TestRosterQuery(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, ada := newWorldWithCommunity(t)
 	mia, owner, stranger := w.newMember(ada, "mia").UserID, w.newMember(ada, "owner").UserID, protocol.NewID[protocol.UserID]()

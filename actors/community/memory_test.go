@@ -12,11 +12,12 @@ import (
 )
 
 // heapSize returns the bytes on the heap that are still in use.
-func heapSize() uint64 {
+func heapSize() int64 {
 	runtime.GC()
+	runtime.GC() // what earlier tests have left in a sync.Pool survives the first collection
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
-	return m.HeapAlloc
+	return int64(m.HeapAlloc)
 }
 
 // A community of the largest supported size must not take more than 60 MB.
@@ -49,8 +50,8 @@ func TestMemory(t *testing.T) {
 // TestLargeCommunity loads a large community from a real database, in `make soak` one of the largest supported size. It
 // measures its memory, and logs how long the most expensive requests take.
 func TestLargeCommunity(t *testing.T) {
-	testenv.Slow(t)
-	members, channels, limit := testenv.Size(20_000, 100_000), 500, uint64(testenv.Size(25, 60))<<20
+	testenv.Part(t, "packages")
+	members, channels, limit := testenv.Size(20_000, 100_000), 500, testenv.Size[int64](25, 60)<<20
 	w, _ := newWorldWithCommunity(t)
 	id := w.s.id
 	w.exec(`INSERT INTO app_user (id, username, display_name, password_hash)

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -13,6 +14,7 @@ func (w *world) firstPage() persistence.SanctionPage {
 }
 
 func TestSecondBan(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	bouncer := w.newMember(admin, "bouncer")
@@ -65,6 +67,7 @@ func TestSecondBan(t *testing.T) {
 }
 
 func TestSecondTimeout(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia := w.newMember(admin, "mia").UserID
@@ -84,6 +87,7 @@ func TestSecondTimeout(t *testing.T) {
 }
 
 func TestSanctionPages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, _ := newWorldWithCommunity(t)
 	w.exec(`WITH made AS (

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -24,6 +25,7 @@ func hasEvent(r result, name string) bool {
 }
 
 func TestWhoMayChangeNickname(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia, ben, tom := w.newMember(admin, "mia"), w.newMember(admin, "ben"), w.newMember(admin, "tom")
@@ -52,6 +54,7 @@ func TestWhoMayChangeNickname(t *testing.T) {
 }
 
 func TestNicknameInMemberListAndSearch(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	zoe := w.newMember(admin, "zoe")
@@ -94,6 +97,7 @@ func TestNicknameInMemberListAndSearch(t *testing.T) {
 }
 
 func TestManyNicknamesAreListedOnRequest(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, _ := newWorldWithCommunity(t)
 	var ids []string

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -51,6 +52,7 @@ func TestReorder(t *testing.T) {
 }
 
 func TestMoveChannel(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	news := w.newChannel(admin, "news", protocol.ChannelText, public)
@@ -90,6 +92,7 @@ func TestMoveChannel(t *testing.T) {
 
 // A move that an earlier activation stored but did not answer is not done a second time.
 func TestMoveOnceAfterFailover(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.newChannel(admin, "one", protocol.ChannelText, public)

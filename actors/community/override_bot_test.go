@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestWhomTheOverridesOfABotRestrict(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mod, vip, bot := w.newMember(admin, "mod"), w.newMember(admin, "vip"), w.newMember(admin, "bot")

@@ -157,12 +157,14 @@ func TestSyncedChannelsFollowTheirCategory(t *testing.T) {
 // After each random change, every socket is in the topics that SQL would give it, and a client that follows the events has
 // the list that the rule gives it.
 func TestRandomChangesOfSight(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	changeSightRandomly(t, w, admin, protocol.ChannelText, view)
 }
 
 func TestRandomChangesOfVoiceChats(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldFromDiscord(t)
 	w.newChannel(admin, "lounge", protocol.ChannelVoice, public)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -51,6 +52,7 @@ func (w *world) respond(timers []turn.Timer) bool {
 }
 
 func TestHolds(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{MinAccountSeconds: new(3600), MinMemberSeconds: new(600)})
 	mia := w.newMember(admin, "mia")
@@ -96,6 +98,7 @@ func TestHolds(t *testing.T) {
 }
 
 func TestHeldMembersStartNoDMs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{MinMemberSeconds: new(3600)})
 	mia := w.newMember(admin, "mia")
@@ -117,6 +120,7 @@ func TestHeldMembersStartNoDMs(t *testing.T) {
 }
 
 func TestRaidersSendNoFriendRequests(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{MinMemberSeconds: new(3600)})
 	held, released, banned := w.newMember(admin, "held"), w.newMember(admin, "released"), w.newMember(admin, "banned")
@@ -144,6 +148,7 @@ func TestRaidersSendNoFriendRequests(t *testing.T) {
 }
 
 func TestWaveOfJoins(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{JoinThreshold: new(3), PauseInvites: new(true), HoldNewcomers: new(true)})
 	expect := func(what string, r result, isRaid bool) {
@@ -177,6 +182,7 @@ func TestWaveOfJoins(t *testing.T) {
 }
 
 func TestWaveOfMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{MessageThreshold: new(2)})
 	regular := w.newMember(admin, "regular")
@@ -210,6 +216,7 @@ func TestWaveOfMessages(t *testing.T) {
 }
 
 func TestBanRaiders(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{})
 	raider, gone, peer := w.newMember(admin, "raider"), w.newMember(admin, "gone"), w.newMember(admin, "peer")

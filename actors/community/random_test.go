@@ -5,12 +5,14 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestRandomOperations calls random operations. Many of them are refused. After each one, w.run compares the
 // state with the stored rows.
 func TestRandomOperations(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	lease := w.newInstanceOwner("olga")

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -31,6 +32,7 @@ func (w *world) storedReports(viewer protocol.Caller) (all []protocol.Report) {
 }
 
 func TestFloodOfAlertsIsBounded(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia := w.newMember(admin, "mia")
@@ -55,6 +57,7 @@ func TestFloodOfAlertsIsBounded(t *testing.T) {
 }
 
 func TestRaidHasOneEntry(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	raid := protocol.NewID[protocol.AnyID]()

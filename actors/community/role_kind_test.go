@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Default roles keep their purpose under other names, and a custom role gains none from its name.
 func TestDefaultRolesAreFoundByKind(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`UPDATE role SET name = lower(kind)`)
@@ -35,6 +37,7 @@ func TestDefaultRolesAreFoundByKind(t *testing.T) {
 
 // If a default role is missing and an imported custom role has its name, a reset turns that role into the default role.
 func TestResetAdoptsNamesake(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`UPDATE role SET is_default = false WHERE kind = 'MODERATOR'`)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -16,6 +17,7 @@ func (w *world) changeRole(by protocol.Caller, role protocol.RoleID, req protoco
 
 // Roles as release 1fa4d355 stores them keep their permissions and ranks, except that Community Admin can ban.
 func TestRolesOfEarlierRelease(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`UPDATE role SET actions = array_remove(actions, 'BAN_USER'), position = NULL`)
@@ -44,6 +46,7 @@ func TestRolesOfEarlierRelease(t *testing.T) {
 }
 
 func TestExactActionsAreStored(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	role, actions := w.roleNamed("Community Admin"), []string{"UPDATE_ROLE", "CREATE_MESSAGE", "SPEAK"}
@@ -55,6 +58,7 @@ func TestExactActionsAreStored(t *testing.T) {
 }
 
 func TestRolesAboveCaller(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	high, low, moderator := w.createCustomRole("High"), w.createCustomRole("Low"), w.roleNamed("Moderator")
@@ -79,6 +83,7 @@ func TestRolesAboveCaller(t *testing.T) {
 }
 
 func TestSelfAssignedRoles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	role, kicker, mia := w.createCustomRole("Gamer"), w.createCustomRole("Kicker", "KICK_USER"), w.newMember(admin, "mia")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -49,6 +50,7 @@ func (w *world) newOrganizer(admin protocol.Caller) protocol.Caller {
 }
 
 func TestWhoChangesScheduledEvents(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia, ole := w.newOrganizer(admin), w.newMember(admin, "ole")
@@ -97,6 +99,7 @@ func TestWhoChangesScheduledEvents(t *testing.T) {
 }
 
 func TestScheduledEventRepeatedRequestsAndLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	id := w.newEvent(admin, protocol.CreateEvent{Nonce: "first"})
@@ -120,6 +123,7 @@ func TestScheduledEventRepeatedRequestsAndLimit(t *testing.T) {
 }
 
 func TestMovedScheduledEventKeepsHiddenTextsOutOfAuditLog(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia := w.newMember(admin, "mia")
@@ -144,6 +148,7 @@ func TestMovedScheduledEventKeepsHiddenTextsOutOfAuditLog(t *testing.T) {
 }
 
 func TestScheduledEventCleanup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`INSERT INTO instance_settings (id) VALUES (gen_random_uuid())`) // turns the trash on
@@ -182,6 +187,7 @@ func TestScheduledEventCleanup(t *testing.T) {
 }
 
 func TestAutoModReadsScheduledEvents(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia, exempt := w.newOrganizer(admin), w.newChannel(admin, "exempt", protocol.ChannelVoice, public)

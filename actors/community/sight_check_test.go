@@ -98,6 +98,7 @@ func (r ranks) reads(user protocol.Caller, id protocol.ChannelID) bool {
 }
 
 func TestWhoMayHideAndOpenChannels(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	var r ranks
@@ -195,6 +196,7 @@ func TestTooManySuperiorsForAPrivateChannel(t *testing.T) {
 
 // Whatever a moderator changes, no superior loses a channel and the moderator gains none. The admin can undo any result.
 func TestRandomChangesRespectRank(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, random, refusals := newWorld(t), rand.New(rand.NewPCG(7, 8)), map[*protocol.Error]int{}
 	for round := range testenv.Size(4, 12) {

@@ -15,6 +15,7 @@ func (w *world) notifyReaders() {
 }
 
 func TestRandomChangesReviewWhatIsLost(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	r, random, losses := newRanks(newWorld(t)), rand.New(rand.NewPCG(3, 4)), 0
 	const lost = `SELECT count(*) FROM notification n WHERE channel_id NOT IN (SELECT id FROM readable_channels(n.user_id))`

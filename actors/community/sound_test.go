@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -18,6 +19,7 @@ func (w *world) newSound(by protocol.Caller, name string, file protocol.FileID) 
 }
 
 func TestSounds(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	horn := w.mustSucceed(w.newSound(admin, "Horn", w.newSoundFile(admin))).reply.(*protocol.Sound)
@@ -58,6 +60,7 @@ func TestSounds(t *testing.T) {
 }
 
 func TestSoundLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`INSERT INTO sound (id, community_id, name, file_id) SELECT gen_random_uuid(), $1, n, $2 FROM generate_series(2, $3) AS n`,
@@ -67,6 +70,7 @@ func TestSoundLimit(t *testing.T) {
 }
 
 func TestSoundOutlivesItsCreator(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mia := w.newMember(admin, "mia")
@@ -83,6 +87,7 @@ func TestSoundOutlivesItsCreator(t *testing.T) {
 }
 
 func TestWhoListsSounds(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	listener, player, uploader := w.newMember(admin, "mia"), w.newMember(admin, "ole"), w.newMember(admin, "uta")

@@ -3,6 +3,7 @@ package community
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -13,6 +14,7 @@ func (w *world) newSticker(by protocol.Caller, name string, file protocol.FileID
 }
 
 func TestStickers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	file := w.newEmojiFile(admin, protocol.FileSticker, 320)
@@ -50,6 +52,7 @@ func TestStickers(t *testing.T) {
 }
 
 func TestStickerLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newCrewWorld(t)
 	trashableObjects["sticker"].create(w)

@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 func TestTemplates(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	admin := w.newUser("ada")
@@ -70,6 +72,7 @@ func TestTemplates(t *testing.T) {
 
 // Templates skip the checks of requests, so a translation could make settings that an admin can't save again.
 func TestTemplatesInEveryLanguage(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	admin := w.newUser("ada")

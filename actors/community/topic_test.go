@@ -106,6 +106,7 @@ func actionsWithout(r protocol.Role, action string) []string {
 // The sockets of a member leave the topics of channels when the member loses the right to read, and
 // join them when the member gains it again.
 func TestTopicsFollowTheRightToRead(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	general, secret := w.s.channels[0].ID, w.newChannel(admin, "secret", protocol.ChannelText, private).ID
@@ -150,6 +151,7 @@ func TestTopicsFollowTheRightToRead(t *testing.T) {
 
 // Each subtest reverts a change before the channel has acknowledged it. The second change must win.
 func TestTopicsChangeDuringInvalidation(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	general := w.s.channels[0].ID
@@ -235,6 +237,7 @@ func TestTopicsChangeDuringInvalidation(t *testing.T) {
 
 // A change of topics is one message, however many members there are. It lists those who move or those who don't.
 func TestTopicMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`INSERT INTO app_user (id, username, display_name, password_hash)
@@ -268,6 +271,7 @@ func TestTopicMessages(t *testing.T) {
 // TestRandomChangesOfTopics makes random changes. After every step all sockets must be in the topics
 // that they would join if they connected now.
 func TestRandomChangesOfTopics(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	instanceOwner := protocol.Caller{UserID: admin.UserID, Owner: true}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -95,6 +96,7 @@ func (w *crewWorld) step(name string) result {
 }
 
 func TestUndoReturnsHoldings(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const all = "cabin deck member nickname"
 	for steps, want := range map[string]string{

@@ -3,6 +3,7 @@ package community
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -65,6 +66,7 @@ func (w *crewWorld) trashOnly(table string) protocol.AnyID {
 }
 
 func TestRestoreObjects(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for table, object := range trashableObjects {
 		t.Run(table, func(t *testing.T) {
@@ -103,6 +105,7 @@ func TestRestoreObjects(t *testing.T) {
 }
 
 func TestRestoringKeepsLimits(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newCrewWorld(t)
 	trashableObjects["alias_group"].create(w)

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestRolesAndCategoriesComeBackInAnyOrder(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, steps := range []string{
 		"role, undo role",
@@ -34,6 +36,7 @@ func TestRolesAndCategoriesComeBackInAnyOrder(t *testing.T) {
 }
 
 func TestRestoringGrantsNothingNew(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const (
 		openDeck  = `DELETE FROM permission_override;`
@@ -76,6 +79,7 @@ func TestRestoringGrantsNothingNew(t *testing.T) {
 }
 
 func TestRestoredRoleMeetsLaterChanges(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newCrewWorld(t)
 	general := *w.idOf("general")
@@ -92,6 +96,7 @@ func TestRestoredRoleMeetsLaterChanges(t *testing.T) {
 }
 
 func TestRestoredRoleSharesNoPosition(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newCrewWorld(t)
 	w.play("role")
@@ -106,6 +111,7 @@ func TestRestoredRoleSharesNoPosition(t *testing.T) {
 }
 
 func TestChannelOfDeletedHiddenCategoryStaysHidden(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newCrewWorld(t)
 	set := func(list ...protocol.Override) {
@@ -124,6 +130,7 @@ func TestChannelOfDeletedHiddenCategoryStaysHidden(t *testing.T) {
 }
 
 func TestRestoreRoleOfThousands(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const holders = 10_000
 	w := newCrewWorld(t)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -21,6 +22,7 @@ func (w *world) restoreChannel(by protocol.Caller, id protocol.ChannelID) result
 }
 
 func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, c := range []struct {
 		access, meanwhile, readers string
@@ -107,6 +109,7 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 }
 
 func TestChannelInTrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, admin := newOwnedWorld(t)
 	purge := func(by protocol.Caller, id protocol.ChannelID) result {
@@ -128,6 +131,7 @@ func TestChannelInTrash(t *testing.T) {
 }
 
 func TestTrashHasPages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`INSERT INTO channel (id, name, community_id, deleted_at, kept_until, former_readers)

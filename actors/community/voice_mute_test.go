@@ -4,12 +4,14 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Mutes and timeouts follow the role order, and leaving and joining again ends neither.
 func TestMuteAndTimeoutOutlastMembership(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mod, peer, mia, olga := w.newMember(admin, "mod"), w.newMember(admin, "peer"), w.newMember(admin, "mia"), w.newMember(admin, "olga")

@@ -11,6 +11,7 @@ import (
 	"github.com/gobwas/ws"
 	"github.com/gobwas/ws/wsutil"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -156,6 +157,7 @@ func TestSocketIOIdle(t *testing.T) {
 }
 
 func TestResumeKeepsIdleState(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, test := range map[string]struct {
 		reportsIdle, isLost bool

@@ -13,6 +13,7 @@ import (
 
 // Idle connections have no goroutine, and closed connections release all memory.
 func TestClosedConnectionsReleaseMemory(t *testing.T) {
+	testenv.Part(t, "packages")
 	testenv.Linux(t, "epoll")
 	env := newEnvironment(t, func(s *settings) { s.limits = connection.Limits{Off: true, ResumeWindow: -1} })
 	node := env.nodes[0]

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -87,6 +88,7 @@ func TestRefreshWhileAccountsAreDown(t *testing.T) {
 
 // A connection joins new topics, although the message about them was lost.
 func TestLostTopicChange(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t, func(s *settings) { s.limits.Heartbeat = 30 * time.Millisecond })
 	u, ch := newUser(), newChannel()

@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -267,6 +268,7 @@ func TestNativeResumes(t *testing.T) {
 // A focused session gets all events of the channel that it shows. For other channels it gets notifications, and once a
 // second the number of unread messages. The numbers are still right after the session has continued on another socket.
 func TestFocus(t *testing.T) {
+	testenv.Part(t, "packages")
 	env := newEnvironment(t)
 	u, other, first, second := newUser(), newUser(), newChannel(), newChannel()
 	env.join(u, first, second)
@@ -420,6 +422,7 @@ func TestManyLoginsAtOnce(t *testing.T) {
 
 // A window sends the rows that change, and how many members are online.
 func TestWindows(t *testing.T) {
+	testenv.Part(t, "packages")
 	env := newEnvironment(t)
 	u := newUser()
 	community := protocol.NewID[protocol.CommunityID]()

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -122,6 +123,7 @@ const swappedRows = `"count":2,"rows":[],"moved":[{"index":0,"from":1,"count":1}
 
 // The reads of a roster don't depend on the number of its windows, and a window gets nothing but its changes.
 func TestRosterIsShared(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	rt := newRosterTest(t)
 	var clients []*client

@@ -10,14 +10,16 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/connection"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Every client receives every event of its topics once and in order, while others connect, disconnect and
 // change topics.
 func TestEveryEventOnceAndInOrder(t *testing.T) {
+	testenv.Part(t, "packages")
 	sockets, events := 1000, 300
-	if testing.Short() || raceEnabled {
+	if raceEnabled {
 		sockets, events = 100, 100
 	}
 	env := newEnvironment(t, func(s *settings) {
@@ -106,6 +108,7 @@ func readEvents(c *client, u protocol.UserID, last int64) error {
 
 // A client misses no event after its greeting, while an owner publishes all the time.
 func TestNoEventMissedAfterGreeting(t *testing.T) {
+	testenv.Part(t, "packages")
 	env := newEnvironment(t, func(s *settings) {
 		s.nodes, s.limits = 2, connection.Limits{Off: true, ResumeWindow: -1}
 		s.relay.MaxHeldBack = 1 << 20 // a slow login may miss many events before it has joined

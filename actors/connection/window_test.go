@@ -15,7 +15,7 @@ import (
 // no others. A member that leaves the window counts as offline. When the community is small again,
 // the client gets the state once more before events take over.
 func TestWindowOfAQuietCommunity(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	env := newEnvironment(t)
 	u, a, b, other := newUser(), newUser(), newUser(), newUser()
 	community := protocol.CommunityID(newChannel())
@@ -57,6 +57,7 @@ func TestWindowOfAQuietCommunity(t *testing.T) {
 
 // The connection asks again if the community does not answer how many members are online.
 func TestWindowAfterFailedCount(t *testing.T) {
+	testenv.Part(t, "packages")
 	env := newEnvironment(t)
 	u, community := newUser(), protocol.CommunityID(newChannel())
 	env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) {

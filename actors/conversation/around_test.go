@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -26,6 +27,7 @@ func (conv *testConversation) aroundPage(id protocol.MessageID, limit int) (p pr
 // The test reads the neighbours of every message, from memory and from Postgres, and continues in both
 // directions with the tokens. No message may be missing or appear twice.
 func TestAround(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	for name, newConversation := range map[string]func(testingT) *testConversation{"channel": env.newChannel, "group": env.newGroup} {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -55,6 +56,7 @@ func describeBotEvent(t testingT, e protocol.Event) string {
 }
 
 func TestEventsForBots(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	ada, ben := env.users[0], env.users[1]

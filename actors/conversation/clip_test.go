@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -36,6 +37,7 @@ func (conv *testConversation) postClip(u protocol.UserID, clip protocol.AnyID, i
 // A posted clip is a normal message, but it notifies nobody, and its author has not read the messages before
 // it.
 func TestPostClip(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	for eventName, conv := range map[string]*testConversation{"newMessage": env.newChannel(t), "newDirectMessage": env.newGroup(t)} {
@@ -90,6 +92,7 @@ func TestPostClip(t *testing.T) {
 }
 
 func TestPostClipRefusals(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -149,6 +152,7 @@ func TestPostClipRefusals(t *testing.T) {
 
 // The seq of a deleted clip is not used again, although its author has no receipt for it.
 func TestSeqOfDeletedClip(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -174,6 +178,7 @@ func TestSeqOfDeletedClip(t *testing.T) {
 
 // A caption, even an empty one, is the text of the clip's message, which then counts as the author's own.
 func TestPostClipWithCaption(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, alice := env.newChannel(t), env.users[0]

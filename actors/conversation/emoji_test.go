@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -25,6 +26,7 @@ func emojiSpans(text string, id protocol.EmojiID) []protocol.SpanInput {
 }
 
 func TestEmojiSpans(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	channel, group, ada := env.newChannel(t), env.newGroup(t), env.users[0]
@@ -58,6 +60,7 @@ func TestEmojiSpans(t *testing.T) {
 }
 
 func TestCustomReactions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	channel, group, ada, ben := env.newChannel(t), env.newGroup(t), env.users[0], env.users[1]

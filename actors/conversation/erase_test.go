@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -36,6 +37,7 @@ func (conv *testConversation) runErasure(req *protocol.EraseMessages, messages [
 // Expired messages are deleted from memory and Postgres, and clients receive the deletions. Messages that are pinned or
 // have replies stay.
 func TestExpiredMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -75,6 +77,7 @@ func TestExpiredMessages(t *testing.T) {
 
 // Nothing stays of a thread in which only the erased author has written.
 func TestErasedMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newGroup(t)
@@ -90,6 +93,7 @@ func TestErasedMessages(t *testing.T) {
 
 // A moderator has removed a reply. When its row is deleted, the reply count of the thread must not fall a second time.
 func TestEraseRemovedReply(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -114,6 +118,7 @@ func TestEraseRemovedReply(t *testing.T) {
 
 // After very many deletions one event makes clients fetch old messages again.
 func TestEraseVeryMany(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -155,6 +160,7 @@ func TestEraseVeryMany(t *testing.T) {
 
 // A request reads an old message from Postgres while a job deletes it. The message must not return to memory.
 func TestErasedDuringLoad(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)

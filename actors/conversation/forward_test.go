@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -37,6 +38,7 @@ func (conv *testConversation) clearOrphans() (cleared []protocol.MessageID) {
 // Each way in which an original goes away takes the content of its forwards along, also of those that were made from a
 // forward, that a moderator has removed, or that were stored only afterwards.
 func TestForwardsLoseTheirContent(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	alice, bob := env.users[0], env.users[1]
@@ -89,6 +91,7 @@ func TestForwardsLoseTheirContent(t *testing.T) {
 
 // A forward shares the files of its original, and deleting the forward doesn't take them away.
 func TestForwardSharesFiles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	source, target := env.newChannel(t), env.newGroup(t)

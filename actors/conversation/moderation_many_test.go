@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -22,6 +23,7 @@ func (conv *testConversation) moderationLog(env *environment) []protocol.Moderat
 
 // One request deletes messages and replies, in memory or not, and skips duplicates and those of other channels.
 func TestDeleteMany(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, other := env.newChannel(t), env.newChannel(t)
@@ -67,6 +69,7 @@ func TestDeleteMany(t *testing.T) {
 }
 
 func TestClearReactions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
@@ -71,8 +72,9 @@ func reactionsIn(page protocol.MessagePage) (all []*protocol.Reaction) {
 
 // TestMemoryMatchesPostgres has all other changes, but only a few users.
 func TestCompressedPageFollowsPopularReactions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		s := stateWithoutDB()
 		check := func(_ turn.Outcome, err error) {
 			if err != nil {

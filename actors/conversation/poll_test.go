@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -104,6 +105,7 @@ func (conv *testConversation) storedAnnouncements() (list []*protocol.Message) {
 }
 
 func TestVoting(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newGroup(t)
@@ -143,6 +145,7 @@ func TestVoting(t *testing.T) {
 }
 
 func TestPollRefusals(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -174,6 +177,7 @@ func TestPollRefusals(t *testing.T) {
 }
 
 func TestPollEnds(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	ada, ben, moderator := env.users[0], env.users[1], env.users[2]
@@ -229,6 +233,7 @@ func TestPollEnds(t *testing.T) {
 }
 
 func TestResultsGoWithTheirPoll(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	ada, ben := env.users[0], env.users[1]
@@ -254,6 +259,7 @@ func TestResultsGoWithTheirPoll(t *testing.T) {
 
 // The job must get rid of every expired poll, also of those that can't be announced.
 func TestExpiredPolls(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -289,6 +295,7 @@ func TestExpiredPolls(t *testing.T) {
 }
 
 func TestRefusedVoteIsUndone(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -333,6 +340,7 @@ func (env *environment) newCountedChannel(t *testing.T) (*testConversation, *sta
 }
 
 func TestThousandsOfVotesCauseFewEventsAndStatements(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const intervals, votesPerInterval = 3, 1000
 	env := newEnvironment(t)
@@ -389,6 +397,7 @@ func TestThousandsOfVotesCauseFewEventsAndStatements(t *testing.T) {
 }
 
 func TestPageOfPollsTakesFixedStatements(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, statements := env.newCountedChannel(t)
@@ -411,6 +420,7 @@ func TestPageOfPollsTakesFixedStatements(t *testing.T) {
 
 // A vote that arrives while the poll is loading must not overtake an earlier one.
 func TestVotesKeepTheirOrderDuringLoad(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)

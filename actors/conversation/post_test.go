@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -51,6 +52,7 @@ func (conv *testConversation) listedPosts(u protocol.UserID) []protocol.Post {
 }
 
 func TestUnreadPosts(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newForum(t)
@@ -102,6 +104,7 @@ func TestUnreadPosts(t *testing.T) {
 }
 
 func TestThreadOutlivesFirstMessage(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newForum(t)
@@ -136,6 +139,7 @@ func TestThreadOutlivesFirstMessage(t *testing.T) {
 }
 
 func TestModerateNamedThread(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -182,6 +186,7 @@ func TestModerateNamedThread(t *testing.T) {
 }
 
 func TestAutomaticTitleFollowsTheText(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, alice := env.newForum(t), env.users[0]
@@ -201,6 +206,7 @@ func TestAutomaticTitleFollowsTheText(t *testing.T) {
 
 // DetachDeletedUser skips messages that are being written, so DeleteUserRow must clean up those.
 func TestDeleteUserOfSkippedThread(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -67,6 +68,7 @@ func (s *previewScene) requested() (links []string) {
 }
 
 func TestPreviewArrives(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	for name, c := range map[string]struct {
@@ -116,6 +118,7 @@ func TestPreviewArrives(t *testing.T) {
 }
 
 func TestPreviewsAreRequested(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newPreviewScene(t, newEnvironment(t))
 	expect := func(after string, want ...string) {
@@ -136,6 +139,7 @@ func TestPreviewsAreRequested(t *testing.T) {
 }
 
 func TestFileRetentionCoversPreviewImages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	s := newPreviewScene(t, env)

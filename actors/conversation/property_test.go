@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -18,11 +19,12 @@ import (
 //   - seqs have no gaps except those of deleted and refused messages;
 //   - a client that has applied all events has the same list.
 func TestMemoryMatchesPostgres(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	for name, newConversation := range map[string]func(testingT) *testConversation{"channel": env.newChannel, "group": env.newGroup} {
 		t.Run(name, func(t *testing.T) {
-			rapid.Check(t, func(r *rapid.T) {
+			testenv.Check(t, func(r *rapid.T) {
 				rt := &randomTest{testConversation: newConversation(r), r: r, env: env, moderator: env.users[3]}
 				rt.rules.allow(rt.moderator, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionDeleteAnyMessage,
 					protocol.ActionCreateReaction, protocol.ActionDeleteReaction)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -65,6 +66,7 @@ func quoteIn(m *protocol.Message) string {
 
 // After each change of the original, memory, Postgres and the pages from both have the same quote.
 func TestQuoteFollowsItsOriginal(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	alice, bob := env.users[0], env.users[1]
@@ -128,6 +130,7 @@ func TestQuoteFollowsItsOriginal(t *testing.T) {
 
 // A cached page of old messages is dropped when a message changes that it only quotes.
 func TestCachedPageFollowsItsQuotes(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, alice := env.newGroup(t), env.users[0]
@@ -157,6 +160,7 @@ func TestCachedPageFollowsItsQuotes(t *testing.T) {
 
 // A reply that is being loaded while its original is deleted doesn't bring the text back.
 func TestQuoteLoadedDuringDeletion(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, alice := env.newChannel(t), env.users[0]
@@ -179,6 +183,7 @@ func TestQuoteLoadedDuringDeletion(t *testing.T) {
 }
 
 func TestRefusedInlineReplies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, other := env.newChannel(t), env.newGroup(t)
@@ -209,6 +214,7 @@ func TestRefusedInlineReplies(t *testing.T) {
 
 // A retry gets the first message, whatever it says about notifying, and also after the original was deleted.
 func TestRetriedSilentReply(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, alice, bob := env.newChannel(t), env.users[0], env.users[1]
@@ -229,6 +235,7 @@ func TestRetriedSilentReply(t *testing.T) {
 
 // A page of replies takes one statement, and none if it is in memory, although their originals are not.
 func TestStatementsOfPageWithReplies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, counter := env.newCountedChannel(t)

@@ -3,11 +3,13 @@ package conversation
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Slow mode neither refuses thread replies nor counts them as messages, also after a restart.
 func TestSlowmodeIgnoresReplies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -31,6 +33,7 @@ func TestSlowmodeIgnoresReplies(t *testing.T) {
 // The clock was two hours ahead when alice sent a message, and is corrected then. She must wait for the pause
 // of slow mode, not for two hours.
 func TestSlowmodeAfterClockCorrection(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
@@ -59,6 +62,7 @@ func TestSlowmodeAfterClockCorrection(t *testing.T) {
 // A new owner knows when a user sent his last message. Slow mode does not apply to moderators and owners of the
 // instance.
 func TestSlowmode(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)

@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestRepliesOutliveTheirFirstMessage(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	alice, bob, moderator := env.users[0], env.users[1], env.users[2]
@@ -54,6 +56,7 @@ func TestRepliesOutliveTheirFirstMessage(t *testing.T) {
 }
 
 func TestLongThreadIsRemovedInBatches(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t)
 	conv, alice := env.newChannel(t), env.users[0]

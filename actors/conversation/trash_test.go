@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -178,6 +179,7 @@ func forEachRemoval(t *testing.T, test func(t *testing.T, s *trashScene, remove 
 }
 
 func TestRemovalsAreRestoredInAnyOrder(t *testing.T) {
+	testenv.Part(t, "packages")
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		page := func() string { return string(encode(s.list(protocol.ListMessages{Limit: 50}))) }
 		before, shown := s.rows(), page()
@@ -207,6 +209,7 @@ func TestRemovalsAreRestoredInAnyOrder(t *testing.T) {
 }
 
 func TestAnotherRemovalOutlastsRestoring(t *testing.T) {
+	testenv.Part(t, "packages")
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		removals["reply"](s)
 		before := s.rows()
@@ -217,6 +220,7 @@ func TestAnotherRemovalOutlastsRestoring(t *testing.T) {
 }
 
 func TestErasureReachesTheTrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	for _, name := range []string{"ada", "bob"} {
 		t.Run(name, func(t *testing.T) {
 			forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
@@ -246,6 +250,7 @@ func TestErasureReachesTheTrash(t *testing.T) {
 }
 
 func TestOwnDeletionReachesTheTrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		if remove(s); strings.HasSuffix(t.Name(), "ban_of_ada") {
 			return // she can send no requests
@@ -263,6 +268,7 @@ func TestOwnDeletionReachesTheTrash(t *testing.T) {
 }
 
 func TestRemovedMessageKeepsSharedFile(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	purge := func(s *trashScene, items ...protocol.AnyID) {
 		for _, item := range items {
@@ -328,6 +334,7 @@ func (s *trashScene) purgeDeleted() {
 }
 
 func TestFileRetentionReachesTheTrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		s.env.exec(t, `UPDATE message SET pinned = false WHERE channel_id = $1`, s.channel)
 		remove(s)
@@ -346,6 +353,7 @@ func TestFileRetentionReachesTheTrash(t *testing.T) {
 }
 
 func TestExpiredItemsLeaveNothingHidden(t *testing.T) {
+	testenv.Part(t, "packages")
 	forEachRemoval(t, func(t *testing.T, s *trashScene, remove func(*trashScene)) {
 		remove(s)
 		s.must(s.db.ExpireTrash(s.ctx, 2*s.now))
@@ -367,6 +375,7 @@ func TestExpiredItemsLeaveNothingHidden(t *testing.T) {
 }
 
 func TestRestoringOvertakesOtherRequests(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newTrashScene(t, newEnvironment(t), false)
 	before := s.rows()

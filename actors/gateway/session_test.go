@@ -14,12 +14,14 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // A bot that reads nothing during a burst delays no other, and gets all of it later.
 func TestBurst(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t, settings{poller: socket.Config{SlowAfter: time.Hour}})
 	late, prompt := env.connect(), env.connect()
@@ -44,6 +46,7 @@ func TestFullInboxEndsTheSession(t *testing.T) {
 
 // The socket drops the frames of a bot that reads nothing for too long, but the session keeps them.
 func TestSlowReaderResumes(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t, settings{poller: socket.Config{SlowAfter: 50 * time.Millisecond, SendBuffer: 4096, Linger: time.Hour}})
 	bot := env.connect()
@@ -179,6 +182,7 @@ func TestInvalidSession(t *testing.T) {
 }
 
 func TestFailingTranslation(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	env := newEnvironment(t, settings{})
 	failures := map[string][]error{

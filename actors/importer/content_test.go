@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -36,6 +37,7 @@ func (panickingReader) Read([]byte) (int, error) { panic("defect") }
 
 // TestStoreContent: imported files pass the checks of uploads.
 func TestStoreContent(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	blobs, err := blob.Open(t.Context(), blob.Config{Dir: t.TempDir()})
 	if err != nil {
@@ -85,6 +87,7 @@ func TestStoreContent(t *testing.T) {
 }
 
 func TestHEICIsImportedAsImage(t *testing.T) {
+	testenv.Part(t, "packages")
 	photo, err := os.Open("../../persistence/filecheck/picture/testdata/index-last.heic")
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/actors/importer/importertest"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const (
@@ -40,6 +41,7 @@ func runDisturbed(t *testing.T, to importer.Target, from importer.Source, sql st
 }
 
 func TestImportAnew(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, importInto := range map[string]func(*testing.T, importer.Target){
 		"records":        func(t *testing.T, to importer.Target) { run(t, to, newExport()) },
@@ -80,6 +82,7 @@ func twoCommunities() *export {
 }
 
 func TestImportAnewKeepsOtherDeletions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	const purgeTrial = `DELETE FROM community WHERE name = 'trial';` // no release leaves more of a purge
@@ -109,6 +112,7 @@ func TestImportAnewKeepsOtherDeletions(t *testing.T) {
 }
 
 func TestImportAnewLeavesOutErased(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	s.Edit(func() { say(s.Channel("general"), 5000) })
@@ -123,6 +127,7 @@ func TestImportAnewLeavesOutErased(t *testing.T) {
 }
 
 func TestCommunityTrashedDuringImport(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	if runDisturbed(t, to, twoCommunities(), `UPDATE community SET deleted_at = now(), kept_until = now();`+trashChannels) == nil {
@@ -135,6 +140,7 @@ func TestCommunityTrashedDuringImport(t *testing.T) {
 }
 
 func TestGuildWithChannelInTrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	write := func(at int) {
@@ -166,6 +172,7 @@ func TestGuildWithChannelInTrash(t *testing.T) {
 }
 
 func TestExportWithChannelInTrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	run(t, to, exportOf(onDay(1, 0)))

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestOnlyAudioKeepsItsMemo(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, from, memo := newTargetWithOwner(t), newExport(), &protocol.Memo{DurationMs: 1500, Waveform: "AID/"}
 	from.files["clip"] = "\xff\xfb\x50\xc4\x00\x00"

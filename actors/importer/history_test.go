@@ -14,6 +14,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -111,6 +112,7 @@ const (
 )
 
 func TestMessagesComeFirstAndInParallel(t *testing.T) {
+	testenv.Part(t, "packages")
 	const channels = 4
 	m := newMove(t)
 	m.Edit(func() {
@@ -164,6 +166,7 @@ func TestMessagesComeFirstAndInParallel(t *testing.T) {
 }
 
 func TestReactionsComeLater(t *testing.T) {
+	testenv.Part(t, "packages")
 	m := newMove(t)
 	m.Edit(func() { m.Channel("general").Reacted = 2 })
 	var requests atomic.Int32
@@ -186,6 +189,7 @@ func TestReactionsComeLater(t *testing.T) {
 }
 
 func TestFailedDownloadsAreRetried(t *testing.T) {
+	testenv.Part(t, "packages")
 	const emptyFiles = `SELECT filename FROM file WHERE size = 0 UNION ALL SELECT 'waiting' FROM import_download`
 	t.Parallel()
 	t.Run("after a pause", func(t *testing.T) {
@@ -233,6 +237,7 @@ func TestFailedDownloadsAreRetried(t *testing.T) {
 }
 
 func TestLongRateLimitMeansWaiting(t *testing.T) {
+	testenv.Part(t, "packages")
 	m := newMove(t)
 	for part, status := range map[string]int{"/bans": 429, "/messages": 429, "/icons/": 503} {
 		ctx, stop := context.WithCancel(t.Context())
@@ -256,6 +261,7 @@ func TestLongRateLimitMeansWaiting(t *testing.T) {
 }
 
 func TestRemoveDeleted(t *testing.T) {
+	testenv.Part(t, "packages")
 	m := newMove(t)
 	m.stopAt("/reactions/", withHistory)
 	execute(t, m.to, `UPDATE message SET edited_at = now() + interval '1 second' WHERE search_text = 'frost tonight';
@@ -292,6 +298,7 @@ func TestRemoveDeleted(t *testing.T) {
 }
 
 func TestUnreadMessagesAreNotRemoved(t *testing.T) {
+	testenv.Part(t, "packages")
 	m := newMove(t)
 	m.run(withHistory)
 	for name, sabotage := range map[string]func(){
@@ -317,6 +324,7 @@ func TestUnreadMessagesAreNotRemoved(t *testing.T) {
 }
 
 func TestGIFsButtonsAndFileLinks(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const cdn, gif = "https://cdn.discordapp.com/attachments/1/", "https://tenor.com/view/cat"
 	picture := func(link string) fake.Object { return fake.Object{"url": link, "proxy_url": link} }

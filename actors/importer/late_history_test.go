@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -28,6 +29,7 @@ func sendInGeneral(t *testing.T, to importer.Target, text string, sentAt time.Ti
 
 // In the steps, 5 imports a message of day 5, and +5 sends one here. After 5! the preview and the report must warn.
 func TestLateHistory(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for steps, want := range map[string]string{
 		"+8 +9 1 2":    "1 2 8 9",
@@ -60,6 +62,7 @@ func TestLateHistory(t *testing.T) {
 }
 
 func TestLateHistoryIsSearchable(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	run(t, to, exportOf())
@@ -74,6 +77,7 @@ func TestLateHistoryIsSearchable(t *testing.T) {
 }
 
 func TestGuildHistoryAfterOpening(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for isOfEarlierRelease, wantLast := range map[bool]string{false: "true", true: "false"} {
 		to, s := newTarget(t), startDiscord(t)
@@ -91,6 +95,7 @@ func TestGuildHistoryAfterOpening(t *testing.T) {
 }
 
 func TestSampleHasTheNewestMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	m := newMove(t)
 	guild, err := readerOf(m.Server).Open(t.Context(), withHistory, fake.Token)
 	if err != nil {
@@ -103,6 +108,7 @@ func TestSampleHasTheNewestMessages(t *testing.T) {
 }
 
 func TestPreviewWarnsOfOrderInVoiceChat(t *testing.T) {
+	testenv.Part(t, "packages")
 	m := newMove(t)
 	m.Edit(func() { m.Channel("Porch").Overwrites = []fake.Overwrite{{ID: m.ID, Deny: fake.History}} })
 	m.post("Porch", &fake.Message{ID: fake.IDAt(5000), Author: fake.Mia, Content: "on the porch"})

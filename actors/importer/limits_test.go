@@ -22,8 +22,8 @@ import (
 // TestExportsUnderMemoryLimit reads small exports that are made to need gigabytes, in a process that can get only 512 MB.
 // The race detector needs more than that by itself.
 func TestExportsUnderMemoryLimit(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	const isChild, limit = "ROOKERY_TEST_MEMORY_LIMIT", 512 << 20
 	if os.Getenv(isChild) == "" {
 		child := exec.CommandContext(t.Context(), os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$")

@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/discord"
 	"github.com/rookery-chat/rookery/actors/importer/mattermost"
 	"github.com/rookery-chat/rookery/actors/importer/slack"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // selectContents describes each message, without the fallback.
@@ -95,6 +96,7 @@ const (
 )
 
 func TestDiscordKeepsEverything(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	runDiscord(t, to, richDiscord())
@@ -105,6 +107,7 @@ func TestDiscordKeepsEverything(t *testing.T) {
 
 // TestCompletion imports again what an earlier release has flattened, before and after changes on this server.
 func TestCompletion(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	run(t, to, newFlattened())
@@ -138,6 +141,7 @@ func TestCompletion(t *testing.T) {
 
 // TestThreadsWithoutTheirChannel imports the threads of a text channel separately, which look like the posts of a forum.
 func TestThreadsWithoutTheirChannel(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	channel := archivetest.Files{"general.json": discordFile(`"id": "10", "type": "GuildTextChat", "name": "general"`,
 		discordMessage(1, "Hello", ""), discordMessage(3, "Seeds?", ""))}
@@ -156,6 +160,7 @@ func TestThreadsWithoutTheirChannel(t *testing.T) {
 }
 
 func TestSlackKeepsEverything(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, err := slack.Open(t.Context(), slack.Config{Path: archivetest.Files{
 		"channels.json": `[{"id": "C1", "name": "general"}]`, "users.json": `[{"id": "U1", "name": "ada"}]`, "emojis/our-big_logo.png": pngImage,
@@ -175,6 +180,7 @@ func TestSlackKeepsEverything(t *testing.T) {
 }
 
 func TestNamesInOtherScripts(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, err := slack.Open(t.Context(), slack.Config{Path: archivetest.Files{
 		"channels.json": `[{"id": "C1", "name": "general"}]`, "users.json": `[{"id": "U1", "name": "mara.lópez"}]`,
@@ -194,6 +200,7 @@ func TestNamesInOtherScripts(t *testing.T) {
 }
 
 func TestMattermostKeepsEmoji(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, err := mattermost.Open(t.Context(), mattermost.Config{Path: archivetest.Files{
 		"data/emoji/1/image": pngImage, "data/emoji/2/image": "no image",

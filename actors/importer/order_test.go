@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -50,6 +51,7 @@ const messagesWithWrongTimes = `SELECT search_text FROM message
 
 // TestSecondImportKeepsTimes: the dry run and the report name exactly those messages that readers see below newer ones.
 func TestSecondImportKeepsTimes(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, c := range map[string]struct {
 		hasLocalMessage bool
@@ -91,6 +93,7 @@ func TestSecondImportKeepsTimes(t *testing.T) {
 
 // TestRestoresTimes: an earlier release gave a message the time of its predecessor.
 func TestRestoresTimes(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	e := exportOf(onDay(1, 0), onDay(2, 1))
@@ -106,6 +109,7 @@ func TestRestoresTimes(t *testing.T) {
 // TestReadingBackdatedMessages checks what relies on the order of times. The channel has the days 701 to 800, a message
 // of this server, and then the days 1 to 600, which are enough to get into the search index.
 func TestReadingBackdatedMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	importDays := func(first, last int) {

@@ -9,6 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/discord"
 	"github.com/rookery-chat/rookery/actors/importer/slack"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 )
 
@@ -19,6 +20,7 @@ func (linkingExport) LinkTarget(address string) importer.Key {
 }
 
 func TestLinksLeadHere(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from := linkingExport{newExport()}
 	id := func(table string, key importer.Key) string {

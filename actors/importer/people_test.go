@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -14,6 +15,7 @@ import (
 // An administrator of a community makes a link for an imported person. A person who uses it does not get access to direct messages,
 // private channels and communities that are imported later.
 func TestImportAfterClaimInCommunity(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTarget(t)
 	owner := protocol.UserID{1}
@@ -66,6 +68,7 @@ func TestImportAfterClaimInCommunity(t *testing.T) {
 
 // TestMembershipAfterClaim: somebody has claimed a placeholder with an account. This account becomes a member of what is imported later.
 func TestMembershipAfterClaim(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	records := []importer.Record{importer.User{Key: "u", Username: "mia"}}
@@ -88,6 +91,7 @@ func TestMembershipAfterClaim(t *testing.T) {
 
 // A conversation between two placeholders that one account has claimed becomes a conversation of this account with itself.
 func TestConversationOfOneAccount(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	records := []importer.Record{importer.User{Key: "work", Username: "mia"}, importer.User{Key: "home", Username: "mia2"}}
@@ -106,6 +110,7 @@ func TestConversationOfOneAccount(t *testing.T) {
 
 // TestManyMentions: everything behind the last possible mention stays visible as text.
 func TestManyMentions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	text := []importer.Span{{Text: "to "}}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -28,6 +29,7 @@ func dryRun(t *testing.T, to importer.Target, from importer.Source) (string, err
 
 // TestNothingIsDroppedSilently: each loss is in the dry run, with and without a database, and in the report.
 func TestNothingIsDroppedSilently(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	long := strings.Repeat("x", 5000)
 	message := func(day int, change func(*importer.Message)) importer.Message {

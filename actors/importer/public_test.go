@@ -8,10 +8,12 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestOpenChannels: a later import opens the channels that an import made private, but none that someone closed here.
 func TestOpenChannels(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	channels := func(private bool) *export {

@@ -130,10 +130,10 @@ func randomGuild(r *rand.Rand, base int, isPlain bool) *fake.Guild {
 // TestNobodyGainsPermissions imports a random guild, changes all of its permissions, and imports it again: first without
 // accepting the changes, and then with them.
 func TestNobodyGainsPermissions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	to, base := newTargetWithOwner(t), 0
-	rapid.Check(t, func(rt *rapid.T) {
+	testenv.Check(t, func(rt *rapid.T) {
 		base += 1000
 		r := rand.New(rand.NewPCG(rapid.Uint64().Draw(rt, "seed"), rapid.Uint64().Draw(rt, "stream")))
 		for round, isPlain := range []bool{r.IntN(3) == 0, false} {

@@ -18,6 +18,7 @@ import (
 	discordimport "github.com/rookery-chat/rookery/actors/importer/discord"
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/actors/importer/sources"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -71,6 +72,7 @@ const (
 var sampleChannels = []string{"drop-box 30 hidden", "help Tomatoes", "general synced", "staff hidden", "Porch 5", "Surprise private"}
 
 func TestGuildOverRoughConnection(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	s.Edit(func() { s.IsRough = true })
@@ -103,6 +105,7 @@ func TestGuildOverRoughConnection(t *testing.T) {
 }
 
 func TestGuildAgain(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	run(t, to, openGuild(t, s, withHistory))
@@ -137,6 +140,7 @@ func TestGuildAgain(t *testing.T) {
 }
 
 func TestGuildContinues(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	firstPages := 0
@@ -167,6 +171,7 @@ func TestGuildContinues(t *testing.T) {
 }
 
 func TestGuildCompletesExport(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	file := func(id fake.ID, channel string, message fake.ID, content string) string {
@@ -185,6 +190,7 @@ func TestGuildCompletesExport(t *testing.T) {
 
 // TestExportGivesNoPermissions has an export in which everyone is staff, before and after the bot's import.
 func TestExportGivesNoPermissions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTargetWithOwner(t), startDiscord(t)
 	exportBy := func(users ...fake.ID) archivetest.Files {
@@ -213,6 +219,7 @@ func TestExportGivesNoPermissions(t *testing.T) {
 }
 
 func TestGuildReportsLockedOutRoles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := startDiscord(t)
 	s.Edit(func() {
@@ -227,6 +234,7 @@ func TestGuildReportsLockedOutRoles(t *testing.T) {
 }
 
 func TestAbandonedGuild(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	s.Edit(func() {
@@ -248,6 +256,7 @@ func TestAbandonedGuild(t *testing.T) {
 }
 
 func TestGuildSilentLosses(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	s.Edit(func() { s.LacksContentIntent, s.LacksMembersIntent, s.Roles[3].Permissions = true, true, 0 })
@@ -272,6 +281,7 @@ func TestGuildSilentLosses(t *testing.T) {
 }
 
 func TestTemplate(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	source, _, err := readerOf(s).Resolve(t.Context(), protocol.CreateDiscordImport{Template: "https://discord.new/" + fake.TemplateCode})

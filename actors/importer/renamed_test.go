@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/mattermost"
 	"github.com/rookery-chat/rookery/actors/importer/slack"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // club is a Mattermost export in which each user leaves another trace: mia posts, noa only replies, ole only receives a
@@ -67,6 +68,7 @@ func execute(t *testing.T, to importer.Target, sql string) {
 
 // TestRenamedInMattermost: whatever was renamed, a repeated import adds only what is new, and restores nothing.
 func TestRenamedInMattermost(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	importMattermost(t, to, club)
@@ -88,6 +90,7 @@ func TestRenamedInMattermost(t *testing.T) {
 
 // TestReusedUsername: who takes the former name of a renamed user is another user.
 func TestReusedUsername(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	importMattermost(t, to, club)
@@ -102,6 +105,7 @@ func TestReusedUsername(t *testing.T) {
 
 // TestRenamedAfterClaim: the name of a claimed placeholder stays as long as the account. Without it, notices show the name.
 func TestRenamedAfterClaim(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	importMattermost(t, to, club)
@@ -127,6 +131,7 @@ func TestRenamedAfterClaim(t *testing.T) {
 }
 
 func TestRenamedSlackWorkspace(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	for _, name := range []string{"north", "arctic"} {
@@ -148,6 +153,7 @@ func TestRenamedSlackWorkspace(t *testing.T) {
 }
 
 func TestIgnoredSlackName(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	for _, c := range []struct{ folder, name, want string }{

@@ -8,11 +8,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestEditedMessages: a repeated import replaces the texts of messages that were edited on the other server, unless somebody has edited or
 // deleted them here. Messages that are missing in the new export stay.
 func TestEditedMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	newVersion := func(texts map[importer.Key]string, editedAt time.Time) *export {
@@ -74,6 +76,7 @@ func TestEditedMessages(t *testing.T) {
 
 // TestEditedDuringImport: a message that was edited on the other server after the import had begun gets later texts, too.
 func TestEditedDuringImport(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	e := &slowExport{export: &export{records: []importer.Record{
@@ -106,6 +109,7 @@ func (e *slowExport) Parts(ctx context.Context) ([]importer.Part, error) {
 
 // TestLatePictures: who has no picture gets the one that only a later export has. A picture that was removed here does not come back.
 func TestLatePictures(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	picture := func(path string) *importer.File { return &importer.File{Name: path + ".png", Path: path} }

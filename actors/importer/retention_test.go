@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestImportWarnsOfRetention(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	execSQL(t, to, `INSERT INTO instance_settings (id, file_retention_days) VALUES (gen_random_uuid(), 7)`)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -42,6 +43,7 @@ const selectFresh = `SELECT c.name || ' ' || c.type FROM message m JOIN channel 
 var removingDeleted = protocol.DiscordSource{History: true, Reread: true, RemoveDeleted: true}
 
 func TestLockStaysOnDiscord(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	if reviewOf(t, to, s).IsLocked {
@@ -77,6 +79,7 @@ func TestLockStaysOnDiscord(t *testing.T) {
 }
 
 func TestHiddenChannelGetsNoMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTargetWithOwner(t), startDiscord(t)
 	runAccepting(t, to, s)
@@ -97,6 +100,7 @@ func TestHiddenChannelGetsNoMessages(t *testing.T) {
 }
 
 func TestLockKeepsVoiceChatTogether(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	runAccepting(t, to, s)
@@ -110,6 +114,7 @@ func TestLockKeepsVoiceChatTogether(t *testing.T) {
 }
 
 func TestUsualRoles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	s.Edit(func() {
@@ -135,6 +140,7 @@ func TestUsualRoles(t *testing.T) {
 }
 
 func TestVoiceChatOfStaff(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	s.Edit(func() {

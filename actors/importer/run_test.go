@@ -15,6 +15,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -66,6 +67,7 @@ func (damagedExport) OpenFile(context.Context, string) (io.ReadCloser, error) {
 
 // TestDamagedFile: a damaged file does not stop the import. A later one can add its content.
 func TestDamagedFile(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	if out := run(t, to, damagedExport{newExport()}); !strings.Contains(out, "its content cannot be read: only its name is imported") {
@@ -119,6 +121,7 @@ func TestClaimDuringImport(t *testing.T) {
 // TestClaimByCommunityGivesNoMessages: the link of a community's administrator may have gone to the wrong person, or to himself. So a
 // later import does not show this person the direct messages of the other server.
 func TestClaimByCommunityGivesNoMessages(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	e := &export{records: []importer.Record{
@@ -154,6 +157,7 @@ func TestClaimByCommunityGivesNoMessages(t *testing.T) {
 
 // TestFailedReload: the import is complete although the server could not load it, so the next one begins anew.
 func TestFailedReload(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	reload := to.Reload

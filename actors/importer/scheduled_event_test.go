@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -21,6 +22,7 @@ func addVoiceEvent(s *fake.Server, name, start string) fake.Object {
 }
 
 func TestGuildEvents(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, s := newTarget(t), startDiscord(t)
 	s.Edit(func() {
@@ -59,6 +61,7 @@ func TestGuildEvents(t *testing.T) {
 }
 
 func TestClaimKeepsInterest(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, now := newTarget(t), protocol.InstantOf(time.Now())
 	run(t, to, openGuild(t, startDiscord(t), protocol.DiscordSource{}))

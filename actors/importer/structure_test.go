@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -59,6 +60,7 @@ const wholeStructure = "Z, Y | a Z First synced, b Y Second archived synced | " 
 	"Moderator 21 #1abc9c {}, Crew 22 {} | leo Lion Crew, mia Mimi Moderator+Crew"
 
 func TestStructure(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	if out, err := dryRun(t, to, structuredExport()); err != nil || strings.Contains(out, "does not exist") || !strings.Contains(out, "its color is not valid") {
@@ -85,6 +87,7 @@ func TestStructure(t *testing.T) {
 }
 
 func TestCompleteEarlierImport(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, c := range map[string]struct{ changes, want, report string }{
 		"unchanged": {`SELECT`, wholeStructure, ""},
@@ -111,6 +114,7 @@ func TestCompleteEarlierImport(t *testing.T) {
 }
 
 func TestLimitsOfStructure(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	e, member := flatExport(), importer.Member{Community: "c", User: "mia"}
@@ -131,6 +135,7 @@ func TestLimitsOfStructure(t *testing.T) {
 
 // TestRolesAfterClaim: a claim link passes on only roles without permissions, and a later import gives an account no others.
 func TestRolesAfterClaim(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const givePermission = `UPDATE role SET actions = '{KICK_USER}' WHERE name = 'Moderator';`
 	for name, c := range map[string]struct {
@@ -195,6 +200,7 @@ func claim(t *testing.T, to importer.Target, link persistence.NewClaim, merges b
 }
 
 func TestChannelsShareNamesAcrossCategories(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, from := newTargetWithOwner(t), newExport()
 	from.records = append(from.records, importer.Category{Key: "a", Community: "c", Name: "A"}, importer.Category{Key: "b", Community: "c", Name: "B"})

@@ -5,12 +5,15 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestMattermostTwins: posts of one author in one millisecond are never mistaken for each other in a repeated import.
 // A text that ends with "!" is edited, and "a>b" is the post a with the reply b. A first export with one post leaves
 // what the first release stored of several.
 func TestMattermostTwins(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	cases := []struct {
 		first, second, want string

@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestDeleteAccount deletes a user who has written messages, uploaded files and shared a clip.
 func TestDeleteAccount(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
 	code := w.newInvite(owner, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}).Code
@@ -90,6 +92,7 @@ func TestDeleteAccount(t *testing.T) {
 // TestRestartDeletion interrupts a deletion after the account was closed. The account must stay closed, and the next
 // activation must delete it.
 func TestRestartDeletion(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{}).Code)
@@ -120,6 +123,7 @@ func TestRestartDeletion(t *testing.T) {
 // TestRepeatNotifications interrupts a deletion before other actors were notified. The next activation must notify the
 // user's communities and groups until all have acknowledged it.
 func TestRepeatNotifications(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}).Code)
@@ -185,6 +189,7 @@ func TestRepeatNotifications(t *testing.T) {
 // TestLongDeletion deletes a user with so many messages that the deletion continues after the reply. Until it ends,
 // no timer may start it a second time. After an interruption all conversations must be notified.
 func TestLongDeletion(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{}).Code)
@@ -223,6 +228,7 @@ func TestLongDeletion(t *testing.T) {
 
 // TestDeleteUser deletes accounts as an administrator.
 func TestDeleteUser(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{}).Code)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -45,6 +46,7 @@ func (s *memberScene) wantRefusal(what, code string, want protocol.Reason) {
 }
 
 func TestMemberInvitesFriendWithoutAccount(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newMemberScene(t)
 	code := s.newInvite(s.mia, s.into).Code
@@ -69,6 +71,7 @@ func TestMemberInvitesFriendWithoutAccount(t *testing.T) {
 }
 
 func TestMemberInvitesAreLimited(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const perMember, perServer, day = 50, 500, 24 * 60 * 60 * 1000
 	s := newMemberScene(t)

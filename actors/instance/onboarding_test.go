@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -24,6 +25,7 @@ func (w *world) status() protocol.OnboardingStatus {
 
 // TestOnboardingStatus reads the set-up token again, after a restart and after it has expired.
 func TestOnboardingStatus(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	first := w.status()
@@ -49,6 +51,7 @@ func TestOnboardingStatus(t *testing.T) {
 
 // TestSetUpWithoutInvite: the web client asks for no invite, and the instance still counts as set up.
 func TestSetUpWithoutInvite(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	if r := w.setUp(protocol.SetupInstance{AdminUsername: "ada", InstanceName: "Aviary", CreateInvite: new(false)}); r.err != nil {
@@ -68,6 +71,7 @@ func errorOf[A any](_ A, err error) error { return err }
 
 // TestSetUp sets up an instance and checks everything that it creates.
 func TestSetUp(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	about, email := "All about birds", "ada@example.org"
@@ -128,6 +132,7 @@ func TestSetUp(t *testing.T) {
 }
 
 func TestSetUpWithoutCommunity(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	no := false
@@ -139,6 +144,7 @@ func TestSetUpWithoutCommunity(t *testing.T) {
 
 // TestSetUpRace uses one token 20 times at once.
 func TestSetUpRace(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	token := w.status().SetupToken

@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestChangeOfHigherAccount changes accounts as users with fewer rights than the account, which must fail, and as users with
 // more or the same rights.
 func TestChangeOfHigherAccount(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	code := w.newInvite(owner, protocol.CreateInvite{}).Code
@@ -73,6 +75,7 @@ func TestChangeOfHigherAccount(t *testing.T) {
 // TestAdminAssignsDefaultRoles checks that an Instance Admin can assign and remove all default roles, also those with
 // actions that his own role does not have.
 func TestAdminAssignsDefaultRoles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	code := w.newInvite(owner, protocol.CreateInvite{}).Code

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -18,6 +19,7 @@ var (
 
 // TestRegister registers users with and without invites, in all registration modes.
 func TestRegister(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
 	barn := protocol.NewID[protocol.CommunityID]()
@@ -135,6 +137,7 @@ func TestRegister(t *testing.T) {
 
 // TestFirstUserRace registers 20 users at once. Only the first becomes an owner.
 func TestFirstUserRace(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	w.exec(`UPDATE instance_settings SET registration_mode = 'OPEN'`)
@@ -154,6 +157,7 @@ func TestFirstUserRace(t *testing.T) {
 // TestInviteWithoutRight uses invites whose creator has lost rights. An invite admits people only while its
 // creator may create invites, and only to communities of which he is a member.
 func TestInviteWithoutRight(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
 	into := protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}
@@ -218,6 +222,7 @@ func TestInviteWithoutRight(t *testing.T) {
 // TestInviteBeforeUsers registers the first user with an invite that an operator has inserted. It has no
 // creator. Later users cannot use it.
 func TestInviteBeforeUsers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	w.exec(`INSERT INTO instance_invite (id, code) VALUES (gen_random_uuid(), 'first')`)
@@ -230,6 +235,7 @@ func TestInviteBeforeUsers(t *testing.T) {
 
 // TestRegisterRace registers users at the same time, with an invite for five and with one name.
 func TestRegisterRace(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	five := 5

@@ -7,11 +7,12 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestRoomNameKeepsNodeAndExpiry(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		want := testRoom{node: rapid.String().Draw(t, "node"), expires: time.Unix(rapid.Int64Range(0, 1<<40).Draw(t, "expires"), 0)}
 		if got, isTest := parseTestRoom(want.newName()); !isTest || got != want {
 			t.Fatalf("got %v, %v; want %v", got, isTest, want)

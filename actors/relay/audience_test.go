@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -28,7 +29,7 @@ func (m model) members(t protocol.Topic) map[*socket.Socket]bool {
 // and the indexes of members and joined audiences.
 func TestAudiencesAgainstModel(t *testing.T) {
 	const topicCount = 8
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		rs, want := newAudiences(holders{}), model{}
 		sockets := make([]*socket.Socket, 6)
 		for i := range sockets {

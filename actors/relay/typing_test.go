@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -56,7 +57,7 @@ func TestResumeAfterOffsetOfTyping(t *testing.T) {
 }
 
 func TestNumberSetAgainstList(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		set, highest := &numberSet{}, int64(0)
 		var list []int64
 		for _, step := range rapid.SliceOf(rapid.Int64Range(1, 2*maxMissedEvents)).Draw(t, "steps") {

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -77,7 +78,7 @@ func TestAddFallback(t *testing.T) {
 // However large and strange the input is, what is stored has the stated limits and only links to web pages.
 func TestFitExtraLimits(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		text := rapid.OneOf(rapid.String(), rapid.Map(rapid.IntRange(0, 9000), func(n int) string { return strings.Repeat("é", n) }),
 			rapid.SampledFrom([]string{"https://a.test/x", "http://a.test", "javascript:alert(1)", "data:text/html,x", "//a.test", "https://", " HTTPS://a.test "}))
 		embed := rapid.Custom(func(r *rapid.T) protocol.Embed {

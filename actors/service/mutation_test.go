@@ -21,6 +21,7 @@ import (
 
 // TestMutatedRequestsAreNeverInternal changes valid requests in many ways. Every error must have a status below 500.
 func TestMutatedRequestsAreNeverInternal(t *testing.T) {
+	testenv.Part(t, "packages")
 	stub := &dispatchtest.Cluster{}
 	s := newServiceWith(t, grantingWebhooks{stub})
 	if err := s.cfg.DB.UnlockSecrets(t.Context(), persistence.EncryptionKeys{}); err != nil {

@@ -3,12 +3,14 @@ package user
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // A user who ends the session is offline at once. A connection that broke has its grace period,
 // even if another connection is ended during it.
 func TestOfflineAtOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, test := range []struct {
 		name   string
@@ -64,6 +66,7 @@ func TestOfflineAtOnce(t *testing.T) {
 
 // A client that left after it had connected again is not expected back.
 func TestLeaveAfterReconnect(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	first, _ := w.connect("n1")
@@ -80,6 +83,7 @@ func TestLeaveAfterReconnect(t *testing.T) {
 
 // After a failover the user may have other sockets that have not registered yet. So he is not offline at once.
 func TestLeaveAfterFailover(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	w.connect("n1")

@@ -4,10 +4,12 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestMemberJoined(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	w.connect("n1")
@@ -37,6 +39,7 @@ func TestMemberJoined(t *testing.T) {
 }
 
 func TestChannelOpened(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	nest := w.newCommunity("Nest")
@@ -55,6 +58,7 @@ func TestChannelOpened(t *testing.T) {
 }
 
 func TestLastRead(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	m := &protocol.AuthorHasRead{In: protocol.InChannel(protocol.NewID[protocol.ChannelID]()), Message: protocol.NewID[protocol.MessageID](), Seq: 4, At: w.now}
@@ -75,6 +79,7 @@ func TestLastRead(t *testing.T) {
 }
 
 func TestMemberLeft(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	nest := w.newCommunity("Nest")
@@ -96,6 +101,7 @@ func TestMemberLeft(t *testing.T) {
 }
 
 func TestChannelClosed(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	nest := w.newCommunity("Nest")
@@ -112,6 +118,7 @@ func TestChannelClosed(t *testing.T) {
 }
 
 func TestNotMember(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	nest, barn := w.newCommunity("Nest"), w.newCommunity("Barn")

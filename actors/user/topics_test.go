@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -39,6 +40,7 @@ func (*counter) TraceBatchEnd(context.Context, *pgx.Conn, pgx.TraceBatchEndData)
 // A user's first socket joins the topic of an alias group that is changed while it connects. The community does not know yet
 // that the user is online, so it sends no message.
 func TestAliasGroupChangesDuringConnect(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	nest, alias := w.newCommunity("Nest"), protocol.NewID[protocol.AliasGroupID]()
@@ -58,6 +60,7 @@ func TestAliasGroupChangesDuringConnect(t *testing.T) {
 
 // The number of statements for a new socket does not depend on the number of the user's communities.
 func TestStatementsOfConnecting(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	w := newWorld(t)
 	count := &counter{}

@@ -7,12 +7,14 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestLoginEnds checks that a participant is removed when the login ends by which the user joined,
 // and not when another login ends.
 func TestLoginEnds(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{})
 	first, second := protocol.SessionID{1}, protocol.SessionID{2}
@@ -68,6 +70,7 @@ func TestWithoutTicket(t *testing.T) {
 // TestConnectWithToken checks that the rights of a user with a token are checked again before the
 // user connects, and that only participants can reconnect while Postgres does not answer.
 func TestConnectWithToken(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w, srv := newWorldWithServer(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	connect := func(u protocol.UserID, ticket string) error {

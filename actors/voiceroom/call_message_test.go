@@ -6,12 +6,14 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestCallKeepsItsMessage follows a call from a restart after a long outage, over a lost connection, to the next call.
 func TestCallKeepsItsMessage(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, LeaveTime: time.Hour, ReconnectTime: time.Millisecond})
 	room := protocol.ChannelID{7}

@@ -7,11 +7,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // The answer to a change of permissions comes after the removal of a participant, also if a reconciliation is running.
 func TestRemovalPrecedesAnswer(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	p := w.participant(alice, "PA_1", 1)
@@ -27,6 +29,7 @@ func TestRemovalPrecedesAnswer(t *testing.T) {
 }
 
 func TestLoginEndsWhileChannelIsCutOff(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	loggedOut, other := w.participant(alice, "PA_1", 1), w.participant(bob, "PA_2", 1)
@@ -39,6 +42,7 @@ func TestLoginEndsWhileChannelIsCutOff(t *testing.T) {
 }
 
 func TestConfirmationForgivesOnlyTheMediaServer(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w, srv := newWorldWithServer(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	w.setParticipants(w.participant(alice, "PA_1", 1))
@@ -68,6 +72,7 @@ func TestConfirmationForgivesOnlyTheMediaServer(t *testing.T) {
 }
 
 func TestOlderCheckDoesNotUnmute(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	muted := w.earlyParticipant(alice, "PA_1", 1)
@@ -105,6 +110,7 @@ func TestRoomLoadsAfterChannelWasDeleted(t *testing.T) {
 }
 
 func TestUserStaysStoredUntilRemoved(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	p := w.participant(alice, "PA_1", 1)

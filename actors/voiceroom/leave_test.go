@@ -5,11 +5,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestUserSaysThatTheyLeave checks that the user is shown as left at once.
 func TestUserSaysThatTheyLeave(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{LeaveTime: time.Hour})
 	w.setParticipants(w.participant(alice, "PA_1", 1), w.participant(bob, "PA_2", 2))
@@ -27,6 +29,7 @@ func TestUserSaysThatTheyLeave(t *testing.T) {
 }
 
 func TestRepeatedLeaveHidesNobody(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, LeaveTime: time.Hour})
 	a := w.participant(alice, "PA_1", 1)
@@ -47,6 +50,7 @@ func TestRepeatedLeaveHidesNobody(t *testing.T) {
 
 // TestAnotherTabLeaves checks that a user who leaves in one tab but stays in another is shown again.
 func TestAnotherTabLeaves(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, LeaveTime: time.Millisecond})
 	p := w.participant(alice, "PA_2", 2)
@@ -80,6 +84,7 @@ func TestAnotherTabLeaves(t *testing.T) {
 // TestLeaveForAnotherCall checks that a user who left for another call stays there although the
 // media server still lists the first connection.
 func TestLeaveForAnotherCall(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, LeaveTime: time.Millisecond})
 	p := w.participant(alice, "PA_1", 1)

@@ -6,12 +6,14 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestMuteOneOfSeveral checks that a participant who cannot be muted does not prevent that others
 // are muted and that events are published.
 func TestMuteOneOfSeveral(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, EmptyTime: time.Hour})
 	w.setParticipants(w.participant(alice, "PA_1", 1), w.participant(bob, "PA_2", 2))
@@ -41,6 +43,7 @@ func TestMuteOneOfSeveral(t *testing.T) {
 // TestMute checks that a mute lasts as long as the call, with old and new tokens and during an
 // outage of the media server.
 func TestMute(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, EmptyTime: time.Hour})
 	setMuted := func(on bool) {
@@ -113,6 +116,7 @@ func TestMute(t *testing.T) {
 
 // The media server follows permissions that change during a call.
 func TestBlockedDuringCall(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, EmptyTime: time.Hour})
 	w.setParticipants(w.participant(alice, "PA_1", 1))

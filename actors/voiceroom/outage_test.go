@@ -5,11 +5,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestOutageTolerance checks that users are shown while the media server does not answer, but only for OutageTolerance.
 func TestOutageTolerance(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: 10 * time.Millisecond, OutageTolerance: time.Hour})
 	w.setParticipants(w.participant(alice, "PA_1", 1))
@@ -34,6 +36,7 @@ func TestOutageTolerance(t *testing.T) {
 // TestReconnectAfterOutage checks that no events are published while users reconnect after an
 // outage of the media server or after its replacement, except when a user says that they leave.
 func TestReconnectAfterOutage(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	const tracksChanged = "voiceTracksChanged" // once, for inherited users
 	reconcileAndWait := func(w *world) {
@@ -105,6 +108,7 @@ func TestReconnectAfterOutage(t *testing.T) {
 
 // TestPostgresOutage checks that the users stay the same while Postgres does not answer.
 func TestPostgresOutage(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w, srv := newWorldWithServer(t, voiceroom.Config{ReconcileInterval: 10 * time.Millisecond, OutageTolerance: time.Millisecond})
 	alices, bobs := w.participant(alice, "PA_1", 1), w.participant(bob, "PA_2", 2)

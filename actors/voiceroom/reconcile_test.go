@@ -6,12 +6,14 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestConnectionIsReplaced replaces a connection. For a moment the media server lists neither. The
 // user must not be shown as left, and a change of the user during this time must take effect.
 func TestConnectionIsReplaced(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{})
 	older, newer := w.participant(alice, "PA_1", 1), w.participant(alice, "PA_2", 2)
@@ -65,6 +67,7 @@ func TestReceiversOfEvents(t *testing.T) {
 
 // TestRemovedDuringReconciliation removes a user while the media server is being asked.
 func TestRemovedDuringReconciliation(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	p := w.participant(alice, "PA_1", 1)
@@ -88,6 +91,7 @@ func TestRemovedDuringReconciliation(t *testing.T) {
 // TestDeafenedBeforeJoining checks that a user is shown as deafened although the media server lists
 // the user only later.
 func TestDeafenedBeforeJoining(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{})
 	w.ask(&protocol.SetDeafened{User: alice, Deafened: true})
@@ -102,6 +106,7 @@ func TestDeafenedBeforeJoining(t *testing.T) {
 
 // TestEmptyCallEnds checks that a call ends after it was empty for EmptyTime, and its mutes with it.
 func TestEmptyCallEnds(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: 10 * time.Millisecond, EmptyTime: time.Millisecond})
 	w.setParticipants(w.earlyParticipant(alice, "PA_1", 1)) // so that the call does not end before
@@ -132,6 +137,7 @@ func TestEmptyCallEnds(t *testing.T) {
 
 // TestHints checks that the media server is not asked for every hint of clients.
 func TestHints(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	w.setParticipants(w.participant(alice, "PA_1", 1))

@@ -6,11 +6,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestReports checks that reports of the media server determine the users while it does not answer, and only then.
 func TestReports(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: 10 * time.Millisecond, OutageTolerance: time.Hour, ReconnectTime: time.Millisecond})
 	participant := func(u protocol.UserID, sid string) protocol.VoiceParticipant {
@@ -65,6 +67,7 @@ func TestReports(t *testing.T) {
 // TestClaims checks that a user who claims to be in the call is shown while the media server lists
 // nobody or does not answer, and only then.
 func TestClaims(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: 10 * time.Millisecond, OutageTolerance: time.Millisecond, ReconnectTime: 50 * time.Millisecond})
 	claim := func(u protocol.UserID) {

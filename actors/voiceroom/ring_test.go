@@ -6,11 +6,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestCallRingsOnce checks that only the first user in the call of a group triggers push notifications, and for whom it rings.
 func TestCallRingsOnce(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	calls := make(chan protocol.CallStarted, 10)
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, OnCallStarted: func(c protocol.CallStarted) { calls <- c }})

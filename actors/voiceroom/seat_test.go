@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -22,6 +23,7 @@ func (w *world) showParticipants(list []protocol.VoiceParticipant, events ...str
 
 // The participants connect without asking the room, as they do to an external media server.
 func TestUserLimit(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, patientRoom)
 	both := []protocol.VoiceParticipant{w.participant(bob, "PA_2", 2), w.participant(alice, "PA_1", 1)}
@@ -43,6 +45,7 @@ func TestUserLimit(t *testing.T) {
 }
 
 func TestLowerLimitRemovesNobody(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, patientRoom)
 	both := []protocol.VoiceParticipant{w.participant(alice, "PA_1", 1), w.participant(bob, "PA_2", 2)}
@@ -59,6 +62,7 @@ func TestLowerLimitRemovesNobody(t *testing.T) {
 
 // A hand keeps its place when the actor starts elsewhere and when its user reconnects. Leaving lowers it.
 func TestHandOutlastsReconnect(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, patientRoom)
 	w.audience = []protocol.UserID{alice}

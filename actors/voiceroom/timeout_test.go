@@ -5,12 +5,14 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // A user who is timed out in the community is muted in its calls until that ends, also if the user
 // joins later. The end of the timeout does not end a moderator's mute.
 func TestTimeoutMutes(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, EmptyTime: time.Hour})
 	timeOutUntil := func(end time.Time) {

@@ -6,11 +6,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/voiceroom"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestTracks checks that many hints cause one event and no query, and that a reconciliation notices changes without a hint.
 func TestTracks(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
 	a, b := w.earlyParticipant(alice, "a", 1), w.earlyParticipant(bob, "b", 2)

@@ -6,13 +6,12 @@ import (
 	"bytes"
 	"encoding/json"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/gobwas/ws"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
 
@@ -25,20 +24,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// serverBinary returns the path of the server under test.
-func serverBinary(t *testing.T) string {
-	t.Helper()
-	if binary := os.Getenv("ROOKERY_TEST_BINARY"); binary != "" {
-		return binary
-	}
-	binary := filepath.Join(t.TempDir(), "rookery")
-	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", binary, "../rookery").CombinedOutput(); err != nil {
-		t.Fatalf("build the server: %v\n%s", err, out)
-	}
-	return binary
-}
-
 func TestNoEventIsLost(t *testing.T) {
+	testenv.Part(t, "packages")
 	l := load{Conns: 20, Rate: 200, Size: 400, EventSize: 700, Seconds: 0.5}
 	for _, target := range []target{childTarget{command: "floor"}, childTarget{"floor", []string{"--tick=5ms"}}, childTarget{command: "transport"}} {
 		session := openSession(t.Context(), target, l.Conns, 8)
@@ -79,6 +66,7 @@ func TestEventSize(t *testing.T) {
 }
 
 func TestFramesInPieces(t *testing.T) {
+	testenv.Part(t, "packages")
 	all := bytes.Join([][]byte{serverFrame([]byte("one")), serverFrame(make([]byte, 200)), serverFrame(make([]byte, 70000)), clientFrame(ws.OpText, "two")}, nil)
 	for _, step := range []int{1, 7, 1000, len(all)} {
 		var s frameReader
@@ -94,6 +82,7 @@ func TestFramesInPieces(t *testing.T) {
 
 // TestSimulatedCluster checks that each event reaches every node. publish fails otherwise.
 func TestSimulatedCluster(t *testing.T) {
+	testenv.Part(t, "packages")
 	c := &simulatedCluster{}
 	defer c.stop()
 	var results resultTable

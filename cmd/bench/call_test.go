@@ -12,9 +12,9 @@ import (
 )
 
 func TestCall(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	s := &setup{
-		binary: serverBinary(t), results: &resultTable{},
+		binary: testenv.Server(t), results: &resultTable{},
 		call: callOptions{listeners: []int{2}, duration: time.Second},
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(s.dataDir) })

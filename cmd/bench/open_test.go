@@ -6,6 +6,8 @@ import (
 	"math"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // statementsPerOpening lets one person after the other open the client, so that they share no statement.
@@ -29,7 +31,8 @@ func statementsPerOpening(t *testing.T, binary string) (sum float64) {
 }
 
 func TestStatementsOfFirstScreen(t *testing.T) {
-	if count := statementsPerOpening(t, serverBinary(t)); count < 2 || count > 10 {
+	testenv.Part(t, "network")
+	if count := statementsPerOpening(t, testenv.Server(t)); count < 2 || count > 10 {
 		t.Errorf("%.0f statements, want 2 to 10", count)
 	}
 }

@@ -32,9 +32,9 @@ func measureEightNodes(t *testing.T, binary string, s shape, people int) (cost m
 // TestTrafficBetweenNodes limits the cost of a message, which is far higher if each envelope is written at once and
 // uncompressed. The short version keeps the rate of messages, because envelopes can share a write only if there are enough of them.
 func TestTrafficBetweenNodes(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "network")
 	limits := map[string]struct{ writes, bytes float64 }{"communities": {25, 18_000}, "channels": {25, 19_000}, "channel": {105, 50_000}}
-	binary, people := serverBinary(t), testenv.Size(400, spreadPeople)
+	binary, people := testenv.Server(t), testenv.Size(400, spreadPeople)
 	for _, s := range parseShapes("communities,channels,channel")[:testenv.Size(1, 3)] {
 		t.Run(s.name, func(t *testing.T) {
 			cost := measureEightNodes(t, binary, s, people)
@@ -55,8 +55,8 @@ func TestTrafficBetweenNodes(t *testing.T) {
 // TestEnvelopesAtChannel holds the node of a channel to limits in which the number of readers doesn't appear. The read marks
 // alone would exceed them, if each had its own envelopes.
 func TestEnvelopesAtChannel(t *testing.T) {
-	testenv.Slow(t)
-	cost := measureEightNodes(t, serverBinary(t), parseShapes("channel")[0], testenv.Size(1000, 2*spreadPeople))
+	testenv.Part(t, "network")
+	cost := measureEightNodes(t, testenv.Server(t), parseShapes("channel")[0], testenv.Size(1000, 2*spreadPeople))
 	printSpread([]messageCost{cost}, nil)
 	const (
 		peers      = 7

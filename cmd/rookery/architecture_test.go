@@ -69,6 +69,7 @@ var layers = []struct {
 // TestImportsPointDown compares the imports of all packages with layers.
 func TestImportsPointDown(t *testing.T) {
 	t.Parallel()
+	testenv.Watch(t, module+"...")
 	goList := exec.Command("go", "list", "-json=ImportPath,Imports", "./...")
 	goList.Dir = "../.."
 	out, err := goList.Output()
@@ -95,8 +96,8 @@ func TestImportsPointDown(t *testing.T) {
 
 // TestSlimBuild: with the build tag noembedsfu the server compiles without LiveKit.
 func TestSlimBuild(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	for _, args := range [][]string{
 		{"list", "-tags", "noembedsfu", "-deps", "."},
 		{"build", "-tags", "noembedsfu", "../../actors/media/sfu"},
@@ -110,7 +111,9 @@ func TestSlimBuild(t *testing.T) {
 
 // TestMacBuildWithoutCgo: a build for macOS on another system leaves LiveKit out, which does not compile there.
 func TestMacBuildWithoutCgo(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
+	testenv.Watch(t, ".")
 	list := exec.Command("go", "list", "-deps", ".")
 	list.Env = append(os.Environ(), "GOOS=darwin", "GOARCH=arm64", "CGO_ENABLED=0")
 	if out, err := list.CombinedOutput(); err != nil || strings.Contains(string(out), "livekit-server") {
@@ -120,7 +123,9 @@ func TestMacBuildWithoutCgo(t *testing.T) {
 
 // TestTimeZonesAreBuiltIn: time zones work on systems without a database of them.
 func TestTimeZonesAreBuiltIn(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
+	testenv.Watch(t, ".")
 	out, err := exec.Command("go", "list", "-deps", ".").CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "\ntime/tzdata\n") {
 		t.Errorf("%v\n%s", err, out)

@@ -8,16 +8,20 @@ import (
 	"testing"
 
 	"google.golang.org/grpc/resolver"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestUnusedLibrariesStayOut: a release links no service mesh client, which Google's storage client brings by default, and
 // none of the large libraries that only tests and tools need.
 func TestUnusedLibrariesStayOut(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	file, err := os.ReadFile("../../deploy/package/goflags")
 	if err != nil {
 		t.Fatal(err)
 	}
+	testenv.Watch(t, ".")
 	list := exec.Command("go", "list", "-deps", ".")
 	list.Env = append(os.Environ(), "GOFLAGS="+strings.Join(regexp.MustCompile(`(?m)^-.*`).FindAllString(string(file), -1), " "))
 	out, err := list.CombinedOutput()

@@ -11,6 +11,7 @@ import (
 
 // TestImportAsRoot: root must not add files to the directory of a server that runs as another user.
 func TestImportAsRoot(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	testenv.Root(t) // to give files to another user
 	const nobody = 65534

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
@@ -19,6 +20,7 @@ import (
 
 // TestIdleBucketRequests counts what each periodic task of a single node asks its bucket, and adds that up for a day.
 func TestIdleBucketRequests(t *testing.T) {
+	testenv.Part(t, "packages")
 	const day = 24 * time.Hour
 	var requests atomic.Int64
 	var isDown atomic.Bool

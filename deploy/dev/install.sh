@@ -1,14 +1,13 @@
 #!/bin/bash
 # Installs the programs that the jobs need and this machine lacks, in one step, and lists those that it can't install.
 #   deploy/dev/install.sh JOB...
-#   deploy/dev/install.sh --list JOB...    only prints the programs of the jobs
 set -uo pipefail
 
 # Each row has the jobs; a program in the PATH, or patterns of files that do as well; and the Debian packages.
 # A job can't start without these.
 required='
 run     | initdb /usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb /Applications/Postgres.app/Contents/Versions/*/bin/initdb /opt/local/lib/postgresql*/bin/initdb /usr/pgsql-*/bin/initdb | postgresql
-web check server network bots media browser | npm | nodejs npm
+web check client packages server operations network bots media browser | npm | nodejs npm
 race    | gcc       | gcc libc6-dev
 check   | /usr/lib/python3/dist-packages/discord | python3-discord
 check   | mypy      | mypy
@@ -16,25 +15,25 @@ check   | pyflakes3 | pyflakes3
 '
 # A test that needs one of these skips without it: see testenv.
 optional='
-server media race    | redis-server                          | redis-server
-server race          | pgbouncer /usr/sbin/pgbouncer         | pgbouncer
-server               | prometheus-alertmanager alertmanager  | prometheus-alertmanager
-server bots          | python3                               | python3
-server               | promtool                              | prometheus
-server               | nginx /usr/sbin/nginx                 | nginx
-server               | caddy                                 | caddy
-server               | haproxy /usr/sbin/haproxy             | haproxy
-bots                 | /usr/lib/python3/dist-packages/discord | python3-discord
-media browser race   | ffmpeg                                | ffmpeg
-media browser        | chromium google-chrome chromium-browser /Applications/Google?Chrome.app | chromium
-browser              | firefox-esr firefox                   | firefox-esr
-browser              | WebKitWebDriver                       | webkit2gtk-driver
-browser              | Xvfb                                  | xvfb
-browser              | /usr/share/fonts/truetype/noto/NotoColorEmoji.ttf | fonts-noto-color-emoji
-browser              | /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf | fonts-dejavu-core
-network browser      | nft /usr/sbin/nft                     | nftables
+packages server media race | redis-server                          | redis-server
+packages server race       | pgbouncer /usr/sbin/pgbouncer         | pgbouncer
+server                     | prometheus-alertmanager alertmanager  | prometheus-alertmanager
+packages server bots       | python3                               | python3
+packages                   | promtool                              | prometheus
+packages                   | nginx /usr/sbin/nginx                 | nginx
+packages                   | caddy                                 | caddy
+packages                   | haproxy /usr/sbin/haproxy             | haproxy
+bots                       | /usr/lib/python3/dist-packages/discord | python3-discord
+media browser race         | ffmpeg                                | ffmpeg
+media browser              | chromium google-chrome chromium-browser /Applications/Google?Chrome.app | chromium
+browser                    | firefox-esr firefox                   | firefox-esr
+browser                    | WebKitWebDriver                       | webkit2gtk-driver
+browser                    | Xvfb                                  | xvfb
+browser                    | /usr/share/fonts/truetype/noto/NotoColorEmoji.ttf | fonts-noto-color-emoji
+browser                    | /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf | fonts-dejavu-core
+network browser            | nft /usr/sbin/nft                     | nftables
 network bots media browser | ip /usr/sbin/ip                 | iproute2
-packaging            | systemd-nspawn                        | systemd-container
+packaging                  | systemd-nspawn                        | systemd-container
 '
 oldest_node=20
 wanted=$*
@@ -73,11 +72,6 @@ check_node() {
 }
 
 is_available() { apt-cache show "$1" 2>/dev/null | grep '^Filename:' >/dev/null; }
-
-if [ "${1:-}" = --list ]; then
-	rows "$required$optional" | awk '{print $1}'
-	exit
-fi
 
 packages=$(missing "$required$optional")
 [ -n "$packages" ] || { check_node; exit; }

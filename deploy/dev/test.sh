@@ -1,74 +1,96 @@
 #!/bin/bash
-# Runs the named parts of a table, or all, and ends with their results and times. make calls it.
-#   deploy/dev/test.sh parts|soak [PART...]
+# Runs parts of the tests, and ends with their results and times. make calls it.
+#   deploy/dev/test.sh PART...
+#   deploy/dev/test.sh compile-race    only fills the build cache for the part race
 # shellcheck disable=SC2046,SC2086 # lists
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit
-table=deploy/dev/$1.txt
-results=bin/results/$1
-command=$([ "$1" = soak ] && echo soak || echo test-all)
-shift
-all=$(awk -F: '/^[a-z]/ && !seen[$1]++ {printf "%s ", $1}' "$table")
-for part; do
-	[[ " $all" == *" $part "* ]] || { echo "There is no part $part. Choose from: $all" >&2; exit 2; }
-done
 
-mkdir -p "$results"
-files=$(go list -f '{{range .TestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}' ./...) || exit
-# In other locales, the awk of macOS can fail on text that isn't ASCII.
-LC_ALL=C awk -f deploy/dev/plan.awk "$table" $(sed "s|$(go list -m)/||g" <<<"$files") >"$results/plan.txt" || exit
+# The media packages, httpapi, persistence and whole servers also share memory between goroutines, but take too long.
+race_packages=$(echo ./cluster/... ./persistence/{writebehind,jobs} ./httpapi/ratelimit ./protocol/histogram \
+	./actors/{connection,gateway,socket,relay,turn,auth,dispatch,voiceroom,service,service/{job,notice,push,activity}})
+race_flow='^Test(Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence)$'
 
-# prerequisites prints the files and programs that make targets provide on a new machine.
-prerequisites() {
-	local recipes
-	recipes=$(make --dry-run --always-make runner build "$@")
-	grep -oE 'bin/[a-z0-9-]+|[a-z/]+/node_modules' <<<"$recipes"
-	deploy/dev/install.sh --list $(sed -n 's|^deploy/dev/install.sh||p' <<<"$recipes")
+# go_test PACKAGES FLAG... prints JSON. Analysis is left to make check.
+go_test() {
+	[ -z "$1" ] || go test -json -count=1 -vet=off -timeout 60m "${@:2}" $1
+}
+
+# rounds PACKAGES FLAG... runs servers and browsers last: they have deadlines, so they don't share the machine.
+rounds() {
+	local large='/(servertest|browsertest)$' parallel=5 status=0
+	[ -z "${ROOKERY_TEST_SOAK:-}" ] || parallel=2
+	go_test "$(printf '%s\n' $1 | grep -vE "$large")" -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 "${@:2}" || status=1
+	go_test "$(printf '%s\n' $1 | grep -E "$large")" -p 1 -parallel $parallel "${@:2}" || status=1
+	return $status
+}
+export -f go_test rounds
+
+# run_tests PACKAGES FLAG... compiles first, because a compiler beside the tests would make them time out.
+run_tests() {
+	echo "Compiling the tests"
+	go list -deps -test -export $1 >/dev/null || return
+	deploy/dev/report.sh "$results" bash -c 'rounds "$@"' rounds "$@"
+}
+
+run_race() {
+	export CGO_ENABLED=1 GOFLAGS="${GOFLAGS:-} -race" GORACE="suppressions='$PWD/deploy/dev/races.txt'"
+	unset ROOKERY_TEST_BINARY # so the tests build a server with the race detector
+	if [ -z "${ROOKERY_TEST_SOAK:-}" ]; then
+		run_tests "$race_packages" -run .
+	else
+		ROOKERY_TEST_SOAK='' run_tests ./cmd/rookery/servertest -run "$race_flow" -parallel 1
+	fi
+}
+
+# run_repeat looks for tests that fail now and then.
+run_repeat() {
+	unset ROOKERY_TEST_SOAK
+	go list -deps -test -export ./... >/dev/null || return # compiles while all cores are free
+	local owner=$BASHPID
+	while kill -0 $owner 2>/dev/null; do :; done &
+	for _ in 1 2 3 4 5; do go test -shuffle=on ./... || return; done
 }
 
 run() (
-	rm -f "$results/$1.json"
-	targets='' flags=''
-	for word in $(sed -n "s/^$1://p" "$table"); do
-		case $word in
-		-*) flags+=" $word" ;;
-		*=*) export "${word?}" ;;
-		*) targets+=" $word" ;;
+	make --no-print-directory runner build "tools-$1" || exit
+	# Go's scheduler polls every 20 µs in each of a dozen servers, and timers are costly in a virtual machine. Children inherit this.
+	[ ! -w /proc/$BASHPID/timerslack_ns ] || echo 1000000 >/proc/$BASHPID/timerslack_ns
+	export ROOKERY_TEST_BINARY=$PWD/bin/rookery GOGC=400
+	case $1 in
+	quick) run_tests "$(go list ./...)" ;;
+	race | repeat) "run_$1" ;;
+	*)
+		case $1 in
+		client) make --no-print-directory test-client || exit ;;
+		packaging) make --no-print-directory test-manifests || exit ;;
 		esac
-	done
-	make --no-print-directory runner build $targets || exit
-	# What another part has left behind must not hide that this one fails in a clone of its own.
-	ROOKERY_TEST_UNPREPARED=$(prerequisites test-tools | grep -vxF "$(prerequisites $targets)")
-	export ROOKERY_TEST_UNPREPARED TEST_PLAN=$PWD/$results/$1.txt
-	sed -n "s/^$1 //p" "$results/plan.txt" >"$TEST_PLAN"
-	grep -A1 "^$1:" "$table" | grep -q $'^\t' || exit 0 # without patterns, its targets are the whole part
-	race=$(grep -ow -- -race <<<"$flags")
-	if [ -n "$race" ]; then
-		export CGO_ENABLED=1 GORACE="suppressions='$PWD/deploy/dev/races.txt'"
-		unset ROOKERY_TEST_BINARY # so the tests build a server with the race detector
-	fi
-	echo "Compiling the tests" # now, because a compiler beside them would make them time out
-	go list $race -deps -test -export $(awk '!seen[$1]++ {print "./" $1}' "$TEST_PLAN") >/dev/null || exit
-	deploy/dev/report.sh "$results/$1.json" deploy/dev/rounds.sh $flags
+		tests=$(go run ./deploy/dev/listpart | grep "^$1 ") || exit
+		ROOKERY_TEST_PART=$1 run_tests "$(cut -d' ' -f2 <<<"$tests" | sort -u)" -run "^($(cut -d' ' -f3 <<<"$tests" | paste -sd'|' -))\$"
+		;;
+	esac
 )
 
+[ "$1" != compile-race ] || CGO_ENABLED=1 exec go list -race -deps -test -export $race_packages >/dev/null
+
+# Servers, databases and browsers write many files. On a disk, the CPUs wait for those writes.
+if [ "$(df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 {print int($4 / 1048576)}')" -ge 4 ] 2>/dev/null && ! grep -qE ' /dev/shm .*noexec' /proc/mounts; then
+	TMPDIR=$(mktemp -d /dev/shm/rookery.XXX) && chmod 1777 "$TMPDIR" || exit
+	export TMPDIR
+	trap 'rm -rf "$TMPDIR"' EXIT
+fi
 trap 'exit 130' INT # or the next part would begin
-status=0 summary='' left_out=''
-for part in $all; do
-	if [ $# -gt 0 ] && [[ " $* " != *" $part "* ]]; then
-		left_out+=" $part ($(grep -c "^$part " "$results/plan.txt")),"
-		continue
-	fi
+
+mkdir -p bin/results
+status=0 summary=''
+for part; do
 	echo "=== Part $part"
-	began=$SECONDS result=passed
-	run $part || { result=FAILED status=1; }
-	skips=$(grep -sc '"Action":"skip".*"Test":' "$results/$part.json")
-	[ "${skips:-0}" = 0 ] || result+=", $skips skipped"
-	summary+=$(printf '%-12s %3d:%02d  %s' $part $(((SECONDS - began) / 60)) $(((SECONDS - began) % 60)) "$result")$'\n'
+	began=$SECONDS result=passed results=bin/results/$part.json
+	rm -f "$results"
+	run "$part" || { result=FAILED status=1; }
+	skips=$(grep -sc '"Action":"skip".*"Test":' "$results")
+	[ "$part" = quick ] || [ "${skips:-0}" = 0 ] || result+=", $skips skipped"
+	summary+=$(printf '%-12s %3d:%02d  %s' "$part" $(((SECONDS - began) / 60)) $(((SECONDS - began) % 60)) "$result")$'\n'
 done
 printf '\n%s' "$summary"
-if [ -n "$left_out" ]; then
-	echo "Left out, with their numbers of Go tests:${left_out%,}."
-	echo "Run one with \"make $command PART=name\", or all with \"make $command\".$([ $command = soak ] || echo ' "make soak" has the long tests.')"
-fi
 exit $status

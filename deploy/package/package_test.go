@@ -22,6 +22,7 @@ const (
 // TestPackage boots systemd in a container whose files are a copy-on-write view of this machine, and runs TestInContainer there.
 // Nothing changes on the machine itself.
 func TestPackage(t *testing.T) {
+	testenv.Part(t, "packaging")
 	t.Parallel()
 	testenv.Program(t, "systemd-nspawn")
 	if exec.Command("unshare", "--mount", "true").Run() != nil {
@@ -31,7 +32,7 @@ func TestPackage(t *testing.T) {
 		testenv.Missing(t, "the Debian package postgresql, because the container has no network")
 	}
 	folder := t.TempDir()
-	binary := serverBinary(t, folder)
+	binary := testenv.Server(t)
 	pack(t, binary, "1.0.0", folder)
 	checkPackageOrder(t, filepath.Join(folder, "rookery_1.0.0_"+runtime.GOARCH+".deb"))
 	// Debian's container images drop /usr/share/doc when they install a package, so this looks into the package itself.
@@ -54,18 +55,6 @@ func TestPackage(t *testing.T) {
 	if err != nil || !strings.Contains(string(log), "--- PASS: TestInContainer") {
 		t.Fatalf("%v\n%s\n%s", err, out, log)
 	}
-}
-
-// serverBinary returns the server under test: ROOKERY_TEST_BINARY, or one that it builds.
-func serverBinary(t *testing.T, folder string) string {
-	t.Helper()
-	if path := os.Getenv("ROOKERY_TEST_BINARY"); path != "" {
-		_, _ = os.Stat(path) // so that go test does not reuse the result of an older server
-		return path
-	}
-	path := filepath.Join(folder, "rookery")
-	run(t, "go", "build", "-o", path, "../../cmd/rookery")
-	return path
 }
 
 // buildNext builds a server that has one migration more.

@@ -15,6 +15,7 @@ const noticesFile = "../../httpapi/license/notices.txt"
 
 // TestTarball: the tarball has the licenses, every page of the manual, and every file that a page links to, except sources.
 func TestTarball(t *testing.T) {
+	testenv.Part(t, "packaging")
 	t.Parallel()
 	if runtime.GOOS != "linux" {
 		t.Skip("pack.sh needs the GNU tools")

@@ -5,9 +5,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestTagMustMatchSource(t *testing.T) {
+	testenv.Part(t, "packaging")
 	t.Parallel()
 	version := run(t, "./version.sh")
 	for tag, isAccepted := range map[string]bool{"v" + version: true, "verified": true, "v0.9.0": false, "v" + version + "-rc9": false} {

@@ -12,12 +12,14 @@ import (
 
 	"github.com/caddyserver/certmagic"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/certificate/pebbletest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // A certificate that expires soon is replaced while the server runs. Open connections stay.
 func TestRenewal(t *testing.T) {
+	testenv.Part(t, "packages")
 	// Package certmagic renews a certificate that expires within five check intervals.
 	const validity, checkInterval = time.Minute, 10 * time.Second
 	authority := pebbletest.Start(t, validity)

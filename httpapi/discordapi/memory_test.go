@@ -11,7 +11,7 @@ import (
 )
 
 func TestFilledListsTakeLittleMemory(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	type message struct {
 		discord.WebhookMessageRequest
 		Components []discord.Component `json:"components"` // are decoded in a second step

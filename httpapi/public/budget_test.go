@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -37,6 +38,7 @@ func renderPost(t testing.TB, messages []persistence.PublicMessage) string {
 }
 
 func TestCostlyPagesHaveFewElements(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, piece := range costlyPieces {
 		for _, inEmbed := range []bool{false, true} {

@@ -8,10 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/redistest"
 )
 
 func TestAttempts(t *testing.T) {
+	testenv.Part(t, "packages")
 	limits, allowance := []Limit{{"long", 4, time.Hour}}, []Limit{{"long", 5, time.Hour}}
 	for name, c := range map[string]counter{"memory": newMemoryCounter(), "redis": sharedCounter(redistest.New(t))} {
 		l := &Limiter{counter: c, now: time.Now}
@@ -73,6 +75,7 @@ func TestFailedAttemptsExpireOneByOne(t *testing.T) {
 }
 
 func TestRefundWhileRedisIsPaused(t *testing.T) {
+	testenv.Part(t, "packages")
 	c := sharedCounter(redistest.New(t))
 	l := &Limiter{counter: c, now: time.Now}
 	for range 2 {

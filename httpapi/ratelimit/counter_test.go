@@ -9,12 +9,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/redistest"
 )
 
 // TestCounters checks that memoryCounter and redisCounter return the same results. The windows are long, so that none
 // ends during the test.
 func TestCounters(t *testing.T) {
+	testenv.Part(t, "packages")
 	const hour = int64(time.Hour / time.Millisecond)
 	limits := []Limit{{"short", 2, time.Hour}, {"medium", 3, 2 * time.Hour}}
 	for name, l := range map[string]counter{
@@ -84,6 +86,7 @@ func TestMemoryCounterIsBounded(t *testing.T) {
 // TestRedisOutage checks that the node counts in memory while Redis is down, and uses Redis again
 // afterwards.
 func TestRedisOutage(t *testing.T) {
+	testenv.Part(t, "packages")
 	r := redistest.New(t)
 	l := sharedCounter(r)
 	limits := []Limit{{"short", 1, time.Hour}}
@@ -110,6 +113,7 @@ func TestRedisOutage(t *testing.T) {
 
 // TestRedisCounterIsShared sends hits to two nodes at the same time. Together they must allow the limit.
 func TestRedisCounterIsShared(t *testing.T) {
+	testenv.Part(t, "packages")
 	r := redistest.New(t)
 	a := sharedCounter(r)
 	b := sharedCounter(r)
@@ -143,6 +147,7 @@ func sharedCounter(r *redistest.Server) *redisCounter {
 
 // TestClearHits checks that clear allows a key again that was refused.
 func TestClearHits(t *testing.T) {
+	testenv.Part(t, "packages")
 	limits := []Limit{{"short", 1, time.Hour}}
 	for name, l := range map[string]counter{"memory": newMemoryCounter(), "redis": sharedCounter(redistest.New(t))} {
 		now := time.Now().UnixMilli()

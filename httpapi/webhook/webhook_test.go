@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -41,7 +42,7 @@ func TestPayload(t *testing.T) {
 
 func TestFormsKeepTheirPayload(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		want, _ := json.Marshal(map[string]string{"text": strings.ReplaceAll(rapid.String().Draw(t, "text"), "\x00", "")})
 		form := url.Values{rapid.SampledFrom([]string{"payload", "payload_json"}).Draw(t, "field"): {string(want)}}
 		if got, err := Payload([]byte(form.Encode()), ""); err != nil || string(got) != string(want) {
@@ -90,7 +91,7 @@ func anyObject(depth int) *rapid.Generator[map[string]any] {
 func TestWrongTypesLoseNoText(t *testing.T) {
 	t.Parallel()
 	objects := anyObject(3)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		fields := objects.Draw(t, "fields")
 		fields["text"] = "disk full"
 		payload, _ := json.Marshal(fields)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
@@ -25,6 +26,7 @@ import (
 
 // TestRestore: a restored instance has the same rows, files and schema, and can go on. The messages need several parts.
 func TestRestore(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), empty(t)
 	from.fill(25_000)
@@ -45,6 +47,7 @@ func TestRestore(t *testing.T) {
 
 // TestOtherStorage: the files of a directory can be restored into a bucket.
 func TestOtherStorage(t *testing.T) {
+	testenv.Part(t, "packages")
 	url, _ := s3test.Start(t)
 	from, to := newInstance(t, pgtest.New(t)), withBlobs(t, pgtest.Empty(t), blob.Config{Dir: t.TempDir(), URL: url})
 	from.fill(10)
@@ -62,6 +65,7 @@ func TestOtherStorage(t *testing.T) {
 
 // TestBrokenBucketConnection: when the connection to a bucket breaks in the middle of a file, the backup continues there.
 func TestBrokenBucketConnection(t *testing.T) {
+	testenv.Part(t, "packages")
 	bucket, _ := s3test.Start(t)
 	options, endpoint, _ := strings.Cut(bucket, "endpoint=")
 	proxy := pgtest.NewProxy(t, endpoint)
@@ -87,6 +91,7 @@ func TestBrokenBucketConnection(t *testing.T) {
 
 // TestDamagedArchive: an archive with a wrong bit or without its end is refused, and nothing has changed.
 func TestDamagedArchive(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), empty(t)
 	from.fill(200)
@@ -143,6 +148,7 @@ func unpack(archive []byte) ([]byte, error) {
 
 // TestInterruptedRestore: after an interruption at any time the database is empty, and restore can begin again.
 func TestInterruptedRestore(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), migrated(t)
 	from.fill(2000)
@@ -167,6 +173,7 @@ func TestInterruptedRestore(t *testing.T) {
 
 // TestNothingIsOverwritten: restore refuses a database with data, and a storage with another file of the same name.
 func TestNothingIsOverwritten(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, used := newInstance(t, pgtest.New(t)), newInstance(t, pgtest.New(t))
 	from.fill(10)
@@ -202,6 +209,7 @@ func TestNothingIsOverwritten(t *testing.T) {
 // TestFilesDuringBackup: files that are uploaded or deleted during a backup do not disturb it. A deleted one is in the
 // archive, and its bytes are deleted after the backup. A file that the storage has lost is listed.
 func TestFilesDuringBackup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), migrated(t)
 	from.fill(10)
@@ -246,6 +254,7 @@ func TestFilesDuringBackup(t *testing.T) {
 
 // TestVerify: an archive is restored into a temporary database, which Verify deletes at the end, also through PgBouncer.
 func TestVerify(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	server := pgtest.NewServer(t) // because the temporary database has a fixed name
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: server.URL()})
@@ -289,6 +298,7 @@ const firstArchive = "testdata/format1.tar.zst"
 
 // TestFirstArchive restores the oldest archive and migrates it.
 func TestFirstArchive(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to := newInstance(t, pgtest.New(t)) // with a newer schema than the archive's
 	to.mustRestore(firstArchive)

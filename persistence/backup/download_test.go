@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -33,6 +34,7 @@ var downloadedSecrets = map[string][]string{
 }
 
 func TestDownloadHasNoKeys(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), newInstance(t, pgtest.New(t))
 	from.fill(1)
@@ -93,6 +95,7 @@ func TestDownloadHasNoKeys(t *testing.T) {
 
 // TestEarlierDownloads upgrades a database of release 1.0.0, whose downloads have the keys.
 func TestEarlierDownloads(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const owner, demoted = "00000000-0000-4000-8000-000000000001", "00000000-0000-4000-8000-000000000002"
 	i := newInstance(t, pgtest.Empty(t))

@@ -112,6 +112,7 @@ func (i *instance) encryptedArchive(recipients ...age.Recipient) string {
 }
 
 func TestEncryptionOnChangedAndOff(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	first, second, spare := newKey(), newKey(), newKey()
 	plain := newScheduled(t, t.TempDir())
@@ -163,6 +164,7 @@ func TestEncryptionOnChangedAndOff(t *testing.T) {
 }
 
 func TestLostKeySettingExposesNothing(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir()).encryptedTo(newKey().Recipient())
 	s.goodNight()
@@ -183,6 +185,7 @@ func TestLostKeySettingExposesNothing(t *testing.T) {
 
 // Another node gets keys, and later an empty value, while this one keeps running without the setting.
 func TestKeysOfAnotherNode(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	s = s.scheduleWith(backup.Plan{Destination: blob.Address(s.to), HasNoKeySetting: true})
@@ -201,6 +204,7 @@ func TestKeysOfAnotherNode(t *testing.T) {
 }
 
 func TestEncryptionKeepsUploadsThatStorageHasLost(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	key := newKey()
 	s := newScheduled(t, t.TempDir())
@@ -217,6 +221,7 @@ func TestEncryptionKeepsUploadsThatStorageHasLost(t *testing.T) {
 }
 
 func TestEncryptedBackupContinues(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	key := newKey()
 	s := newScheduled(t, t.TempDir()).encryptedTo(key.Recipient())
@@ -232,6 +237,7 @@ func TestEncryptedBackupContinues(t *testing.T) {
 }
 
 func TestEncryptedArchive(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	key, _ := age.GenerateHybridIdentity()
 	spare, _ := age.GenerateHybridIdentity()
@@ -269,7 +275,7 @@ func TestEncryptedArchive(t *testing.T) {
 
 // TestStockAge runs the manual's commands with age's own program.
 func TestStockAge(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	t.Parallel()
 	key, dir := newKey(), t.TempDir()
 	s := newScheduled(t, t.TempDir()).encryptedTo(key.Recipient())

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
@@ -16,6 +17,7 @@ import (
 
 // TestBackupsReadUploadsOnceAndTogether has a bucket that answers only when many reads are waiting.
 func TestBackupsReadUploadsOnceAndTogether(t *testing.T) {
+	testenv.Part(t, "packages")
 	const files, together = 40, 20
 	bucket, _ := s3test.Start(t)
 	bucket, endpoint, _ := strings.Cut(bucket, "endpoint=")

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
@@ -44,6 +45,7 @@ func (s scheduled) failOften() {
 }
 
 func TestFormerFolder(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	old := newScheduled(t, t.TempDir())
 	old.night()
@@ -78,6 +80,7 @@ func TestFormerFolder(t *testing.T) {
 }
 
 func TestCurrentDestinationIsNeverFormer(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	old := newScheduled(t, t.TempDir())
 	old.night()
@@ -96,6 +99,7 @@ func TestCurrentDestinationIsNeverFormer(t *testing.T) {
 }
 
 func TestDataFolderLeftByRelease(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	old := newScheduled(t, t.TempDir())
 	old.night()
@@ -112,6 +116,7 @@ func TestDataFolderLeftByRelease(t *testing.T) {
 }
 
 func TestOldBackupKeepsItsRecordWhileUnmounted(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, "").scheduleWith(backup.Plan{Destination: blob.Address(t.TempDir()), KeepMonthly: 1})
 	monthly := s.night().LastSuccess.Name
@@ -130,6 +135,7 @@ func TestOldBackupKeepsItsRecordWhileUnmounted(t *testing.T) {
 }
 
 func TestProbeAndFormerBucket(t *testing.T) {
+	testenv.Part(t, "packages")
 	bucket, _ := s3test.Start(t)
 	bucket, endpoint, _ := strings.Cut(bucket, "endpoint=")
 	target, _ := url.Parse(endpoint)

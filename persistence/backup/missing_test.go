@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -39,6 +40,7 @@ func TestCheckMissing(t *testing.T) {
 
 // TestLostFiles: Create counts all missing files, and what it has written by then does not pass for an archive.
 func TestLostFiles(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from := newInstance(t, pgtest.New(t))
 	from.fill(10)

@@ -3,6 +3,7 @@ package backup_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
@@ -13,6 +14,7 @@ import (
 // TestOwnerAfterRestore restores an archive twice into one storage, the first time after an interrupted attempt. The storage
 // has no claim yet when the copy starts, like that of an earlier release.
 func TestOwnerAfterRestore(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	original, copied := newInstance(t, pgtest.Empty(t)), newInstance(t, pgtest.Empty(t))
 	copied.blobs = original.blobs
@@ -36,6 +38,7 @@ func TestOwnerAfterRestore(t *testing.T) {
 }
 
 func TestArchiveOfRestoredCopy(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const common = "testdata/1ae122e4.tar.zst"
 	original, copied := newInstance(t, pgtest.Empty(t)), newInstance(t, pgtest.Empty(t))

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -69,7 +70,7 @@ func TestInvalidSchedules(t *testing.T) {
 }
 
 func TestPooledFileRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		f := pooledFile{
 			checksum: rapid.Make[[32]byte]().Draw(t, "checksum"), size: rapid.Int64Range(0, 1<<50).Draw(t, "size"),
 			path: rapid.StringMatching(`\w+/\w[\w .é]*`).Draw(t, "path"),

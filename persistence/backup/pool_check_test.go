@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"filippo.io/age"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const setSmallChecksum = `UPDATE file SET checksum = encode(sha256('small'), 'hex') WHERE size = 5`
@@ -43,6 +45,7 @@ func (i *instance) flipLastByte(name string) {
 }
 
 func TestCheckRepairs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	key := newKey()
 	for name, recipients := range map[string][]age.Recipient{"plain": nil, "encrypted": {key.Recipient()}} {
@@ -73,6 +76,7 @@ func TestCheckRepairs(t *testing.T) {
 }
 
 func TestDamagedHardLink(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	key := newKey()
 	s := newScheduled(t, t.TempDir())
@@ -93,6 +97,7 @@ func TestDamagedHardLink(t *testing.T) {
 }
 
 func TestNewKeysDontAdoptDamage(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir()).encryptedTo(newKey().Recipient())
 	s.exec(setSmallChecksum)
@@ -103,6 +108,7 @@ func TestNewKeysDontAdoptDamage(t *testing.T) {
 }
 
 func TestDamagedListAndState(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	s.exec(setSmallChecksum)
@@ -116,6 +122,7 @@ func TestDamagedListAndState(t *testing.T) {
 
 // TestCheckCoversLargePool damages all files of a pool that takes three backups to check, and no original can repair them.
 func TestCheckCoversLargePool(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const files = 300
 	s := newScheduled(t, t.TempDir())

@@ -14,6 +14,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -41,6 +42,7 @@ var releasedArchives = []releasedArchive{
 // migrates it. Every row and file must be there, and the schema must equal that of a new server. If a migration creates
 // something that dropNewerSchema does not drop, this test fails.
 func TestReleasedArchive(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, r := range releasedArchives {
 		t.Run(r.release, func(t *testing.T) { r.check(t, r.path()) })
@@ -49,6 +51,7 @@ func TestReleasedArchive(t *testing.T) {
 
 // TestReleasedScheduledBackup does the same with the destination of scheduled backups, which has the same data as the archive.
 func TestReleasedScheduledBackup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, r := range releasedArchives[3:] { // 1.0.0 introduced them
 		t.Run(r.release, func(t *testing.T) { r.check(t, filepath.Join("testdata", r.release+"-scheduled")) })
@@ -57,6 +60,7 @@ func TestReleasedScheduledBackup(t *testing.T) {
 
 // TestReleasedEncryptedBackup does the same with an encrypted archive and an encrypted destination.
 func TestReleasedEncryptedBackup(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, r := range releasedArchives[4:] { // 1.1.0 introduced them
 		keys, err := backup.ReadIdentities(filepath.Join("testdata", r.release+"-key.txt"))

@@ -3,10 +3,12 @@ package backup_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 func TestBackupHasDeletedFilesOfReports(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from := newInstance(t, pgtest.New(t))
 	from.fill(1)
@@ -22,6 +24,7 @@ func TestBackupHasDeletedFilesOfReports(t *testing.T) {
 }
 
 func TestQuarantineIsBackedUp(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), migrated(t)
 	from.fill(1)

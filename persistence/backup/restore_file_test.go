@@ -70,6 +70,7 @@ func expectUnread(t *testing.T, what string, err error) {
 }
 
 func TestRestoreFromBucket(t *testing.T) {
+	testenv.Part(t, "packages")
 	const files, atOnce = 50, 32
 	direct, _ := s3test.Start(t)
 	bucket := watchBucket(t, direct)
@@ -144,6 +145,7 @@ func TestRestoreFromBucket(t *testing.T) {
 
 // TestRestoreLatency logs how long a restore takes if each request to the bucket takes 40 ms longer.
 func TestRestoreLatency(t *testing.T) {
+	testenv.Part(t, "packages")
 	direct, _ := s3test.Start(t)
 	bucket := watchBucket(t, direct)
 	s := newScheduled(t, direct)
@@ -166,6 +168,7 @@ func TestRestoreLatency(t *testing.T) {
 
 // TestSecondTryWithArchive: a server that has started meanwhile stops the first try, and the second repairs half-written files.
 func TestSecondTryWithArchive(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), migrated(t)
 	from.fill(10)
@@ -188,6 +191,7 @@ func TestSecondTryWithArchive(t *testing.T) {
 }
 
 func TestDamageNamesOlderBackups(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	s.night()
@@ -223,6 +227,7 @@ func TestDamageNamesOlderBackups(t *testing.T) {
 }
 
 func TestDamagedFileIsNotStored(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s, to := newScheduled(t, t.TempDir()), migrated(t)
 	s.night()
@@ -239,6 +244,7 @@ func TestDamagedFileIsNotStored(t *testing.T) {
 }
 
 func TestCopyWithoutNewestList(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	older := s.goodNight()

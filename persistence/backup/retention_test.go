@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -67,7 +68,7 @@ func TestWeeklyAndMonthly(t *testing.T) {
 }
 
 func TestWrongClockReplacesNoWeeklyOrMonthlyBackup(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		plan := Plan{Keep: 7, KeepWeekly: rapid.IntRange(2, 5).Draw(t, "weekly"), KeepMonthly: rapid.IntRange(2, 5).Draw(t, "monthly")}
 		right, wrong := &history{plan: plan}, &history{plan: plan}
 		age, days := rapid.IntRange(200, 260).Draw(t, "age"), rapid.IntRange(1, 6).Draw(t, "days with the wrong date")

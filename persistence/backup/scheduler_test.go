@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
@@ -101,6 +102,7 @@ func restoreFrom(t *testing.T, source, name string, options persistence.RestoreO
 }
 
 func TestRotation(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	first, content := s.night().LastSuccess.Name, s.content()
@@ -134,6 +136,7 @@ func TestRotation(t *testing.T) {
 }
 
 func TestUnconfirmedBackupsReplaceOnlyEachOther(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	confirmed := s.await(s.Start(t.Context(), true)).LastSuccess.Name
@@ -156,6 +159,7 @@ func (s scheduled) expectWarning(text string) {
 }
 
 func TestUnmountedDisks(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	s.night()
@@ -177,6 +181,7 @@ func TestUnmountedDisks(t *testing.T) {
 }
 
 func TestDeleteAllAfterRestore(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	s.night()
@@ -187,6 +192,7 @@ func TestDeleteAllAfterRestore(t *testing.T) {
 }
 
 func TestErrorIsRedacted(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	s.exec(`UPDATE file SET storage_path = 'http://127.0.0.1/a?sig=secret' WHERE size = 5`)
@@ -204,6 +210,7 @@ func TestSnapshotTimeout(t *testing.T) {
 }
 
 func TestSharedDestination(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	original := newScheduled(t, "")
 	original = original.schedule(original.dir) // also its storage of uploads
@@ -235,6 +242,7 @@ func TestSharedDestination(t *testing.T) {
 }
 
 func TestNodesContinueAfterCrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	s.night()
@@ -257,6 +265,7 @@ func TestNodesContinueAfterCrash(t *testing.T) {
 }
 
 func TestDamagedPool(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	s := newScheduled(t, t.TempDir())
 	first := s.night().LastSuccess.Name
@@ -271,6 +280,7 @@ func TestDamagedPool(t *testing.T) {
 }
 
 func TestRequestsToBucket(t *testing.T) {
+	testenv.Part(t, "packages")
 	bucket, _ := s3test.Start(t)
 	bucket, endpoint, _ := strings.Cut(bucket, "endpoint=")
 	target, _ := url.Parse(endpoint)
@@ -302,6 +312,7 @@ func TestRequestsToBucket(t *testing.T) {
 }
 
 func TestOptionsWithOldestArchive(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	to, _ := restoreFrom(t, firstArchive, "", persistence.RestoreOptions{EndsSessions: true, IsCopy: true})
 	to.must(to.db.Migrate(t.Context()))

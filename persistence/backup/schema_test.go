@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -45,6 +46,7 @@ func TestEverythingIsBackedUp(t *testing.T) {
 // TestRestoreAfterFirstStart: what a server without users has written gives way to the archive. A table
 // of the operator is never changed.
 func TestRestoreAfterFirstStart(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	from, to := newInstance(t, pgtest.New(t)), newInstance(t, pgtest.New(t))
 	from.fill(10)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
@@ -50,6 +51,7 @@ func withoutChecksumSupport(t *testing.T, bucket string) string {
 
 // The storage works with a server that refuses checksums.
 func TestBlobsWithoutChecksums(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
 	bucket, dir := s3test.Start(t)
 	s := blobtest.Open(t, blob.Config{Dir: t.TempDir(), URL: withoutChecksumSupport(t, bucket)}, dir)
@@ -78,6 +80,7 @@ func TestBlobsWithoutChecksums(t *testing.T) {
 
 // An operator can switch the checksums on in the URL.
 func TestChecksumsAsConfigured(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
 	bucket, dir := s3test.Start(t)
 	s := blobtest.Open(t, blob.Config{Dir: t.TempDir(), URL: withoutChecksumSupport(t, bucket) + "&request_checksum_calculation=when_supported"}, dir)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
@@ -28,6 +29,7 @@ func databaseWithFiles(t *testing.T, paths ...string) *persistence.DB {
 }
 
 func TestFolderInBucketURL(t *testing.T) {
+	testenv.Part(t, "packages")
 	const folder = "chat/files/"
 	older, newer := blob.NewPath(), blob.NewPath()
 	for name, c := range map[string]struct {
@@ -67,6 +69,7 @@ func TestFolderInBucketURL(t *testing.T) {
 }
 
 func TestFolderIsChosenWhenBucketAnswers(t *testing.T) {
+	testenv.Part(t, "packages")
 	url, dir := s3test.Start(t)
 	file := blob.NewPath()
 	blobtest.Open(t, blob.Config{Dir: t.TempDir(), URL: url}, dir).Write(t, file, []byte("old"))

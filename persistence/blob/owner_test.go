@@ -89,6 +89,7 @@ func (s server) expectKept(want int) {
 }
 
 func TestOnlyOwnerDeletes(t *testing.T) {
+	testenv.Part(t, "packages")
 	onStorages(t, func(t *testing.T, s blobtest.Store) {
 		original, dump := newServer(t, s), newServer(t, s)
 		original.expectOwnership(protocol.OwnershipOwn)
@@ -143,8 +144,8 @@ func TestStorageWithoutFiles(t *testing.T) {
 }
 
 func TestUnusuallyManyOrphans(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	for _, c := range []struct{ files, orphans, kept int }{{0, 2, 0}, {5, 3, 3}, {30, 3, 0}, {250, 21, 21}} {
 		t.Run(fmt.Sprint(c), func(t *testing.T) {
 			s := newServer(t, blobtest.New(t))
@@ -168,6 +169,7 @@ func TestUnusuallyManyOrphans(t *testing.T) {
 
 // A bucket's folders are listed in groups.
 func TestOrphansCountOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	onStorages(t, func(t *testing.T, store blobtest.Store) {
 		s := newServer(t, store)
 		s.expectOwnership(protocol.OwnershipOwn)

@@ -5,12 +5,14 @@ import (
 	"io"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
 )
 
 func TestJoin(t *testing.T) {
+	testenv.Part(t, "packages")
 	onStorages(t, func(t *testing.T, s blobtest.Store) {
 		part := func(start, size int64, content string) persistence.Part {
 			path := blob.NewPartPath()

@@ -38,6 +38,7 @@ func onStorages(t *testing.T, f func(t *testing.T, s blobtest.Store)) {
 
 // Bytes can be written, read from any offset, and deleted.
 func TestBlobs(t *testing.T) {
+	testenv.Part(t, "packages")
 	onStorages(t, func(t *testing.T, s blobtest.Store) {
 		content := make([]byte, 12<<20) // several parts
 		_, _ = rand.Read(content)

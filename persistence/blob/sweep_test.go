@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
@@ -24,6 +25,7 @@ func run(t *testing.T, db *persistence.DB, sql string, args ...any) {
 // SweepDeleted deletes the bytes and rows of deleted files, also if the bytes are missing. SweepOrphans deletes old bytes
 // without a row. Neither deletes anything else.
 func TestFileSweep(t *testing.T) {
+	testenv.Part(t, "packages")
 	onStorages(t, func(t *testing.T, s blobtest.Store) {
 		db := pgtest.New(t)
 		ada := protocol.NewID[protocol.UserID]()

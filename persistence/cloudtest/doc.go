@@ -1,4 +1,4 @@
-// Package cloudtest runs emulators of cloud storage for "make soak PART=buckets": Azurite for Azure, and fake-gcs-server for
+// Package cloudtest runs emulators of cloud storage for "make soak": Azurite for Azure, and fake-gcs-server for
 // Google Cloud. Their versions are pinned in persistence/testdata. For S3, see package s3test.
 //
 // # Concurrency

@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -44,6 +45,7 @@ func TestChild(t *testing.T) {
 
 // After the process was killed, with or without its server, a new one finds all committed rows.
 func TestRecoversAfterKill(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, killServer := range []bool{false, true} {
 		t.Run(fmt.Sprintf("kill server %v", killServer), func(t *testing.T) {
@@ -101,6 +103,7 @@ func recoverAfterKill(t *testing.T, killServer bool) {
 
 // Start stops a server that still runs on the directory.
 func TestStopsOrphan(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dir := pgtest.Dir(t)
 	stopEmbedded(t, startEmbedded(t, dir))
@@ -119,6 +122,7 @@ func TestStopsOrphan(t *testing.T) {
 
 // After a failover the address of the database may lead to a standby. persistence.Open must refuse that.
 func TestOpenRefusesStandby(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dir := pgtest.Dir(t)
 	e := startEmbedded(t, dir)
@@ -150,6 +154,7 @@ func TestOpenRefusesStandby(t *testing.T) {
 
 // After a reboot, the process id in postmaster.pid may belong to another program. Start must not end that program.
 func TestIgnoresForeignProcess(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dir := pgtest.Dir(t)
 	e := startEmbedded(t, dir)
@@ -179,6 +184,7 @@ func TestIgnoresForeignProcess(t *testing.T) {
 
 // If another process has taken the port of the last run, Start chooses a new one.
 func TestTakesAnotherPort(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dir := pgtest.Dir(t)
 	e := startEmbedded(t, dir)
@@ -201,6 +207,7 @@ func TestTakesAnotherPort(t *testing.T) {
 
 // If the context of Stop ends before the server has shut down, Stop kills the server.
 func TestStopTimeout(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	e := startEmbedded(t, pgtest.Dir(t))
 	if err := syscall.Kill(e.PID(), syscall.SIGSTOP); err != nil { // so that it cannot shut down
@@ -218,6 +225,7 @@ func TestStopTimeout(t *testing.T) {
 
 // After a crash during the first start, the next start creates the data again.
 func TestStartsAfterIncompleteCreation(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dir := pgtest.Dir(t)
 	incomplete := filepath.Join(dir, "pgdata.new")

@@ -96,6 +96,7 @@ func TestKeepsDataAndPort(t *testing.T) {
 // Only root can pass through the parent of the directory, as below /root. The account of the server still creates, upgrades
 // and opens the data there.
 func TestBelowClosedDirectory(t *testing.T) {
+	testenv.Part(t, "packages")
 	if runtime.GOOS != "linux" {
 		t.Skip("only on Linux, Postgres runs as another user who can still use the directory")
 	}
@@ -114,6 +115,7 @@ func TestBelowClosedDirectory(t *testing.T) {
 
 // Nobody can log in without the password, and no second process can use the directory.
 func TestRefusesOthers(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dir := pgtest.Dir(t)
 	e := startEmbedded(t, dir)
@@ -143,6 +145,7 @@ func TestRefusesOthers(t *testing.T) {
 
 // After its process was killed, the server starts again by itself.
 func TestRestartsAfterCrash(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	e := startEmbedded(t, pgtest.Dir(t))
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: e.URL()})
@@ -177,6 +180,7 @@ func (w *logWatcher) Write(b []byte) (int, error) {
 // Another process takes the port after a crash of the server. The server must wait for its port, because clients have its
 // URL.
 func TestWaitsForItsPort(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	log := &logWatcher{text: "another process has taken port", found: make(chan struct{})}
 	e, err := embedded.Start(t.Context(), embedded.Config{
@@ -217,6 +221,7 @@ func TestWaitsForItsPort(t *testing.T) {
 
 // Start returns one line that names the cause if it cannot use the directory.
 func TestStartErrors(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	file := filepath.Join(pgtest.Dir(t), "file")
 	if err := os.WriteFile(file, nil, 0o600); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -37,6 +38,7 @@ func (l *logLines) await(t *testing.T, text string) {
 
 // The server keeps working while a package manager is halfway through, and while a backup runs. Then it restarts.
 func TestRestartsAfterUpdate(t *testing.T) {
+	testenv.Part(t, "packages")
 	installed := pgtest.CopyInstallation(t)
 	t.Setenv("PATH", installed.Path())
 	var log logLines

@@ -90,6 +90,7 @@ func startAndCheck(t *testing.T, dir string) string {
 
 // Start upgrades the data, even if the old server was killed. Before pg_upgrade accepts such data, Postgres must recover.
 func TestUpgrade(t *testing.T) {
+	testenv.Part(t, "packages")
 	dir := pgtest.Dir(t)
 	createOldData(t, dir)
 	pid, ended, err := embedded.StartOrphan(t.Context(), dir)
@@ -107,6 +108,7 @@ func TestUpgrade(t *testing.T) {
 }
 
 func TestUpgradeKeepsStorageClaim(t *testing.T) {
+	testenv.Part(t, "packages")
 	dir := pgtest.Dir(t)
 	claim := func() string {
 		e := startEmbedded(t, dir)
@@ -140,6 +142,7 @@ func TestUpgradeKeepsStorageClaim(t *testing.T) {
 
 // If an upgrade fails, the old version starts with the old data.
 func TestUpgradeFails(t *testing.T) {
+	testenv.Part(t, "packages")
 	dir := pgtest.Dir(t)
 	createOldData(t, dir)
 	for name, preludes := range map[string]map[string]string{
@@ -160,6 +163,7 @@ func TestUpgradeFails(t *testing.T) {
 
 // The process was killed between the two renames of an upgrade. The next start restores the old data.
 func TestUpgradeInterrupted(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	dir := pgtest.Dir(t)
 	createOldData(t, dir)
@@ -174,6 +178,7 @@ func TestUpgradeInterrupted(t *testing.T) {
 
 // The server must not use /dev/shm, because systemd deletes the user's files there when the user logs out.
 func TestDoesNotUseDevShm(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	e := startEmbedded(t, pgtest.Dir(t))
 	maps, err := os.ReadFile(fmt.Sprintf("/proc/%d/maps", e.PID()))

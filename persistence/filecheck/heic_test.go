@@ -3,10 +3,12 @@ package filecheck_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 func TestStoredHEICBecomesImage(t *testing.T) {
+	testenv.Part(t, "packages")
 	db := pgtest.Empty(t)
 	if err := db.MigrateTo(t.Context(), 152); err != nil {
 		t.Fatal(err)

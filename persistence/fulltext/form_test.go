@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/fulltext"
 )
 
@@ -70,7 +71,7 @@ func TestTermsCoverForms(t *testing.T) {
 	pieces := rapid.SampledFrom([]string{
 		"ال و ب كتاب ة ه ي ى ون ات ها س \u0640", "ошиб к а у ой и й ся н ость", "bot cas ão ões al aux ing y ies en ción e s ŋ",
 	})
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		word := rapid.SliceOfN(rapid.SampledFrom(strings.Fields(pieces.Draw(t, "script"))), 1, 4)
 		query := strings.Join(word.Draw(t, "query"), "")
 		text := string([]rune(query)[:len([]rune(query))*2/3]) + strings.Join(word.Draw(t, "ending"), "")

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/fulltext"
 )
 
@@ -111,7 +112,7 @@ func TestTermsCoverMatches(t *testing.T) {
 		}
 		return s
 	})
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		q, s := fulltext.Parse(text.Draw(t, "query")), fulltext.Fold(text.Draw(t, "text"))
 		if fulltext.Fold(s) != s {
 			t.Fatalf("folding %q twice gives %q", s, fulltext.Fold(s))
@@ -135,7 +136,7 @@ func TestTermsCoverMatches(t *testing.T) {
 // Find returns exactly the texts that were added with a term.
 func TestPack(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		terms := rapid.SliceOfNDistinct(rapid.Uint32(), 1, 40, rapid.ID[uint32]).Draw(t, "terms")
 		var b fulltext.Builder
 		want := map[fulltext.Term]fulltext.Set{}
@@ -210,7 +211,7 @@ func TestEarlierVersionFindsTheSame(t *testing.T) {
 func TestPieces(t *testing.T) {
 	t.Parallel()
 	character := rapid.SampledFrom([]rune("abc éß東 ł.[かカهةم\u0640"))
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		name, part := rapid.StringOfN(character, 0, 9, -1).Draw(t, "name"), rapid.StringOfN(character, 0, 3, -1).Draw(t, "part")
 		q, stored := fulltext.ParseName(part), fulltext.FoldName(name)
 		want := strings.Contains(fulltext.ComparableName(name), fulltext.ComparableName(part))

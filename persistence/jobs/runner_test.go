@@ -90,6 +90,7 @@ func TestMigrateConcurrently(t *testing.T) {
 // The jobs that any release has left behind still run. Nodes of the previous one must not get jobs of this one, whose tasks
 // they may not know.
 func TestQueuesOfEarlierReleases(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := newDB(t)
 	queues := []string{"default", "chore", "task", "task2", "task3", "task7", "task8"}
@@ -119,8 +120,8 @@ func TestQueuesOfEarlierReleases(t *testing.T) {
 // Three nodes start at the same time, stop, and start again. Together they run a due task once. The task has several steps,
 // and one of them fails at first.
 func TestTaskRunsOnce(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	db := newDB(t)
 	var steps atomic.Int64
 	done := make(chan struct{}, 10)
@@ -189,6 +190,7 @@ func TestLastStepCountsWhileStopping(t *testing.T) {
 
 // When a node stops during a task, another node continues the task at once.
 func TestStopReturnsJob(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := newDB(t)
 	began, finished := make(chan int, 10), make(chan int, 10)
@@ -239,7 +241,7 @@ func TestNode(t *testing.T) {
 
 // When a node crashes during a task, another node runs the task.
 func TestCrashReleasesJob(t *testing.T) {
-	testenv.Slow(t) // river notices the crash of a leader late
+	testenv.Part(t, "packages")
 	t.Parallel()
 	url := pgtest.URL(t)
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: url, MaxConns: 8})

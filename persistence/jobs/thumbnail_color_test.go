@@ -14,6 +14,7 @@ import (
 )
 
 func TestThumbnailColors(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
 	w := &thumbnailWorker{Thumbnails: Thumbnails{FFmpeg: FindFFmpeg()}}
@@ -48,6 +49,7 @@ func TestThumbnailColors(t *testing.T) {
 }
 
 func TestOutdatedThumbnailIsReplaced(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	ffmpeg := testenv.Program(t, "ffmpeg")
 	db := newDB(t)

@@ -20,6 +20,7 @@ import (
 
 // Videos of three seconds and of less than one get thumbnails. A file that is no video gets none.
 func TestThumbnail(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	ffmpeg := testenv.Program(t, "ffmpeg")
 	db := newDB(t)
@@ -73,6 +74,7 @@ func TestThumbnail(t *testing.T) {
 // The jobs of some videos were lost in a crash. A node without ffmpeg adds the videos to the queue, and a node with ffmpeg
 // makes the thumbnails.
 func TestThumbnailSweep(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	ffmpeg := testenv.Program(t, "ffmpeg")
 	db := newDB(t)

@@ -169,6 +169,10 @@ func makeTemplate(ctx context.Context, c *pgx.Conn, name string) error {
 	if err = db.Migrate(ctx); err == nil {
 		_, err = db.Pool().Exec(ctx, compactCatalogs)
 	}
+	if err == nil { // a new session stores the cache of the catalogs, which every clone would otherwise have to build
+		db.Pool().Reset()
+		err = db.Pool().Ping(ctx)
+	}
 	db.Close()
 	if err != nil {
 		return err

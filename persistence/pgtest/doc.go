@@ -7,19 +7,17 @@
 //	p := pgtest.NewProxy(t, url) // a proxy in front of a server, which can drop responses and connections
 //	dir := pgtest.Dir(t)       // a directory in which an embedded Postgres can run
 //
-// All tests of a test binary share one server, which starts with the first of them in about a second. Each database is
-// a clone of a migrated template, which takes some tens of milliseconds. If ROOKERY_TEST_POSTGRES_URL is set, the tests
-// use that server instead; its role must be allowed to create databases, and autovacuum must be off. The command
-// withpostgres runs many test binaries with one server, so a query on sessions or locks must filter by the database of the test.
+// All packages of one "go test" share a server, so a query on sessions or locks must filter by the database of the test. Each
+// database is a clone of a migrated template, which takes some tens of milliseconds. If ROOKERY_TEST_POSTGRES_URL is set, the
+// tests use that server instead; its role must be allowed to create databases, and autovacuum must be off.
 //
 // The servers do not sync to disk, because no test can observe that, and have no autovacuum, so plans don't change by themselves.
 // NewDurableServer has both, for benchmarks.
 //
 // # Clean-up
 //
-// A database or a private server ends with its test. The shared server ends with the test binary, even if that is
-// killed: a small shell process notices the end of the binary, stops the servers that still run, and deletes their
-// directory.
+// A database or a private server ends with its test, and the shared server with the go command. That holds even if they are
+// killed: a small shell process notices the end, stops the servers that still run, and deletes their directory.
 //
 // # Concurrency
 //

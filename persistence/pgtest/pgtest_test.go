@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 )
 
@@ -40,6 +41,7 @@ func TestSharedServerHasNoAutovacuum(t *testing.T) {
 
 // A private server can be stopped and started again. A second Stop does nothing.
 func TestServerStopsAndStarts(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	srv := NewServer(t)
 	open := func() error {
@@ -68,7 +70,10 @@ func TestChild(t *testing.T) {
 	if os.Getenv(childVariable) == "" {
 		return
 	}
-	New(t)
+	privateDir = sharedDir // so that the parent finds both servers in one place
+	if _, err := startSharedServer(); err != nil {
+		t.Fatal(err)
+	}
 	NewServer(t)
 	shared, err := sharedDir()
 	if err != nil {
@@ -80,9 +85,10 @@ func TestChild(t *testing.T) {
 
 // After a test binary was killed, its servers stop and their directory is deleted.
 func TestServersEndWithKilledBinary(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	child := exec.Command(os.Args[0], "-test.run=^TestChild$")
-	child.Env = append(os.Environ(), childVariable+"=1", URLVariable+"=")
+	child.Env = append(os.Environ(), childVariable+"=1")
 	out, err := child.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)

@@ -2,7 +2,6 @@ package pgtest
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"os"
 	"os/exec"
@@ -16,9 +15,6 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence/embedded"
 )
-
-// URLVariable is the environment variable with the URL of a server to use instead of an embedded one.
-const URLVariable = "ROOKERY_TEST_POSTGRES_URL"
 
 // startTimeout is long, because machines that run tests are busy.
 const startTimeout = 3 * time.Minute
@@ -59,7 +55,7 @@ func startReaper(dir string) (input io.WriteCloser, err error) {
 	return input, cmd.Start()
 }
 
-// serversDir contains the directories of all servers of this test binary. The reaper deletes it after the binary ends.
+// serversDir contains the directories of servers of this test binary. The reaper deletes it after the binary ends.
 type serversDir struct {
 	path string
 	// reaperInput closes when this process ends, which triggers the reaper. The field keeps the garbage collector from
@@ -67,9 +63,22 @@ type serversDir struct {
 	reaperInput io.WriteCloser
 }
 
-// sharedDir returns the serversDir. The first call creates it and starts the reaper.
-var sharedDir = sync.OnceValues(func() (serversDir, error) {
-	path, err := os.MkdirTemp("", "rookery-pgtest-")
+// privateDir has the servers of single tests. sharedDir has the shared server, in memory if there is room: each of its databases is a
+// copy of over a thousand files, which takes three times as long on a disk.
+var (
+	privateDir = sync.OnceValues(func() (serversDir, error) { return newServersDir(os.TempDir()) })
+	sharedDir  = sync.OnceValues(func() (serversDir, error) {
+		const memory, room, writable = "/dev/shm", 2 << 30, 2
+		var stat syscall.Statfs_t
+		if syscall.Statfs(memory, &stat) == nil && stat.Bavail*uint64(stat.Bsize) >= room && syscall.Access(memory, writable) == nil {
+			return newServersDir(memory)
+		}
+		return privateDir()
+	})
+)
+
+func newServersDir(parent string) (serversDir, error) {
+	path, err := os.MkdirTemp(parent, "rookery-pgtest-")
 	if err != nil {
 		return serversDir{}, err
 	}
@@ -79,35 +88,13 @@ var sharedDir = sync.OnceValues(func() (serversDir, error) {
 	}
 	reaperInput, err := startReaper(path)
 	return serversDir{path, reaperInput}, err
-})
-
-// SharedServer returns the URL of the server that all tests of this process share. The first call starts it, unless
-// URLVariable names one. It stops when this process ends.
-func SharedServer() (url string, err error) { return sharedServer() }
-
-var sharedServer = sync.OnceValues(func() (string, error) {
-	// Not os.Getenv: go test would add the URL, which often changes, to its cache key and never reuse results.
-	if url, _ := syscall.Getenv(URLVariable); url != "" {
-		return url, nil
-	}
-	parent, err := sharedDir()
-	if err != nil {
-		return "", err
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
-	defer cancel()
-	server, err := embedded.Start(ctx, embedded.Config{Dir: filepath.Join(parent.path, "shared"), Settings: fastSettings})
-	if err != nil {
-		return "", fmt.Errorf("start the Postgres for tests: %w", err)
-	}
-	return server.URL(), nil
-})
+}
 
 // Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. Use it instead of
 // t.TempDir: if root runs the tests, Postgres runs as another user, who cannot enter a t.TempDir outside Linux.
 func Dir(t testing.TB) string {
 	t.Helper()
-	parent, err := sharedDir()
+	parent, err := privateDir()
 	if err != nil {
 		t.Fatalf("make a directory: %v", err)
 	}

@@ -12,8 +12,8 @@ import (
 
 // TestFullDisk: while Postgres does not run because its disk is full, writes that can be undone fail, and others wait.
 func TestFullDisk(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	srv := pgtest.NewServer(t)
 	db := openEntryDB(t, srv.URL())
 	w := newWriter(t, db, writebehind.Config{Lanes: 1, DiskFull: func() bool { return true }})

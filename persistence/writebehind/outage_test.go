@@ -78,8 +78,8 @@ func (l *load) check(t *testing.T, db *persistence.DB) {
 
 // The writer keeps rows while the server is stopped, and stores them afterwards.
 func TestOutage(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	srv := pgtest.NewServer(t)
 	db := openEntryDB(t, srv.URL())
 	w := newWriter(t, db, writebehind.Config{})
@@ -96,8 +96,8 @@ func TestOutage(t *testing.T) {
 
 // The server process is killed three times under load.
 func TestServerCrashes(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
-	testenv.Slow(t)
 	srv := pgtest.NewServer(t)
 	db := openEntryDB(t, srv.URL())
 	l := newLoad(t, db, newWriter(t, db, writebehind.Config{}))
@@ -116,6 +116,7 @@ func TestServerCrashes(t *testing.T) {
 // PgBouncer is killed and restarted under load. Clients of PgBouncer do not receive the process IDs of their sessions
 // on the Postgres server, but random numbers. The writer must still end the sessions that it has lost.
 func TestPoolerCrashes(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	url := pgtest.URL(t)
 	direct := openEntryDB(t, url)
@@ -138,6 +139,7 @@ func TestPoolerCrashes(t *testing.T) {
 
 // After a timeout, the next attempt has more time. So even a slow transaction is stored.
 func TestSlowTransaction(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	db := newEntryDB(t)
 	if _, err := db.Pool().Exec(t.Context(), `

@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol"
@@ -37,7 +38,7 @@ func TestPlanKeepsOrder(t *testing.T) {
 		{Name: "insert parent", Stage: 1}, {Name: "insert child", Stage: 2}, {Name: "insert other child", Stage: 2},
 		{Name: "update"}, {Name: "delete"},
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		var writes []writebehind.Write
 		var rows []testRow
 		for n := range rapid.IntRange(1, 40).Draw(t, "rows") {

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 type optional[T any] struct{ Value *T }
@@ -77,7 +79,7 @@ func checkPasses(t rapid.TB, value string) {
 func TestCheckPassesAnyValue(t *testing.T) {
 	t.Parallel()
 	token := rapid.SampledFrom([]string{"[", "]", "{", "}", ",", ":", " ", `"`, `\`, `"items":`, `"]\\"`, "null", "-1e3", "[]", `{"next":{}}`})
-	rapid.Check(t, func(t *rapid.T) { checkPasses(t, strings.Join(rapid.SliceOf(token).Draw(t, "tokens"), "")) })
+	testenv.Check(t, func(t *rapid.T) { checkPasses(t, strings.Join(rapid.SliceOf(token).Draw(t, "tokens"), "")) })
 }
 
 func FuzzCheck(f *testing.F) {

@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestWholeNumbersInAnySpelling(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(0, 1<<24-1).Draw(t, "n")
 		number := fmt.Sprintf(rapid.SampledFrom([]string{"%d", "%d.0", " %d.000 ", "%de0", "%d.0E+0"}).Draw(t, "spelling"), n)
 		var got struct {

@@ -5,11 +5,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestPermissionsBothWays(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		before := protocol.NewActionSet(rapid.SliceOf(rapid.SampledFrom(protocol.AllActions())).Draw(t, "actions")...)
 		if after := PermissionsOf(before).Apply(before); after != before {
 			t.Errorf("saving a role unchanged gives %v", after.Names())

@@ -6,11 +6,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestMessageIDs(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		in := protocol.InChannel(rapid.Make[[16]byte]().Draw(t, "channel"))
 		seq := rapid.Int64Range(1, 1<<40).Draw(t, "seq")
 		at := protocol.Instant(rapid.Int64Range(0, latest-squeezeFactor).Draw(t, "time"))

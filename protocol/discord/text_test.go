@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -52,7 +53,7 @@ func checkPieces(t rapid.TB, text string) {
 
 func TestPiecesGiveTextBack(t *testing.T) {
 	words := rapid.SampledFrom([]string{"<", ">", "@", "!", "&", "#", ":", "a", "/", "12", "<@12>", "@here", "`", "\\", " ", "\n", "](", "é"})
-	rapid.Check(t, func(t *rapid.T) { checkPieces(t, strings.Join(rapid.SliceOf(words).Draw(t, "words"), "")) })
+	testenv.Check(t, func(t *rapid.T) { checkPieces(t, strings.Join(rapid.SliceOf(words).Draw(t, "words"), "")) })
 }
 
 func FuzzSplitText(f *testing.F) {

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func samples(t testing.TB) languages {
@@ -95,7 +97,7 @@ func checkInput(t rapid.TB, all languages, tag, a, b string) {
 
 func TestRandomInput(t *testing.T) {
 	all, text := samples(t), rapid.StringMatching(`(\{\{[ab]\}\}|[{}$]|.){0,9}`)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		tag := rapid.StringMatching(`(de|pt|zh|[a-z]{2})(-Han[st])?(-TW|-[A-Z]{2})?`).Draw(t, "tag")
 		if all.match(tag) != all.match(strings.ToUpper(tag)) {
 			t.Errorf("the case of %s matters", tag)

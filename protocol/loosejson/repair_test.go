@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 var repairs = map[string]string{
@@ -34,7 +36,7 @@ func TestRepairKeepsTheTexts(t *testing.T) {
 	t.Parallel()
 	escape := strings.NewReplacer(`"`, `\"`, `\`, `\\`)
 	pieces := rapid.SliceOf(rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{"\n", "\t", "\x00", `"`, `\`, "u0000", ",", "]", "}"})))
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		var got, want []string
 		list := "["
 		for _, p := range rapid.SliceOf(pieces).Draw(t, "texts") {

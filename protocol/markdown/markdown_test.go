@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
@@ -116,7 +117,7 @@ func countLetters(tree []markdown.Node) (count int) {
 
 func TestNoLetterIsLost(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		source := sources.Draw(t, "source")
 		if tree := parse(source); countLetters(tree) != strings.Count(source, "q") {
 			t.Fatalf("%q became %q", source, show(tree))
@@ -126,7 +127,7 @@ func TestNoLetterIsLost(t *testing.T) {
 
 func TestCodeAndLinksHaveNoMentions(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		source := sources.Draw(t, "source")
 		checkTree(t, source, parse(source))
 		fence := strings.Repeat("`", 32)
@@ -139,7 +140,7 @@ func TestCodeAndLinksHaveNoMentions(t *testing.T) {
 
 func TestEscapedLineIsShownAsItIs(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		piece := rapid.SampledFrom([]string{"*", "**", "_", "~~", "||", "`", "<t:1>", " ", "q", " https://x.org/a_b "})
 		line := strings.Join(strings.Fields("q"+strings.Join(rapid.SliceOf(piece).Draw(t, "pieces"), "")), " ")
 		if got := markdown.Line(parse(markdown.Escape(line))); got != line {

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
@@ -58,7 +59,7 @@ func TestClean(t *testing.T) {
 func TestCleanIsStable(t *testing.T) {
 	t.Parallel()
 	runes := rapid.OneOf(rapid.Rune(), rapid.SampledFrom([]rune(" \n\u0301\u0308\u200b\u200c\u200d\u202e\ufe0f\u094d\U000e0067\U000e007f🏴👩💻🏽aueبक가ᅡ")))
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		// Repetition makes runs of more than 30 accents, which normalisation divides with an invisible character.
 		repeated := strings.Repeat(rapid.StringOfN(runes, 0, 4, -1).Draw(t, "repeated"), rapid.IntRange(0, 40).Draw(t, "times"))
 		name := names.Clean(rapid.StringOfN(runes, 0, 12, -1).Draw(t, "start") + repeated)

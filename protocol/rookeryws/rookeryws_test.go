@@ -11,6 +11,7 @@ import (
 	"github.com/gobwas/ws"
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -152,7 +153,7 @@ func TestCloseReasons(t *testing.T) {
 
 // DecodeRequest returns what encoding/json has encoded.
 func TestDecodeRandomRequests(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		in := struct {
 			Op string            `json:"op"`
 			ID int64             `json:"id,omitempty"`

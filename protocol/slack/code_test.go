@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestSplitAtCode(t *testing.T) {
@@ -33,7 +35,7 @@ func TestSplitAtCode(t *testing.T) {
 // TestSplitAtCodeKeepsTexts: together the pieces are the text, and code is never empty.
 func TestSplitAtCodeKeepsTexts(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOf(rapid.SampledFrom([]string{"`", "``", "```", "\n", "a", " é", "````"})).Draw(t, "text"), "")
 		joined := ""
 		for piece, isCode := range splitAtCode(text) {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestDecode(t *testing.T) {
@@ -134,7 +136,7 @@ func TestEncodedPackets(t *testing.T) {
 
 // Decode returns what AppendEvent has encoded.
 func TestDecodeRandomEvents(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		name := rapid.String().Filter(func(s string) bool { return !isReserved(s) }).Draw(t, "name")
 		payload := drawJSON(t)
 		p, err := Decode(AppendEvent(nil, name, payload))

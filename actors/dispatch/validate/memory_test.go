@@ -10,7 +10,7 @@ import (
 )
 
 func TestFilledListsTakeLittleMemory(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	lists := 0
 	for _, op := range protocol.Operations() {
 		d := NewDecoder(op)

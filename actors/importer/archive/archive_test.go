@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestFindsFiles: a file is found whatever has happened to its name on the way.
@@ -146,6 +147,7 @@ func TestStaysInside(t *testing.T) {
 // TestRefusesBombs: a small file that would become huge is refused, and the next one can be read, also if the end of
 // the zip file is missing.
 func TestRefusesBombs(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	var packed, b bytes.Buffer
 	deflate, err := flate.NewWriter(&packed, 9)

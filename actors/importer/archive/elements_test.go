@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
@@ -71,7 +72,7 @@ func TestElementsAreThoseOfJSON(t *testing.T) {
 		rapid.Map(rapid.SliceOf(rapid.StringOf(rapid.SampledFrom([]rune(`[]{},:"\ a`)))), func(s []string) any { return s }),
 		rapid.Map(rapid.MapOf(rapid.String(), rapid.Bool()), func(m map[string]bool) any { return m }),
 	)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOf(value).Draw(t, "list")
 		indent := rapid.SampledFrom([]string{"", " ", "\t"}).Draw(t, "indent")
 		text, err := json.MarshalIndent(list, "", indent)

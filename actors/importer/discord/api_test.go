@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestTemplateCode(t *testing.T) {
@@ -76,7 +77,7 @@ func TestDamagedTemplates(t *testing.T) {
 	t.Parallel()
 	intact, _ := json.Marshal(discordtest.Sample().Template())
 	values := regexp.MustCompile(`:(\d+|null|"[^"]*")`).FindAllIndex(intact, -1)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		at := rapid.SampledFrom(values).Draw(t, "value")
 		other := rapid.SampledFrom([]string{"0", "1", "4", "12", "-1", "null", `""`, `"\u0000"`, "[]"}).Draw(t, "replacement")
 		checkAnyJSON(t, slices.Concat(intact[:at[0]+1], []byte(other), intact[at[1]:]))

@@ -66,7 +66,7 @@ func split(text []byte) (messages []json.RawMessage, err error) {
 // TestSplitFindsAllMessages: the splitter finds exactly the messages of valid documents, and those before the end of a truncated one.
 func TestSplitFindsAllMessages(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		text, want := anyDocument(t)
 		got, err := split(text)
 		if err != nil || !sameMessages(got, want) {
@@ -139,7 +139,7 @@ func TestMarkdownKeepsText(t *testing.T) {
 	t.Parallel()
 	e := &Export{channelNames: map[string]string{"general": generals}, places: map[string]*place{}}
 	users := []mentioned{{ada, "Ada"}, {ben, "Ada B"}}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		pieces := rapid.SliceOf(rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{
 			"`", "```", "\n", "<@" + ada + ">", "<#5>", "@Ada B", "@everyone", "<t:1:R>", "<a:b:1>", ">>> ", "-# ", "\\", "<", ">", "#general", "<https://a.example>",
 		}))).Draw(t, "pieces")

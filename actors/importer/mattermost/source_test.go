@@ -14,6 +14,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // lines are a small export with everything that messages can have.
@@ -211,7 +212,7 @@ func TestRandomDamage(t *testing.T) {
 	t.Parallel()
 	dir := t
 	all := strings.SplitAfter(lines, "\n")
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		damaged := slices.Clone(all)
 		number := rapid.IntRange(13, 18).Draw(t, "line")
 		text := damaged[number]

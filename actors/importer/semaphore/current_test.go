@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 )
 
@@ -58,6 +59,7 @@ const currentColumns = `
 
 // TestCurrentVersion imports a database of version 0.9 with files in S3, both as a first import and after an earlier one.
 func TestCurrentVersion(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
 	bucket, dir := s3test.Start(t)
 	var picture bytes.Buffer

@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -137,6 +138,7 @@ const (
 var oddLosses = []string{"label", lossNone, "odd", lossInvalid, "odd", lossTarget}
 
 func TestPermissionsOfNewerVersion(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMigration(t)
 	m.changeOld(upgrade...)
@@ -153,6 +155,7 @@ func TestPermissionsOfNewerVersion(t *testing.T) {
 
 // TestCompletePermissions begins with what earlier releases have imported, which is the same as from an older version.
 func TestCompletePermissions(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, c := range map[string]struct {
 		changes, overrides, roles string

@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -34,6 +35,7 @@ const newerVersion = `
 	UPDATE "User" SET bio = repeat('a', 1000000) WHERE username = 'owner'`
 
 func TestNothingIsDroppedSilently(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	cfg, err := pgx.ParseConfig(semaphoretest.Database(t, "password"))
 	if err != nil {
@@ -82,6 +84,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 
 // TestAllColumnsAreKnown also covers the columns that are empty in the other test.
 func TestAllColumnsAreKnown(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	cfg, err := pgx.ParseConfig(semaphoretest.Database(t, "password"))
 	if err != nil {

@@ -59,7 +59,7 @@ func TestRandomDamage(t *testing.T) {
 	t.Parallel()
 	names := []string{"users.json", "dms.json", "general/2023-11-14.json", "plants/2023-11-14.json"}
 	dir := t
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		name := rapid.SampledFrom(names).Draw(t, "name")
 		text := export[name]
 		for range rapid.IntRange(1, 5).Draw(t, "changes") {
@@ -104,7 +104,7 @@ func (p *peak) Add(_ string, r importer.Record) error {
 
 // TestMemory: it does not depend on the number of messages. Other tests must not run at the same time, so this one is not parallel.
 func TestMemory(t *testing.T) { //nolint:paralleltest // see above
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	const messages, limit = 250_000, 16 << 20
 	path := filepath.Join(t.TempDir(), "x.zip")
 	file, err := os.Create(path)

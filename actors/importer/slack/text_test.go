@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 	"github.com/rookery-chat/rookery/protocol/slack"
 )
@@ -80,7 +81,7 @@ func TestNoLetterIsLost(t *testing.T) {
 		}, text)
 	}
 	part := rapid.SampledFrom([]string{"*", "~", "_", "`", "```", " ", "\n", "q", "é", "7", "(", "<@U1>", "<https://x.example>", "&", ":"}) // ":a:" would be an emoji
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOf(part).Draw(t, "text"), "")
 		got, want := markup.Plain(texts.spans(slack.ToMarkdown(text))), strings.ReplaceAll(text, "<@U1>", "Ann")
 		if strings.Contains(text, "`") { // mentions in code keep their ids
@@ -96,7 +97,7 @@ func TestNoLetterIsLost(t *testing.T) {
 func TestLiteralTextIsShownAsItIs(t *testing.T) {
 	t.Parallel()
 	part := rapid.SampledFrom([]string{"*", "**", "~~", "_", "__", "||", "`", "```", " ", "q", "7", ".", "[a](b)", `\`, "\n# q", "\n-# q"})
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		text := "q" + strings.Join(rapid.SliceOf(part).Draw(t, "text"), "")
 		converted := markup.Plain(texts.spans(slack.Literal(text)))
 		if got := markdown.Line(markdown.Parse(markdown.Span{Text: converted})); got != strings.Join(strings.Fields(text), " ") {
@@ -107,6 +108,7 @@ func TestLiteralTextIsShownAsItIs(t *testing.T) {
 
 // TestHostileTextsAreFast: texts that were made to be slow take about as long as others.
 func TestHostileTextsAreFast(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, part := range []string{"<", "<a>", "<@U1>", "*a* ", "*a", "~*", "<|", "&lt;", "```a```", "&gt; ", "www.", "`` ` "} {
 		began := time.Now()

@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/importdb"
@@ -156,6 +157,7 @@ func (m *move) expectURL(want bool) {
 
 // TestSemaphore moves an old server with its files. The import continues after the worker was stopped, and a second one changes nothing.
 func TestSemaphore(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMove(t)
 	m.create(m.url, archivetest.Files{"uploads/avatar": archivetest.Image}.Zip(t, "uploads.zip"))
@@ -222,6 +224,7 @@ func TestSemaphore(t *testing.T) {
 
 // TestSemaphoreFailure: after a failure the URL is deleted, and the import continues when the owner enters it again.
 func TestSemaphoreFailure(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	m := newMove(t)
 	m.create(strings.Replace(m.url, "@", "x@", 1), "") // a wrong password

@@ -18,6 +18,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/sources"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -65,6 +66,7 @@ func TestCrashes(t *testing.T) {
 
 // TestStopAfterImport: an import that is complete stays complete, with its result, if the node stops before it has stored that.
 func TestStopAfterImport(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	ctx, db := t.Context(), pgtest.New(t)
 	if _, err := db.Pool().Exec(ctx, `INSERT INTO app_user (id, username, password_hash, role) VALUES (gen_random_uuid(), 'owner', '', 'OWNER')`); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/pion/rtp"
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -33,7 +34,7 @@ func audioAt(timestamp uint32) []byte {
 }
 
 func TestDecrypt(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		aead, _ := newCipher(rapid.SampledFrom([]string{modeAES, modeXChaCha}).Draw(t, "mode"), [32]byte{2})
 		p := rtp.Packet{Payload: rapid.SliceOfN(rapid.Byte(), 1, maxFrameBytes).Draw(t, "opus"), Header: rtp.Header{
 			Version: rtpVersion, PayloadType: opusPayloadType, SSRC: 9, CSRC: rapid.SliceOfN(rapid.Uint32(), 0, 15).Draw(t, "sources"),

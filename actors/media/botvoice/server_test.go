@@ -13,6 +13,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -39,6 +40,7 @@ func newTestServer(t *testing.T, key string, port int) *Server {
 }
 
 func TestCloseCodes(t *testing.T) {
+	testenv.Part(t, "media")
 	s := newTestServer(t, "key", 0)
 	site := httptest.NewServer(http.HandlerFunc(s.Serve))
 	defer site.Close()

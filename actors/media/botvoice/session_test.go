@@ -12,6 +12,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -30,6 +31,7 @@ func resumeAt(t *testing.T, site *httptest.Server) (*websocket.Conn, error) {
 }
 
 func TestResume(t *testing.T) {
+	testenv.Part(t, "media")
 	closeWith := func(code int) func(*websocket.Conn, *session) {
 		return func(conn *websocket.Conn, _ *session) {
 			conn.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(code, ""))

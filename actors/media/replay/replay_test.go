@@ -26,6 +26,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -205,6 +206,7 @@ func capture(t *testing.T, b *replay.Buffer, r replay.Range) (*fmp4.Clip, string
 // TestRecording records a screen. The playlist and clips must show exactly the frames that were shared, and the
 // participant must not notice the recorder.
 func TestRecording(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	video, audio := mediatest.Video(t, 20, 640, 360), mediatest.Audio(t, 20) // some seconds pass before the recorder has joined
 	url := startServer(t, "sfu")
@@ -300,6 +302,7 @@ func concatenate(t *testing.T, paths ...string) string {
 
 // TestPauseAndResize: the shared window is resized, and the share is muted and unmuted.
 func TestPauseAndResize(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	video := concatenate(t, mediatest.Video(t, 5, 320, 180), mediatest.Video(t, 20, 640, 360))
 	url := startServer(t, "sfu")
@@ -354,6 +357,7 @@ func TestPauseAndResize(t *testing.T) {
 
 // TestRefusals: Start returns an error for tracks that it must not record, or cannot.
 func TestRefusals(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	video := mediatest.Video(t, 20, 320, 180)
 	vp8 := filepath.Join(t.TempDir(), "x.ivf")
@@ -394,6 +398,7 @@ func TestRefusals(t *testing.T) {
 
 // TestKilledRecorder recovers the recording of a killed process, with and without index.json, among damaged files.
 func TestKilledRecorder(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	video := mediatest.Video(t, 20, 320, 180)
 	url := startServer(t, "sfu")

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const transportFrameRate = 30 // frames per second
@@ -42,6 +43,7 @@ func makeTransportSegments(t *testing.T, seconds int, more ...string) (files []s
 
 // TestTransport converts MPEG-TS segments, and cuts a clip from them that is exact to the frame.
 func TestTransport(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	files, frames := makeTransportSegments(t, 6)
 	b := newBuffer(t.TempDir(), DefaultWindow)
@@ -106,6 +108,7 @@ func writeClip(t *testing.T, b *Buffer, r Range) (path string) {
 // TestTransportOfGStreamer converts two segments that the GStreamer elements of LiveKit Egress have
 // written: splitmuxsink, mpegtsmux, x264enc and avenc_aac.
 func TestTransportOfGStreamer(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	b := newBuffer(t.TempDir(), DefaultWindow)
@@ -150,6 +153,7 @@ func convertFile(t *testing.T, r *transportConverter, name string, began time.Ti
 // TestTransportDiscontinuities: where a segment is missing, or where the clock starts again, the
 // recording continues after a discontinuity.
 func TestTransportDiscontinuities(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	files, _ := makeTransportSegments(t, 4)
 	r := newTransportConverter(0)
@@ -182,6 +186,7 @@ func TestTransportDiscontinuities(t *testing.T) {
 }
 
 func TestTransportRefusals(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	files, _ := makeTransportSegments(t, 1)
 	good, err := os.ReadFile(files[0])

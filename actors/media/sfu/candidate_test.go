@@ -14,6 +14,8 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const (
@@ -53,7 +55,7 @@ func offerFrame(op ws.OpCode, candidates ...string) []byte {
 }
 
 func TestSignalingGainsOnlyForwardedCandidates(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		op := rapid.SampledFrom([]ws.OpCode{ws.OpBinary, ws.OpText}).Draw(t, "encoding")
 		token := &livekit.SignalResponse_RefreshToken{RefreshToken: strings.Repeat("x", rapid.IntRange(0, 70_000).Draw(t, "size"))}
 		unchanged := slices.Concat(

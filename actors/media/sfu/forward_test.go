@@ -12,6 +12,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func signFor(t *testing.T, s *sfu.Server, identity string) string {
@@ -64,6 +65,7 @@ func TestForwardedRequests(t *testing.T) {
 }
 
 func TestBadSignalingEndsOneConnection(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	s := start(t, config())
 	url := startForwarder(t, s)

@@ -17,6 +17,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // requestLog is an HTTP server that remembers the paths of requests.
@@ -42,6 +43,7 @@ func (p *requestLog) has(path string) bool {
 // media servers, and the reports of its own media server, must not use the proxy. The test sends them to
 // 0.0.0.0, which is also this machine, because Go never uses a proxy for 127.0.0.1.
 func TestNoProxyForMediaServers(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	proxy, internal := &requestLog{}, &requestLog{}
 	proxyServer, internalServer := httptest.NewServer(proxy), httptest.NewServer(internal)

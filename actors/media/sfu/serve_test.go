@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // signalling is the WebSocket of a browser to the media server.
@@ -66,6 +67,7 @@ func (c *signalling) read() (*livekit.SignalResponse, error) {
 // TestBrowserConfiguration: only browsers that can't publish H.264 may publish VP8, and all
 // browsers get the STUN server of the child.
 func TestBrowserConfiguration(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	s := start(t, config())
 	api, err := s.AwaitReady(within(t))
@@ -139,6 +141,7 @@ func checkSTUN(t *testing.T, server string) {
 // their clients reconnect. If the server asked them to leave, they would not reconnect. The media server
 // ignores the signals that supervisors send to all processes of a service.
 func TestStopLooksLikeACrash(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	cfg := config()
 	childPID := recordPID(&cfg, t.TempDir())

@@ -21,6 +21,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const (
@@ -121,6 +122,7 @@ func join(t *testing.T, s *sfu.Server, url, room, identity string, cb *lksdk.Roo
 }
 
 func TestParticipantsMeet(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	s := start(t, config())
 	url, err := s.AwaitReady(within(t))
@@ -167,6 +169,7 @@ func TestParticipantsMeet(t *testing.T) {
 
 // TestChildIsStartedAgain starts a child by its first use, and kills it. Another one must start and accept participants.
 func TestChildIsStartedAgain(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	cfg := config()
 	running := watchLog(&cfg, "LiveKit is running")
@@ -222,6 +225,7 @@ func awaitChildExit(t *testing.T, s *sfu.Server, pid int, childPID func() int) {
 // TestMediaPortIsTaken: when another process takes the media port of a child that has died, the next
 // child gets another port.
 func TestMediaPortIsTaken(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	cfg := config()
 	running := watchLog(&cfg, "LiveKit is running")
@@ -418,6 +422,7 @@ func TestConfigContradicts(t *testing.T) {
 }
 
 func TestReplaceSecret(t *testing.T) {
+	testenv.Part(t, "media")
 	s := start(t, config())
 	old, err := s.Sign(sfu.Token{Identity: "ada", Room: "room", Expires: time.Now().Add(time.Hour)})
 	if err != nil {

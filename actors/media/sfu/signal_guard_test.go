@@ -16,6 +16,8 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const (
@@ -107,6 +109,7 @@ func TestSignalGuard(t *testing.T) {
 }
 
 func TestLimitsOfSignalingConnection(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	const attempts = maxNamedTracks + 10
 	for request, want := range map[string]int{ // # is a new number each time
@@ -171,7 +174,7 @@ func (*recordedConn) Close() error { return nil }
 // TestSignalingInPieces checks that neither fragments nor the sizes of writes change what is forwarded, or what it costs.
 func TestSignalingInPieces(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		var sent bytes.Buffer
 		var want []string
 		send := func(opCode ws.OpCode, isFinal bool, payload []byte) {

@@ -10,9 +10,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestLargeSignalingMessage(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	s := start(t, config())
 	url := startForwarder(t, s)

@@ -9,10 +9,12 @@ import (
 
 	"github.com/pion/stun/v3"
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestFramesKeepTheirBoundaries(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		var frames [][]byte
 		for _, size := range rapid.SliceOf(rapid.IntRange(0, 1500)).Draw(t, "sizes") {
 			data := bytes.Repeat([]byte{0xff}, size)

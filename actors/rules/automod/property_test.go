@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -17,7 +18,7 @@ var smallText = rapid.StringMatching(`[abc1.]{1,6}( [abc1.]{1,6}){0,3}`)
 
 func TestWordsAgreeWithRegexp(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		list := rapid.SliceOfN(rapid.StringMatching(`\*?[abc]{1,4}( [abc])?\*?`), 1, 8).Draw(r, "words")
 		screen, reference := screenWith(t, words(list...)), regexp.MustCompile(`\b(`+strings.ReplaceAll(strings.Join(list, "|"), "*", `\w*`)+`)\b`)
 		for _, text := range rapid.SliceOfN(smallText, 20, 20).Draw(r, "texts") {
@@ -38,7 +39,7 @@ func drawPattern(r *rapid.T, depth int) string {
 
 func TestPatternsAgreeWithRegexp(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		source := "(" + drawPattern(r, rapid.IntRange(1, 3).Draw(r, "depth")) + ")"
 		if _, err := compilePattern(source); err != nil { // it matches an empty text
 			source += "[a-c]"
@@ -55,7 +56,7 @@ func TestPatternsAgreeWithRegexp(t *testing.T) {
 func TestDisguisesChangeNothing(t *testing.T) {
 	t.Parallel()
 	cyrillic := pairs("aceopx", "асеорх")
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		word, disguised := rapid.StringMatching(`[a-z]{2,8}`).Draw(r, "word"), ""
 		for _, c := range word {
 			disguised += rapid.SampledFrom([]string{

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestWideRangesAreNotFolded(t *testing.T) {
@@ -30,7 +32,7 @@ func TestWideRangesAreNotFolded(t *testing.T) {
 func TestUnfoldedPatternsMatchTheSame(t *testing.T) {
 	t.Parallel()
 	tokens := rapid.SliceOfN(rapid.SampledFrom(strings.Fields(`[ ] ^ \] \\ \- A b A-C é \W \d \pL [:upper:] \x41 \Q \E + ( ) |`)), 0, 4)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		draw := func() string { return strings.Join(tokens.Draw(t, "tokens"), "") }
 		source := draw() + "[" + draw() + rapid.SampledFrom([]string{"一-龥", `!-\x{2fff}`}).Draw(t, "range") + draw() + "]" + draw()
 		rewritten, rewriteErr := unfoldWideRanges(source)

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/rules/schedule"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -139,7 +140,7 @@ func expectText(t rapid.TB, text, want string) {
 func TestTextsStayText(t *testing.T) {
 	expectText(t, "a\r\nEND:VEVENT\rBEGIN:VEVENT\u2028b\x00\x1b", "a\nEND:VEVENT\nBEGIN:VEVENT\nb")
 	parts := []string{"\n", `\`, "n", ";", ",", ":", `"`, " ", "\t", "<b>", "é", "🚣", "BEGIN:VALARM", strings.Repeat(" ", 80)}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(parts), 40, 200).Draw(t, "parts"), "")
 		expectText(t, text, text)
 	})

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -124,7 +125,7 @@ func TestExceptions(t *testing.T) {
 
 func TestRepeatsKeepLocalTimeFromAnyPoint(t *testing.T) {
 	zones := []string{paris, newYork, "Australia/Lord_Howe", "America/Santiago", "Pacific/Kiritimati", "Pacific/Pago_Pago"}
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		wall := time.Date(2027, 1, rapid.IntRange(1, 1500).Draw(t, "day"), rapid.IntRange(4, 23).Draw(t, "hour"), 30, 0, 0, time.UTC)
 		n, days := rapid.IntRange(1, 4).Draw(t, "interval"), rapid.SliceOfN(rapid.IntRange(0, 6), 0, 7).Draw(t, "weekdays")
 		for _, repeat := range []*protocol.Repeat{

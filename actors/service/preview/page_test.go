@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -114,7 +115,7 @@ func TestParsersOnAnyInput(t *testing.T) {
 		`<link type="application/json+oembed" href="`, `">`, `<title>`, `</title>`, `<meta charset="utf-16">`, `<script>`, `&#0;`,
 		"\xff", "\x00", "HTTP://", "data:", strings.Repeat("long ", 200),
 	}))
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		text := strings.Join(rapid.SliceOf(piece).Draw(r, "pieces"), "")
 		checkMetadata(r, parsePage([]byte(text), "text/html", pageURL))
 		answer, _ := json.Marshal(map[string]string{"title": text, "author_name": text, "thumbnail_url": text})
@@ -124,7 +125,7 @@ func TestParsersOnAnyInput(t *testing.T) {
 
 func TestTitleSurvivesEscaping(t *testing.T) {
 	t.Parallel()
-	rapid.Check(t, func(r *rapid.T) {
+	testenv.Check(t, func(r *rapid.T) {
 		title := rules.FitLine(rapid.String().Draw(r, "title"), protocol.MaxEmbedTitle)
 		page := `<meta property="og:title" content="` + html.EscapeString(title) + `">`
 		answer, _ := json.Marshal(map[string]string{"title": html.EscapeString(title)})

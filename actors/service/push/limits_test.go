@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -115,6 +116,7 @@ func await[T any](t *testing.T, what string, c <-chan T) (v T) {
 
 // TestUnresponsiveEndpoints has a user whose endpoints do not answer. Deliveries to other users must not wait for them.
 func TestUnresponsiveEndpoints(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	arrived, release := make(chan struct{}, 20), make(chan struct{})
 	p := newTestSender(t, func(w http.ResponseWriter, _ *http.Request) {
@@ -151,6 +153,7 @@ func TestUnresponsiveEndpoints(t *testing.T) {
 // TestSlowEndpointPauses checks that a slow endpoint gets no messages for slowPause, whether or not it answered in
 // the end.
 func TestSlowEndpointPauses(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for name, answers := range map[string]bool{"answers": true, "does not answer": false} {
 		t.Run(name, func(t *testing.T) {
@@ -198,6 +201,7 @@ func (c *onlineCluster) Ask(context.Context, string, string, any) (any, error) {
 // TestActiveUser delivers a notification to a user who seems active. The delivery is postponed and repeated,
 // because the user may have put the device away just before.
 func TestActiveUser(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	for _, tt := range []struct {
 		name   string
@@ -238,6 +242,7 @@ func TestActiveUser(t *testing.T) {
 // TestActiveUserAndReplies delivers notifications of a reply in a thread. For an active user it is not
 // postponed, because reading the reply would not mark the notification as read.
 func TestActiveUserAndReplies(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	p, accepted := newCountingSender(t)
 	cluster := &onlineCluster{}
@@ -256,6 +261,7 @@ func TestActiveUserAndReplies(t *testing.T) {
 // TestSubscriptionWithoutUsableKeys delivers to three browsers, two of which have invalid keys. Their
 // subscriptions are deleted.
 func TestSubscriptionWithoutUsableKeys(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	p, accepted := newCountingSender(t)
 	ada := p.user("ada", 3)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/protocol"
@@ -38,6 +39,7 @@ func (*statementCounter) TraceBatchEnd(context.Context, *pgx.Conn, pgx.TraceBatc
 // Of 12,000 members with a browser each, 10,000 are interested in an event. All but 100 of those have quiet hours, which
 // saves the test their encryption but no statement. One push fails.
 func TestRemindCrowd(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	const interested, awake, maxPerThousand = 10_000, 100, 25
 	var requests atomic.Int64

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -75,7 +76,7 @@ func fitsAnAccount(p protocol.SSOProfile) bool {
 }
 
 func TestEveryProfileFitsAnAccount(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		claims := Claims{"email_verified": true}
 		for _, name := range []string{"preferred_username", "name", "email"} {
 			claims[name] = rapid.String().Draw(t, name)
@@ -87,7 +88,7 @@ func TestEveryProfileFitsAnAccount(t *testing.T) {
 }
 
 func TestNestedClaimsAreFound(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		path := rapid.SliceOfN(rapid.StringMatching(`[ab.]{0,4}`), 1, 6).Draw(t, "path")
 		var claim any = "yes"
 		for i := range path {

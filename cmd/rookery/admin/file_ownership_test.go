@@ -10,6 +10,7 @@ import (
 
 // TestServerUser: the owner of the data directory is the user of the server, unless root only provides the volume.
 func TestServerUser(t *testing.T) {
+	testenv.Part(t, "packages")
 	t.Parallel()
 	testenv.Root(t) // to give files to another user
 	const root, server = 0, 10001

@@ -134,6 +134,7 @@ func TestEnvironmentKeepsTheOperators(t *testing.T) {
 }
 
 func TestOtherUsersGetNoPasswordAndChangeNothing(t *testing.T) {
+	testenv.Part(t, "packages")
 	testenv.Program(t, "python3")
 	defer syscall.Umask(syscall.Umask(0))
 	const script = `dir=${PYTHONPATH%%/preload*} login=${HTTPS_PROXY%@*}

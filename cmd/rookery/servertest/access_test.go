@@ -220,6 +220,7 @@ func (a *accessTest) request(t *testing.T, attempt accessAttempt) map[string]any
 // TestObjectAccess sends every request with ids that the caller may not use. The server must refuse
 // each request and change nothing.
 func TestObjectAccess(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	rows := readMatrix(t)
 	exceptions := readExceptions(t, rows)

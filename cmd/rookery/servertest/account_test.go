@@ -12,12 +12,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestAccount changes and resets the password of an account, exports its data and deletes it.
 func TestAccount(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--rate-limits", "off", "--database-url", pgtest.New(t).Pool().Config().ConnString())
 	ctx := within(t)

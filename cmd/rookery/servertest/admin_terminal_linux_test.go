@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -68,6 +69,7 @@ func (n *node) typeAnswers(t *testing.T, answers []string, args ...string) (out 
 
 // TestCommandsAskOnTerminal sets a password and confirms a deletion at a terminal.
 func TestCommandsAskOnTerminal(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	ctx := within(t)

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -31,7 +32,7 @@ func (n *node) command(args ...string) *exec.Cmd {
 	if flags < 0 {
 		flags = len(args)
 	}
-	return exec.CommandContext(within(n.t), binary, slices.Insert(slices.Clone(args), flags, n.args...)...)
+	return exec.CommandContext(within(n.t), testenv.Server(n.t), slices.Insert(slices.Clone(args), flags, n.args...)...)
 }
 
 // admin runs a command on the machine of the node.
@@ -68,6 +69,7 @@ func (n *node) refuse(exitCode int, want string, args ...string) {
 // TestUserCommands runs the commands beside a running server, and with the server stopped. They must have the same
 // effects.
 func TestUserCommands(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	ctx := within(t)
@@ -142,6 +144,7 @@ func TestUserCommands(t *testing.T) {
 // TestOwnerForgotPassword: the only owner forgot his password. A command makes a link for a new one, and ends all logins,
 // which may be those of a thief.
 func TestOwnerForgotPassword(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	ctx := within(t)
@@ -180,6 +183,7 @@ func TestOwnerForgotPassword(t *testing.T) {
 
 // TestCommandsInWrongPlaces: commands without a server, an owner or its data say so, and change nothing.
 func TestCommandsInWrongPlaces(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
@@ -200,6 +204,7 @@ func TestCommandsInWrongPlaces(t *testing.T) {
 
 // TestDrainCommand drains one of two nodes: its actors and clients move, requests to it still succeed.
 func TestDrainCommand(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2)
 	n := nodes[0]
@@ -254,6 +259,7 @@ func TestDrainCommand(t *testing.T) {
 
 // TestDoctor runs doctor beside a server and without it. It changes no file, and reports what the test has broken.
 func TestDoctor(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t)
 	if _, err := n.api().Setup(within(t)); err != nil {
@@ -297,6 +303,7 @@ func TestDoctor(t *testing.T) {
 
 // An instance without an owner does not list its nodes. Doctor must not conclude that the node is alone.
 func TestDoctorInNewCluster(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2)
 	if out := nodes[1].succeed("doctor"); !strings.Contains(out, "no owner yet") || !strings.Contains(out, "a node of --join answers") {

@@ -15,6 +15,7 @@ import (
 	"github.com/gobwas/ws"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -24,6 +25,7 @@ import (
 // upgrade, because clients retry then. It must refuse none after CONNECT, because clients do not
 // retry then. Then the node is drained and all clients connect to the other node.
 func TestAdmission(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const office, others = 560, 90 // the limit is 500 attempts per second and address
 	db := pgtest.URL(t)

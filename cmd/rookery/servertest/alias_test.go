@@ -3,12 +3,15 @@ package servertest
 import (
 	"fmt"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestDeletedAliasGroupLeavesHistory reads a page of old messages that mention an alias group, and
 // deletes the group. The page must not mention it any more, on either node. Only an owner of the
 // instance has read the page, who needs no permission for it.
 func TestDeletedAliasGroupLeavesHistory(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	nodes := stage.nodes
@@ -65,6 +68,7 @@ func (s *scene) countAliasMentions(t *testing.T, n *node, channel string) (count
 // group and a former member, and deletes both. The messages must not refer to them any more,
 // however many other conversations do.
 func TestDeletedReferencesLeaveDirectMessages(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	for name, others := range map[string]int{"few other mentions": 0, "many other mentions": 1500} {
 		t.Run(name, func(t *testing.T) { checkDeletedReferences(t, others) })

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -126,6 +127,7 @@ func (s *approvalScene) approve(force bool, ids ...protocol.AnyID) (d protocol.A
 
 // TestApplication follows a new account from a single-use invite to its first message.
 func TestApplication(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newApprovalScene(t)
 	code := s.invite(1)
@@ -164,6 +166,7 @@ func TestApplication(t *testing.T) {
 }
 
 func TestApplicantReachesNoOne(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newApprovalScene(t)
 	ada := s.register(unique("ada"), s.invite(100))
@@ -207,6 +210,7 @@ func TestApplicantReachesNoOne(t *testing.T) {
 }
 
 func TestWaysAroundTheApplication(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newApprovalScene(t)
 	code := s.invite(100)
@@ -242,6 +246,7 @@ func TestWaysAroundTheApplication(t *testing.T) {
 }
 
 func TestOtherCommunitiesCannotAdmit(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	stage := newStage(t, database, startCluster(t, database, 1)...)
@@ -255,6 +260,7 @@ func TestOtherCommunitiesCannotAdmit(t *testing.T) {
 }
 
 func TestApplicationDecisions(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newApprovalScene(t)
 	code := s.invite(1)
@@ -307,6 +313,7 @@ func TestApplicationDecisions(t *testing.T) {
 }
 
 func TestApplicantCanLeave(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newApprovalScene(t)
 	code := s.invite(1)
@@ -327,6 +334,7 @@ func TestApplicantCanLeave(t *testing.T) {
 }
 
 func TestApplicationLimits(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newApprovalScene(t)
 	code := s.invite(100)
@@ -342,6 +350,7 @@ func TestApplicationLimits(t *testing.T) {
 }
 
 func TestIdleApplicantsAreDeleted(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newApprovalScene(t)
 	code := s.invite(100)

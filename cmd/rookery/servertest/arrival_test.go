@@ -10,6 +10,7 @@ import (
 
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -99,6 +100,7 @@ func (m move) awaitRow(sql string, args ...any) {
 }
 
 func TestArrival(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	m := startMove(t)
 	newcomer := fake.IDAt(200)
@@ -157,6 +159,7 @@ func TestArrival(t *testing.T) {
 }
 
 func TestOwnerArrives(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	m := startMove(t)
 	expectOwner := func(want string) {
@@ -206,6 +209,7 @@ func (m move) checkCards() {
 }
 
 func TestImportGuildByCommand(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s, tokenFile := fake.Start(fake.Sample()), filepath.Join(t.TempDir(), "token")
 	defer s.Close()

@@ -1,6 +1,10 @@
 package servertest
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+)
 
 const (
 	auditLog    = "GET /api/audit-log/community/$our_community?"
@@ -13,6 +17,7 @@ func auditedMessage(channel string) string {
 }
 
 func TestAuditLogHasWhoWhatAndWhy(t *testing.T) {
+	testenv.Part(t, "server")
 	const role, webhook = "/api/roles/community/$our_community/$our_role", "/api/channels/$our_general/webhooks"
 	newManagedGuild(t).run([]manageStep{
 		{"founder", newestAudit, "", "200; entries.0.kind=bot.add; entries.0.actorId=$our_founder; entries.0.userId=$our_plain"},
@@ -48,6 +53,7 @@ func TestAuditLogHasWhoWhatAndWhy(t *testing.T) {
 }
 
 func TestAuditLogOfMessages(t *testing.T) {
+	testenv.Part(t, "server")
 	newManagedGuild(t).run([]manageStep{
 		{"target", "POST /api/messages", auditedMessage("general"), "201; @our_own=id"},
 		{"target", "POST /api/messages", auditedMessage("general"), "201; @our_one=id"},
@@ -66,6 +72,7 @@ func TestAuditLogOfMessages(t *testing.T) {
 
 // The bot "manager" lists the hidden channel without reading it, and the witness may only read the log.
 func TestAuditLogHidesChannels(t *testing.T) {
+	testenv.Part(t, "server")
 	const isHidden = "200; entries.0.hidden=true; entries.0.actorId=$our_founder; entries.0.channelId=; entries.0.targetId=; " +
 		"entries.0.targetName=; entries.0.userId=; entries.0.reason=; entries.0.changes=[]; names={}"
 	const roles, webhooks = "POST /api/roles/community/$our_community", "/api/channels/$our_general/webhooks"

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -82,6 +83,7 @@ func saying(text string) string {
 func sayingIn(channel, text string) string { return `"channelId":"$` + channel + `",` + saying(text) }
 
 func TestAutoModBlocksEveryPath(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTest(t)
 	a.must(a.member, "message.edit", `"id":"$ownDirect",`+saying("scam"))
 	a.must(a.member, "message.send", sayingIn("general", "the channel now caches that there is no rule"))
@@ -123,6 +125,7 @@ func TestAutoModBlocksEveryPath(t *testing.T) {
 }
 
 func TestAutoModExemptions(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTest(t)
 	a.setRule(blocksScams + `,"exemptRoleIds":["$role"],"exemptChannelIds":["$private"]`)
 	scam := sayingIn("general", "scam")
@@ -151,6 +154,7 @@ func TestAutoModExemptions(t *testing.T) {
 }
 
 func TestAutoModChecksAdminBots(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTestAs(t, 'B')
 	const checksBots, exemptsBot = blocksScams + `,"checkBots":true`, `,"exemptRoleIds":["$botRole"]`
 	scam := sayingIn("general", "scam")
@@ -169,6 +173,7 @@ func TestAutoModChecksAdminBots(t *testing.T) {
 }
 
 func TestAutoModAlertsAndTimesOut(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTest(t)
 	a.setRule(`"kind":"LINKS","alert":true`)
 	a.must(a.member, "message.send", sayingIn("general", "[look](<https://a.invalid>)"))
@@ -189,6 +194,7 @@ func TestAutoModAlertsAndTimesOut(t *testing.T) {
 }
 
 func TestAutoModStopsSimultaneousRepeats(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTest(t)
 	a.setRule(`"kind":"REPEATS","limit":2,"block":true`)
 	var sends sync.WaitGroup
@@ -214,6 +220,7 @@ func TestAutoModStopsSimultaneousRepeats(t *testing.T) {
 
 // With a rule on repeats, every message waits for the community, so many are waiting whenever permissions change.
 func TestWaitingMessagesSurviveAChangeOfRules(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTest(t)
 	api := a.stage.nodes[1].api().WithToken(a.token)
 	a.setRule(`"kind":"REPEATS","limit":2,"block":true`)
@@ -232,6 +239,7 @@ func TestWaitingMessagesSurviveAChangeOfRules(t *testing.T) {
 }
 
 func TestAutoModCoversNames(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTest(t)
 	reader := dialNative(t, a.stage.nodes[0], a.token)
 	reader.awaitEvent("ready")
@@ -264,6 +272,7 @@ func TestAutoModCoversNames(t *testing.T) {
 
 // TestAutoModHidesChannels lets the member edit rules, but not see the hidden channel.
 func TestAutoModHidesChannels(t *testing.T) {
+	testenv.Part(t, "server")
 	a := newAutoModTest(t)
 	target := dialNative(t, a.stage.nodes[0], a.stage.token(t, a.id("target"), newID()))
 	target.awaitEvent("ready")

@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestAvailabilityAndMutes has an owner and bob at two nodes.
 func TestAvailabilityAndMutes(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2)
 	setup, err := nodes[0].api().Setup(within(t))

@@ -15,6 +15,7 @@ import (
 
 // TestBackupThatOnlyRootCanRead: root has copied a backup into its home on a new machine, where the server runs as nobody.
 func TestBackupThatOnlyRootCanRead(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	testenv.Root(t) // to give files to another user
 	const nobody = 65534
@@ -24,7 +25,7 @@ func TestBackupThatOnlyRootCanRead(t *testing.T) {
 	if err := errors.Join(
 		os.Chmod(filepath.Dir(machine), 0o711), os.Chmod(machine, 0o711), os.Mkdir(home, 0o700),
 		os.CopyFS(copied, os.DirFS("../../../persistence/backup/testdata/7659a20f-scheduled")),
-		exec.Command("chmod", "-R", "go=", copied).Run(), exec.Command("cp", binary, program).Run(),
+		exec.Command("chmod", "-R", "go=", copied).Run(), exec.Command("cp", testenv.Server(t), program).Run(),
 		os.Mkdir(data, 0o711), os.WriteFile(secrets, []byte("{}"), 0o600),
 		os.Chown(data, nobody, nobody), os.Chown(secrets, nobody, nobody),
 	); err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
@@ -27,10 +28,11 @@ func newBackupKey(t *testing.T) (key *age.X25519Identity, file string) {
 }
 
 func TestEncryptedBackups(t *testing.T) {
+	testenv.Part(t, "server")
 	bucket, _ := s3test.Start(t)
 	key, keyFile := newBackupKey(t)
 	_, wrongFile := newBackupKey(t)
-	mistake := exec.CommandContext(within(t), binary, "config", "--data", t.TempDir(), "--backup-encrypt-to", key.String())
+	mistake := exec.CommandContext(within(t), testenv.Server(t), "config", "--data", t.TempDir(), "--backup-encrypt-to", key.String())
 	out, err := mistake.CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "private key") || strings.Contains(string(out), key.String()[16:]) {
 		t.Errorf("with the private key as the setting: %v %s", err, out)
@@ -68,6 +70,7 @@ func TestEncryptedBackups(t *testing.T) {
 
 // TestArchivesStayEncrypted runs rookery backup where only the database knows that the server encrypts its backups.
 func TestArchivesStayEncrypted(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	key, keyFile := newBackupKey(t)
 	database, archive := pgtest.URL(t), filepath.Join(t.TempDir(), "archive")
@@ -80,7 +83,7 @@ func TestArchivesStayEncrypted(t *testing.T) {
 		args = append([]string{"backup"}, args...)
 		runCommand(t, append(args, archive)...)
 		file, fileErr := os.ReadFile(archive)
-		output, outputErr := exec.CommandContext(within(t), binary, append(args, "-")...).Output()
+		output, outputErr := exec.CommandContext(within(t), testenv.Server(t), append(args, "-")...).Output()
 		if err := errors.Join(fileErr, outputErr); err != nil {
 			t.Fatalf("%s: %v", situation, err)
 		}

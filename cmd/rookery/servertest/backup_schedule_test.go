@@ -11,6 +11,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
@@ -36,6 +37,7 @@ func missScheduledTime(t *testing.T, n *node, database string) {
 }
 
 func TestRestoreScheduledBackupFromBucket(t *testing.T) {
+	testenv.Part(t, "server")
 	bucket, _ := s3test.Start(t)
 	bucket = strings.Replace(bucket, "?", "/nightly?", 1)
 	n := startNode(t, "--backup-to", bucket)
@@ -76,6 +78,7 @@ func (s *emailStage) ownerWithAddress(t *testing.T) *emailUser {
 }
 
 func TestFailedBackup(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	unmounted, metrics := filepath.Join(t.TempDir(), "unmounted"), freeAddr(t)
 	s := newEmailStage(t, "--backup-to", unmounted, "--metrics-listen", metrics)
@@ -97,6 +100,7 @@ func TestFailedBackup(t *testing.T) {
 }
 
 func TestOwnersActOnBackups(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newEmailStage(t, "--backup-to=")
 	owner := s.ownerWithAddress(t)
@@ -114,6 +118,7 @@ func TestOwnersActOnBackups(t *testing.T) {
 }
 
 func TestRestoreWithoutPool(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	to := t.TempDir()
 	n := startNode(t, "--database-url", pgtest.URL(t), "--backup-to", to)
@@ -132,6 +137,7 @@ func TestRestoreWithoutPool(t *testing.T) {
 }
 
 func TestDoctorAndBackups(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	to := filepath.Join(t.TempDir(), "unmounted")
 	n := startNode(t, "--database-url", pgtest.URL(t), "--backup-to", to)
@@ -161,6 +167,7 @@ func TestDoctorAndBackups(t *testing.T) {
 }
 
 func TestDeleteFormerBackups(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	former, current, databaseURL := t.TempDir(), t.TempDir(), pgtest.URL(t)
 	n := startNode(t, "--database-url", databaseURL, "--backup-to", former)
@@ -183,6 +190,7 @@ func TestDeleteFormerBackups(t *testing.T) {
 }
 
 func TestRestoreOptions(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	browser, certificate := startPushBrowser(t)
 	s := newEmailStage(t, "--push-private", "--jwt-secret", strings.Repeat("k", 40), "--backup-to", t.TempDir(),
@@ -237,6 +245,7 @@ func TestRestoreOptions(t *testing.T) {
 }
 
 func TestForgottenRetentionDeletesNothing(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t), "--backup-to", t.TempDir(), "--backup-keep-monthly", "6")
 	owner := n.api().WithToken(newAvatarTest(t, n).owner.Token)
@@ -257,6 +266,7 @@ func TestForgottenRetentionDeletesNothing(t *testing.T) {
 }
 
 func TestRestoredServerMissesItsKeys(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	key, _ := age.GenerateX25519Identity()
 	from, to, archive := pgtest.URL(t), pgtest.URL(t), filepath.Join(t.TempDir(), "archive")

@@ -26,6 +26,7 @@ import (
 // archive elsewhere. Everything that was acknowledged before the backup is there, all files are there, and the logins
 // are valid. The same works when the server is stopped.
 func TestBackupUnderLoad(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t)
 	w := newWorkload(t, n, 3)
@@ -83,7 +84,7 @@ func TestBackupUnderLoad(t *testing.T) {
 // expectCommandError runs a command of the program, which must fail and print want.
 func expectCommandError(t *testing.T, want string, args ...string) {
 	t.Helper()
-	out, err := exec.CommandContext(within(t), binary, args...).CombinedOutput()
+	out, err := exec.CommandContext(within(t), testenv.Server(t), args...).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), want) {
 		t.Errorf("rookery %s: got %v %s, want an error with %q", strings.Join(args, " "), err, out, want)
 	}
@@ -95,6 +96,7 @@ const releasedArchive = "../../../persistence/backup/testdata/1fa4d355.tar.zst"
 // TestBackupOnNewMachine restores a released archive into the database of a server that has started without a setup. Then
 // it backs that database up with the wrong storage. All commands go through a PgBouncer that knows no other database.
 func TestBackupOnNewMachine(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	empty := pgtest.Empty(t)
 	direct := empty.Pool().Config()
@@ -161,6 +163,7 @@ func TestBackupOnNewMachine(t *testing.T) {
 }
 
 func TestBackupKeepsArchiveOfAnotherServer(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n, archive := startNode(t, "--database-url", pgtest.URL(t)), filepath.Join(t.TempDir(), "archive")
 	runCommand(t, "backup", "--data", n.data, archive)
@@ -252,6 +255,7 @@ func expectFiles(t *testing.T, n *node) {
 
 // TestWrongOwner: a server that cannot use restored data says which command repairs them.
 func TestWrongOwner(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	testenv.Root(t) // to give files to another user
 	const nobody = 65534
@@ -267,7 +271,7 @@ func TestWrongOwner(t *testing.T) {
 		}
 	}
 	program := filepath.Join(filepath.Dir(data), "rookery") // nobody may not be able to reach the original
-	if out, err := exec.Command("cp", binary, program).CombinedOutput(); err != nil {
+	if out, err := exec.Command("cp", testenv.Server(t), program).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, out)
 	}
 	for _, dir := range []string{data, filepath.Join(data, "postgres")} {
@@ -283,7 +287,7 @@ func TestWrongOwner(t *testing.T) {
 		}
 	}
 	// Root must not take the database from the stopped server.
-	out, err := exec.CommandContext(within(t), binary, "backup", "--data", data, filepath.Join(t.TempDir(), "archive")).CombinedOutput()
+	out, err := exec.CommandContext(within(t), testenv.Server(t), "backup", "--data", data, filepath.Join(t.TempDir(), "archive")).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "run this command as that user (sudo -u nobody)") {
 		t.Errorf("a backup by root: %v %s", err, out)
 	}

@@ -277,6 +277,7 @@ func (s *badgeSimulation) verifyDevices() {
 // changes a badge. Each device, which counts by events, must show the badges of a client that has
 // just connected. ROOKERY_TEST_SEED repeats a failure.
 func TestBadges(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	seed := testSeed(t)
 	// A round mostly waits for read positions to be stored, so several clusters take little longer than one.

@@ -31,6 +31,7 @@ import (
 // TestBadInput sends changed requests, forged tokens and broken frames. The server must never answer
 // with a 5xx, never panic, change nothing when it refuses, and release all memory and goroutines.
 func TestBadInput(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, defaultGOGC, "--database-url", database)

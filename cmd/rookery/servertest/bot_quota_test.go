@@ -3,10 +3,12 @@ package servertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestBotsShareTheQuotaOfTheirOwner(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newCommunity(t, personaOf('A'))

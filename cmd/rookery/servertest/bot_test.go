@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/gif/giftest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
@@ -55,6 +56,7 @@ func expectTokenStatus(t *testing.T, stage *stage, token string, want int) {
 
 // TestBotToken has a bot's token end in every way, while the bot is connected to both nodes.
 func TestBotToken(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	stage := sharedStage(t)
 	admin := stage.nodes[0].api().WithToken(stage.newCommunity(t, personaOf('O')).token)
@@ -108,6 +110,7 @@ func TestBotToken(t *testing.T) {
 }
 
 func TestBotAccount(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	stage := sharedStage(t)
 	s := newMembershipTest(t, stage)
@@ -180,6 +183,7 @@ func TestBotAccount(t *testing.T) {
 
 // TestBotEmbeds sends an embed whose picture the server fetches, and edits it.
 func TestBotEmbeds(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database, "--link-previews", "on", "--outbound-allow", "127.0.0.1", "--outbound-deny", "0.0.0.0/0,::/0")

@@ -5,11 +5,13 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestAPIReferenceInBrowser follows a link to an entry of /api-docs on a phone, filters the entries, and opens all of them.
 func TestAPIReferenceInBrowser(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	tab, closeTab := chromedp.NewContext(startChromium(t))

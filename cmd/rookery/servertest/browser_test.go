@@ -81,6 +81,7 @@ func (p *page) expectLines(want ...string) {
 // loses its connection for a moment and must miss no message. Then one page uploads a file that the
 // other downloads.
 func TestBrowser(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	files := httptest.NewServer(http.FileServer(http.Dir("testdata/client")))
 	defer files.Close()

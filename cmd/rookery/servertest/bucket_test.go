@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/cloudtest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -17,6 +18,7 @@ import (
 )
 
 func TestAdviceForBucket(t *testing.T) {
+	testenv.Part(t, "server")
 	bucket, _ := s3test.Start(t)
 	_, store, _ := strings.Cut(bucket, "endpoint=")
 	const options = "?region=us-east-1&endpoint=http://store.test"
@@ -40,7 +42,7 @@ func TestAdviceForBucket(t *testing.T) {
 
 // TestCloudBuckets keeps files and backups in a bucket, and restores a scheduled backup and an archive into empty folders of it.
 func TestCloudBuckets(t *testing.T) {
-	skipUnlessSoak(t)
+	testenv.Part(t, "long")
 	cloudtest.Run(t, func(t *testing.T, url string) {
 		bucket, options, _ := strings.Cut(url, "?")
 		backups := bucket + "/backups?" + options

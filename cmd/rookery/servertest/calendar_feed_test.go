@@ -10,10 +10,12 @@ import (
 	"github.com/emersion/go-ical"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestCalendarFeedFollowsEvents(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	s := stage.newCommunity(t, personaOf('A'))
@@ -54,6 +56,7 @@ func TestCalendarFeedFollowsEvents(t *testing.T) {
 
 // The first date is moved and then held, the second is skipped, and then the series gets another time.
 func TestCalendarFeedKeepsPastDates(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	s := stage.newCommunity(t, personaOf('A'))
@@ -80,6 +83,7 @@ func TestCalendarFeedKeepsPastDates(t *testing.T) {
 }
 
 func TestCalendarFeedEnds(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	n, owner := stage.nodes[0], stage.newOwner(t)

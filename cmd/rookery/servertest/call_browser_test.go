@@ -17,6 +17,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -100,6 +101,7 @@ const firefoxOnLinux = "Mozilla/5.0 (X11; Linux x86_64; rv:146.0) Gecko/20100101
 // and after all nodes are restarted. The test is not parallel, because browsers that encode video
 // take all CPU time of a small machine.
 func TestCallInBrowsers(t *testing.T) {
+	testenv.Part(t, "media")
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2, "--livekit-url", "", "--voice", "on")
 	s := newCallScene(t, nodes)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
@@ -128,6 +129,7 @@ const noRecording = "No active replay buffer session found. Start screen sharing
 
 // TestCapture makes clips of a recording, through the node that records and through the other one.
 func TestCapture(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	database := pgtest.URL(t)
@@ -342,6 +344,7 @@ func (s *studio) countClips(t *testing.T, database string) (n int) {
 
 // TestCaptureToBucket stores clips in an S3 bucket. A refused capture must leave no file there.
 func TestCaptureToBucket(t *testing.T) {
+	testenv.Part(t, "media")
 	mediatest.RequireFFmpeg(t)
 	bucket, dir := s3test.Start(t)
 	database := pgtest.URL(t)
@@ -372,6 +375,7 @@ func TestCaptureToBucket(t *testing.T) {
 // TestCaptureLimit expects that the server counts captures by address, not by user, and counts
 // those over a socket too.
 func TestCaptureLimit(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t), "--rate-limits", "on")
 	owner, err := n.api().Setup(within(t))

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -39,6 +40,7 @@ func writeSelfSigned(t *testing.T, path string, daysLeft int) {
 
 // Beside a running server, doctor judges the certificates that the server has loaded, and otherwise those in the files.
 func TestDoctorAndCertificates(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	https, cluster, database := filepath.Join(t.TempDir(), "a"), filepath.Join(t.TempDir(), "b"), filepath.Join(t.TempDir(), "c")
 	writeSelfSigned(t, https, -1)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -17,6 +18,7 @@ const (
 )
 
 func TestCleanup(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)

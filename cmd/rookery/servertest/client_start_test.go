@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -26,6 +27,7 @@ type clientStart struct {
 // TestClientStart performs as a community member what a client does when it starts: it loads the
 // user's communities and conversations, the member list, messages with reactions, and pictures.
 func TestClientStart(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)

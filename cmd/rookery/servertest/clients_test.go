@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestClients connects clients of the stock socket.io-client package to three nodes. Each change must
 // reach the other clients once, and in the same order.
 func TestClients(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	c := newClientTest(t)
 	t.Run("presence", c.testPresence)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
@@ -127,6 +128,7 @@ func (c *clipTest) message(t *testing.T, user directUser, id protocol.MessageID)
 
 // TestClips lists, publishes, shares and deletes clips, with users on two nodes.
 func TestClips(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	c := newClipTest(t, sharedStage(t))
 	c.testLibrary(t)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -16,6 +17,7 @@ const longerThanExclusion = 13 * time.Second
 
 // TestClusterKeepsItsNodes stops Postgres, and later pauses all nodes as an overloaded machine does. No node may be put out.
 func TestClusterKeepsItsNodes(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	pg := pgtest.NewServer(t)
 	nodes := startCluster(t, pg.URL(), 3)
@@ -58,6 +60,7 @@ func TestClusterKeepsItsNodes(t *testing.T) {
 
 // TestClusterCrash kills a node, whose users must go offline. Then it kills the others, and all must start without help.
 func TestClusterCrash(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 3)

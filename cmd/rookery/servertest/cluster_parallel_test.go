@@ -7,11 +7,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestNodesStartAndStopTogether does what Kubernetes does with the podManagementPolicy Parallel, beginning with an empty database.
 func TestNodesStartAndStopTogether(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	database, files := pgtest.Empty(t).Pool().Config().ConnString(), t.TempDir()
 	seeds := []string{freeAddr(t), freeAddr(t), freeAddr(t)}

@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -31,6 +32,7 @@ func startWaiting(t *testing.T, rival string, args ...string) (n *node, listenin
 
 // TestSecondServerWaits follows a server through a crash, an overlapping deployment, and scaling up.
 func TestSecondServerWaits(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	url, files := pgtest.URL(t), t.TempDir()
 	stop := func(n *node) {
@@ -60,6 +62,7 @@ func TestSecondServerWaits(t *testing.T) {
 }
 
 func TestReplacedServerExits(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	url := pgtest.URL(t)
 	first := startNode(t, "--database-url", url)
@@ -76,6 +79,7 @@ func TestReplacedServerExits(t *testing.T) {
 }
 
 func TestWaitsForPreviousRelease(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	url := pgtest.Empty(t).Pool().Config().ConnString()
 	old := startNode(t, programPrefix+previousProgram(t), "--database-url", url)
@@ -86,6 +90,7 @@ func TestWaitsForPreviousRelease(t *testing.T) {
 
 // A single server can skip releases. Those up to 1.0.0 don't register, so only the names of their sessions reveal them.
 func TestWaitsForUnregisteredServer(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	url := pgtest.URL(t)
 	old := connectDatabase(t, url+"&application_name=rookery/9f3a61c0")

@@ -9,12 +9,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestLongWaiterYields restarts the real server beside the machine that it has moved from.
 func TestLongWaiterYields(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	url, addr := pgtest.URL(t), freeAddr(t)
 	old := startNode(t, "--database-url", url, "--listen", addr, "--node-name", "old")
@@ -63,6 +65,7 @@ func TestLongWaiterYields(t *testing.T) {
 }
 
 func TestWaiterDoesNotMigrate(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	const oldSchema = 191
 	db := pgtest.Empty(t)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -13,6 +14,7 @@ import (
 // TestConsole kills a node while people write in channels on all nodes. The console of another node must show that the
 // node failed, and that the others took over its channels.
 func TestConsole(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	ctx, database := within(t), pgtest.URL(t)
 	holm := joinCluster(t, database, nil, "--node-name", "Holm")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -21,6 +22,7 @@ type conventionsTest struct {
 
 // TestConventions checks the rules of the contract that hold for all requests.
 func TestConventions(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--rate-limits", "on", "--database-url", pgtest.New(t).Pool().Config().ConnString())
 	owner, err := n.api().Setup(within(t))

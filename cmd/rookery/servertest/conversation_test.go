@@ -304,6 +304,7 @@ func (s *messageSimulation) reconnect(i int, n *node) {
 // reconnect and a node restarts. Every client, which applies events, must show and find what a new
 // client does. ROOKERY_TEST_SEED repeats a failure.
 func TestConversations(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	rounds := testenv.Size(2, 60)
 	seed := testSeed(t)

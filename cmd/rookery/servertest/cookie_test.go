@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestTwoInstances logs one browser in to two instances on the same host. Cookies ignore the port,
 // so the instances must use different names.
 func TestTwoInstances(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	jar, err := cookiejar.New(nil)
 	if err != nil {

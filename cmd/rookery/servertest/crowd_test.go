@@ -8,6 +8,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -28,6 +29,7 @@ func (s *scene) connectAs(t *testing.T, n *node, user string, hello map[string]a
 }
 
 func TestEventsDescribeSender(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	s := stage.newCommunity(t, personaOf('A'))
@@ -65,6 +67,7 @@ func TestEventsDescribeSender(t *testing.T) {
 }
 
 func TestLargeCommunity(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -37,6 +38,7 @@ func (n *node) expectDoctorProblem(t *testing.T, want string) {
 
 // TestPostgresUpdate replaces the program files of the embedded Postgres while clients send messages.
 func TestPostgresUpdate(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	installed := pgtest.CopyInstallation(t)
 	n := startNode(t, variablePrefix+"PATH="+installed.Path())
@@ -55,6 +57,7 @@ func TestPostgresUpdate(t *testing.T) {
 
 // TestDatabaseThatRefusesWrites: readiness and doctor report a database that still answers queries.
 func TestDatabaseThatRefusesWrites(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database)
@@ -72,6 +75,7 @@ func TestDatabaseThatRefusesWrites(t *testing.T) {
 
 // TestRoleWithoutCreate: a role that may not create schemas is told what it lacks, and then works.
 func TestRoleWithoutCreate(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.Empty(t).Pool().Config().ConnString()
 	db := connectDatabase(t, database)
@@ -97,6 +101,7 @@ func TestRoleWithoutCreate(t *testing.T) {
 
 // TestWaitsForDatabase starts two servers before their database. One is stopped while it waits, the other one starts.
 func TestWaitsForDatabase(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	postgres := pgtest.NewServer(t)
 	postgres.Stop()

@@ -3,11 +3,13 @@ package servertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // The archive has an older schema, which the first start migrates.
 func TestRestorePausesRetention(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database)

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 func TestDiscordAdministratorHasEveryBit(t *testing.T) {
+	testenv.Part(t, "bots")
 	all := fmt.Sprint(discord.AllPermissions)
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "GET /users/@me/guilds", "", "200; 0.permissions=" + all},
@@ -17,6 +19,7 @@ func TestDiscordAdministratorHasEveryBit(t *testing.T) {
 }
 
 func TestDiscordPinNotices(t *testing.T) {
+	testenv.Part(t, "bots")
 	const newest = "GET /channels/$general/messages?limit=1"
 	newManagedGuild(t).run([]manageStep{
 		{"plain", "POST /channels/$general/messages", `{"content":"one"}`, "200; @one=id"},
@@ -37,6 +40,7 @@ func TestDiscordPinNotices(t *testing.T) {
 }
 
 func TestDiscordReplyReopensThread(t *testing.T) {
+	testenv.Part(t, "bots")
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "POST /channels/$general/threads", `{"name":"Tides","type":11}`, "201; @thread=id"},
 		{"manager", "PATCH /channels/$thread", `{"archived":true}`, "200; thread_metadata.archived=true"},
@@ -51,6 +55,7 @@ func TestDiscordReplyReopensThread(t *testing.T) {
 }
 
 func TestDiscordKeepsAcceptedAnswer(t *testing.T) {
+	testenv.Part(t, "bots")
 	newManagedGuild(t).run([]manageStep{
 		{"plain", "POST /channels/$forum/threads", `{"name":"Crash","message":{"content":"It fell"}}`, "201; @post=id"},
 		{"founder", "GET /api/messages/channel/$our_forum", "", "200; @our_post=messages.0.id"},
@@ -70,6 +75,7 @@ func TestDiscordKeepsAcceptedAnswer(t *testing.T) {
 }
 
 func TestDiscordLogsOverwrites(t *testing.T) {
+	testenv.Part(t, "bots")
 	const log = "GET /guilds/$guild/audit-logs?action_type="
 	g := newManagedGuild(t)
 	for _, tt := range []struct{ in, of, kind, roleName string }{

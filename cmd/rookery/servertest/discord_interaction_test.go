@@ -8,6 +8,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -39,6 +40,7 @@ func (it *interactionTest) discord(method, path, body string) gjson.Result {
 
 // TestDiscordInteractions has the gateway on one node, and sends the answers to the other.
 func TestDiscordInteractions(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	it := newInteractionTest(t)
 	it.vars["token"] = "none yet"

@@ -16,6 +16,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -123,6 +124,7 @@ func (g *managedGuild) run(steps ...manageStep) {
 }
 
 func TestDiscordManagesRoles(t *testing.T) {
+	testenv.Part(t, "bots")
 	const roles, member = "/guilds/$guild/roles", "/guilds/$guild/members/$witness"
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "POST " + roles, `{"name":"Red 🎈","color":16711680,"permissions":"0"}`, "200; @red=id; name=Red 🎈; color=16711680; hoist=false; permissions=0"},
@@ -159,6 +161,7 @@ func TestDiscordManagesRoles(t *testing.T) {
 }
 
 func TestDiscordManagesMembers(t *testing.T) {
+	testenv.Part(t, "bots")
 	const member, admin, bans = "/guilds/$guild/members/$witness", "/guilds/$guild/members/$founder", "/guilds/$guild/bans"
 	const log = "GET /guilds/$guild/audit-logs"
 	g := newManagedGuild(t)
@@ -205,6 +208,7 @@ func TestDiscordManagesMembers(t *testing.T) {
 }
 
 func TestDiscordManagesChannels(t *testing.T) {
+	testenv.Part(t, "bots")
 	const channels, hide = "/guilds/$guild/channels", `{"id":"$guild","type":0,"deny":"1024"}`
 	const ticket = `{"name":"Ticket 🎫","topic":"Help","parent_id":"$first","permission_overwrites":[` + hide + `,{"id":$target,"type":1,"allow":68608}]}`
 	const find, everyone = `GET /api/channels/community/$our_community`, `permission_overwrites.#(id=="$guild")`
@@ -251,6 +255,7 @@ func TestDiscordManagesChannels(t *testing.T) {
 }
 
 func TestDiscordOverwriteTransitions(t *testing.T) {
+	testenv.Part(t, "bots")
 	g := newManagedGuild(t)
 	type state struct{ allow, deny discord.Permissions }
 	const send, react = discord.SendMessages, discord.AddReactions
@@ -280,6 +285,7 @@ func TestDiscordOverwriteTransitions(t *testing.T) {
 }
 
 func TestDiscordKeepsPrivateChannelsPrivate(t *testing.T) {
+	testenv.Part(t, "bots")
 	newManagedGuild(t).run([]manageStep{
 		{"founder", "POST /api/channel-membership", `{"channelId":"$our_hidden","userId":"$our_manager"}`, "201"},
 		{"manager", "PUT /channels/$hidden/permissions/$witness", `{"type":1,"allow":"1024"}`, noPermission},
@@ -292,6 +298,7 @@ func TestDiscordKeepsPrivateChannelsPrivate(t *testing.T) {
 
 // TestDiscordManagesStickers starts with a member's sticker. In TestDiscordLibraries, bots upload their own.
 func TestDiscordManagesStickers(t *testing.T) {
+	testenv.Part(t, "bots")
 	const stickers, messages = "/guilds/$guild/stickers", "/channels/$general/messages"
 	g := newManagedGuild(t)
 	founder := uploader{t, sharedStage(t).nodes[0], strings.TrimPrefix(g.tokens["founder"], "Bearer ")}
@@ -323,6 +330,7 @@ func TestDiscordManagesStickers(t *testing.T) {
 }
 
 func TestDiscordManagesGuild(t *testing.T) {
+	testenv.Part(t, "bots")
 	const emojis = "/guilds/$guild/emojis"
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "PATCH /guilds/$guild", `{"name":"g-$guild","description":"Birds","icon":"$picture"}`, "200; name=g-$guild; description=Birds; @icon=icon"},
@@ -358,6 +366,7 @@ func TestDiscordManagesGuild(t *testing.T) {
 }
 
 func TestDiscordManagesPinsAndPolls(t *testing.T) {
+	testenv.Part(t, "bots")
 	const channel, secret = "/channels/$general", `{"channelId":"$our_hidden","attachments":[],"spans":[{"type":"PLAINTEXT","text":"secret"}]}`
 	const poll = `{"content":"Vote!","poll":{"question":{"text":"Tea?"},"duration":2.0,"answers":[{"poll_media":{"text":"Yes","emoji":{"name":"🍵"}}},{"poll_media":{"text":"No"}}]}}`
 	newManagedGuild(t).run([]manageStep{
@@ -390,6 +399,7 @@ func TestDiscordManagesPinsAndPolls(t *testing.T) {
 }
 
 func TestDiscordManagesThreads(t *testing.T) {
+	testenv.Part(t, "bots")
 	const channel, active, members = "/channels/$general", "GET /guilds/$guild/threads/active", "/channels/$thread/thread-members"
 	const text = `"attachments":[],"spans":[{"type":"PLAINTEXT","text":"unnamed"}]`
 	newManagedGuild(t).run([]manageStep{

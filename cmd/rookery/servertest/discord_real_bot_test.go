@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -23,6 +24,7 @@ import (
 // These are requests that published bots make.
 
 func TestGatewayVersion9HasContent(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	c := newObservedCommunity(t, discord.IntentGuilds|discord.IntentGuildMessages)
 	old := gatewaytest.Dial(t, c.stage.nodes[1].url(), "v=9&encoding=json")
@@ -35,6 +37,7 @@ func TestGatewayVersion9HasContent(t *testing.T) {
 }
 
 func TestGatewayAuditAndInviteEvents(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	const intents, entry = discord.IntentGuilds | discord.IntentGuildModeration | discord.IntentGuildInvites, "GUILD_AUDIT_LOG_ENTRY_CREATE guild_id=$Guild "
 	c := newObservedCommunity(t, intents|discord.IntentGuildMessages)
@@ -108,6 +111,7 @@ func grayPNG(t *testing.T) []byte {
 }
 
 func TestDiscordIDsAndLinks(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t), "MANAGE_WEBHOOKS")
 	vars, first := b.scene.vars, b.sayAsAdmin("first").ID.String()
@@ -157,6 +161,7 @@ func TestDiscordIDsAndLinks(t *testing.T) {
 }
 
 func TestBotAnswersForItsWebhook(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t), "MANAGE_WEBHOOKS")
 	gateway := connectTyped(t, b.node, b.token, discord.IntentGuilds)
@@ -179,6 +184,7 @@ func TestBotAnswersForItsWebhook(t *testing.T) {
 }
 
 func TestWebhookAvatarURL(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	var fetches atomic.Int32
 	picture, isSent := grayPNG(t), make(chan struct{})
@@ -211,6 +217,7 @@ func TestWebhookAvatarURL(t *testing.T) {
 }
 
 func TestBotRefusals(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t))
 	list := func() (lines []string) {

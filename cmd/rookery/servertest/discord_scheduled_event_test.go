@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -27,6 +28,7 @@ func (c *observedCommunity) withOrganizerBot(actions ...string) *discordCaller {
 }
 
 func TestDiscordEventEdits(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	c := newObservedCommunity(t, discord.IntentGuilds)
 	b := c.withOrganizerBot("MANAGE_EVENTS")
@@ -77,6 +79,7 @@ func TestDiscordEventEdits(t *testing.T) {
 }
 
 func TestDiscordEventOfHiddenChannel(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	c := newObservedCommunity(t, discord.IntentGuilds)
 	b := c.withOrganizerBot("MANAGE_EVENTS", "UPDATE_CHANNEL", "VIEW_MODERATION_LOGS")

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -39,6 +40,7 @@ func (b *discordCaller) history(channel, query string) string {
 }
 
 func TestDiscordReadsGuild(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t), "KICK_USER")
 	if app := discordCall[discord.Application](b, "GET", "/oauth2/applications/@me", ""); app.ID.String() != b.ids["bot"] || app.Owner.ID.String() != b.ids["me"] {
@@ -90,6 +92,7 @@ func TestDiscordReadsGuild(t *testing.T) {
 }
 
 func TestDiscordErrors(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t))
 	b.adminWrites("/api/messages", "hers", map[string]any{"channelId": b.scene.vars["general"]})
@@ -127,6 +130,7 @@ func TestDiscordErrors(t *testing.T) {
 }
 
 func TestDiscordMessages(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t), "DELETE_ANY_MESSAGE")
 	const text = "<@!$me> <@$target> `<@$founder>` <#$second> <:gone:5> <t:1700000000:R>"
@@ -202,6 +206,7 @@ func TestDiscordMessages(t *testing.T) {
 }
 
 func TestDiscordPages(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t))
 	var ids []discord.Snowflake
@@ -237,6 +242,7 @@ func TestDiscordPages(t *testing.T) {
 }
 
 func TestDiscordFiles(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t))
 	var form, picture bytes.Buffer

@@ -1,8 +1,13 @@
 package servertest
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+)
 
 func TestDiscordModeratesVoice(t *testing.T) {
+	testenv.Part(t, "bots")
 	const member, mutes, deafened = "PATCH /guilds/$guild/members/$witness", "GET /api/moderation/mutes/$our_community", "GET /api/moderation/deafened/$our_community"
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "POST /guilds/$guild/channels", `{"name":"Duo","type":2,"user_limit":2}`, "201; @duo=id; user_limit=2"},

@@ -25,6 +25,7 @@ import (
 // anything, and senders must get an error that suggests a retry. The server must recover when there is space again, even
 // if Postgres has crashed in between.
 func TestFullDisk(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	ctx := within(t)
 	disk := mountDisk(t, "200m")
@@ -88,6 +89,7 @@ func TestFullDisk(t *testing.T) {
 
 // TestUploadsLeaveReserve uploads until the server refuses. Chat and deleting must go on, and everyone must learn why.
 func TestUploadsLeaveReserve(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const total, reserve = 240 << 20, 60 << 20
 	data := mountDisk(t, strconv.Itoa(total))
@@ -137,6 +139,7 @@ func TestUploadsLeaveReserve(t *testing.T) {
 }
 
 func TestOwnerGetsEmailAboutLowDisk(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	files := mountDisk(t, "40m")
 	s := newEmailStage(t, "--files", filepath.Join(files, "files"))
@@ -153,6 +156,7 @@ func TestOwnerGetsEmailAboutLowDisk(t *testing.T) {
 }
 
 func TestFullBackupDisk(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	to, database := mountDisk(t, "8m"), pgtest.URL(t)
 	n := startNode(t, "--database-url", database, "--backup-to", to)

@@ -8,11 +8,13 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestSavedEmailSettings sets up email at one node of a cluster without --public-url, and uses it at the other.
 func TestSavedEmailSettings(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const route = "/api/instance/email"
 	type fields = map[string]any

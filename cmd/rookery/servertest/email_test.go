@@ -10,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -124,6 +125,7 @@ func (u *emailUser) expectRows(want int64, sql string, args ...any) {
 }
 
 func TestEmail(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newEmailStage(t)
 	t.Cleanup(func() { expectCleanLogs(t, s.node) })

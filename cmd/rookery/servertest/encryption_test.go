@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/login/otp"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -30,6 +31,7 @@ func enrollAuthenticator(t *testing.T, api load.API) (secret otp.Secret, backupC
 // TestEncryptedSecretSurvives follows the secret of an authenticator app from the embedded Postgres through a backup into
 // a cluster. The operator then sets a key, restores another backup, and finally loses the key.
 func TestEncryptedSecretSurvives(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const key = "a key of more than thirty-two characters"
 	first := startNode(t)

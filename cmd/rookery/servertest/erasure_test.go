@@ -7,6 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -25,6 +26,7 @@ func (s *stage) tablesWith(t *testing.T, word string) []string {
 // TestErasedWordsStayNowhere spreads the words of a user ("zorble") and of a community ("quaffle"), deletes both, and
 // searches all tables. A feature that copies text belongs here.
 func TestErasedWordsStayNowhere(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startCluster(t, database, 1)[0]
@@ -88,6 +90,7 @@ func TestErasedWordsStayNowhere(t *testing.T) {
 
 // TestErasedEventLeavesAuditLog has a moderator's entries repeat the texts of an event, before and after its author is erased.
 func TestErasedEventLeavesAuditLog(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	stage := newStage(t, database, startWalkedNode(t, database))

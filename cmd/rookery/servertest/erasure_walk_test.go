@@ -12,6 +12,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -19,6 +20,7 @@ import (
 // TestErasureCoversEveryText fills every text field of every operation that writes, erases the writers, and searches all
 // tables. Unless textsFile says why not, each field must be stored before the erasure, and gone after it.
 func TestErasureCoversEveryText(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	database, smtp := pgtest.URL(t), emailtest.Start(t, "starttls")
 	n := startWalkedNode(t, database, append(smtp.Flags(), "--push-private", variablePrefix+"SSL_CERT_FILE="+smtp.CertFile)...)

@@ -170,6 +170,7 @@ func (a *audience) verify(t *testing.T, n *node, r row, stale staleViews) {
 // persona with permission. Viewers, who only apply events, must then show what a new client
 // does, and outsiders must receive no events. The viewers are on two nodes.
 func TestEvents(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	rows := readMatrix(t)
 	stale := readStaleViews(t, rows)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -25,6 +26,7 @@ func expectRefusedWith(t *testing.T, what string, want *protocol.Error, answers 
 }
 
 func TestFactorPolicy(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)

@@ -9,11 +9,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/login/otp"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestFactorLifecycle(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	u := sharedStage(t).newFactorUser(t, 'm')
 	u.logIn(protocol.ReasonUnauthenticated, load.Password+"123456")
@@ -67,6 +69,7 @@ func (u *factorUser) proveAtOnce(code string, tickets ...string) map[protocol.Re
 }
 
 func TestFactorCodesAcrossNodes(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	u := sharedStage(t).newFactorUser(t, 'm')
 	u.addAuthenticator()
@@ -93,6 +96,7 @@ func TestFactorCodesAcrossNodes(t *testing.T) {
 
 // TestReauthentication sends every request of the matrix whose operation has Reauth, in a session that has only logged in.
 func TestReauthentication(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	u := sharedStage(t).newFactorUser(t, 'O')
 	u = u.withToken(u.logIn("", load.Password).AccessToken) // the user's first session has reauthenticated
@@ -118,6 +122,7 @@ func TestReauthentication(t *testing.T) {
 }
 
 func TestFactorsRemovedByAdmin(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	u, manager, admin := stage.newFactorUser(t, 'I'), stage.newFactorUser(t, 'U'), stage.newFactorUser(t, 'I')
@@ -131,6 +136,7 @@ func TestFactorsRemovedByAdmin(t *testing.T) {
 }
 
 func TestFactorsAreExportedAndDeleted(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	u := sharedStage(t).newFactorUser(t, 'm')
 	u.addAuthenticator()

@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -148,6 +149,7 @@ func (s *lossScene) expectOneInboxMessage(n *node) {
 
 // TestFailoverWithLoss promotes a standby that lacks the last changes, while clients of all protocols are connected.
 func TestFailoverWithLoss(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	pair, smtp := pgtest.NewAsynchronousPair(t), emailtest.Start(t, "starttls")
 	nodes := startCluster(t, pair.URL(), 2,
@@ -216,6 +218,7 @@ func TestFailoverWithLoss(t *testing.T) {
 
 // A single server needs no supervisor.
 func TestFailoverWithLossOnOneServer(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	pair := pgtest.NewAsynchronousPair(t)
 	n := startNode(t, "--database-url", pair.URL())
@@ -235,6 +238,7 @@ func TestFailoverWithLossOnOneServer(t *testing.T) {
 
 // An asynchronous standby has everything after a clean shutdown of the primary, although clients keep writing.
 func TestFailoverAfterShutdown(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	pair := pgtest.NewAsynchronousPair(t)
 	nodes := startCluster(t, pair.URL(), 2)

@@ -12,6 +12,7 @@ import (
 // TestFailover kills the primary of two Postgres servers while clients send messages through two nodes, and promotes its
 // synchronous standby. No acknowledged message may be lost, and the nodes must continue without a restart.
 func TestFailover(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	clients := testenv.Size(20, 64)
 	pair := pgtest.NewPair(t)

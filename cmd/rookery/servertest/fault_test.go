@@ -45,7 +45,7 @@ func TestKill(t *testing.T) {
 // databaseURL returns the URL of the server's embedded Postgres.
 func databaseURL(t *testing.T, n *node) string {
 	t.Helper()
-	out, err := exec.Command(binary, "postgres-url", "--data", n.data).Output()
+	out, err := exec.Command(testenv.Server(n.t), "postgres-url", "--data", n.data).Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,6 +55,7 @@ func databaseURL(t *testing.T, n *node) string {
 // TestOutage stops Postgres while clients send messages. The server must deliver new messages in order,
 // delay their acknowledgements, and lose no acknowledged message.
 func TestOutage(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	outage := 3 * time.Second
 	if testenv.IsSoak() {
@@ -128,6 +129,7 @@ func sendDuringOutage(t *testing.T, w *workload, sender, receiver *listener) {
 // TestOutageBound fills the write queue while Postgres is down. Senders must get an error that says
 // they may retry, and can send again after the outage.
 func TestOutageBound(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	pg := pgtest.NewServer(t)
 	n := startNode(t, "--database-url", pg.URL(), "--write-queue", "200")
@@ -155,7 +157,7 @@ func TestOutageBound(t *testing.T) {
 	w.verifySequence(within(t), pg.URL())
 }
 
-// defaultGOGC is an argument of startNode for tests that measure memory. "make test" sets GOGC to save processor time.
+// defaultGOGC is an argument of startNode for tests that measure memory. "make test-all" sets GOGC to save processor time.
 const defaultGOGC = variablePrefix + "GOGC="
 
 // residentKiB returns the resident memory of the server.
@@ -190,6 +192,7 @@ func TestCluster(t *testing.T) {
 	nodes := startCluster(t, database, 3)
 	cluster := t // a node that a subtest starts must run until the whole test ends
 	w := newWorkload(t, nodes[0], channels)
+	w.interval = testenv.Size(25*time.Millisecond, 0)
 	w.run(clients, nodes[0], nodes[1])
 	w.awaitRecovery(time.Now())
 

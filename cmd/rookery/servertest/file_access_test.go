@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -70,6 +71,7 @@ func TestFileRightsEnd(t *testing.T) {
 // TestFilesUploadedFirst attaches files to a message after their upload, in three ways. Everybody
 // who may read the message must then have access to its file.
 func TestFilesUploadedFirst(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	n := stage.nodes[0]

@@ -214,6 +214,7 @@ func (u *uploadTest) expectRefusal(t *testing.T, name string, status int, text s
 
 // TestFilesInBucket runs the upload and download tests on a node that stores files in an S3 bucket.
 func TestFilesInBucket(t *testing.T) {
+	testenv.Part(t, "server")
 	bucket, dir := s3test.Start(t)
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url, "--blob-url", bucket)
@@ -233,6 +234,7 @@ func TestFilesInBucket(t *testing.T) {
 
 // TestFileQuotaAtOnce uploads a hundred files at the same time while the quota has room for ten.
 func TestFileQuotaAtOnce(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	nodes := stage.nodes
@@ -259,6 +261,7 @@ func TestFileQuotaAtOnce(t *testing.T) {
 // TestFileAborted breaks connections in the middle of an upload. The server must delete the
 // incomplete file.
 func TestFileAborted(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
@@ -283,6 +286,7 @@ func TestFileAborted(t *testing.T) {
 
 // TestFileMemory uploads and downloads a large file. The server must not keep it in memory.
 func TestFileMemory(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	size := int64(150 * mib)
 	if testenv.IsSoak() {

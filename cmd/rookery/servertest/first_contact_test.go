@@ -10,6 +10,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -142,6 +143,7 @@ func allAtOnce(accounts []account, do func(int, account)) {
 const allowed, overLimit protocol.Reason = "", "FIRST_CONTACT_LIMIT"
 
 func TestFirstContacts(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newOpenServer(t, 2)
 	people := s.newMembers(12, "1 year")
@@ -222,6 +224,7 @@ func TestFirstContacts(t *testing.T) {
 
 // TestBusyFirstDay has people who contact many others in good faith.
 func TestBusyFirstDay(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newOpenServer(t, 2)
 

@@ -136,6 +136,7 @@ func (c *changingCommunity) change() (op string, fields map[string]any) {
 }
 
 func TestFirstScreenAgreesWithOperations(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	stage := newStage(t, database, startCluster(t, database, 3)...)
@@ -190,6 +191,7 @@ func TestFirstScreenAgreesWithOperations(t *testing.T) {
 // A user in 40 communities with 500 channels each gets the channels of the first ones and of the one that the client shows.
 // The user's actor has loaded before, and has missed that the user joined.
 func TestFirstScreenIsBounded(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database)
@@ -222,6 +224,7 @@ func TestFirstScreenIsBounded(t *testing.T) {
 }
 
 func TestFirstScreenWithUnavailableCommunity(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database)

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestForum creates a forum, and finds its posts by pages, filters and searches.
 func TestForum(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	type object = map[string]any
 	stage := sharedStage(t)

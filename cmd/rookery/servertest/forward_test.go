@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestForwards has alice forward a message with a file from a channel to a user outside of the community.
 func TestForwards(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	s := newMembershipTest(t, stage)
@@ -73,6 +75,7 @@ func TestForwards(t *testing.T) {
 }
 
 func TestForwardsComeBack(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	const item = `{"communityId":"$community","itemId":"$item"}`
@@ -124,6 +127,7 @@ func TestForwardsComeBack(t *testing.T) {
 }
 
 func TestPollResultsComeBack(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	it := newCallers(t, stage.newScene(t, personaOf('A')))

@@ -142,6 +142,7 @@ func sendIn(channel, text string) string {
 }
 
 func TestGatewayMessageEvents(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	c := newObservedCommunity(t, allButPresences)
 	const reaction, at = ` /api/messages/reactions {"messageId":"$one","emoji":"👍"}`, " guild_id=$Guild channel_id=$General"
@@ -206,6 +207,7 @@ func TestGatewayMessageEvents(t *testing.T) {
 
 // The sessions are on one node, so they share the translation of each event.
 func TestGatewayIntents(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	c := newObservedCommunity(t, discord.IntentGuilds|discord.IntentGuildMessages)
 	withoutContent := c.bot
@@ -226,6 +228,7 @@ func TestGatewayIntents(t *testing.T) {
 }
 
 func TestGatewayGuildEvents(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	c := newObservedCommunity(t, allButPresences)
 	ada := c.newUser("ada")
@@ -295,6 +298,7 @@ func TestGatewayGuildEvents(t *testing.T) {
 }
 
 func TestGatewayPresences(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	c := newObservedCommunity(t, discord.IntentGuilds|discord.IntentGuildPresences)
 	isOwner := func(status string) func(gatewaytest.Message) bool {
@@ -319,6 +323,7 @@ func TestGatewayPresences(t *testing.T) {
 
 // People get merged events above 100 reactions, no events about single votes, and none about members who leave.
 func TestGatewayReportsEachMemberOfACrowd(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	const crowd = 120
 	c := newObservedCommunity(t, allButPresences)
@@ -363,6 +368,7 @@ func TestGatewayReportsEachMemberOfACrowd(t *testing.T) {
 }
 
 func TestGatewayMemberChunks(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	added := testenv.Size(1100, 100_000)
 	stage := sharedStage(t)

@@ -29,6 +29,7 @@ func contentOf(m gatewaytest.Message) string {
 // TestGatewaySession follows a bot that is connected to another node than its owner, from before it joins a community
 // until its token is revoked.
 func TestGatewaySession(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	stage := sharedStage(t)
 	owner := stage.newOwner(t)
@@ -94,6 +95,7 @@ func TestGatewaySession(t *testing.T) {
 
 // TestGatewayBurst sends messages as fast as the server takes them.
 func TestGatewayBurst(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	count := testenv.Size(300, 5000)
 	stage := sharedStage(t)

@@ -38,9 +38,7 @@ func isNegligible(s large.Statement) bool {
 // TestOperationGrowth sends each request of the matrix in a community of both large.Sizes, and compares the buffers that
 // Postgres reads. Background jobs don't count.
 func TestOperationGrowth(t *testing.T) {
-	if !testenv.IsSoak() {
-		t.Skip("only in make soak")
-	}
+	testenv.Part(t, "long")
 	const maxFactor = 3
 	mayGrow := slices.Concat(slices.Collect(maps.Values(growingRows))...)
 	rows := readMatrix(t)

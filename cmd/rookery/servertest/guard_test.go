@@ -9,6 +9,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -20,6 +21,7 @@ type guardedServer struct {
 }
 
 func TestGuards(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := &guardedServer{openServer: newOpenServer(t, 2)}
 	s.moderator = s.newMembers(1, "1 year")[0]

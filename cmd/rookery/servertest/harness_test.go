@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"flag"
 	"fmt"
 	"io"
 	"net/http"
@@ -65,20 +64,6 @@ type nodeStats struct {
 	Sessions connection.ResumeStats
 }
 
-// binary is the path of the server under test: ROOKERY_TEST_BINARY, or one that TestMain builds.
-var binary string
-
-// build builds the server under test at a path.
-func build(path string) error {
-	args := []string{"build", "-ldflags=-w", "-o", path} // linking takes half the time without debug information
-	if raceEnabled {
-		args = append(args, "-race")
-	}
-	cmd := exec.Command("go", append(args, "..")...)
-	cmd.Stderr = os.Stderr
-	return cmd.Run()
-}
-
 // testSeed returns the seed for a test's random numbers. ROOKERY_TEST_SEED sets it, to repeat a failure.
 // Otherwise soak tests use a new seed each time and other tests always the same.
 func testSeed(t *testing.T) uint64 {
@@ -98,23 +83,6 @@ func TestMain(m *testing.M) {
 	if participant := os.Getenv(participantEnv); participant != "" {
 		runParticipant(participant)
 	}
-	flag.Parse()
-	if testing.Short() {
-		fmt.Println("-short leaves out the tests with whole servers: run make test")
-		return
-	}
-	dir, err := os.MkdirTemp("", "rookery-test")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		os.Exit(1)
-	}
-	if binary = os.Getenv("ROOKERY_TEST_BINARY"); binary == "" {
-		binary = filepath.Join(dir, "rookery")
-		if err := build(binary); err != nil {
-			fmt.Fprintln(os.Stderr, "build the server:", err)
-			os.Exit(1)
-		}
-	}
 	// Only voice tests need LiveKit. They pass --voice on and --livekit-url "" to override these
 	// variables, which name a LiveKit server that does not answer.
 	for name, value := range map[string]string{
@@ -133,7 +101,6 @@ func TestMain(m *testing.M) {
 	if wholeSuite.Failed() {
 		code = 1
 	}
-	_ = os.RemoveAll(dir)
 	os.Exit(code)
 }
 
@@ -192,7 +159,7 @@ func (n *node) start() {
 // launch starts the process. The channel receives its address when it serves.
 func (n *node) launch() <-chan string {
 	n.t.Helper()
-	program, args, env := binary, []string{"serve", "--log-format", "json"}, os.Environ()
+	program, args, env := testenv.Server(n.t), []string{"serve", "--log-format", "json"}, os.Environ()
 	for _, arg := range n.args {
 		if variable, ok := strings.CutPrefix(arg, variablePrefix); ok {
 			env = append(env, variable)
@@ -204,7 +171,6 @@ func (n *node) launch() <-chan string {
 	}
 	env = append(discordtest.Variables(discordtest.Nowhere), env...)
 	env = append(env, "ROOKERY_BACKUP_TO=off") // the default differs between a single node and a cluster
-	_, _ = os.Stat(binary)                     // so that go test does not reuse the results of an older server
 	n.cmd = exec.Command(program, args...)
 	n.cmd.Env = env
 	n.cmd.SysProcAttr = endWithTests(syscall.SIGKILL) // a paused node would ignore any other
@@ -476,7 +442,7 @@ func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
 // runCommand runs a command of the program and returns its output. It must succeed.
 func runCommand(t *testing.T, args ...string) string {
 	t.Helper()
-	out, err := exec.CommandContext(within(t), binary, args...).CombinedOutput()
+	out, err := exec.CommandContext(within(t), testenv.Server(t), args...).CombinedOutput()
 	if err != nil {
 		t.Fatalf("rookery %s: %v\n%s", strings.Join(args, " "), err, out)
 	}

@@ -20,6 +20,7 @@ type workload struct {
 	t        *testing.T
 	owner    *load.Owner
 	channels []string
+	interval time.Duration // between the messages of a client; 0: as fast as the servers answer
 
 	mu        sync.Mutex
 	acked     map[string]string    // channel by message id
@@ -119,6 +120,7 @@ func (w *workload) sendUntilClosed(ctx context.Context, s *load.Socket, i, n, cl
 		w.acked[id] = channel
 		w.lastAcked[channel] = time.Now()
 		w.mu.Unlock()
+		pause(ctx, w.interval)
 	}
 	return n
 }

@@ -12,8 +12,9 @@ import (
 // reply to each change, every member must learn of a channel exactly what package rules allows, in every way in which the
 // server tells of channels.
 //
-// The number of cases is set here and not by rapid.Check, whose hundred cases and shrinking would take too long.
+// The number of cases is set here and not by testenv.Check, whose cases and shrinking would take too long.
 func TestHiddenChannelLeaksNowhere(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	cases, steps := 1, 5
 	if testenv.IsSoak() {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -28,6 +29,7 @@ var (
 // sends every reading operation as a user and a bot who keep all their permissions. TestHiddenChannelLeaksNowhere has the
 // other ways to hide a channel, and what the server sends without a request.
 func TestEveryReadHidesChannels(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startWalkedNode(t, database)

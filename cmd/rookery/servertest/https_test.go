@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/certificate/pebbletest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -81,6 +82,7 @@ func awaitLog(t *testing.T, n *node, text string) (found []string) {
 // TestDomain: a server gets a certificate, serves browsers and websockets with it, and needs no other one after a
 // restart, nor does a second node.
 func TestDomain(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	a := startAuthority(t, 90*24*time.Hour)
 	database := pgtest.URL(t)
@@ -175,6 +177,7 @@ func checkRedirect(t *testing.T, a *authority) {
 
 // TestCertificateRenewal: a certificate that expires soon is replaced when the server starts.
 func TestCertificateRenewal(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	a := startAuthority(t, 20*time.Minute)
 	n := startNode(t, a.args(pgtest.URL(t), domain)...)
@@ -190,6 +193,7 @@ func TestCertificateRenewal(t *testing.T) {
 
 // TestWrongDomain: one line says why there is no certificate, and the server runs on.
 func TestWrongDomain(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	a := startAuthority(t, 90*24*time.Hour)
 	n := startNode(t, a.args(pgtest.URL(t), "caht.example.org")...)

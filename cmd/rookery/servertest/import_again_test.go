@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -25,6 +26,7 @@ func discordChannel(days ...int) archivetest.Files {
 
 // TestImportBeforeFirstStartAndAgain moves as people do: a trial before the first start, and later the complete export.
 func TestImportBeforeFirstStartAndAgain(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	settings := []string{"--data", filepath.Join(t.TempDir(), "data"), "--database-url", pgtest.FewConnections(pgtest.URL(t))}
 	command := func(path string, flags ...string) []string {
@@ -54,7 +56,7 @@ func TestImportBeforeFirstStartAndAgain(t *testing.T) {
 	if err := os.WriteFile(truncated, content[:len(content)-30], 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if out, err := exec.CommandContext(within(t), binary, command(truncated, "--dry-run")...).CombinedOutput(); err == nil || !strings.Contains(string(out), "the export is damaged") {
+	if out, err := exec.CommandContext(within(t), testenv.Server(t), command(truncated, "--dry-run")...).CombinedOutput(); err == nil || !strings.Contains(string(out), "the export is damaged") {
 		t.Errorf("the dry run of a truncated file: %v\n%s", err, out)
 	}
 	if out := runCommand(t, command(complete, "--dry-run")...); !strings.HasPrefix(out, "Warning: messages that would be out of order: 1 (in #quay)") {
@@ -82,6 +84,7 @@ func TestImportBeforeFirstStartAndAgain(t *testing.T) {
 }
 
 func TestImportAfterDeletingCommunity(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	settings := []string{"--data", t.TempDir(), "--database-url", pgtest.FewConnections(pgtest.URL(t))}
 	command := func(day int, flags ...string) []string {
@@ -106,7 +109,7 @@ func TestImportAfterDeletingCommunity(t *testing.T) {
 	for _, step := range []struct{ action, want string }{{"restore", "[{[{day 11}]} {[{day 10}]}]"}, {"purge", "[{[{day 11}]}]"}} {
 		call("DELETE", "/api/community/"+channel.CommunityID, nil)
 		runCommand(t, command(11, "--if-deleted", step.action, "--dry-run")...)
-		out, err := exec.CommandContext(within(t), binary, command(11)...).CombinedOutput()
+		out, err := exec.CommandContext(within(t), testenv.Server(t), command(11)...).CombinedOutput()
 		if err == nil || !strings.Contains(string(out), "--if-deleted "+step.action) {
 			t.Fatalf("an import into the trash: %v\n%s", err, out)
 		}

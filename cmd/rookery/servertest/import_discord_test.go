@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestImportDiscord imports an export beside a running server, whose owner then finds the messages.
 func TestImportDiscord(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	settings := []string{"--data", t.TempDir(), "--database-url", pgtest.URL(t)}
 	n := startNode(t, settings...)

@@ -9,12 +9,14 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestImportExports imports exports of Slack and Mattermost beside a running server, which shows them at once.
 func TestImportExports(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	settings := []string{"--data", t.TempDir(), "--database-url", pgtest.FewConnections(pgtest.URL(t))}
 	n := startNode(t, settings...)

@@ -19,6 +19,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -88,13 +89,14 @@ func readTotals(t *testing.T, output string) map[string]importTotals {
 // TestImportSemaphore moves a Semaphore server whose database has wrong rows. The first import is killed, the second one continues it
 // before the first start of the server, and later ones run beside the server.
 func TestImportSemaphore(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	old := newOldServer(t)
 	url := pgtest.URL(t)
 	settings := []string{"--data", t.TempDir(), "--database-url", url}
 	db := connectDatabase(t, url)
 
-	dryRun := exec.CommandContext(within(t), binary, "import", "semaphore", "--dry-run", "--data", settings[1])
+	dryRun := exec.CommandContext(within(t), testenv.Server(t), "import", "semaphore", "--dry-run", "--data", settings[1])
 	dryRun.Env = append(os.Environ(), "ROOKERY_IMPORT_FROM="+old.url)
 	if out, err := dryRun.CombinedOutput(); err != nil || !strings.Contains(string(out), "logins: it has expired: 1") {
 		t.Errorf("a dry run with the URL in a variable: %v\n%s", err, out)
@@ -173,7 +175,7 @@ func killImport(t *testing.T, db *pgx.Conn, old *oldServer, settings []string) {
 	if _, err := lock.Exec(within(t), `LOCK TABLE message_reaction`); err != nil {
 		t.Fatal(err)
 	}
-	first := exec.CommandContext(within(t), binary, old.args(settings...)...)
+	first := exec.CommandContext(within(t), testenv.Server(t), old.args(settings...)...)
 	if err := first.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -182,7 +184,7 @@ func killImport(t *testing.T, db *pgx.Conn, old *oldServer, settings []string) {
 		err := lock.QueryRow(within(t), `SELECT EXISTS (SELECT FROM import_part WHERE name = 'messages' AND done)`).Scan(&done)
 		return err == nil && done
 	})
-	out, err := exec.CommandContext(within(t), binary, old.args(settings...)...).CombinedOutput()
+	out, err := exec.CommandContext(within(t), testenv.Server(t), old.args(settings...)...).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "another import is running") {
 		t.Errorf("a second import at the same time: %v %s", err, out)
 	}

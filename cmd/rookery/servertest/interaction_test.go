@@ -9,6 +9,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -125,6 +126,7 @@ const (
 )
 
 func TestInteractions(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	it := newInteractionTest(t)
 	it.testRegistration()

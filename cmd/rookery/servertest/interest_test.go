@@ -5,12 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestClusterSendsEventsToReaders checks that nodes without a reader get no events, and that a user who becomes a reader
 // misses none: each step acts right after the reply to the one before.
 func TestClusterSendsEventsToReaders(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	ctx, nodes := within(t), startCluster(t, pgtest.URL(t), 3)
 	setup, err := nodes[0].api().Setup(ctx)
@@ -79,6 +81,7 @@ func TestClusterSendsEventsToReaders(t *testing.T) {
 
 // Nodes leave out the end of typing before a message, but not for clients that rely on it.
 func TestClusterEndsTypingForOlderClients(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	url := pgtest.URL(t)
 	nodes := startCluster(t, url, 2)

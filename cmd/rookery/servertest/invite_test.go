@@ -3,6 +3,7 @@ package servertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -69,6 +70,7 @@ func TestInviteOfCommunityAdmin(t *testing.T) {
 
 // TestBotManagesInvites has a bot find and delete the invites of others, one of which has a shortened code.
 func TestBotManagesInvites(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	it := newInteractionTestIn(t, sharedStage(t).newScene(t, personaOf('A')))
 	it.vars["token"] = "none"

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/cmd/load/large"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -82,6 +83,7 @@ func (k keyTest) expectAccess(what string, want bool, tokens tokenPair, nodes ..
 }
 
 func TestLoginOnRestoredDownload(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t), "--backup-to=")
 	k := newKeyTest(t, n)
@@ -96,6 +98,7 @@ func TestLoginOnRestoredDownload(t *testing.T) {
 }
 
 func TestReplaceKeysInCluster(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	a := joinCluster(t, database, nil)
@@ -151,6 +154,7 @@ func TestReplaceKeysInCluster(t *testing.T) {
 }
 
 func TestOwnerReplacesKeys(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const replace = "POST /api/instance/backups/replace-keys"
 	n := startNode(t, "--database-url", pgtest.URL(t), "--jwt-secret", strings.Repeat("k", 40))

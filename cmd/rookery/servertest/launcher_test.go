@@ -15,9 +15,11 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/deploy/dev/netns"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestLauncherPassesOnSignalsAndStatus(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	server := sharedStage(t).nodes[0].url()
 	const signals = `trap 'exit 7' %s; kill -%[1]s $PPID; while :; do sleep 0.05; done 2>/dev/null`
@@ -26,7 +28,7 @@ func TestLauncherPassesOnSignalsAndStatus(t *testing.T) {
 		`test "$0 $*" = "--help -- --server  a b"`: 0,
 	} {
 		dir := publicTempDir(t)
-		cmd := exec.CommandContext(within(t), binary, "bot", "run", "--server", server+"/", "--", "sh", "-c", script, "--help", "--", "--server", "", "a b")
+		cmd := exec.CommandContext(within(t), testenv.Server(t), "bot", "run", "--server", server+"/", "--", "sh", "-c", script, "--help", "--", "--server", "", "a b")
 		cmd.Env = append(os.Environ(), "TMPDIR="+dir)
 		output, _ := cmd.CombinedOutput()
 		if left, _ := os.ReadDir(dir); cmd.ProcessState.ExitCode() != want || len(output)+len(left) > 0 {
@@ -63,12 +65,13 @@ func launcherShell(t *testing.T, script string, variables ...string) *exec.Cmd {
 	cmd := exec.CommandContext(within(t), namespace.Wrap(t, "sh"), "-c", script)
 	cmd.Dir, cmd.WaitDelay = publicTempDir(t), time.Second
 	cmd.Env = append([]string{
-		"PATH=" + os.Getenv("PATH"), "HOME=" + cmd.Dir, "ROOKERY=" + binary, "LAUNCH=" + binary + " bot run --server " + server.URL + " --",
+		"PATH=" + os.Getenv("PATH"), "HOME=" + cmd.Dir, "ROOKERY=" + testenv.Server(t), "LAUNCH=" + testenv.Server(t) + " bot run --server " + server.URL + " --",
 	}, variables...)
 	return cmd
 }
 
 func TestLauncherRedirectsAnotherUser(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	const aiohttp = `import aiohttp, asyncio
 async def main():
@@ -93,6 +96,7 @@ asyncio.run(main())`
 
 // The bot needs the relay to shut down, after its wrapper has ended.
 func TestLauncherStopsGrandchildren(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	const bot = `BOT=setTimeout(() => {}, 60000);
 		for (const name of ["SIGINT", "SIGTERM"]) process.once(name, async () => {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -44,6 +45,7 @@ func (s exampleScene) createRole(name string) (id string) {
 }
 
 func TestExampleReactionRoles(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	s := startExample(t, "reaction-roles", 0, debianPython, examples+"/reaction-roles/bot.py")
 	role := s.createRole("Night Owl")
@@ -56,6 +58,7 @@ func TestExampleReactionRoles(t *testing.T) {
 }
 
 func TestExampleStarboard(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	s := startExample(t, "starboard", 0, repositoryRoot+"/bin/starboard", "-stars", "1")
 	var board struct{ ID string }
@@ -82,6 +85,7 @@ func (s exampleScene) askForTicket() {
 }
 
 func TestExampleTickets(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	s := startExample(t, "tickets", 0, "node", examples+"/tickets/bot.js")
 	bystander := registerBotUser(t, sharedStage(t).nodes[0], s.owner)
@@ -97,6 +101,7 @@ func TestExampleTickets(t *testing.T) {
 }
 
 func TestExampleTicketsReportsMissingPermission(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	s := startExample(t, "tickets", discord.ManageRoles, "node", examples+"/tickets/bot.js")
 	s.askForTicket()

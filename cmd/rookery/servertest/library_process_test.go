@@ -97,7 +97,7 @@ func startLibraryBot(t *testing.T, server, token, setup string, command ...strin
 	namespace, address := netns.New(t), strings.TrimPrefix(server, "http://")
 	namespace.Serve(t, address, address)
 	if setup == "" {
-		command = append([]string{binary, "bot", "run", "--server", server, "--"}, command...)
+		command = append([]string{testenv.Server(t), "bot", "run", "--server", server, "--"}, command...)
 	}
 	cmd := exec.Command(namespace.Wrap(t, command[0]), command[1:]...)
 	cmd.Env = []string{

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -20,6 +21,7 @@ const moderatorBotPermissions discord.Permissions = (1<<52 - 1) &^ (1<<3 | 1<<5)
 // TestDiscordLibraries runs the same tour with each library: the bot talks, answers interactions, and manages the community.
 // The bot makes the assertions, and prints a line when it needs a member to do something.
 func TestDiscordLibraries(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	for name, command := range map[string][]string{
 		"discord.js": {"node", "testdata/bots/tour.js"},
@@ -90,6 +92,7 @@ func (u *botUser) followTour(community, request string) {
 // TestDiscordLibraryAcrossDrain stops the node of a discord.js bot behind a load balancer, while a member keeps writing.
 // The bot must resume its session on the other node, and get every message once and in order.
 func TestDiscordLibraryAcrossDrain(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2)
 	leaving, staying := nodes[1], nodes[0]

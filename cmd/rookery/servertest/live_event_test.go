@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/cmd/load/crowd"
 	"github.com/rookery-chat/rookery/cmd/load/large"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -71,7 +72,7 @@ func (e *liveEvent) count(sql string, args ...any) (n int) {
 
 // TestAnnouncementCost lets 1,000 members open an announcement within three seconds.
 func TestAnnouncementCost(t *testing.T) {
-	skipUnlessSoak(t)
+	testenv.Part(t, "long")
 	const readers, spread = 1000, 3 * time.Second
 	e := newLiveEvent(t, 100_000, readers)
 	for _, p := range e.people {

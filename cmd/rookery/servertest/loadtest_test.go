@@ -10,13 +10,14 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // loadTest returns the command that tests a node with the login of a user, and what it will have printed.
 func loadTest(t *testing.T, n *node, name, password string, args ...string) (*exec.Cmd, *bytes.Buffer) {
 	t.Helper()
-	cmd := exec.CommandContext(within(t), binary, append([]string{"loadtest", n.url(), "--interval", "2s", "--max-latency", "15s"}, args...)...)
+	cmd := exec.CommandContext(within(t), testenv.Server(t), append([]string{"loadtest", n.url(), "--interval", "2s", "--max-latency", "15s"}, args...)...)
 	cmd.Env = append(os.Environ(), "LOADTEST_OWNER="+name, "LOADTEST_PASSWORD="+password)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
@@ -70,6 +71,7 @@ func (s *loadTestTarget) expectEnd(err error, out *bytes.Buffer, want string) {
 
 // TestLoadTest: the test says how many users a server carries.
 func TestLoadTest(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newLoadTestTarget(t)
 	cmd, out := loadTest(t, s.node, "owner", load.Password, "--max-users", "11") // two rounds
@@ -77,6 +79,7 @@ func TestLoadTest(t *testing.T) {
 }
 
 func TestLoadTestEndsAtLatencyLimit(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newLoadTestTarget(t)
 	cmd, out := loadTest(t, s.node, "owner", load.Password, "--max-latency", "1ms") // a message takes longer to store
@@ -84,6 +87,7 @@ func TestLoadTestEndsAtLatencyLimit(t *testing.T) {
 }
 
 func TestLoadTestIsInterrupted(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newLoadTestTarget(t)
 	cmd, out := loadTest(t, s.node, "owner", load.Password)
@@ -99,6 +103,7 @@ func TestLoadTestIsInterrupted(t *testing.T) {
 
 // TestLoadTestNeedsOwner: nobody else may test a server.
 func TestLoadTestNeedsOwner(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	owner, err := n.api().Setup(within(t))

@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestLogicalReplication runs all migrations, an edit and a deletion while Postgres publishes all tables.
 func TestLogicalReplication(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.NewPublisher(t).URL())
 	owner, err := n.api().Setup(within(t))

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -96,6 +97,7 @@ func exceptionAnswer(text string) answer {
 
 // TestMatrixSocketIO performs every row that has a Socket.IO event as every persona that can connect.
 func TestMatrixSocketIO(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	rows := readMatrix(t)
 	url := pgtest.URL(t)

@@ -230,6 +230,7 @@ func (r row) mismatch(i int, got answer) string {
 
 // TestMatrix performs every operation as every persona over REST.
 func TestMatrix(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	rows := readMatrix(t)
 	checkEveryOperationListed(t, rows)
@@ -263,6 +264,7 @@ func TestMatrix(t *testing.T) {
 // differ most. The outcome has to be the same as over REST. Only soak tests make the changes that are allowed,
 // because TestNativeMatchesREST makes one with each operation.
 func TestMatrixNative(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	rows := readMatrix(t)
 	url := pgtest.URL(t)
@@ -310,6 +312,7 @@ func (r row) noNativeForm() bool {
 // TestMatrixOnTwoNodes performs every operation as one persona that may, in a cluster of two nodes. The actor that
 // owns the data runs on only one of them, so about half of the requests are forwarded.
 func TestMatrixOnTwoNodes(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	rows := readMatrix(t)
 	url := pgtest.URL(t)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -55,6 +56,7 @@ func (u *uploadTest) testMemos(t *testing.T) {
 
 // TestDiscordVoiceMessage has a bot send and forward a voice message, which native clients get too.
 func TestDiscordVoiceMessage(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t))
 	send := func(waveform string) response {
@@ -84,6 +86,7 @@ func TestDiscordVoiceMessage(t *testing.T) {
 }
 
 func TestDiscordSpoilerWithAltText(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	b := newDiscordCaller(t, sharedStage(t))
 	var form bytes.Buffer

@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestLongestMessage sends and edits a message of 20,000 characters in the longest encoding, in every protocol.
 func TestLongestMessage(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	people := newDirectUsers(t, stage, 2)

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestBanDeletesMessagesAndEndsDirectMessages has an admin ban the target, who has left, and has written in a channel
 // that the admin cannot read.
 func TestBanDeletesMessagesAndEndsDirectMessages(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newScene(t, personaOf('A'))

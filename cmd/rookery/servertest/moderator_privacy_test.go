@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -22,6 +23,7 @@ var namesItsActor = map[string]string{
 // TestMembersLearnNoReasonOrModerator performs every operation that is logged or takes a reason. No event may name the actor to
 // other members. Neither an event nor an answer may show the reason to a member who isn't affected.
 func TestMembersLearnNoReasonOrModerator(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	const reason = "confidential"
 	rows, database := readMatrix(t), pgtest.URL(t)

@@ -13,11 +13,13 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestMetrics reads the figures of a cluster in all the ways that operators have.
 func TestMetrics(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database, listen, token := pgtest.URL(t), freeAddr(t), "a token for Prometheus"
 	first := joinCluster(t, database, nil, "--metrics-listen", listen, "--metrics-token", token)
@@ -78,6 +80,7 @@ func readPage(t *testing.T, url, token string) (status int, body string) {
 
 // TestTrace follows a message through two nodes. Its spans must form one tree.
 func TestTrace(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	ctx := within(t)
 	spans := receiveSpans(t)

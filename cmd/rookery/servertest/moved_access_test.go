@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -24,6 +25,7 @@ func (m move) invite(token string) string {
 }
 
 func TestInvitesAndSanctionsAfterMove(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	m := startMove(t)
 	m.setRegistration("INVITE_ONLY")
@@ -70,6 +72,7 @@ func TestInvitesAndSanctionsAfterMove(t *testing.T) {
 }
 
 func TestModeratorOfDiscordTemplate(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	m := startMove(t)
 	const managing = fake.ManageChannels | fake.ManageRoles | fake.Move

@@ -37,6 +37,7 @@ const (
 )
 
 func TestMusicBot(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
 	database, s := pgtest.URL(t), &musicScene{udpAddress: freeAddr(t)}
@@ -64,6 +65,7 @@ func TestMusicBot(t *testing.T) {
 
 // The bot's network namespace has no way to the public host.
 func TestMusicBotWithPublicURL(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
 	s := &musicScene{udpAddress: freeAddr(t)}

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestNativeReadyCounts checks that the unread counts in the ready event are the sums of receipt.counts: on
 // both nodes, before and after reading, in direct messages, and without channels that the user may not see.
 func TestNativeReadyCounts(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newScene(t, personaOf('m'))

@@ -4,11 +4,13 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestSessionFramesObeySchemas checks the frames that no operation of the matrix causes against the AsyncAPI document.
 func TestSessionFramesObeySchemas(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -51,6 +52,7 @@ var nativeShapes = map[string]struct{ shape, reason string }{
 // TestNativeMatchesREST performs every operation over the native protocol and over REST, as the same persona
 // in equal scenes. Both answers must have the same status, and bodies of the same shape.
 func TestNativeMatchesREST(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	rows := readMatrix(t)
 	url := pgtest.URL(t)
@@ -307,6 +309,7 @@ func mergeShapes(a, b any) any {
 // TestNativeExceptionsAreDocumented checks that the manual of the native protocol names every operation that
 // differs from REST.
 func TestNativeExceptionsAreDocumented(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	raw, err := os.ReadFile("../../../deploy/docs/native-protocol.md")
 	if err != nil {

@@ -17,6 +17,7 @@ import (
 // TestNetworkFault breaks the network of the last of three nodes while clients send. That node must be out until the fault
 // ends, and the others must serve every channel. A confirmed loss of permission must hold on all three.
 func TestNetworkFault(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	for _, fault := range []struct {
 		name        string
@@ -129,6 +130,7 @@ func (h *history) expectReturn(excluded host) {
 // TestNetworkBriefFault breaks a link for long enough that events get lost, but repairs it before or while the nodes decide. Clients
 // must not miss a message without notice, whether they stay or move to another node meanwhile.
 func TestNetworkBriefFault(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	random := rand.New(rand.NewPCG(testSeed(t), 0))
 	for round := range testenv.Size(2, 10) {
@@ -159,6 +161,7 @@ func TestNetworkBriefFault(t *testing.T) {
 
 // TestNetworkOfTwo splits two nodes with rules that reject packets, so that each seems to have crashed. Only one may stay.
 func TestNetworkOfTwo(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	nw := startNetwork(t, pgtest.URL(t), 2)
 	h := nw.recordHistory()
@@ -186,6 +189,7 @@ func TestNetworkOfTwo(t *testing.T) {
 // TestNetworkAtStart starts a node that reaches Postgres, but not the running node. It must not become a second cluster, and
 // must not displace the first.
 func TestNetworkAtStart(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	nw := newNetwork(t, pgtest.URL(t), 2)
 	running := nw.startNext()

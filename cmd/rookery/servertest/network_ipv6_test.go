@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/deploy/dev/netns"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -18,6 +19,7 @@ import (
 // TestChartOnIPv6 starts two nodes with the addresses that the Helm chart gives to pods that have only IPv6. The second node has
 // the chart of 1.1.0.
 func TestChartOnIPv6(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	const hostIP = "2001:db8::1"
 	pods, podIPs := []netns.Namespace{netns.New(t), netns.New(t)}, []string{"fd00::1", "fd00::2"}
@@ -26,7 +28,7 @@ func TestChartOnIPv6(t *testing.T) {
 	var nodes []*node
 	for i, clusterListen := range []string{clusterListenOfChart(t), "$(POD_IP):7946"} {
 		_, port, _ := net.SplitHostPort(freeAddr(t))
-		n := startNode(t, programPrefix+pods[i].WrapWithHosts(t, binary, "chat-nodes", podIPs...),
+		n := startNode(t, programPrefix+pods[i].WrapWithHosts(t, testenv.Server(t), "chat-nodes", podIPs...),
 			"--database-url", pods[i].ServeDatabase(t, podIPs[i], directURL), "--files", files, "--listen", "0.0.0.0:"+port,
 			"--cluster-listen", strings.ReplaceAll(clusterListen, "$(POD_IP)", podIPs[i]), "--join", "chat-nodes:7946",
 			"--livekit-url", "", "--voice", "on", "--media-address", hostIP)

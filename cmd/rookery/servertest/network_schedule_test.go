@@ -12,18 +12,11 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-func skipUnlessSoak(t *testing.T) {
-	t.Helper()
-	if !testenv.IsSoak() {
-		t.Skip("it takes minutes, so only make soak runs it")
-	}
-}
-
 // TestNetworkSchedule draws faults that overlap at times, while clients send, resume and lose permissions. Then it checks
 // the history.
 func TestNetworkSchedule(t *testing.T) {
+	testenv.Part(t, "long")
 	t.Parallel()
-	skipUnlessSoak(t)
 	for _, size := range []int{3, 5} {
 		t.Run(fmt.Sprint(size, " nodes"), func(t *testing.T) {
 			t.Parallel()
@@ -261,8 +254,8 @@ func (s *schedule) restartPostgres() (repair func()) {
 
 // TestNetworkFlapping breaks a link again and again. The node that is out must not return each time.
 func TestNetworkFlapping(t *testing.T) {
+	testenv.Part(t, "long")
 	t.Parallel()
-	skipUnlessSoak(t)
 	nw := startNetwork(t, pgtest.URL(t), 3)
 	h := nw.recordHistory()
 	rules := between([]host{0}, []host{2}, dropAll)
@@ -288,8 +281,8 @@ func TestNetworkFlapping(t *testing.T) {
 
 // TestNetworkViolationsAreFound shows that the check of a history can fail: it records a ban that never happened.
 func TestNetworkViolationsAreFound(t *testing.T) {
+	testenv.Part(t, "long")
 	t.Parallel()
-	skipUnlessSoak(t)
 	h := startNetwork(t, pgtest.URL(t), 2).recordHistory()
 	v := h.newVictim(lossByBan)
 	ban := &moment{len(h.attemptsSoFar()) - 1, h.senders.begun()}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/deploy/dev/netns"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // host is a machine of a network. Node i runs on host i, and has the name "node<i>".
@@ -108,7 +109,7 @@ func (nw *network) startNext() *node {
 	}
 	join := []string{"--join", strings.Join(seeds, ",")}
 	args := []string{
-		programPrefix + nw.namespaces[h].Wrap(nw.t, binary), "--database-url", nw.networkURL, "--cluster-listen", h.gossip(),
+		programPrefix + nw.namespaces[h].Wrap(nw.t, testenv.Server(nw.t)), "--database-url", nw.networkURL, "--cluster-listen", h.gossip(),
 		"--node-name", h.String(), "--metrics-token", metricsToken,
 	}
 	if h > 0 {

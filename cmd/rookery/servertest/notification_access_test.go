@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -12,6 +13,7 @@ import (
 // message does not mention the user any more, when the user loses access, and for every notification that the
 // user reads at once.
 func TestNotificationsFollowAccess(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
@@ -83,6 +85,7 @@ func TestNotificationsFollowAccess(t *testing.T) {
 // TestKilledBetweenNotificationAndEvent kills a node that has stored a notification, but not sent its event.
 // The user's client on the other node must receive the event once.
 func TestKilledBetweenNotificationAndEvent(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	first := joinCluster(t, database, nil)

@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestKilledBetweenCommitAndNotification kills a node that has stored and acknowledged a message, but not
 // created its notification. The restarted node, or another one, must create it exactly once.
 func TestKilledBetweenCommitAndNotification(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	for _, c := range []struct {
 		name  string

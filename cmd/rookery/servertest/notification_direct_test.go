@@ -5,6 +5,8 @@ import (
 	"maps"
 	"net/http"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // directConversations has a conversation of ann and bob, and a group of ann, bob and cid. Dan is in neither.
@@ -73,6 +75,7 @@ func (d *directConversations) awaitNotificationJobs(t *testing.T) {
 // TestDirectNotifications checks who is notified of a direct message: with an event on any node, and in the
 // list of notifications.
 func TestDirectNotifications(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	const direct, reply = "DIRECT_MESSAGE", "THREAD_REPLY"

@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -264,6 +265,7 @@ func (s *notificationTest) unfinishedNotice() {
 
 // TestDefaultNotificationLevel checks that the community's level applies at once, and that reading clears notifications.
 func TestDefaultNotificationLevel(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newNotificationTest(t, pgtest.URL(t))
 	read := func(message string) {

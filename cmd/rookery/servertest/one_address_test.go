@@ -81,6 +81,7 @@ func (s *student) account(password, code string) map[string]string {
 
 // TestOneAddress has a school come in through one IP address, in each of three ways, with the default rate limits.
 func TestOneAddress(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	m := startMove(t, "--rate-limits", "on", "--redis-url", redistest.New(t).URL())
 	students := make([]student, schoolSize)
@@ -155,6 +156,7 @@ func TestOneAddress(t *testing.T) {
 }
 
 func TestPrivateInvites(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newSSOStage(t)
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: s.db.Config().ConnString(), MaxConns: 1})
@@ -179,6 +181,7 @@ func TestPrivateInvites(t *testing.T) {
 }
 
 func TestValidCodeIsNoGuess(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url, "--rate-limits", "on")

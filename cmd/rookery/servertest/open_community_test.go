@@ -7,10 +7,13 @@ import (
 	"testing"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestNightWithoutModerators has ten new accounts and a stolen one spam a server with default settings.
 func TestNightWithoutModerators(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const spam = "Claim your free prize now at https://prize.example/claim"
 	s := newOpenServer(t, 2)

@@ -14,11 +14,12 @@ import (
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/cmd/load/crowd"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestOverload measures what a node with one core can carry, and then offers it three times as much.
 func TestOverload(t *testing.T) {
-	skipUnlessSoak(t)
+	testenv.Part(t, "long")
 	o := &overloadRun{liveEvent: newLiveEvent(t, 2000, 500, variablePrefix+"GOMAXPROCS=1"), outcomes: map[string]*overloadOutcome{}}
 	for _, p := range o.people {
 		p.Hide()

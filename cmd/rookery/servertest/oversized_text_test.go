@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -20,6 +21,7 @@ const oversizedFile = "testdata/oversized.txt"
 // TestOversizedTexts appends 33,000 variation selectors to one text field after the other, in requests that are otherwise valid.
 // The server must refuse them unless oversizedFile says why not, and must never store them.
 func TestOversizedTexts(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	database, smtp := pgtest.URL(t), emailtest.Start(t, "starttls")
 	n := startWalkedNode(t, database, append(smtp.Flags(), "--push-private", variablePrefix+"SSL_CERT_FILE="+smtp.CertFile)...)

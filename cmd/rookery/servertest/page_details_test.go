@@ -3,11 +3,13 @@ package servertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestPageDetails compares the details of a page with the separate operations, also after changes of what nodes cache.
 func TestPageDetails(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	s := stage.newScene(t, personaOf('A'))

@@ -14,6 +14,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -77,6 +78,7 @@ func (k softwareKey) answer(fields map[string][]byte) map[string]any {
 }
 
 func TestPasskeyAnswers(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	u, other := stage.newFactorUser(t, 'm'), stage.newFactorUser(t, 'm')
@@ -124,6 +126,7 @@ func TestPasskeyAnswers(t *testing.T) {
 }
 
 func TestPasskeyRemoval(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	u, other := stage.newFactorUser(t, 'm'), stage.newFactorUser(t, 'O')
@@ -147,6 +150,7 @@ func TestPasskeyRemoval(t *testing.T) {
 }
 
 func TestPasskeyBelongsToPublicURL(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database, "--public-url", "https://chat.localhost:8443")
@@ -168,6 +172,7 @@ func TestPasskeyBelongsToPublicURL(t *testing.T) {
 }
 
 func TestPasskeyOfEarlierDomainIsNoWayIn(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	u := sharedStage(t).newFactorUser(t, 'm')
 	u.addPasskey()
@@ -183,6 +188,7 @@ func TestPasskeyOfEarlierDomainIsNoWayIn(t *testing.T) {
 }
 
 func TestPasskeyWithSSORequired(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	stage := newStage(t, database, startNode(t, "--database-url", database))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -81,6 +82,7 @@ func (s *importedScene) claimLink(t *testing.T) (token string) {
 // A message that is only an embed has text for clients that do not know embeds. All protocols and both ways to read it, from
 // memory and from Postgres, return the same rich form, also after a change.
 func TestImportedMessageOverAllProtocols(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newImportedScene(t)
 	id, extra := s.importMessage(t)
@@ -177,6 +179,7 @@ func (s *importedScene) countMessages(t *testing.T, user string) (n int) {
 
 // Clients that show messages of a placeholder get the account that has claimed them as the new author.
 func TestClaimIsPublished(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newImportedScene(t)
 	s.n.start()
@@ -199,6 +202,7 @@ func TestClaimIsPublished(t *testing.T) {
 // TestCrashWhileClaiming kills the server while it moves the messages of a placeholder to an account. After the restart the rest
 // moves, too. Requests may be repeated, but nobody else can use the link.
 func TestCrashWhileClaiming(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newImportedScene(t)
 	s.n.start()
@@ -237,6 +241,7 @@ func TestCrashWhileClaiming(t *testing.T) {
 
 // TestClaimByRegistration registers with the link of a placeholder. Nobody could log in as the placeholder before.
 func TestClaimByRegistration(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newImportedScene(t)
 	s.n.start()

@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestPoll follows a poll through a read-only channel that is then archived, with requests to both nodes.
 func TestPoll(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newCommunity(t, personaOf('A'))

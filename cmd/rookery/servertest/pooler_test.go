@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -15,6 +16,7 @@ import (
 // server reports that it is not ready. After the restart every channel accepts messages again. The server
 // has the fewest connections that it accepts.
 func TestPoolerRestart(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	ctx := within(t)
 	database := pgtest.URL(t)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -13,6 +14,7 @@ import (
 // TestPresenceAfterRestart restarts the last node. Users who had left or turned invisible never appear online again. Those
 // in the grace period go offline, and those with a connection stay online.
 func TestPresenceAfterRestart(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	for _, row := range []struct {
 		name     string

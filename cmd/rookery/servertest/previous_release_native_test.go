@@ -8,11 +8,13 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestNativeVersions compares both versions of the protocol with version 1 of the previous release, in one cluster.
 func TestNativeVersions(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	const text = "Has anyone tried the new trail behind the old mill? We could meet on Saturday around nine, and get lunch in town " +
 		"afterward. Maybe!" // 130 characters

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -14,6 +15,7 @@ import (
 // TestSanctionEventsOnEveryNode gives a reader of the log, the target and another member sockets of both protocols on a node of
 // this release and on one of the previous release, and sessions that resume. Each gets its own form of an event, once.
 func TestSanctionEventsOnEveryNode(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	database := pgtest.Empty(t).Pool().Config().ConnString()
 	old := joinCluster(t, database, nil, programPrefix+previousProgram(t))

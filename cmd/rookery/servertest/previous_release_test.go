@@ -26,6 +26,7 @@ func previousProgram(t *testing.T) string {
 // leaves, and no send may fail. Then the operator goes back node by node, and upgrades again, with each node keeping its
 // address. All features of the previous release work throughout, and new operations whenever no old node is a member.
 func TestUpgradeNodeByNode(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	count, messages, interval := 10, 20, 50*time.Millisecond
 	if testenv.IsSoak() {
@@ -86,8 +87,8 @@ func TestUpgradeNodeByNode(t *testing.T) {
 		program string
 	}{
 		{"after the downgrade of the last node", upgraded, program},
-		{"after the upgrade of the first node", old, binary},
-		{"after the upgrade of the last node", upgraded, binary},
+		{"after the upgrade of the first node", old, testenv.Server(t)},
+		{"after the upgrade of the last node", upgraded, testenv.Server(t)},
 	} {
 		if err := step.node.stop(); err != nil {
 			t.Errorf("%s: the node had ended with %v", step.name, err)

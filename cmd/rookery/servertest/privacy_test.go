@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // membershipTest is a community with two members and a user outside, connected to two nodes.
@@ -18,6 +19,7 @@ type membershipTest struct {
 // TestEventsReachOnlyMembers changes who may read a channel and a community. Only users who may read
 // something receive events about it. The steps build on each other.
 func TestEventsReachOnlyMembers(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newMembershipTest(t, sharedStage(t))
 	news := s.publicChannel()

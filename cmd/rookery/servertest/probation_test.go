@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -100,6 +101,7 @@ func (u *factorUser) expectProbation(want bool) {
 }
 
 func TestDetours(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	for name, detour := range detours {
 		t.Run(name+"/stolen", func(t *testing.T) {
@@ -115,6 +117,7 @@ func TestDetours(t *testing.T) {
 }
 
 func TestProbationHoldsBackEverythingIrreversible(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	u := sharedStage(t).newFactorUser(t, 'O')
 	u = u.withToken(u.logIn("", load.Password).AccessToken)
@@ -144,6 +147,7 @@ func TestProbationHoldsBackEverythingIrreversible(t *testing.T) {
 }
 
 func TestOwnDeletionOnProbationIsRestorable(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	for _, deletion := range []string{"account.delete", "account.erase"} {
 		u := sharedStage(t).newFactorUser(t, 'O')
@@ -168,6 +172,7 @@ func TestOwnDeletionOnProbationIsRestorable(t *testing.T) {
 }
 
 func TestBotDeletedOnProbationIsRestorable(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	u := sharedStage(t).newFactorUser(t, 'O')
 	u.stage.exec(t, `INSERT INTO probation (user_id, cause) VALUES ($1, $2)`, u.id("me"), protocol.UserRole.Name)
@@ -176,6 +181,7 @@ func TestBotDeletedOnProbationIsRestorable(t *testing.T) {
 }
 
 func TestImportWithoutFreshLoginKeepsMessages(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
@@ -220,6 +226,7 @@ func TestImportWithoutFreshLoginKeepsMessages(t *testing.T) {
 
 // TestOwnerLockedOut has a thief who removes the only owner, and then waits.
 func TestOwnerLockedOut(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newEmailStage(t, "--backup-to", t.TempDir())
 	owner, thief, db := s.ownerWithAddress(t), s.newUser(t, "thief"), connectDatabase(t, s.database)
@@ -271,6 +278,7 @@ var noDetours = map[string]string{
 }
 
 func TestNoUnknownDetour(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	var excused []string
 	for _, names := range noDetours {

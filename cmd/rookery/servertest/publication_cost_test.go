@@ -20,6 +20,7 @@ import (
 // TestPublicPageCost compares what Postgres does for a visitor in channels of 100 posts and of many, of which all but the
 // newest 2,000 are imported and so hidden.
 func TestPublicPageCost(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	check := func(err error) {
 		t.Helper()
@@ -131,6 +132,7 @@ func crawl(f publicForum, path string) (posts []string) {
 
 // TestCrawlerLeavesChatAlone blocks the statements of visitors, and sends more requests than the rate limit allows.
 func TestCrawlerLeavesChatAlone(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	f := newPublicForum(t, newStage(t, database, startNode(t, "--database-url", database, "--public-url", publicOrigin, "--rate-limits", "on")))

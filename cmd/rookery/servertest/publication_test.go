@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -17,6 +18,7 @@ const questionPage = "/public/posts/$question"
 
 // TestPublication reads published channels on both nodes of a cluster.
 func TestPublication(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	stage := newStage(t, database, startCluster(t, database, 2, "--public-url", publicOrigin, "--link-previews", "off")...)
@@ -82,6 +84,7 @@ func TestPublication(t *testing.T) {
 }
 
 func TestPublishingIsOffByDefault(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database)

@@ -28,6 +28,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/push"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -155,6 +156,7 @@ func (b *pushBrowser) awaitPush(text string) (p map[string]any) {
 // TestPush checks that a browser receives the notifications of its user as encrypted pushes: not while the
 // user has a connected client or does not want to be disturbed.
 func TestPush(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	browser, certificate := startPushBrowser(t)
 	database := pgtest.URL(t)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -119,6 +120,7 @@ func sendAsBot(b *discordCaller, content []byte) response {
 }
 
 func TestQuarantineClosesEveryRoute(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	q := newQuarantineTest(t, newStage(t, database, startCluster(t, database, 2, "--public-url", publicOrigin)...))
@@ -209,6 +211,7 @@ func TestQuarantineClosesEveryRoute(t *testing.T) {
 }
 
 func TestQuarantineOutlastsUploader(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	q := newQuarantineTest(t, sharedStage(t))
 	var name, path string
@@ -258,6 +261,7 @@ func TestQuarantineOutlastsUploader(t *testing.T) {
 }
 
 func TestReportInTwoQueues(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	q := newQuarantineTest(t, sharedStage(t))
 	inCommunity := func(message string) gjson.Result {
@@ -291,6 +295,7 @@ func TestReportInTwoQueues(t *testing.T) {
 }
 
 func TestRemoveProfileImage(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	q := quarantineTest{interactionTest: newAccountTrashTest(t, sharedStage(t)), image: pixel}
 	q.vars["portrait"], q.vars["banner"] = q.upload("target", protocol.FileUserAvatar), q.upload("target", protocol.FileUserBanner)

@@ -155,6 +155,7 @@ func (c *raidedCommunity) whileMembersTalk(nodes []*node, action func()) time.Du
 // TestRaidOnThreeNodes lets many accounts in, kills the community's node, and undoes the raid. Its threshold is high, so that
 // the undo has more than one batch of messages to delete.
 func TestRaidOnThreeNodes(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	accounts, threshold := 250, 220
 	if testenv.IsSoak() {
@@ -216,6 +217,7 @@ func TestRaidOnThreeNodes(t *testing.T) {
 
 // TestPausedInvites has a registration complete a wave.
 func TestPausedInvites(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	c := newRaidedCommunity(t, stage.newCommunity(t, personaOf('n')), map[string]any{"joinThreshold": 2, "windowSeconds": 3600, "pauseInvites": true})
@@ -248,6 +250,7 @@ func TestPausedInvites(t *testing.T) {
 
 // TestUnverifiedMemberOnlyReads tries everything that the matrix allows a member, but refuses during a timeout.
 func TestUnverifiedMemberOnlyReads(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newScene(t, personaOf('m'))

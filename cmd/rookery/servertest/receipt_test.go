@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestMarksAreWrittenBehind marks messages as read at one node, and checks the counts at another at once.
 // A clean stop must then store the last mark.
 func TestMarksAreWrittenBehind(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database, ctx := pgtest.URL(t), within(t)
 	nodes := startCluster(t, database, 2)
@@ -88,6 +90,7 @@ func TestMarksAreWrittenBehind(t *testing.T) {
 // TestClusterCollectsMarks marks over the sockets of each node, so that at least one passes the marks on in batches. Each mark gets
 // its own result, stays ahead of the next request, and reaches the user's other device.
 func TestClusterCollectsMarks(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	nodes := startCluster(t, url, 2)

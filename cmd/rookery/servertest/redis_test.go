@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/redistest"
 )
@@ -19,6 +20,7 @@ import (
 // Redis the requests still succeed, each node applies its own rate limits, and both refuse revoked tokens.
 // Afterwards the nodes share their counters again.
 func TestRedisOutage(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	r := redistest.New(t)
 	nodes := startCluster(t, pgtest.URL(t), 2, "--rate-limits", "on", "--redis-url", r.URL())

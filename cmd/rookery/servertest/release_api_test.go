@@ -7,12 +7,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestReleasedAPI compares the OpenAPI description with that of each release. The server must still
 // accept every request of the release, and return every field.
 func TestReleasedAPI(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	is := decodeJSON(t, []byte(getOK(t, n.url()+"/api/openapi.json"))).(map[string]any)

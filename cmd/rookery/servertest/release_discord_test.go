@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -13,6 +14,7 @@ const discordPrefix = "/api/v10"
 // TestReleasedBot runs a bot that was written against the releases. Each of its requests must succeed, and the answers and
 // dispatches must have all the fields that they had, with the same types.
 func TestReleasedBot(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	s := newScript(t, sharedStage(t).newCommunity(t, personaOf('A')))
 	s.run("bot.txt")

@@ -27,6 +27,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/actors/service/gif/giftest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -231,7 +232,7 @@ var (
 // describeCommand returns a line with the flags and variables of a command, and one for each of its subcommands.
 func describeCommand(t *testing.T, command ...string) string {
 	t.Helper()
-	help, err := exec.Command(binary, slices.Concat(command, []string{"--help"})...).Output()
+	help, err := exec.Command(testenv.Server(t), slices.Concat(command, []string{"--help"})...).Output()
 	if err != nil {
 		t.Fatalf("help of %v: %v", command, err)
 	}

@@ -20,6 +20,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -91,6 +92,7 @@ func newRecordedAnswer(as, path string, a answer) recordedAnswer {
 // TestReleasedData starts the server with the data of each release. Every user must be able to log in,
 // and every answer must have all values that it had in that release.
 func TestReleasedData(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	forEachRelease(t, checkReleasedData)
 }

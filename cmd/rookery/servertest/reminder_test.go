@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -91,6 +92,7 @@ func (s *reminderStage) expectTotals(unread, pushes int) {
 }
 
 func TestReminderFlow(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	browser, certificate := startPushBrowser(t)
 	database := pgtest.URL(t)
@@ -133,6 +135,7 @@ func TestReminderFlow(t *testing.T) {
 }
 
 func TestRemindersOfPlaceAndLateStart(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	browser, certificate := startPushBrowser(t)
 	database := pgtest.URL(t)
@@ -164,6 +167,7 @@ func TestRemindersOfPlaceAndLateStart(t *testing.T) {
 
 // A node of three is killed in the transaction that fires a reminder, while the others compete for it and for that of an event.
 func TestReminderFiresOnce(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	browser, certificate := startPushBrowser(t)
 	database := pgtest.URL(t)
@@ -214,6 +218,7 @@ func TestReminderFiresOnce(t *testing.T) {
 }
 
 func TestRestoredRemindersSendNoFlood(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const overdue = 5
 	browser, certificate := startPushBrowser(t)

@@ -10,12 +10,14 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestReplayInBrowser plays the preview of a 20 s recording in a real browser with hls.js, which the stock
 // client uses. The segments have the default length.
 func TestReplayInBrowser(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	files := httptest.NewServer(http.FileServer(http.Dir("testdata/client")))

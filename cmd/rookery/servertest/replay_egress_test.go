@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/redistest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -31,6 +32,7 @@ type egressTest struct {
 // TestReplayByEgress records with LiveKit Egress. Then the node that manages the recording crashes, Egress
 // fails, and a webhook is lost. The steps build on each other.
 func TestReplayByEgress(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	database := pgtest.URL(t)
 	s := newEgressTest(t, database)
@@ -55,7 +57,7 @@ func newEgressTest(t *testing.T, database string) *egressTest {
 	var webhookURL string
 	s.webhooks, webhookURL = startWebhookProxy(t)
 	// The shell command adds the address of Redis to the configuration of the media server.
-	_, flags := startLiveKit(t, webhookURL, "/bin/sh", "-c", `sed -u 's,^{,{"redis":{"address":"'"$1"'"}\,,' | "$0" sfu`, binary, redis.Addr())
+	_, flags := startLiveKit(t, webhookURL, "/bin/sh", "-c", `sed -u 's,^{,{"redis":{"address":"'"$1"'"}\,,' | "$0" sfu`, testenv.Server(t), redis.Addr())
 	nodes := startCluster(t, database, 2, append(flags,
 		"--files", t.TempDir(), "--replay-mode", "egress", "--replay-segments", s.segments, "--replay-egress-output", egressOutputDir, "--replay-segment", "1s")...)
 	s.webhooks.setTarget(nodes[0].url() + reportPath)

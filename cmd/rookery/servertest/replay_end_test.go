@@ -14,6 +14,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -38,6 +39,7 @@ type recording struct {
 // TestRecordingEnds checks that recordings end when the user leaves the call, loses access to it, or
 // records for too long, and when the media server dies. It also checks the limits on concurrent recordings.
 func TestRecordingEnds(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	database := pgtest.URL(t)
@@ -213,10 +215,11 @@ func (s *recordingTest) mediaServerDies(recordings ...*recording) {
 // TestReplayRefusesVP8 shares a screen in VP8, which an external media server may accept. The server
 // refuses to record it and names the codec.
 func TestReplayRefusesVP8(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	// The shell command replaces H.264 by VP8 in the configuration of the media server.
-	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `sed -u s,video/h264,video/vp8, | "$0" sfu`, binary)
+	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `sed -u s,video/h264,video/vp8, | "$0" sfu`, testenv.Server(t))
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t))...)
 	vp8 := filepath.Join(t.TempDir(), "x.ivf")
 	mediatest.Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=320x180:rate=5:duration=60",
@@ -235,10 +238,11 @@ func TestReplayRefusesVP8(t *testing.T) {
 // TestExternalMediaServerDies kills a media server that the node did not start. The recording fails, and the
 // user's client receives an event.
 func TestExternalMediaServerDies(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	pidFile := filepath.Join(t.TempDir(), "pid")
-	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `echo $$ >"$1" && exec "$0" sfu`, binary, pidFile)
+	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `echo $$ >"$1" && exec "$0" sfu`, testenv.Server(t), pidFile)
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--replay-segment", "1s")...)
 	s := newStudio(t, []*node{n}, screenVideo())
 	d := startDriver(t)

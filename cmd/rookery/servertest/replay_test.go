@@ -9,6 +9,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -31,6 +32,7 @@ type replayTest struct {
 // TestReplay records a shared screen, plays the recording from both nodes, and ends recordings in every way
 // that a user can. The steps build on each other.
 func TestReplay(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	s := newReplayTest(t)
 	s.refusedStarts()
@@ -238,6 +240,7 @@ func addOrphan(t *testing.T, n *node) (path string) {
 // TestReplaySurvivesCrash kills the server during a recording. After the restart the user can play what was
 // recorded, and make a clip of it.
 func TestReplaySurvivesCrash(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	n := startNode(t, "--database-url", pgtest.URL(t), "--livekit-url", "", "--voice", "on", "--replay-segment", "1s")

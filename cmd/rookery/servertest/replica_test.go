@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestReadReplica follows a server whose replica works, lags and dies. Package persistence tests the other failures.
 func TestReadReplica(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	pair := pgtest.NewAsynchronousPair(t)
 	metricsAddr := freeAddr(t)

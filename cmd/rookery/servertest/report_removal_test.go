@@ -5,6 +5,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -16,6 +17,7 @@ func (s *reportScene) logRemovals(kind protocol.TrashKind, count int) {
 }
 
 func TestOwnerIsAlertedToRemovals(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	s.stage.exec(t, `UPDATE community SET owner_id = $2 WHERE id = $1`, s.id("community"), s.founder.id)
@@ -41,6 +43,7 @@ func TestOwnerIsAlertedToRemovals(t *testing.T) {
 }
 
 func TestServerOwnersAreAlertedToRemovals(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t) // its community has no owner
 	s.stage.exec(t, `INSERT INTO audit_entry (id, kind, source, actor_id)
@@ -58,6 +61,7 @@ func TestServerOwnersAreAlertedToRemovals(t *testing.T) {
 }
 
 func TestOnlyOwnerIsAlertedToOwnSession(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newEmailStage(t)
 	owner, member := s.ownerWithAddress(t), s.newUser(t, "member")

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -83,6 +84,7 @@ func (s *reportScene) dismiss(user *socketClient, r protocol.Report) error {
 }
 
 func TestReportKeepsEvidence(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	message := s.accused.send(load.MessageBody(s.vars["general"], "a walrus"))
@@ -120,6 +122,7 @@ func TestReportKeepsEvidence(t *testing.T) {
 }
 
 func TestReportIsHiddenFromAccused(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	s.report(s.witness, s.founder.send(load.MessageBody(s.vars["general"], "a walrus")))
@@ -153,6 +156,7 @@ func TestReportIsHiddenFromAccused(t *testing.T) {
 }
 
 func TestReportInHiddenChannel(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	message := s.accused.send(load.MessageBody(s.vars["hidden"], "a walrus"))
@@ -171,6 +175,7 @@ func TestReportInHiddenChannel(t *testing.T) {
 }
 
 func TestReportOfDirectMessage(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	var dm struct{ ID string }
@@ -191,6 +196,7 @@ func TestReportOfDirectMessage(t *testing.T) {
 }
 
 func TestMemberRecord(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newMembershipTest(t, sharedStage(t))
 	path := func(user *socketClient) string { return "/api/moderation/member/" + s.community + "/" + user.id }

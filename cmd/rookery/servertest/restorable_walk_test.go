@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/rules/undo"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -76,6 +77,7 @@ func rowsOnlyIn(rows, others []string) string {
 
 // TestRestorableOperationsRestore walks all operations that are declared as restorable: snapshot, act, restore, compare.
 func TestRestorableOperationsRestore(t *testing.T) {
+	testenv.Part(t, "operations")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
@@ -144,6 +146,7 @@ func checkRestores(it *interactionTest, r row) {
 }
 
 func TestAuditLogKeepsHoldersOfServerRole(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	it := newAccountTrashTest(t, sharedStage(t))
 	it.must("owner", "instanceRole.delete", `{"roleId":"$givenInstanceRole","force":"true"}`)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -278,6 +279,7 @@ func (a *conversationAPI) changeConversation(stream string, ids []string) (event
 // A resumed client either receives all events of a conversation once, or the gap event asks it to fetch
 // the conversation. The gap event also asks it to fetch everything else.
 func TestResumeChanges(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 3)
 	w := newWorkload(t, nodes[0], 8)
@@ -399,6 +401,7 @@ func (a *conversationAPI) checkEventsContinue(w *workload, clients ...*resumingC
 // TestResumeAfterRestart restarts the only node in an orderly way. A client that has received all events
 // does not have to fetch any conversation, and receives new events.
 func TestResumeAfterRestart(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	w := newWorkload(t, n, 3)

@@ -43,6 +43,7 @@ func newResumeTest(t *testing.T, w *workload, count int, nodes []*node) *resumeT
 // TestResume runs the tests that drain a node with clients. It is not parallel to other tests, because these clients have
 // only seconds to resume their sessions. Its parts mostly wait, so they run side by side.
 func TestResume(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Run("faults", testResumeAfterFaults)
 	t.Run("rolling restart", testRollingRestart)
 	t.Run("gateway", testGatewayResume)

@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -35,6 +36,7 @@ const withoutRetentionWait = `SET LOCAL rookery.apply_retention = on; `
 // TestRetention deletes expired messages, in a cluster of two nodes. Clients of both nodes receive the
 // deletions, and lists, pins, unread counts, searches and the storage of the author are right afterwards.
 func TestRetention(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
@@ -123,6 +125,7 @@ func attachFile(t *testing.T, n *node, c *socketClient, message string) {
 // TestCrashWhileErasing kills the server in the middle of deleting the messages of an account. After the restart the rest
 // is deleted, too, and then the account.
 func TestCrashWhileErasing(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database)

@@ -3,11 +3,13 @@ package servertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestRoleMentions checks on two nodes who may mention a role, and whom that notifies.
 func TestRoleMentions(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	type object = map[string]any
 	s := newNotificationTest(t, pgtest.URL(t))

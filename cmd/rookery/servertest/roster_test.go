@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -14,6 +15,7 @@ import (
 // The list of a community with thousands of members has each of them once: members who are online at
 // the top, and everybody by name below the heading of a group.
 func TestRosterOfManyMembers(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const many = 5000
 	url := pgtest.URL(t)
@@ -129,6 +131,7 @@ func (r *followedRoster) awaitNames(t *testing.T, want string) {
 // Windows on two nodes follow all kinds of changes. An instance owner outside the community doesn't get the lastSeen of
 // the rows that the members share, and a member who loses the permission gets an empty window.
 func TestSharedRoster(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newCommunity(t, personaOf('m'))

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -11,6 +12,7 @@ import (
 var distantEvening = protocol.Schedule{TimeZone: "UTC", Start: "2090-05-01T18:00", End: "2090-05-01T20:00"}
 
 func TestScheduledEventFlow(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
@@ -68,6 +70,7 @@ func TestScheduledEventFlow(t *testing.T) {
 }
 
 func TestScheduledEventGetsAutoModTimeout(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newScene(t, personaOf('M'))

@@ -22,6 +22,7 @@ import (
 )
 
 func TestSDK(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	project := newSDKProject(t)
 	for name, test := range map[string]func(*testing.T, sdkProject){

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -24,6 +25,7 @@ type semaphore09 struct {
 }
 
 func TestSemaphore09Client(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := &semaphore09{notificationTest: newNotificationTest(t, pgtest.URL(t)), sockets: startDriver(t), device: newID().String()}
 	s.token = s.logIn("X-Device-Id: " + s.device).AccessToken

@@ -11,11 +11,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestRefusesToStart starts servers with mistakes in their configuration. Each must end with one line that
 // names the problem, and exit code 1. Unknown flags give 2.
 func TestRefusesToStart(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -54,7 +56,7 @@ func TestRefusesToStart(t *testing.T) {
 			t.Parallel()
 			args := append([]string{"serve", "--listen", "127.0.0.1:0", "--data", t.TempDir()}, c.args...)
 			var stderr bytes.Buffer
-			cmd := exec.CommandContext(within(t), binary, args...)
+			cmd := exec.CommandContext(within(t), testenv.Server(t), args...)
 			cmd.Stderr = &stderr
 			err := cmd.Run()
 			output := strings.TrimSpace(stderr.String())
@@ -74,6 +76,7 @@ func TestRefusesToStart(t *testing.T) {
 
 // TestEmbedded starts a server with the embedded Postgres, sets it up, and restarts it with the same data.
 func TestEmbedded(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t)
 	ctx := within(t)
@@ -98,7 +101,7 @@ func TestEmbedded(t *testing.T) {
 		t.Fatal(err)
 	}
 	// A second server must not touch the data of the first.
-	second := exec.CommandContext(ctx, binary, "serve", "--listen", "127.0.0.1:0", "--data", n.data)
+	second := exec.CommandContext(ctx, testenv.Server(t), "serve", "--listen", "127.0.0.1:0", "--data", n.data)
 	if out, err := second.CombinedOutput(); err == nil || second.ProcessState.ExitCode() != 1 {
 		t.Errorf("a second server with the same data directory: %v %s, want exit code 1", err, out)
 	}
@@ -118,12 +121,13 @@ func TestEmbedded(t *testing.T) {
 
 // TestUsage checks the exit codes of commands that only print text, and of unknown commands and flags.
 func TestUsage(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	for _, c := range []struct {
 		args []string
 		code int
 	}{{nil, 0}, {[]string{"help"}, 0}, {[]string{"serve", "--help"}, 0}, {[]string{"version"}, 0}, {[]string{"dance"}, 2}, {[]string{"serve", "--no-such-flag"}, 2}} {
-		cmd := exec.CommandContext(within(t), binary, c.args...)
+		cmd := exec.CommandContext(within(t), testenv.Server(t), c.args...)
 		out, err := cmd.CombinedOutput()
 		if code := cmd.ProcessState.ExitCode(); code != c.code || len(out) == 0 {
 			t.Errorf("rookery %v: exit code %d, want %d with output: %v %s", c.args, code, c.code, err, out)

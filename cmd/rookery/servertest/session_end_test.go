@@ -7,12 +7,14 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestPasswordChangeEndsSessions changes a password. This ends all sessions of the user on every node,
 // because their access tokens may be stolen. The answer contains tokens of a new session.
 func TestPasswordChangeEndsSessions(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	nodes := stage.nodes
@@ -94,6 +96,7 @@ func changePasswordOverSocket(t *testing.T, nodes []*node, token string) {
 // crashes before it informs the others. The other node must close the sockets of these sessions, and no
 // others.
 func TestSessionsEndWithoutBroadcast(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	nodes := startCluster(t, url, 2)
@@ -141,6 +144,7 @@ func TestSessionsEndWithoutBroadcast(t *testing.T) {
 // TestParkedSessionsEnd ends login sessions on one node. The other node keeps the connection state of
 // disconnected clients, so that they can resume. It must delete the state of the ended sessions.
 func TestParkedSessionsEnd(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2)
 	ctx := within(t)

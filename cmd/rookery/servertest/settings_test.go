@@ -17,13 +17,14 @@ import (
 // TestCommandsFollowTheServer gives commands only --data, as the nightly backup does, while the server has its database
 // and its files elsewhere. The setup uses the link that doctor prints.
 func TestCommandsFollowTheServer(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database, "--files", t.TempDir(), "--setup-access", "link")
 	if _, err := n.api().Setup(within(t)); err == nil {
 		t.Fatal("a visitor without the link has become the owner")
 	}
-	report, _ := exec.CommandContext(within(t), binary, "doctor", "--data", n.data).CombinedOutput()
+	report, _ := exec.CommandContext(within(t), testenv.Server(t), "doctor", "--data", n.data).CombinedOutput()
 	link := regexp.MustCompile(`/#setup-token=(\w+)`).FindSubmatch(report)
 	if link == nil {
 		t.Fatalf("doctor prints no setup link:\n%s", report)
@@ -63,7 +64,7 @@ func TestCommandsFollowTheServer(t *testing.T) {
 		{"backup", "--database-url", database, archive}, {"backup", archive}, {"user", "list"}, {"invite"},
 		{"import", "discord", mustAbs(t, "testdata/discord")},
 	} {
-		forgetful := exec.CommandContext(within(t), binary, args...)
+		forgetful := exec.CommandContext(within(t), testenv.Server(t), args...)
 		forgetful.Dir = t.TempDir()
 		out, err := forgetful.CombinedOutput()
 		if left, _ := os.ReadDir(forgetful.Dir); err == nil || len(left) > 0 {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
@@ -74,6 +75,7 @@ func stopNodes(t *testing.T, nodes ...*node) {
 
 // TestNodeWithoutSharedFiles forgets --files on a second node. Then the operator moves the files, and later loses them.
 func TestNodeWithoutSharedFiles(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database, files := pgtest.URL(t), filepath.Join(t.TempDir(), "files")
 	first := joinCluster(t, database, nil, "--files", files, "--node-name", "Holm")
@@ -111,6 +113,7 @@ func TestNodeWithoutSharedFiles(t *testing.T) {
 
 // TestNodeWithAnotherBucket starts three nodes before there is any file. The third has another place in the bucket.
 func TestNodeWithAnotherBucket(t *testing.T) {
+	testenv.Part(t, "server")
 	bucket, _ := s3test.Start(t)
 	database := pgtest.URL(t)
 	first := joinCluster(t, database, nil, "--blob-url", bucket)
@@ -126,6 +129,7 @@ func TestNodeWithAnotherBucket(t *testing.T) {
 
 // TestDrainNodeWithDatabase follows the manual's example for one machine, and drains the node that runs Postgres.
 func TestDrainNodeWithDatabase(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	gossip := freeAddr(t)
 	first := startNode(t, "--cluster-listen", gossip, "--node-name", "Holm")

@@ -16,6 +16,7 @@ import (
 // TestSlowReader has one of many sockets stop reading. The others must receive everything. The server must
 // close the slow socket, and not keep the messages that it does not read.
 func TestSlowReader(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	readers := testenv.Size(4, 249)
 	const (

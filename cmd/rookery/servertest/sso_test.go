@@ -7,11 +7,13 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/sso/ssotest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestSSO runs its parts one after the other, because they change the settings of the server.
 func TestSSO(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newSSOStage(t)
 	s.refused(protocol.ReasonReauthenticationRequired, s.save("first", nil))

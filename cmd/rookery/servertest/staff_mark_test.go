@@ -3,6 +3,8 @@ package servertest
 import (
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // asUsers lets users of a scene send requests.
@@ -16,6 +18,7 @@ func (s *scene) asUsers(t *testing.T, names ...string) *interactionTest {
 }
 
 func TestStaffFollowsPermissions(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	it := sharedStage(t).newScene(t, personaOf('A')).asUsers(t, "witness")
 	for action, want := range map[string]string{
@@ -30,6 +33,7 @@ func TestStaffFollowsPermissions(t *testing.T) {
 }
 
 func TestStaffOutsideCommunities(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	it := stage.newScene(t, personaOf('A')).asUsers(t, "stranger")

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -60,6 +61,7 @@ func (s *reportScene) replyTo(r protocol.Report, reply string) {
 }
 
 func TestSanctionsLeaveStaffMessages(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	s.sanction("POST", "warn", s.accused, map[string]any{"reason": "Be kind"})
@@ -111,6 +113,7 @@ func TestSanctionsLeaveStaffMessages(t *testing.T) {
 }
 
 func TestRemovalsShareStaffMessage(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	send := func(c *socketClient) string { return c.send(load.MessageBody(s.vars["general"], "a walrus")) }
@@ -129,6 +132,7 @@ func TestRemovalsShareStaffMessage(t *testing.T) {
 }
 
 func TestAppealAndReplies(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	s.report(s.witness, s.accused.send(load.MessageBody(s.vars["general"], "a walrus")))
@@ -154,6 +158,7 @@ func TestAppealAndReplies(t *testing.T) {
 }
 
 func TestAppealHidesReasonOfSeveralChannels(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	var other struct{ ID string }
@@ -171,6 +176,7 @@ func TestAppealHidesReasonOfSeveralChannels(t *testing.T) {
 }
 
 func TestInquiries(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	path, body := "/api/reports/inquiry/"+s.vars["community"], map[string]string{"text": "May I post this?"}
@@ -189,6 +195,7 @@ func TestInquiries(t *testing.T) {
 }
 
 func TestServerBanShowsReason(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	s := newReportScene(t)
 	s.admin.call("PATCH", "/api/users/admin/"+s.accused.id+"/ban", map[string]any{"banned": true, "reason": "Phishing"}, nil)

@@ -5,11 +5,13 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestStatusExpires has a status expire whose user has never been online. A friend from outside the community sees it.
 func TestStatusExpires(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	it := newAccountTrashTest(t, sharedStage(t))
 	for _, step := range []struct {

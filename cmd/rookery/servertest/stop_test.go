@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestStopDuringDownload stops a node while a client downloads a file and does not read. The node must
 // still have time to store the state of its actors.
 func TestStopDuringDownload(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -38,6 +39,7 @@ func sweepDeletedFiles(t *testing.T, database string) {
 
 // TestCopyWithSameFiles starts an empty database with the files of a running server, and then restores a backup into it.
 func TestCopyWithSameFiles(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	files, archive, copied := t.TempDir(), filepath.Join(t.TempDir(), "archive"), pgtest.URL(t)
 	original := startNode(t, "--database-url", pgtest.URL(t), "--files", files)

@@ -1,6 +1,10 @@
 package servertest
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+)
 
 // messageIn returns the body of a message to one of the channels of a managedGuild.
 func messageIn(channel, text string) string {
@@ -8,6 +12,7 @@ func messageIn(channel, text string) string {
 }
 
 func TestDeletionSparesOthersWords(t *testing.T) {
+	testenv.Part(t, "bots")
 	const messages = "/channels/$general/messages"
 	g := newManagedGuild(t)
 	start := []manageStep{
@@ -52,6 +57,7 @@ func TestDeletionSparesOthersWords(t *testing.T) {
 }
 
 func TestThreadNameHasItsOwnAuthor(t *testing.T) {
+	testenv.Part(t, "bots")
 	const thread, rules = "/api/threads/$our_one", "/api/automod/community/$our_community/rules"
 	const report, queue = "POST /api/reports/message/$our_one", "GET /api/reports/community/$our_community?userId="
 	g := newManagedGuild(t)
@@ -106,6 +112,7 @@ func TestThreadNameHasItsOwnAuthor(t *testing.T) {
 }
 
 func TestEveryMessageInAForumIsCheckedAsAPost(t *testing.T) {
+	testenv.Part(t, "bots")
 	const needsTag = "400; message=Posts in this forum need a tag. Create a post with a title and a tag"
 	const hidesWord = "scam||pi||" // the title ends before the spoiler
 	newManagedGuild(t).run([]manageStep{

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -15,6 +16,7 @@ import (
 // TestKilledBetweenVideoAndThumbnail kills the server after it has stored a video, but not the job that
 // creates the thumbnail. After the restart the server must find the video and create the thumbnail.
 func TestKilledBetweenVideoAndThumbnail(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	path := filepath.Join(t.TempDir(), "video.mp4")

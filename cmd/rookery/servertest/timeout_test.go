@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // harmlessInTimeout matches the rows of the matrix that members can't perform, but that neither moderate nor manage.
@@ -13,6 +15,7 @@ var harmlessInTimeout = regexp.MustCompile(`^(role\.(list|users)|permission\.min
 
 // TestTimeoutSuspendsModeration has timed-out staff try everything that the matrix allows them, but not a member.
 func TestTimeoutSuspendsModeration(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	for _, letter := range []byte("AMB") {
@@ -33,6 +36,7 @@ func TestTimeoutSuspendsModeration(t *testing.T) {
 }
 
 func TestSuspensionBeginsAndEnds(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	moderates := func(it *interactionTest) []bool {

@@ -17,12 +17,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestClusterTLS starts two nodes that authenticate each other with the operator's certificates and secret. One
 // is of the previous release. A third node with a wrong secret can't join them.
 func TestClusterTLS(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	database := pgtest.URL(t)
 	cert, key, ca := certificates(t)
@@ -37,7 +39,7 @@ func TestClusterTLS(t *testing.T) {
 		n.gossip = gossip
 		return n
 	}
-	first := start(binary, "the right secret")
+	first := start(testenv.Server(t), "the right secret")
 	second := start(previousProgram(t), "the right secret", first.gossip)
 	awaitMembers(t, first, 2)
 	awaitMembers(t, second, 2)
@@ -54,7 +56,7 @@ func TestClusterTLS(t *testing.T) {
 	if answersPlaintext(t, first) {
 		t.Error("a node with certificates answers in plaintext")
 	}
-	outsider := start(binary, "a wrong secret", first.gossip)
+	outsider := start(testenv.Server(t), "a wrong secret", first.gossip)
 	if status := getStatus(within(t), t, outsider.url()+"/readyz"); status != 503 {
 		t.Errorf("/readyz of a node that could not join: got %d, want 503", status)
 	}

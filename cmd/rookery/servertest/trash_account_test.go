@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -57,6 +58,7 @@ func (it *interactionTest) restoreAccount(name string) {
 }
 
 func TestAccountTrash(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
@@ -196,6 +198,7 @@ func checkFinalAccountDeletions(it *interactionTest) {
 }
 
 func TestAccountRestorationSurvivesKill(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	node := startCluster(t, database, 1)[0]

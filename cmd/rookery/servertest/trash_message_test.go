@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -19,6 +20,7 @@ func newRemovalTest(t *testing.T, stage *stage) *interactionTest {
 const restoreItem = `{"communityId":"$community","itemId":"$item"}`
 
 func TestRemovedMessagesComeBack(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2)
@@ -73,6 +75,7 @@ func TestRemovedMessagesComeBack(t *testing.T) {
 }
 
 func TestKilledWhileRestoringMessages(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const total = 10000
 	database := pgtest.URL(t)

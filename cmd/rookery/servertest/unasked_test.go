@@ -3,11 +3,13 @@ package servertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestAddedUnasked has an admin add a stranger who accepts DMs only from members, and has banned the admin elsewhere.
 func TestAddedUnasked(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	const member, dm = `{"communityId":"$community","userId":"$stranger"}`, `{"userIds":["$stranger"]}`
 	for consent, request := range map[string]string{

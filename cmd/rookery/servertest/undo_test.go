@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules/undo"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -57,6 +58,7 @@ func (it *interactionTest) awaitRestores() {
 }
 
 func TestUndo(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 1)

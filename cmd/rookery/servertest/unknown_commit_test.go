@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -105,6 +106,7 @@ func startNodeWithBreaker(t *testing.T) (*commitBreaker, *node) {
 // such member, and applies the kick before. For the other member nobody retries, so the server must find
 // out by itself.
 func TestKickWithUnknownCommit(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	breaker, n := startNodeWithBreaker(t)
 	setup, err := n.api().Setup(within(t))
@@ -157,6 +159,7 @@ func TestKickWithUnknownCommit(t *testing.T) {
 // TestGroupWithUnknownCommit creates a direct message group, but the server does not learn that it is
 // stored. The other member must receive the messages of the group nevertheless.
 func TestGroupWithUnknownCommit(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	breaker, n := startNodeWithBreaker(t)
 	setup, err := n.api().Setup(within(t))

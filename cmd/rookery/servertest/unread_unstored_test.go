@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestUnreadBeforeStored checks that unread counts include every message that the client has received.
 // Clients receive messages before they are stored.
 func TestUnreadBeforeStored(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	t.Run("one node", func(t *testing.T) {
 		database := pgtest.URL(t)

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // TestUnstoredMessageIsWithdrawn kills the owner of a channel after clients received a message that is not
 // stored. The next owner must inform them that the message is deleted.
 func TestUnstoredMessageIsWithdrawn(t *testing.T) {
+	testenv.Part(t, "network")
 	t.Parallel()
 	ctx := within(t)
 	database := pgtest.URL(t)

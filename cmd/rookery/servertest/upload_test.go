@@ -89,6 +89,7 @@ func (r resumable) setQuota(bytes int) {
 }
 
 func TestResumableUploads(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	nodes := startCluster(t, url, 2, "--rate-limits", "on")
@@ -96,6 +97,7 @@ func TestResumableUploads(t *testing.T) {
 }
 
 func TestResumableUploadsInBucket(t *testing.T) {
+	testenv.Part(t, "server")
 	bucket, dir := s3test.Start(t)
 	url := pgtest.URL(t)
 	testResumableUploads(t, newStage(t, url, startCluster(t, url, 2, "--blob-url", bucket)...), dir)

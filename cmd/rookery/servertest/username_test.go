@@ -7,11 +7,13 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 func TestChangeUsername(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	database := pgtest.URL(t) // its own, because the test waits until no account is being deleted or merged
 	it := newAccountTrashTest(t, newStage(t, database, startCluster(t, database, 2)...))

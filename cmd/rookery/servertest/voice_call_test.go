@@ -10,6 +10,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -153,6 +154,7 @@ func (s *callScene) checkTokenRefused(name string, token protocol.VoiceToken) {
 // TestVoiceCalls tests calls in a cluster that never polls the media server for participants. So everything
 // must follow from webhooks and requests.
 func TestVoiceCalls(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on", "--voice-reconcile-interval", "1h")
 	s := newCallScene(t, nodes)

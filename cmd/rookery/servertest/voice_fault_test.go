@@ -12,6 +12,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -49,6 +50,7 @@ func (n *node) mediaServerPID() int {
 // TestVoiceNodesDie kills the media server of one node, and another node. Participants of these calls must
 // seem to leave, unless their clients reconnect. Calls on the third node must continue.
 func TestVoiceNodesDie(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 3, "--livekit-url", "", "--voice", "on")
@@ -155,6 +157,7 @@ func (s *callScene) mediaServerRestarts(n *node, room string, bob, carol voiceUs
 // TestClusterEndsCallsOfHangingNode pauses a node, but not its media server. Once a ban is confirmed, the call must have
 // ended, because nobody can remove the user from it.
 func TestClusterEndsCallsOfHangingNode(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	database := pgtest.URL(t)
 	nodes := startCluster(t, database, 2, "--livekit-url", "", "--voice", "on")

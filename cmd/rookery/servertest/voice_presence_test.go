@@ -7,6 +7,7 @@ import (
 
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -22,6 +23,7 @@ type presenceTest struct {
 // node must receive the events, and the lists of participants must be correct. The steps build on each
 // other.
 func TestVoicePresence(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on")
 	s := &presenceTest{callScene: newCallScene(t, nodes)}
@@ -154,6 +156,7 @@ func (s *presenceTest) claimedPresence() {
 
 // TestVoiceRefusesUnsignedWebhooks sends webhooks that no media server has signed.
 func TestVoiceRefusesUnsignedWebhooks(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t), "--livekit-url", "", "--voice", "on")
 	for _, token := range []string{"", "x"} {

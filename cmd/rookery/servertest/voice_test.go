@@ -6,6 +6,7 @@ import (
 
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -13,6 +14,7 @@ import (
 // TestVoiceSignallingProxy enters a call through the port of the node, which forwards the signalling to the
 // media server that it started.
 func TestVoiceSignallingProxy(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t), "--livekit-url", "", "--voice", "on")
 	owner, err := n.api().Setup(within(t))

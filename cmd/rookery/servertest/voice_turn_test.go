@@ -13,12 +13,14 @@ import (
 	"github.com/pion/stun/v3"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestTURNInCluster: a participant's credentials work at the HTTPS port of each node, until the participant leaves.
 func TestTURNInCluster(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	a, database, secondAddr := startAuthority(t, 90*24*time.Hour), pgtest.URL(t), freeAddr(t)
 	_, port, _ := net.SplitHostPort(a.HTTPSAddr)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -166,9 +167,10 @@ func startLiveKit(t *testing.T, webhook string, command ...string) (url string, 
 
 // TestVoiceExternal uses an external media server whose webhooks are delayed, repeated and lost.
 func TestVoiceExternal(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	webhooks, webhookURL := startWebhookProxy(t)
-	url, flags := startLiveKit(t, webhookURL, binary, "sfu")
+	url, flags := startLiveKit(t, webhookURL, testenv.Server(t), "sfu")
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t))...)
 	webhooks.setTarget(n.url() + reportPath)
 	s := newCallScene(t, []*node{n})
@@ -216,10 +218,11 @@ func TestVoiceExternal(t *testing.T) {
 // media server, which must retry. Then the node shows who is in the call, and nobody who has left
 // during the outage.
 func TestVoiceWebhookRetry(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	webhooks, webhookURL := startWebhookProxy(t)
 	webhooks.unavailableUntil = untilFirstReport
-	_, flags := startLiveKit(t, webhookURL, binary, "sfu")
+	_, flags := startLiveKit(t, webhookURL, testenv.Server(t), "sfu")
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--voice-reconcile-interval", "1h")...)
 	webhooks.setTarget(n.url() + reportPath)
 	s := newCallScene(t, []*node{n})

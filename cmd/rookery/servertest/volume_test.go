@@ -36,12 +36,13 @@ func applyFSGroup(t *testing.T, volume string, group int) {
 
 // TestKubernetesVolume uses a data directory that belongs to root, and that fsGroup has made writable.
 func TestKubernetesVolume(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	testenv.Root(t) // to run the server as another user
 	const nobody, fsGroup = 65534, 2000
 	dir := pgtest.Dir(t)
 	volume, program := filepath.Join(dir, "volume"), filepath.Join(dir, "rookery") // nobody may not reach the original
-	if out, err := exec.Command("cp", binary, program).CombinedOutput(); err != nil {
+	if out, err := exec.Command("cp", testenv.Server(t), program).CombinedOutput(); err != nil {
 		t.Fatalf("%v %s", err, out)
 	}
 	if err := os.MkdirAll(filepath.Join(volume, "lost+found"), 0o755); err != nil {

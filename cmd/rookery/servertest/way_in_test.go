@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -86,6 +87,7 @@ func (u *factorUser) logInWithApp(password string) factorReply {
 }
 
 func TestEveryWayInNeedsTheSecondFactor(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	for _, op := range protocol.Operations() {
 		isForMediaServer := op.Name == protocol.VoiceTest.Name // its tokens log nobody in

@@ -24,6 +24,7 @@ receivers:
 
 // TestAlertmanager has the real Alertmanager post an alert in its modes for Discord and Slack, and count both as successes.
 func TestAlertmanager(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	h := newHook(t, sharedStage(t).newCommunity(t, personaOf('A')), "second", protocol.WebhookDiscord)
 	dir, addr := t.TempDir(), freeAddr(t)

@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestWebhookOfBridge follows a bridge, which creates a webhook and finds its token in the list after a restart.
 func TestWebhookOfBridge(t *testing.T) {
+	testenv.Part(t, "bots")
 	t.Parallel()
 	scene := sharedStage(t).newCommunity(t, personaOf('A'))
 	h := newHook(t, scene, "second", protocol.WebhookDiscord)

@@ -19,6 +19,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -131,6 +132,7 @@ func describeHookMessage(m protocol.Message) string {
 
 // TestWebhookPayloads posts what real tools post, and checks the responses that they insist on.
 func TestWebhookPayloads(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	h := newHook(t, sharedStage(t).newCommunity(t, personaOf('A')), "second", protocol.WebhookDiscord)
 	cases, err := os.ReadFile("../../../httpapi/webhook/testdata/payloads.txt")
@@ -178,6 +180,7 @@ func smallPNG(t *testing.T) []byte {
 
 // TestWebhookFiles posts a picture as Grafana does, in a part without a name, and a file as Jenkins does.
 func TestWebhookFiles(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	scene := sharedStage(t).newCommunity(t, personaOf('A'))
 	h := newHook(t, scene, "private", protocol.WebhookDiscord)
@@ -207,6 +210,7 @@ func TestWebhookFiles(t *testing.T) {
 
 // TestWebhookAsDiscord follows a status board, which edits its message, and a tool that changes its own webhook.
 func TestWebhookAsDiscord(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	scene := sharedStage(t).newCommunity(t, personaOf('A'))
 	h, other := newHook(t, scene, "second", protocol.WebhookDiscord), newHook(t, scene, "second", protocol.WebhookDiscord)
@@ -254,6 +258,7 @@ func TestWebhookAsDiscord(t *testing.T) {
 
 // TestWebhookRefusals checks the errors of each format, and that managers find them among the deliveries.
 func TestWebhookRefusals(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	scene := sharedStage(t).newCommunity(t, personaOf('A'))
 	h, other := newHook(t, scene, "second", protocol.WebhookDiscord), newHook(t, scene, "second", protocol.WebhookDiscord)
@@ -315,6 +320,7 @@ func TestWebhookRefusals(t *testing.T) {
 }
 
 func TestWebhookFromGitHub(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	h := newHook(t, sharedStage(t).newCommunity(t, personaOf('A')), "second", protocol.WebhookDiscord)
 	h.asAdmin("PATCH", h.settings(), map[string]any{"secret": "s3cret"}, nil)
@@ -338,6 +344,7 @@ func TestWebhookFromGitHub(t *testing.T) {
 }
 
 func TestWebhookAsSemaphore(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	scene := sharedStage(t).newCommunity(t, personaOf('A'))
 	h := &hook{t: t, scene: scene, base: scene.stage.nodes[0].url()}
@@ -369,6 +376,7 @@ func TestWebhookAsSemaphore(t *testing.T) {
 
 // TestWebhookMentions: @everyone notifies only once a manager has allowed it, and the notification names the webhook.
 func TestWebhookMentions(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	scene := sharedStage(t).newCommunity(t, personaOf('A'))
 	h := newHook(t, scene, "second", protocol.WebhookDiscord)
@@ -393,6 +401,7 @@ func TestWebhookMentions(t *testing.T) {
 }
 
 func TestWebhookMentionsChannels(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	scene := sharedStage(t).newCommunity(t, personaOf('A'))
 	h := newHook(t, scene, "second", protocol.WebhookDiscord)
@@ -407,6 +416,7 @@ func TestWebhookMentionsChannels(t *testing.T) {
 
 // TestMatrixAsWebhook performs every row with the token of a webhook, which must count as no login.
 func TestMatrixAsWebhook(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	stage := sharedStage(t)
 	scene := stage.newScene(t, personaOf('A'))
@@ -423,6 +433,7 @@ func TestMatrixAsWebhook(t *testing.T) {
 
 // TestWebhookLimitsAndLogs floods a webhook. The server must take a burst, keep few deliveries, and log no token.
 func TestWebhookLimitsAndLogs(t *testing.T) {
+	testenv.Part(t, "server")
 	t.Parallel()
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url, "--rate-limits", "on", "--access-log", "all", "--log-level", "debug")

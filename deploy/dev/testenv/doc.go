@@ -1,14 +1,13 @@
-// Package testenv decides what happens to a test that needs more than Go and Postgres, and how large a test is.
+// Package testenv says when a test runs, how large it is, and what happens if the machine lacks something that it needs.
 //
-//	ffmpeg := testenv.Program(t, "ffmpeg")
-//	pebble := testenv.File(t, "bin/pebble")
-//	testenv.Root(t)
+//	func TestThumbnail(t *testing.T) {
+//		testenv.Part(t, "media") // without this line, "go test ./..." runs the test
+//		ffmpeg := testenv.Program(t, "ffmpeg")
 //
-// If the machine lacks it, the test skips and says why. If the variable CI is set, the test fails instead, so that CI
-// can't lose coverage unnoticed. With "go test -short", the test skips on every machine.
+// If the machine lacks a program, a built file or root, the test skips and says why. If the variable CI is set, the test
+// fails instead, so that CI can't lose coverage unnoticed. A quick test that asks for one of them fails on every machine.
 //
-// A call in a test's own body also moves the test out of "make test", except for Missing and Linux: see
-// deploy/dev/parts.txt. A call in a helper doesn't, and fails there.
+// The cache of go test sees the files that a test reads, but not those that its child processes read. Server and Watch tell it.
 //
 // # Concurrency
 //

@@ -22,21 +22,23 @@ func (r *recorder) end(outcome string) {
 }
 
 func TestMissingSkipsExceptInCI(t *testing.T) {
-	for _, c := range []struct{ ci, quick, program, want string }{
-		{"", "", "sh", ""},
-		{"true", "", "sh", ""},
-		{"", "", "no-such-program", "skip"},
-		{"false", "", "no-such-program", "skip"},
-		{"true", "", "no-such-program", "fail"},
-		{"", "1", "sh", "fail"},
+	for _, c := range []struct {
+		ci, program, want string
+		isQuick           bool
+	}{
+		{"", "sh", "", false},
+		{"true", "sh", "", false},
+		{"", "no-such-program", "skip", false},
+		{"false", "no-such-program", "skip", false},
+		{"true", "no-such-program", "fail", false},
+		{"", "sh", "fail", true},
 	} {
-		t.Setenv(quickVariable, c.quick)
 		t.Setenv("CI", c.ci)
+		if testsInParts.Delete(t.Name()); !c.isQuick {
+			testsInParts.Store(t.Name(), true)
+		}
 		r := &recorder{TB: t}
 		Program(r, "no-such-name", c.program)
-		if testing.Short() {
-			c.want = "skip"
-		}
 		got, reason, _ := strings.Cut(r.outcome, ":")
 		if got != c.want || got != "" && !strings.Contains(reason, "no-such-name") {
 			t.Errorf("%+v: got %q", c, r.outcome)
@@ -44,14 +46,13 @@ func TestMissingSkipsExceptInCI(t *testing.T) {
 	}
 }
 
-func TestPartMustInstallWhatItUses(t *testing.T) {
-	t.Setenv(quickVariable, "")
-	t.Setenv(unpreparedVariable, "go\ndeploy/dev")
-	for path, mustFail := range map[string]bool{"deploy/dev": true, "deploy/dev/parts.txt": true, "go.mod": false} {
-		r := &recorder{TB: t}
-		File(r, path)
-		if strings.HasPrefix(r.outcome, "fail") != (mustFail && !testing.Short()) {
-			t.Errorf("%s: got %q", path, r.outcome)
+func TestWhenAPartRuns(t *testing.T) {
+	for _, c := range []struct {
+		chosenPart, runPattern string
+		want                   bool
+	}{{"", "", false}, {"", "TestA", true}, {"media", "", true}, {"media", "TestA", true}, {"bots", "TestA", false}} {
+		if got := runsPart("media", c.chosenPart, c.runPattern); got != c.want {
+			t.Errorf("%+v: got %t", c, got)
 		}
 	}
 }

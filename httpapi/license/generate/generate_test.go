@@ -11,6 +11,7 @@ import (
 )
 
 func TestNoticesAreCurrent(t *testing.T) {
+	testenv.Part(t, "client")
 	t.Parallel()
 	testenv.File(t, "httpapi/web/client/node_modules")
 	const root = "../../.."

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 var rfcSecret = Secret("12345678901234567890")
@@ -70,7 +72,7 @@ func TestBackupCodesForgiveTyping(t *testing.T) {
 }
 
 func TestReadingsFindEveryPassword(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		password := rapid.OneOf(rapid.String(), rapid.StringMatching(`[0-9A -]{0,40}`)).Draw(t, "password")
 		code := rapid.StringMatching(`\d{3} ?\d{3}|([A-Z2-7]{4}-){5}[A-Z2-7]{4}`).Draw(t, "code")
 		typed := password + rapid.SampledFrom([]string{"", " "}).Draw(t, "separator") + code

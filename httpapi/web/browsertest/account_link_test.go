@@ -3,11 +3,13 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestResetLinkIsShown has the owner create a reset link for a member, who sees that at once and after the next start.
 func TestResetLinkIsShown(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -30,6 +32,7 @@ func TestResetLinkIsShown(t *testing.T) {
 
 // TestResetLinkIsOfferedOnlyIfItWorks checks for whom an administrator can create a link, and what a used or expired link shows.
 func TestResetLinkIsOfferedOnlyIfItWorks(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -58,6 +59,7 @@ func logInToApp(t *testing.T, server *webtest.Server, p *webtest.Person, approve
 
 // TestAppLogin has a visitor register on the way to an app, and answer each kind of link.
 func TestAppLogin(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

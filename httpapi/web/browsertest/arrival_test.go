@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestMoveFromDiscord follows the guide, and then the link.
 func TestMoveFromDiscord(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	fake := discordtest.Start(discordtest.Sample())
 	defer fake.Close()

@@ -4,11 +4,13 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestAuditLog reads old and new values with names in place of IDs, and filters by user and kind.
 func TestAuditLog(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	type created struct{ ID string }

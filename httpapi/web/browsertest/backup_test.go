@@ -5,10 +5,12 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 func TestBackups(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
@@ -39,6 +41,7 @@ func TestBackups(t *testing.T) {
 }
 
 func TestFormerBackups(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	to := t.TempDir()
 	server := webtest.Start(t, "--backup-to", to, "--backup-keep-monthly", "6")

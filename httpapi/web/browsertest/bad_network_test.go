@@ -12,6 +12,7 @@ import (
 	"testing/iotest"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -49,6 +50,7 @@ func (u *faultyUplink) awaitStall(t *testing.T) {
 
 // TestBadNetwork follows a phone through a tunnel. client/tests/bad-network.test.ts tries many more orders of events.
 func TestBadNetwork(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	uplink := &faultyUplink{stalled: make(chan struct{}, 2)}

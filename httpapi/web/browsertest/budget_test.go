@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -79,6 +80,7 @@ func (f *fileRequests) takeSize(server *webtest.Server) (sum int64) {
 }
 
 func TestStartStaysWithinBudget(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	server.NewVisitor(t, webtest.Desktop).SetUp("bea", "Heron & Hull")

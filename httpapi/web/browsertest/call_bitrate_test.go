@@ -3,10 +3,12 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 func TestVideoBitrateCap(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.StartWithCalls(t, "--max-video-bitrate", "1500").NewVisitor(t, webtest.Window{Width: 1100, Height: 600})
 	bea.SetUp("bea", "Heron & Hull")

@@ -3,6 +3,7 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -26,6 +27,7 @@ const watchTimers = `(() => {
 
 // TestConnectionTest closes one port after the other, and expects the test to name it.
 func TestConnectionTest(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server, firewall := webtest.StartBehindFirewall(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -49,6 +51,7 @@ func TestConnectionTest(t *testing.T) {
 
 // TestFailedCallSaysWhy removes one obstacle after the other until a call connects, and then cuts the call off.
 func TestFailedCallSaysWhy(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server, firewall := webtest.StartBehindFirewall(t, "--media-turn", "off")
 	server.ExpectRateLimit("voice.reportFailure") // the first two attempts can fail within one second

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -69,6 +70,7 @@ func awaitHomeAudio(t *testing.T, after string, inside, outside *webtest.Person,
 
 // TestCallAtHome keeps a call between the LAN and the internet going while both ends change their address.
 func TestCallAtHome(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	home := webtest.StartAtHome(t, "--media-address", "chat.test")
 	bea, oskar := startHomeCall(t, home)
@@ -90,6 +92,7 @@ func TestCallAtHome(t *testing.T) {
 }
 
 func TestTURNAtHome(t *testing.T) {
+	testenv.Part(t, "long")
 	t.Parallel()
 	home := webtest.StartAtHome(t, "--media-address", "chat.test", "--domain", "chat.test")
 	home.Forward(t, webtest.PublicAddress, "443")
@@ -101,6 +104,7 @@ func TestTURNAtHome(t *testing.T) {
 }
 
 func TestOldAddressAtHome(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	home := webtest.StartAtHome(t, "--media-address", webtest.PublicAddress)
 	home.Forward(t, newPublicAddress, "443, 7881, 7882")

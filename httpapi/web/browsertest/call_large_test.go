@@ -18,6 +18,7 @@ var galleryProbes string
 
 // TestLargeCall has a user join more members than fit on a page. Those who joined last have their cameras on.
 func TestLargeCall(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	size, cameras, frame := testenv.Size(30, 50), testenv.Size(10, 30), keyFrame(t)
 	server := webtest.StartWithCalls(t)

@@ -24,6 +24,7 @@ type mediaCounts struct {
 // TestCallWithPacketLoss has the web client and Semaphore Chat's library exchange a camera, a screen and sound, while first
 // one and then the other loses packets. It isn't parallel, because a busy machine drops frames too.
 func TestCallWithPacketLoss(t *testing.T) {
+	testenv.Part(t, "browser")
 	home := webtest.StartAtHome(t, "--media-address", webtest.PublicAddress)
 	home.DNS.Answer(webtest.PublicAddress)
 	people := startMixedCall(t, home.Outside, home.Inside)

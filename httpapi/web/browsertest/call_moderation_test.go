@@ -4,6 +4,7 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -34,6 +35,7 @@ const leftJustNow = `sessionStorage.call &&= JSON.stringify({ ...JSON.parse(sess
 
 // TestCallModeration has bea run a stage, and then deafen, move and disconnect oskar.
 func TestCallModeration(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	window := webtest.Window{Width: 1100, Height: 700}

@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestCallFromOutside has oskar, on a phone, follow bea's call in a voice channel, and then get her calls in a DM.
 func TestCallFromOutside(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Window{Width: 1280, Height: 720})

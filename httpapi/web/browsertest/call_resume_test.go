@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -17,6 +18,7 @@ const slowScreen = `(() => {
 
 // TestCallResumes takes the choices of two users through a reload and an upgrade.
 func TestCallResumes(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	const showsPing = `document.querySelector("main [aria-label*='connection, ping']")?.checkVisibility()`
 	server := webtest.StartWithCalls(t)
@@ -88,6 +90,7 @@ func TestCallResumes(t *testing.T) {
 
 // TestCallSendsNothingUnexpected covers another tab's settings, a slow reload and a device that sleeps.
 func TestCallSendsNothingUnexpected(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	const skipSeconds = `(seconds => { const now = Date.now; Date.now = () => now() + 1000 * seconds; })`
 	const showsCamera = `document.querySelector("[data-tile] video")?.videoWidth > 0`

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -12,6 +13,7 @@ var alertProbes string
 
 // TestCallRing has bea call oskar, whose windows have no focus.
 func TestCallRing(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	const (
 		noFocus    = `document.hasFocus = () => false`

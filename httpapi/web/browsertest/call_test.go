@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -53,6 +54,7 @@ func setField(p *webtest.Person, label, value string) {
 
 // TestCall has two users speak in a voice channel. They use the camera, volumes and push to talk.
 func TestCall(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	window := webtest.Window{Width: 900, Height: 600}

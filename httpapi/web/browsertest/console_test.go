@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestConsole has the owner watch a cluster of two nodes while one of them fails. Other people do not get the page.
 func TestConsole(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	holm, skerry := webtest.StartCluster(t, "Holm", "Skerry")
 	bea := holm.NewVisitor(t, webtest.Desktop)

@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestConversationSaysWhatIsPossible changes a channel and the permissions of a member who has it open.
 func TestConversationSaysWhatIsPossible(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	server := webtest.Start(t)
@@ -78,6 +80,7 @@ func TestConversationSaysWhatIsPossible(t *testing.T) {
 
 // TestUnfinishedWorkLastsUntilLogout leaves a channel while scrolled up and in the middle of an edit.
 func TestUnfinishedWorkLastsUntilLogout(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")

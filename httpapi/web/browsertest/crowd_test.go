@@ -21,6 +21,7 @@ import (
 	"github.com/gobwas/ws"
 	"github.com/golang-jwt/jwt/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -229,6 +230,7 @@ const frameScript = `globalThis.gaps = [], globalThis.last = performance.now(), 
 // once and in order, also in a browser that shows the channel. When its user has scrolled up, the visible
 // messages must not move.
 func TestThousandMembersSendAtOnce(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t, "--trusted-networks", "127.0.0.1") // more connect at once than one address may
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -5,11 +5,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestEmail has the owner test the SMTP server and add an address on a laptop, and then reset her password on a phone.
 func TestEmail(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	const address = "béa@example.test"
 	smtp := emailtest.Start(t, "none")
@@ -73,6 +75,7 @@ func TestEmail(t *testing.T) {
 }
 
 func TestEmailSetup(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	smtp := emailtest.Start(t, "none")
 	bea := webtest.Start(t).NewVisitor(t, webtest.Phone)

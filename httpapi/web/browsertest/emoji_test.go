@@ -3,6 +3,7 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -21,6 +22,7 @@ const dropEmojiFiles = `(async () => {
 
 // TestCustomEmoji has the owner upload emoji, which she and a member on a phone use until they are renamed and deleted.
 func TestCustomEmoji(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

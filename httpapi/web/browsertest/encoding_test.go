@@ -13,6 +13,7 @@ import (
 
 	"github.com/andybalholm/brotli"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
@@ -58,6 +59,7 @@ func decode(coding string, body []byte) (_ []byte, err error) {
 
 // TestContentCodings requests a precompressed file from the built-in client, and from its files in a folder.
 func TestContentCodings(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	urlPath, stored := mainStyles(t)
 	want, err := decode("br", stored)
@@ -99,6 +101,7 @@ func TestContentCodings(t *testing.T) {
 }
 
 func TestPrecompressedFilesInFolder(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, fstest.MapFS{"index.html": {}, "both.js": {Data: []byte("new")}, "both.js.br": {}, "empty.js.br": {}}); err != nil {
@@ -118,6 +121,7 @@ func TestPrecompressedFilesInFolder(t *testing.T) {
 
 // TestBrowserGetsBrotli also ensures that the servers of the other tests spend no time on compressing the client.
 func TestBrowserGetsBrotli(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	urlPath, stored := mainStyles(t)
 	p := webtest.Start(t).NewVisitor(t, webtest.Desktop)

@@ -5,6 +5,7 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -25,6 +26,7 @@ func manageEvent(p *webtest.Person, entry string) {
 // TestScheduledEvent follows a weekly event in Berlin, where summer time begins on March 28, 2060. A member in Tokyo,
 // which has no summer time, takes part on a phone.
 func TestScheduledEvent(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -83,6 +85,7 @@ func TestScheduledEvent(t *testing.T) {
 
 // TestCourse enters the end of a whole course as the end of its first date, and gives it a time zone afterward.
 func TestCourse(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
@@ -129,6 +132,7 @@ func TestCourse(t *testing.T) {
 }
 
 func TestNewEventIsUnread(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/login/otp"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
@@ -27,6 +28,7 @@ func passFirstStep(p *webtest.Person, name string) {
 
 // TestAuthenticatorApp has an owner on a phone follow the server's demand for a second factor, and log in with it.
 func TestAuthenticatorApp(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Phone)
@@ -81,6 +83,7 @@ func TestAuthenticatorApp(t *testing.T) {
 
 // TestPasskey uses a passkey as the second step, as the only step, and to reauthenticate.
 func TestPasskey(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartOnLocalhost(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -13,6 +14,7 @@ var faultsScript string
 // TestClientRecoversFromFaults has the server answer a member's requests with 503, and then send data that the client
 // can't render. The client must say so, keep the rest usable, and recover without a reload.
 func TestClientRecoversFromFaults(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

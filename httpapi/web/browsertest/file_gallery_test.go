@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -47,6 +48,7 @@ func thumbnailOf(name string) string {
 
 // TestMessagePreviews shows one message in the inbox, the saved messages, the pins and the search.
 func TestMessagePreviews(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -118,6 +120,7 @@ func TestMessagePreviews(t *testing.T) {
 }
 
 func TestFileGallery(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	server := webtest.Start(t)

@@ -5,12 +5,14 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestKeyboardNavigation uses only the keyboard to log in, to open a channel, to find an old message and to
 // answer it.
 func TestKeyboardNavigation(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -64,6 +66,7 @@ func TestKeyboardNavigation(t *testing.T) {
 
 // TestKeysAfterCtrlFGoToSearch: otherwise a fast typist sends the search as a message.
 func TestKeysAfterCtrlFGoToSearch(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
@@ -79,6 +82,7 @@ func TestKeysAfterCtrlFGoToSearch(t *testing.T) {
 
 // TestSearchWithFilters finds a file by its name, and messages by filters alone.
 func TestSearchWithFilters(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -119,6 +123,7 @@ func TestSearchWithFilters(t *testing.T) {
 // TestSearchOlderMessages continues a search that stops at the server's limit of rows: all messages have the words of the
 // phrase, but only the oldest has them in the right order.
 func TestSearchOlderMessages(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -30,6 +31,7 @@ const watchPeers = `(() => {
 // TestCallThroughFirewall has two users hear each other on the best path that a firewall leaves open.
 // TestFailedCallSaysWhy is the control, in which no path is open.
 func TestCallThroughFirewall(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server, firewall := webtest.StartBehindFirewall(t)
 	window := webtest.Window{Width: 900, Height: 600}

@@ -4,10 +4,12 @@ import (
 	"testing"
 
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 func TestImportAfterTrial(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	discord := fake.Start(fake.Sample())
 	defer discord.Close()

@@ -8,11 +8,13 @@ import (
 
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestHistoryFromDiscord reads the messages while the reactions wait for a rate limit, and then removes a deleted one.
 func TestHistoryFromDiscord(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	video := mediatest.Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc=d=1:s=240x160", "-c:v", "libvpx", "-f", "webm", "-")

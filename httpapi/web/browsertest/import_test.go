@@ -14,11 +14,13 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestImport has the owner import an export of Slack. The upload is interrupted after the first part.
 func TestImport(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -121,6 +123,7 @@ func TestImport(t *testing.T) {
 
 // TestImportSemaphore moves a Semaphore server in the browser. Its owner corrects a wrong address first.
 func TestImportSemaphore(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	anna := server.NewVisitor(t, webtest.Desktop)

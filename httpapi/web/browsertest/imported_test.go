@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -14,6 +15,7 @@ var importedMessages string
 // TestImportedMessages shows embeds, stickers and forwarded messages of people who have no account. Then one of them
 // registers with a link, and the other one claims the messages with an existing account.
 func TestImportedMessages(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

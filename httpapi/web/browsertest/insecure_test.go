@@ -3,12 +3,14 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestPlainHTTP uses the client where browsers withhold the APIs of secure contexts: from the setup to messages with
 // files. Calls, voice messages and push notifications must say that they need HTTPS.
 func TestPlainHTTP(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartInsecure(t, "--secure-cookies") // as if it also had an HTTPS address
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -3,11 +3,13 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestInstalledApp gives the server an icon, starts the app while the server is down, and returns to it after an upgrade.
 func TestInstalledApp(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Phone)

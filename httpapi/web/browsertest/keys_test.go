@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestTypingRunsNoCommands types words with the letters of commands after each way in which the focus comes back to a
 // message. Only after Tab has entered the list, a letter is a command.
 func TestTypingRunsNoCommands(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")

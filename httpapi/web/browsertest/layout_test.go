@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -16,6 +17,7 @@ func seeChannels(p *webtest.Person, want string) {
 
 // TestArrangeCommunity has the owner create a community from a template and rearrange it, while a member watches.
 func TestArrangeCommunity(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -60,6 +60,7 @@ func numbered(n int) string { return fmt.Sprintf("00000000-0000-7000-8000-%012d"
 // TestScrollPosition opens a list of 100,000 messages in the middle. The visible messages must keep their
 // position while the user scrolls, other messages arrive, pictures load and rows grow.
 func TestScrollPosition(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -114,6 +115,7 @@ func TestScrollPosition(t *testing.T) {
 
 // TestMemoryOfSwitching switches between two channels many times. The page must not keep what it has shown.
 func TestMemoryOfSwitching(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

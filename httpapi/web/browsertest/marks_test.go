@@ -17,6 +17,7 @@ import (
 // TestMarksEqualFreshLoad runs the client's state in Node against a server, while client/tests/marks.model.ts plays random
 // events. After each one, the unread marks must become those of a fresh load. ROOKERY_TEST_SEED chooses other events.
 func TestMarksEqualFreshLoad(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	ctx, server := t.Context(), webtest.Start(t, "--rate-limits", "off") // on an idle machine, the model polls too fast for them
 	rest := load.API{Base: server.URL}

@@ -3,12 +3,14 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestMemberListFollowsChanges keeps a long member list open. The server sends its changes, also on a new websocket,
 // and the client asks only when it needs another window.
 func TestMemberListFollowsChanges(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -19,6 +20,7 @@ const hasRecordedTwoSeconds = `document.querySelector("[role=status] + time")?.t
 
 // TestVoiceMessage records a voice message, and plays it and one from before voice messages had waveforms.
 func TestVoiceMessage(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -25,6 +26,7 @@ func expectEntries(t *testing.T, p *webtest.Person, present string, absent ...st
 // TestContextMenus opens the menus of channels, communities and members in each way, as the owner on a desktop and as a
 // member on a phone.
 func TestContextMenus(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -110,6 +112,7 @@ func expectLayout(p *webtest.Person, entries string) {
 
 // TestMessageMenu checks the groups and submenus for each kind of user, by mouse, keyboard and touch.
 func TestMessageMenu(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -167,6 +170,7 @@ func TestMessageMenu(t *testing.T) {
 // TestNewcomerOnPhone follows a user who signs up, joins a second community by its link, swipes through
 // images and reads a thread.
 func TestNewcomerOnPhone(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -4,12 +4,14 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestModerateMessages has a moderator delete selected messages, remove reactions, shorten a timeout, ban a user who has
 // left, and find that ban among many.
 func TestModerateMessages(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -3,10 +3,12 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 func TestUsernameSuggestion(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -30,6 +32,7 @@ func TestUsernameSuggestion(t *testing.T) {
 }
 
 func TestEmojiNameInAnotherScript(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")

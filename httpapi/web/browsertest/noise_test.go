@@ -40,6 +40,7 @@ func generateSpeech(t *testing.T) string {
 // TestNoiseSuppression measures the suppressor that the server ships, in the client's page and under its security policy.
 // With -v it prints the figures of the manual.
 func TestNoiseSuppression(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	speech := generateSpeech(t)
 	p := webtest.Start(t).NewVisitor(t, webtest.Phone)
@@ -76,6 +77,7 @@ type gateFigures struct {
 
 // TestVoiceGate runs the gate with automatic sensitivity, and then muted.
 func TestVoiceGate(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	worklets, _ := filepath.Glob("../dist/assets/gate.worklet-*.js.br") // the pattern is valid
 	if len(worklets) != 1 {

@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestMentionInInbox opens a mention from the inbox. The unread count must disappear when the message is
 // read.
 func TestMentionInInbox(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -29,6 +31,7 @@ func TestMentionInInbox(t *testing.T) {
 
 // TestNotificationOffer has each user reach another first moment.
 func TestNotificationOffer(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	// Browsers in tests deny notifications without asking.
 	const undecided = `if (isSecureContext) Object.defineProperty(Notification, "permission", { value: "default" });`
@@ -72,6 +75,7 @@ func TestNotificationOffer(t *testing.T) {
 
 // TestDefaultNotificationLevel has a member follow the level that the owner chooses.
 func TestDefaultNotificationLevel(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -34,6 +35,7 @@ const sharePhoto = `(async () => {
 
 // TestReadingOffline has oskar read, write and share in a tunnel, while bea sends, deletes and hides messages.
 func TestReadingOffline(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	var isStalled, lacksImages atomic.Bool
 	server := webtest.Start(t)

@@ -15,6 +15,7 @@ const socketIO = "cmd/rookery/servertest/testdata/client/node_modules/socket.io-
 // TestOtherClient serves another client than the built-in one. A user logs in there, sends a message and
 // plays a sound, and is still logged in after opening a path within that client.
 func TestOtherClient(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	script, err := os.ReadFile(testenv.File(t, socketIO))
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -26,6 +27,7 @@ const expiringTokens = `{
 }`
 
 func TestTabRenewsItsToken(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	var hasCookieExpired atomic.Bool
 	server := webtest.Start(t)
@@ -83,6 +85,7 @@ const listenToCall = `(() => {
 
 // TestMicrophoneDuringOutage compares what oskar's client says with what bea hears, while only his media gets through.
 func TestMicrophoneDuringOutage(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	var hasCallTokenExpired atomic.Bool
 	server := webtest.StartWithCalls(t)

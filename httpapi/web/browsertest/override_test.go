@@ -5,12 +5,14 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestChannelPermissions has the owner make a channel read-only, hide it, and show it to one member again. The member's
 // page follows each change. As an admin, the member then joins a private channel, and opens it for a role.
 func TestChannelPermissions(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestFilesFromPhones shows a HEIC photo, and offers downloads for what Chromium can't play without a graphics card.
 func TestFilesFromPhones(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	photo, err := os.ReadFile("../../../persistence/filecheck/picture/testdata/index-last.heic")
@@ -45,6 +47,7 @@ func TestFilesFromPhones(t *testing.T) {
 
 // TestHEICAsPicture chooses a photo that Chromium can't decode in each kind of field.
 func TestHEICAsPicture(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	photo, err := os.ReadFile("../../../persistence/filecheck/picture/testdata/index-last.heic")

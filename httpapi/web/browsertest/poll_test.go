@@ -3,6 +3,7 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -11,6 +12,7 @@ const focusHasReturned = `!document.querySelector("dialog[open]") && document.ac
 
 // TestPoll has the owner create a poll, a member vote on two devices, and the owner end it.
 func TestPoll(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

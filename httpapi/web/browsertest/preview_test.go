@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/service/gif/giftest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestPreviewsAndGIFs lets a preview arrive above the visible messages, which must not move. Then its author removes it
 // and sends a GIF, on a phone.
 func TestPreviewsAndGIFs(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	api := giftest.Start(t)
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

@@ -5,6 +5,7 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -28,6 +29,7 @@ func choose(p *webtest.Person, label, option string) {
 // TestRetentionSettings sets how long the instance, a community and a channel keep messages, files and logs. The settings must survive a
 // reload.
 func TestRetentionSettings(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -76,6 +78,7 @@ func TestRetentionSettings(t *testing.T) {
 }
 
 func TestOwnerCancelsShorterRetention(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -115,6 +118,7 @@ func TestOwnerCancelsShorterRetention(t *testing.T) {
 // TestDeleteAccount has two members delete their accounts, one without and one with his messages. The open windows of
 // another member show the result at once.
 func TestDeleteAccount(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

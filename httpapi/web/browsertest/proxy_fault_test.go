@@ -5,11 +5,13 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestMisconfiguredProxy follows an owner from the setup through the mistakes of a plain proxy.
 func TestMisconfiguredProxy(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	var passesUpgrade, passesHost atomic.Bool
 	proxy := webtest.Start(t).NewProxy(t, func(r *http.Request) {

@@ -98,6 +98,7 @@ var laptopScreens = []screen{
 
 // TestPseudoLocale adds a language without touching code, and checks each screen in it on a small phone.
 func TestPseudoLocale(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartWithCalls(t, "--node-name", "Holm", "--web", buildWithPseudoLocale(t))
 	bea := server.NewVisitor(t, webtest.Window{Width: 360, Height: 740, Phone: true})

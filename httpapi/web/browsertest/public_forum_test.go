@@ -3,11 +3,13 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestHelpForum has the author of an imported question publish it and accept an answer. A visitor follows a copied link.
 func TestHelpForum(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	server := webtest.StartWithPublicURL(t)

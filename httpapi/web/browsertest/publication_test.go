@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestPublication publishes a forum on a laptop. A visitor reads a post on a phone, joins, answers, and hides their name.
 func TestPublication(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	server := webtest.StartWithPublicURL(t)

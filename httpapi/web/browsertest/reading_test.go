@@ -6,6 +6,7 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -31,6 +32,7 @@ func postNumbered(p *webtest.Person, apiPath string, body map[string]any, word s
 
 // TestNothingIsReadUnseen lets more than a page of messages arrive while the user can't see them.
 func TestNothingIsReadUnseen(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	server := webtest.Start(t)

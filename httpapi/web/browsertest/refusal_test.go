@@ -3,6 +3,7 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -21,6 +22,7 @@ const refuseRequests = `{
 }`
 
 func TestClientWaitsOutRefusals(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -55,6 +57,7 @@ func TestClientWaitsOutRefusals(t *testing.T) {
 }
 
 func TestFormErrorScrollsIntoView(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	server.NewVisitor(t, webtest.Desktop).SetUp("bea", "Heron & Hull")

@@ -8,11 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestWithoutMouseOrEyes crosses the page with keys, listens like a screen reader, and zooms in.
 func TestWithoutMouseOrEyes(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	server := webtest.Start(t)
@@ -96,6 +98,7 @@ func TestWithoutMouseOrEyes(t *testing.T) {
 
 // TestTextBoxInSmallWindows checks that nothing around the text box squeezes it or pushes it off the screen.
 func TestTextBoxInSmallWindows(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestRepliesAndForwards replies with a swipe and with the keyboard, forwards, and follows a quote to an original that isn't loaded.
 func TestRepliesAndForwards(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	server := webtest.Start(t)

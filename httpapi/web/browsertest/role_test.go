@@ -4,12 +4,14 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestRoleFromEditorToMention has the owner create and move a role, which a member then chooses and is mentioned by.
 // The owner deletes it while the member has it.
 func TestRoleFromEditorToMention(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

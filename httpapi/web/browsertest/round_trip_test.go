@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestRoundTrips counts the traffic until messages show with names and colors. It isn't parallel, because a starved browser
 // would miss its round.
 func TestRoundTrips(t *testing.T) { //nolint:paralleltest // see above
+	testenv.Part(t, "browser")
 	now := measureOpenings(t, webtest.Start(t, "--rate-limits", "off"))
 	for name, limit := range map[string]int{"cold": 5, "warm": 3, "warm at /": 3, "3 unread": 1, "80 unread": 1, "after hover": 0} {
 		if now[name].RoundTrips > limit {

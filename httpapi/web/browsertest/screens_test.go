@@ -211,6 +211,7 @@ var phoneScreens = []screen{
 // TestScreensAreAccessible checks each screen with axe, which finds problems for users of screen readers
 // and users with low vision. All screens use one page, because loading it takes longer than the check.
 func TestScreensAreAccessible(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t, "--node-name", "Holm")
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -5,11 +5,13 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestNextAccountSeesNothing has ann's session end twice with a DM open. She returns the first time, and ben the second.
 func TestNextAccountSeesNothing(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	type withID struct{ ID string }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -68,6 +69,7 @@ func expectSettingsPage(p *webtest.Person, place string) {
 }
 
 func TestLinksToSettingsKeepWorking(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -95,6 +97,7 @@ func expectRevealed(p *webtest.Person, label string) {
 }
 
 func TestSwitcherFindsSettings(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -142,6 +145,7 @@ func TestSwitcherFindsSettings(t *testing.T) {
 }
 
 func TestSettingsShowOnlyWhatTheUserMayOpen(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -26,6 +27,7 @@ const spreadMessages = `UPDATE message SET sent_at = sent_at - interval '7 minut
 
 // TestShowcase shows a lively channel on a laptop and a phone. "make pictures" puts its screenshots into the README.
 func TestShowcase(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	club := server.NewVisitor(t, webtest.Desktop)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/cmd/load/crowd"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -39,6 +40,7 @@ const setHidden = `(() => {
 // TestSimulatedPerson plays one scene with the client and with the person of the benchmark and the load test, each in a
 // channel of its own. After each step, both must have sent the same requests equally often.
 func TestSimulatedPerson(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	ctx, server := t.Context(), webtest.Start(t)
 	check := func(err error) {

@@ -3,12 +3,14 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestChangesByOthers checks that open pages show a friend request, its answer and a new group without a
 // reload.
 func TestChangesByOthers(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -47,6 +49,7 @@ func TestChangesByOthers(t *testing.T) {
 // TestUnreadOnAllDevices marks messages as unread and reads them. All devices of the user must show the
 // same count. A new notification level must reach them, too.
 func TestUnreadOnAllDevices(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

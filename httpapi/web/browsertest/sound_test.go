@@ -6,6 +6,7 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -46,6 +47,7 @@ const listenToStreams = `(() => {
 // TestSoundboard has the owner upload a sound, which a member on a phone plays for her. He has no permission for a camera,
 // and both have muted their microphones.
 func TestSoundboard(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

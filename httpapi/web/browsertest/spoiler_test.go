@@ -6,10 +6,12 @@ import (
 	"image/png"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 func TestSpoilerWithAltText(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/service/sso/ssotest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -16,6 +17,7 @@ func logInAtProvider(p *webtest.Person, subject string) {
 
 // TestSingleSignOn has the owner set up a provider and require it. A newcomer then lives without a password.
 func TestSingleSignOn(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server, provider := webtest.Start(t), ssotest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

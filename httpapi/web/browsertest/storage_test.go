@@ -5,11 +5,13 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestStorageWarning leads the owner from the chat to the remedy for a storage of another database.
 func TestStorageWarning(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	files := t.TempDir()
 	if err := os.WriteFile(filepath.Join(files, "storage-owner"), []byte("another database"), 0o600); err != nil {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -15,6 +16,7 @@ var streamProbes string
 
 // TestStream has a user share a screen, whose bytes reach another user only while he watches.
 func TestStream(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	const (
 		isSmooth       = `sentQuality() === "motion maintain-framerate 720p60 5000000"`

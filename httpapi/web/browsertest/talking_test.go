@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -13,6 +14,7 @@ const showsPin = `document.querySelector("aside[aria-label='Pinned messages']")?
 // TestReactReplyEditPinAndDelete uses all actions of the menu of a message. The other user must see the
 // results.
 func TestReactReplyEditPinAndDelete(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -5,11 +5,13 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestWaysIntoThread reaches a reply from a mention and from a link, and loses the thread while writing in it.
 func TestWaysIntoThread(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	type object = map[string]any
 	type created struct{ ID string }

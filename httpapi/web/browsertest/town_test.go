@@ -6,6 +6,7 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -15,6 +16,7 @@ var townScript string
 // TestBusyServer has a member and the owner work on a server with many channels, roles and communities. "make pictures"
 // copies its screenshots whose names begin with "guide-" into the manual.
 func TestBusyServer(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

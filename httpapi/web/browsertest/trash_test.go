@@ -4,11 +4,13 @@ import (
 	"path"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestUndoDeletion deletes and restores a channel and a community while a member watches, and chooses an owner.
 func TestUndoDeletion(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -61,6 +63,7 @@ func TestUndoDeletion(t *testing.T) {
 
 // TestUndoToast undoes removals by keyboard, above a dialog, and with several items.
 func TestUndoToast(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
@@ -152,6 +155,7 @@ func latestMessageID(p *webtest.Person, channelPath string) string {
 
 // TestUndoActions cleans up after a moderator on a phone: single items in Recently deleted, and the rest from the audit log.
 func TestUndoActions(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Phone)

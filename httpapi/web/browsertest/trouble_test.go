@@ -3,6 +3,7 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -12,6 +13,7 @@ const written = `[...document.querySelectorAll("[data-message] [data-anchor]")].
 // TestMessagesSurviveOutages has users send messages while the server is down and while a browser is
 // offline. All must arrive later, once and in order. What a user opens during an outage must appear later, too.
 func TestMessagesSurviveOutages(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -12,6 +13,7 @@ const composerText = `find("field", "Message").value`
 
 // TestTypedAndPastedText isn't parallel, because all tabs of a browser share the clipboard.
 func TestTypedAndPastedText(t *testing.T) {
+	testenv.Part(t, "browser")
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 	pasteDocuments(t, bea)
@@ -103,6 +105,7 @@ func expectAfterKey(t *testing.T, p *webtest.Person, key, want string) {
 }
 
 func TestSearchCombinesFilters(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")

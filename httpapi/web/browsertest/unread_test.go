@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -19,6 +20,7 @@ const setHiddenScript = `((hidden) => {
 // TestPassiveChannel follows a channel that the page does not show. It turns unread again after the user has read it in
 // another tab. A hidden page learns of mentions, and catches up with its channel when it is visible again.
 func TestPassiveChannel(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

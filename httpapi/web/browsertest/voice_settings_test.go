@@ -3,6 +3,7 @@ package browsertest
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -51,6 +52,7 @@ const showsInputLevel = `document.querySelector("[role=meter]")?.getAttribute("a
 
 // TestVoiceSettings has a user try their devices outside a call, with the preferences that an earlier release stored.
 func TestVoiceSettings(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	bea := webtest.StartWithCalls(t).NewVisitor(t, webtest.Phone)
 	bea.RunOnLoad(audioInterface + listenToTest + `;

@@ -6,11 +6,13 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestMainFlowInWebKit has two users of Safari's engine set up a server, join with an invite, and talk.
 func TestMainFlowInWebKit(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewWebKitVisitor(t)
@@ -64,6 +66,7 @@ func TestMainFlowInWebKit(t *testing.T) {
 
 // TestWebKitRetriesFailedDownloads exists because WebKit can remember a failed preload, even after a reload.
 func TestWebKitRetriesFailedDownloads(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	var requestsForTexts atomic.Int32

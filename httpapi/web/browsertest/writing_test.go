@@ -6,6 +6,7 @@ import (
 	"image/png"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -13,6 +14,7 @@ import (
 // and with two attachments. The draft must survive a reload, appear in a second tab, and return to its box
 // when its sending is cancelled.
 func TestMessageWithMentionAndFiles(t *testing.T) {
+	testenv.Part(t, "browser")
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)

@@ -35,6 +35,7 @@ func TestGeneratedSourcesMatchTheProtocol(t *testing.T) {
 
 // TestBuiltFilesMatchTheirSources checks that the committed files are those that `make web` writes.
 func TestBuiltFilesMatchTheirSources(t *testing.T) {
+	testenv.Part(t, "client")
 	t.Parallel()
 	testenv.File(t, "httpapi/web/client/node_modules")
 	want, err := builtClient()

@@ -56,6 +56,7 @@ func changedFiles(before, after map[string][]byte) (names []string) {
 // TestSmallChangesTouchFewFiles counts the files that change in dist/, and those that a German user's browser could load again,
 // including the page.
 func TestSmallChangesTouchFewFiles(t *testing.T) {
+	testenv.Part(t, "client")
 	t.Parallel()
 	client, languages := copySources(t, testenv.File(t, "httpapi/web/client/node_modules"))
 	rebuild := func() (built, served map[string][]byte) {

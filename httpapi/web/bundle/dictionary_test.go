@@ -26,12 +26,13 @@ const socket = expandingPages({ received: console.log }, (error) => console.log(
 for (const frame of JSON.parse(readFileSync(0))) socket.received(new Uint8Array(Buffer.from(frame, "base64")).buffer);`
 
 func TestClientExpandsEveryEvent(t *testing.T) {
+	testenv.Part(t, "client")
 	t.Parallel()
 	node := testenv.Program(t, "node")
 	// The client decompresses this one in several chunks, which end inside characters.
 	texts := [][]byte{rookeryws.AppendOK(nil, 1, []byte(`"`+strings.Repeat("ä👋.", 100_000)+`"`))}
 	payloads := protocol.EventPayloads()
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		for i, name := range slices.Sorted(maps.Keys(payloads)) {
 			payload := reflect.New(payloads[name])
 			fillRandomly(t, payload.Elem(), 8)

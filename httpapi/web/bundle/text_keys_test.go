@@ -29,6 +29,7 @@ func TestKeysThatCodeReads(t *testing.T) {
 }
 
 func TestTextsOfAdministrationLoadWithTheirScreens(t *testing.T) {
+	testenv.Part(t, "client")
 	t.Parallel()
 	testenv.File(t, "httpapi/web/client/node_modules")
 	files, err := builtClient()

@@ -40,30 +40,6 @@ type Server struct {
 	setupTokens chan string   // receives the token of the setup link that the process prints
 }
 
-// buildDir is the directory into which the server under test is built. Run removes it.
-var buildDir = filepath.Join(os.TempDir(), fmt.Sprintf("rookery-webtest-%d", os.Getpid()))
-
-// Run runs the tests of a package, removes the built server and returns the exit code. Call it from TestMain.
-func Run(m *testing.M) int {
-	defer func() { _ = os.RemoveAll(buildDir) }()
-	return m.Run()
-}
-
-// binary returns the path of the server under test. That is $ROOKERY_TEST_BINARY or, if this is not set, a new build.
-var binary = sync.OnceValues(func() (string, error) {
-	if given := os.Getenv("ROOKERY_TEST_BINARY"); given != "" {
-		// go test tracks the files that a test stats, so this call also invalidates cached results when the binary changes.
-		_, err := os.Stat(given)
-		return given, err
-	}
-	path := filepath.Join(buildDir, "rookery")
-	out, err := exec.Command("go", "build", "-o", path, "github.com/rookery-chat/rookery/cmd/rookery").CombinedOutput()
-	if err != nil {
-		return "", fmt.Errorf("build the server: %w\n%s", err, out)
-	}
-	return path, nil
-})
-
 // Start starts a server with an empty database. args override its flags.
 func Start(t testing.TB, args ...string) *Server {
 	t.Helper()
@@ -128,16 +104,11 @@ func start(t testing.TB, database string, args []string) *Server {
 
 func newServer(t testing.TB, database string, args []string) *Server {
 	t.Helper()
-	testenv.Slow(t)
-	path, err := binary()
-	if err != nil {
-		t.Fatal(err)
-	}
 	addr, err := freeport.Addr()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &Server{URL: "http://" + addr, Data: t.TempDir(), database: database, binary: path, browser: headlessShell}
+	s := &Server{URL: "http://" + addr, Data: t.TempDir(), database: database, binary: testenv.Server(t), browser: headlessShell}
 	databaseURL := pgtest.FewConnections(database) // limits the server's pool of database connections
 	const nowhere = "http://127.0.0.1:1"
 	s.args = append([]string{

@@ -15,6 +15,7 @@ import (
 )
 
 func TestSeconds(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
 	encodings := map[string]string{
@@ -41,7 +42,7 @@ func TestSeconds(t *testing.T) {
 			if math.Abs(whole-6) > 0.25 {
 				t.Errorf("%.2f seconds, want 6", whole)
 			}
-			rapid.Check(t, func(t *rapid.T) {
+			testenv.Check(t, func(t *rapid.T) {
 				part := slices.Clone(file[:rapid.IntRange(1, len(file)).Draw(t, "size")])
 				if got := Seconds(part); got > whole {
 					t.Errorf("a part has %.2f seconds, and the whole file %.2f", got, whole)

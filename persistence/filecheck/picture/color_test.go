@@ -43,6 +43,7 @@ func makeProfile(space string, size int) []byte {
 
 // TestScaleKeepsColors converts a picture with ffmpeg to each format, and compares the colors of its preview.
 func TestScaleKeepsColors(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
 	stripes := []color.NRGBA{{0, 0, 0, 255}, {255, 255, 255, 255}, {200, 50, 50, 255}, {20, 90, 220, 255}, {128, 128, 128, 255}}

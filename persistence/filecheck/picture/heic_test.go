@@ -72,6 +72,7 @@ func cornersOf(m image.Image) (names string) {
 }
 
 func TestConvertHEIC(t *testing.T) {
+	testenv.Part(t, "media")
 	testenv.Program(t, "ffmpeg")
 	tile := readPhoto(t, "tile")
 	grid := func(properties ...string) []byte { return makeGrid(t, tile, 1000, 500, properties...) }
@@ -155,7 +156,7 @@ func checkHEIF(t rapid.TB, file []byte) {
 
 func TestDamagedHEIF(t *testing.T) {
 	whole := makeGrid(t, readPhoto(t, "tile"), 1000, 500, box("irot", "\x01"))
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		value := rapid.Byte().Draw(t, "value")
 		for at := bytes.LastIndex(whole, []byte("meta")) - 4; at < len(whole); at++ {
 			checkHEIF(t, slices.Concat(whole[:at], []byte{value}, whole[at+1:]))

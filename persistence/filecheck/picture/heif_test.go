@@ -156,6 +156,7 @@ func TestStripHEIFWithoutLengths(t *testing.T) {
 // TestStripRealAVIF checks that an AVIF without metadata, made by ffmpeg, is not changed, and reads
 // its size.
 func TestStripRealAVIF(t *testing.T) {
+	testenv.Part(t, "media")
 	testenv.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), "a.avif")
 	if out, err := exec.Command("ffmpeg", "-v", "error", "-f", "lavfi", "-i", "color=size=64x48:rate=1", "-frames:v", "1", "-c:v", "libaom-av1", "-still-picture", "1", path).CombinedOutput(); err != nil {

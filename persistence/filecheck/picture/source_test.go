@@ -76,7 +76,7 @@ func TestWhichFilesFitInMemory(t *testing.T) {
 
 // TestScaleLargePhoto counts the allocations of the process, so it can't run in parallel.
 func TestScaleLargePhoto(t *testing.T) {
-	testenv.Slow(t)
+	testenv.Part(t, "packages")
 	file := encodeAs(t, "jpeg", image.NewYCbCr(image.Rect(0, 0, 8160, 6144), image.YCbCrSubsampleRatio420))
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
@@ -130,7 +130,7 @@ func checkScale(file []byte) error {
 func TestScaleDamagedFiles(t *testing.T) {
 	t.Parallel()
 	files := scalableFiles(t)
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		file := bytes.Clone(rapid.SampledFrom(files).Draw(t, "file"))
 		for range rapid.IntRange(1, 4).Draw(t, "changes") {
 			file[rapid.IntRange(0, len(file)-1).Draw(t, "offset")] = rapid.Byte().Draw(t, "value")

@@ -13,6 +13,7 @@ import (
 
 // TestRecordings checks that files made by ffmpeg lose the position, and keep their content, rotation and colors.
 func TestRecordings(t *testing.T) {
+	testenv.Part(t, "media")
 	testenv.Program(t, "ffmpeg")
 	dir := t.TempDir()
 	run := func(t *testing.T, program, args string) string {

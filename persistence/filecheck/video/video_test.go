@@ -9,6 +9,8 @@ import (
 	"testing/iotest"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const (
@@ -226,7 +228,7 @@ func TestScanErrors(t *testing.T) {
 
 // TestOnlySamplesStay interleaves tracks and unlisted data in any order, and reads the result at any offset.
 func TestOnlySamplesStay(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		kinds := []string{"vide", "soun", "meta", "data", "camm", "unlisted"}
 		start := len(fileType) + boxHeader
 		offsets, sizes := map[string][]int{"vide": {start}}, map[string][]int{"vide": {len(frame)}}

@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -91,7 +92,7 @@ func TestEditLastDate(t *testing.T) {
 }
 
 func TestRepeatsBothWays(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		zone := time.FixedZone("", 3600*rapid.IntRange(-12, 14).Draw(t, "offset"))
 		start := time.Date(2030, time.January, 1, rapid.IntRange(0, 30_000).Draw(t, "hour"), 0, 0, 0, zone)
 		for _, want := range []protocol.Repeat{

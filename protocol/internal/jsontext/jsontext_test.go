@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestSkipValue(t *testing.T) {
@@ -34,7 +36,7 @@ func TestInteger(t *testing.T) {
 }
 
 func TestAppendStringAndUnquote(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	testenv.Check(t, func(t *rapid.T) {
 		s := rapid.String().Draw(t, "s")
 		literal := AppendString(nil, s)
 		var decoded string

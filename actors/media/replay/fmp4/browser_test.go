@@ -31,6 +31,7 @@ video.play().catch(e => { outcome = outcome || String(e) })
 
 // TestClipInBrowser plays a clip of a window that was made larger in a real browser.
 func TestClipInBrowser(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	first, _ := writeRecording(t, readFrames(t, mediatest.Video(t, 2, 320, 180)), nil, 0, 0)
 	second, _ := writeRecording(t, readFrames(t, mediatest.Video(t, 4, 640, 360)), nil, 0, 2*fmp4.VideoRate)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const (
@@ -177,6 +178,7 @@ func checkClip(t *testing.T, path string, want []string, duration string) mediat
 
 // TestClips cuts clips from a recording. Each must show exactly the frames of its range.
 func TestClips(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	file := mediatest.Video(t, 10, 320, 180)
 	all := mediatest.FrameHashes(t, file)
@@ -224,6 +226,7 @@ func TestClips(t *testing.T) {
 
 // TestLateAudio: audio that starts after 1.5 s also does so in a clip.
 func TestLateAudio(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	list, packets := readFrames(t, mediatest.Video(t, 6, 320, 180)), readAudio(t, mediatest.Audio(t, 4))
 	sources, _ := writeRecording(t, list, packets, 75, 0)
@@ -236,6 +239,7 @@ func TestLateAudio(t *testing.T) {
 }
 
 func TestWithoutAudio(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	file := mediatest.Video(t, 4, 320, 180)
 	sources, _ := writeRecording(t, readFrames(t, file), nil, 0, 0)
@@ -245,6 +249,7 @@ func TestWithoutAudio(t *testing.T) {
 
 // TestAudioGap: a gap in the audio has the same length in the clip.
 func TestAudioGap(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	list, packets := readFrames(t, mediatest.Video(t, 6, 320, 180)), readAudio(t, mediatest.Audio(t, 6))
 	sources, _ := writeRecording(t, list, packets, 0, 0)
@@ -266,6 +271,7 @@ func videoSamples(list []fmp4.Frame) (samples []fmp4.Sample) {
 
 // TestSizeChanges cuts a clip from a recording whose frames become larger after two seconds.
 func TestSizeChanges(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	small, large := mediatest.Video(t, 2, 320, 180), mediatest.Video(t, 4, 640, 360)
 	first, _ := writeRecording(t, readFrames(t, small), nil, 0, 0)
@@ -297,6 +303,7 @@ func TestSizeChanges(t *testing.T) {
 }
 
 func TestParameters(t *testing.T) {
+	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	for _, row := range []struct {

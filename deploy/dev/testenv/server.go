@@ -1,0 +1,92 @@
+package testenv
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime/debug"
+	"strings"
+	"sync"
+	"testing"
+)
+
+const serverPackage = "github.com/rookery-chat/rookery/cmd/rookery"
+
+// Server returns the path of the server under test. That is ROOKERY_TEST_BINARY, or else a build with the tags and the race detector
+// of the test itself. After a change to the server, go test runs the package's tests again.
+func Server(t testing.TB) string {
+	t.Helper()
+	path, err := server()
+	if err != nil {
+		t.Fatalf("build the server: %v", err)
+	}
+	return path
+}
+
+var server = sync.OnceValues(func() (string, error) {
+	if path := os.Getenv("ROOKERY_TEST_BINARY"); path != "" {
+		_, err := os.Stat(path) // go test notes it, like the files in watch
+		return path, err
+	}
+	if err := watch(serverPackage); err != nil {
+		return "", err
+	}
+	return runGo("tool", "-n", serverPackage) // the build cache keeps a tool, so that it's linked only once
+})
+
+// Watch makes go test run the package's tests again after a change to the packages that match a pattern, to their embedded files,
+// or to anything that they import. A test that starts the go command needs it.
+func Watch(t testing.TB, pattern string) {
+	t.Helper()
+	if err := watch(pattern); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// sourcesFormat makes go list print the files of this module's packages. go.mod stands for all other modules.
+const sourcesFormat = `{{if and .Module .Module.Main}}{{.Module.GoMod}}
+{{range .GoFiles}}{{$.Dir}}/{{.}}
+{{end}}{{range .IgnoredGoFiles}}{{$.Dir}}/{{.}}
+{{end}}{{range .EmbedFiles}}{{$.Dir}}/{{.}}
+{{end}}{{end}}`
+
+// watch relies on go test, which puts the size and time of every file that a test stats into its cache key.
+func watch(pattern string) error {
+	sources, err := runGo("list", "-deps", "-f", sourcesFormat, pattern)
+	if err != nil {
+		return err
+	}
+	for file := range strings.Lines(sources) {
+		file = strings.TrimSuffix(file, "\n")
+		_, _ = os.Stat(file)
+		if filepath.Base(file) != "go.mod" {
+			_, _ = os.Stat(filepath.Dir(file)) // a new file changes the time of its directory
+		}
+	}
+	return nil
+}
+
+// runGo runs the go command with the tags and the race detector of this test binary, and returns its output.
+func runGo(args ...string) (string, error) {
+	flags := ""
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, setting := range info.Settings {
+			if setting.Key == "-race" || setting.Key == "-tags" {
+				flags += " " + setting.Key + "=" + setting.Value
+			}
+		}
+	}
+	var problems strings.Builder
+	cmd := exec.CommandContext(context.Background(), "go", args...)
+	cmd.Stderr = &problems
+	if flags != "" { // "go tool" accepts no build flags as arguments
+		cmd.Env = append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+flags)
+	}
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("go %s: %w\n%s", args[0], err, &problems)
+	}
+	return strings.TrimSpace(string(out)), nil
+}
