@@ -1,7 +1,7 @@
 # All linters that help; each exclusion with its reason.
 version: "2"
 run:
-  timeout: 30m
+  timeout: 90m # in CI it gets only idle time
 linters:
   default: none
   enable:

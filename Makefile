@@ -14,7 +14,8 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
 GOTESTSUM := gotest.tools/gotestsum@v1.13.0
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.10.0
 # Other flags of a release, such as -trimpath, would keep make from sharing the build cache with plain go commands.
-SERVER_FLAGS := $(shell grep ^-tags deploy/package/goflags) -ldflags '-s -w'
+RELEASE_TAGS := $(shell grep ^-tags deploy/package/goflags)
+SERVER_FLAGS := $(RELEASE_TAGS) -ldflags '-s -w'
 # The linter's cache names files by their folder, so each checkout has its own.
 check: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 # The sources of the web client.
@@ -130,7 +131,7 @@ check-bots: programs-check $(EXAMPLES)/tickets/node_modules $(WEB)/node_modules
 
 .PHONY: audit
 audit: go programs-web ## look up known vulnerabilities of Go, the modules and the web client's packages; needs the internet
-	status=0; go run $(GOVULNCHECK) ./cmd/rookery || status=1; npm --prefix $(WEB) audit || status=1; exit $$status
+	status=0; go run $(GOVULNCHECK) $(RELEASE_TAGS) ./cmd/rookery || status=1; npm --prefix $(WEB) audit || status=1; exit $$status
 
 .PHONY: fuzz
 fuzz: ## fuzz every decoder for 20 seconds each
@@ -148,13 +149,12 @@ IDENTITY_PROVIDER := actors/service/sso/ssotest/testdata/provider/node_modules
 ASYNCAPI_PARSER := httpapi/testdata/asyncapi/node_modules
 CLOUD_EMULATORS := bin/fake-gcs-server persistence/testdata/azurite/node_modules
 .PHONY: test-tools $(addprefix tools-,$(PARTS) $(SOAK_ONLY_PARTS))
-test-tools: ## install and build what all parts need, to run some of their tests with go test -run
+test-tools: ## install and build what the parts of test-all need, to run some of their tests with go test -run
 	@deploy/dev/install.sh run $(PARTS)
 	@$(MAKE) --no-print-directory $(addprefix tools-,$(PARTS))
 tools-client: $(WEB)/node_modules
 tools-packages: programs-packages bin/versitygw bin/pebble $(ASYNCAPI_PARSER) $(if $(ROOKERY_TEST_SOAK),$(CLOUD_EMULATORS))
 tools-server: programs-server bin/versitygw bin/pebble $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
-tools-operations: $(STOCK_CLIENTS)
 tools-network: programs-network previous-release $(STOCK_CLIENTS) $(WEB)/node_modules $(EXAMPLES)/tickets/node_modules
 tools-bots: programs-bots bots $(WEB)/node_modules
 tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules

@@ -17,7 +17,7 @@ const (
 // ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.
 var ErrUpgrading = Conflict(ReasonUpgradeInProgress, "This feature is not available until all nodes of the server have been upgraded")
 
-// RevisionDependent is implemented by pointers to requests with fields that are newer than their operation.
+// RevisionDependent is implemented by pointers to requests and messages that have fields of a later revision than their type.
 type RevisionDependent interface {
 	// NeededRevision returns the revision of the newest field in use, or 0. The request may be invalid.
 	NeededRevision() Revision

@@ -7,7 +7,7 @@ set -uo pipefail
 # A job can't start without these.
 required='
 run     | initdb /usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb /Applications/Postgres.app/Contents/Versions/*/bin/initdb /opt/local/lib/postgresql*/bin/initdb /usr/pgsql-*/bin/initdb | postgresql
-web check client packages server operations network bots media browser | npm | nodejs npm
+web check client packages server network bots media browser | npm | nodejs npm
 race    | gcc       | gcc libc6-dev
 check   | /usr/lib/python3/dist-packages/discord | python3-discord
 check   | mypy      | mypy

@@ -13,7 +13,7 @@ race_flow='^Test(Clients|Conversations|Native|DirectMessages|Notifications|FileU
 
 # go_test PACKAGES FLAG... prints JSON. Analysis is left to make check.
 go_test() {
-	[ -z "$1" ] || go test -json -count=1 -vet=off -timeout 60m "${@:2}" $1
+	[ -z "$1" ] || go test -json -count=1 -vet=off -timeout "$([ -z "${ROOKERY_TEST_SOAK:-}" ] && echo 40m || echo 4h)" "${@:2}" $1
 }
 
 # rounds PACKAGES FLAG... runs servers and browsers last: they have deadlines, so they don't share the machine.

@@ -22,9 +22,8 @@
 // # Time
 //
 // CPU time limits these tests, and a node with its database costs about a second of it. So use sharedStage where
-// you can, and use runJob instead of waiting for a scheduled job. Run the package by itself, with -parallel 5 on two
-// cores: requests and drains have deadlines, which an overloaded machine misses. A new test begins with testenv.Part,
-// unless it proves the main job in about a second.
+// you can, and use runJob instead of waiting for a scheduled job. Run a whole part by itself: requests and drains
+// have deadlines, which an overloaded machine misses. A new test begins with testenv.Part, unless it proves the main job.
 //
 // # Releases
 //

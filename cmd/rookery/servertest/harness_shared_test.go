@@ -28,6 +28,7 @@ type suite struct {
 
 var wholeSuite suite
 
+func (s *suite) Name() string                   { return "" }
 func (s *suite) Helper()                        {}
 func (s *suite) Context() context.Context       { return context.Background() }
 func (s *suite) Failed() bool                   { return s.failed.Load() }

@@ -98,6 +98,9 @@ func TestMain(m *testing.M) {
 	lksdk.SetLogger(protologger.GetDiscardLogger()) // the tests check the results themselves
 	code := m.Run()
 	wholeSuite.end()
+	if err := testenv.CheckWatched(); err != nil {
+		wholeSuite.Errorf("%v", err)
+	}
 	if wholeSuite.Failed() {
 		code = 1
 	}

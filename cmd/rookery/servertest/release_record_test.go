@@ -37,6 +37,7 @@ import (
 // TestRecordRelease writes the data and answers of a release into $ROOKERY_TEST_RECORD.
 // Run it in a checkout of that release.
 func TestRecordRelease(t *testing.T) {
+	testenv.Part(t, "long")
 	dir := os.Getenv("ROOKERY_TEST_RECORD")
 	if dir == "" {
 		t.Skip("needs ROOKERY_TEST_RECORD: it records a release")

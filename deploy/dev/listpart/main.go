@@ -32,11 +32,17 @@ func main() {
 
 func list(module fs.FS) (tests []test, err error) {
 	err = fs.WalkDir(module, ".", func(name string, entry fs.DirEntry, err error) error {
-		switch base := path.Base(name); {
-		case base == "testdata" || base == "node_modules" || name == "bin" || name == "data" || name == ".git":
-			return fs.SkipDir
-		case err != nil || entry.IsDir() || path.Ext(name) != ".go":
+		if err != nil {
 			return err
+		}
+		base := entry.Name()
+		isIgnored := name != "." && (base[0] == '.' || base[0] == '_' || base == "testdata") // as by the go command
+		isLarge := base == "node_modules" || name == "bin" || name == "data"
+		if entry.IsDir() && (isIgnored || isLarge) {
+			return fs.SkipDir
+		}
+		if entry.IsDir() || isIgnored || path.Ext(name) != ".go" {
+			return nil
 		}
 		source, err := fs.ReadFile(module, name)
 		if err != nil || !strings.Contains(string(source), ".Part") {

@@ -20,7 +20,7 @@ func TestOnlyTheFirstStatementCounts(t *testing.T) {
 		`func helper(t *testing.T) { testenv.Part(t, "media") }`:                     refused,
 		`import env "x/testenv"; func TestA(t *testing.T) { env.Part(t, "media") }`:  refused,
 	} {
-		tests, err := list(fstest.MapFS{"a/a_test.go": {Data: []byte("package a; " + source)}})
+		tests, err := list(fstest.MapFS{".git": {}, "data": {}, "z/z_test.go": {Data: []byte("package z; " + source)}})
 		got := ""
 		if err != nil {
 			got = refused

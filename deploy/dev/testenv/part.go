@@ -32,7 +32,7 @@ func runsPart(name, chosenPart, runPattern string) bool {
 func refuseQuickTest(t testing.TB, need string) {
 	t.Helper()
 	test, _, _ := strings.Cut(t.Name(), "/")
-	if _, isInPart := testsInParts.Load(test); !isInPart {
+	if _, isInPart := testsInParts.Load(test); !isInPart && strings.HasPrefix(test, "Test") {
 		t.Fatalf("this test needs %s, so it must begin with testenv.Part", need)
 	}
 }

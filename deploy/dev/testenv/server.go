@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -45,7 +46,22 @@ func Watch(t testing.TB, pattern string) {
 	}
 }
 
-// sourcesFormat makes go list print the files of this module's packages. go.mod stands for all other modules.
+// CheckWatched returns an error if a source has changed since Server or Watch saw it. Call it after m.Run: go test looks at the
+// files only then, and would store the result of the old code under the key of the new.
+func CheckWatched() (err error) {
+	watched.Range(func(path, modified any) bool {
+		if info, _ := os.Stat(path.(string)); info == nil || info.ModTime() != modified {
+			err = fmt.Errorf("%s has changed during the tests: run them again", path)
+		}
+		return err == nil
+	})
+	return err
+}
+
+// watched has the time of modification of each source file, by its path.
+var watched sync.Map
+
+// sourcesFormat makes go list print the files of this module's packages. The first is go.mod, which stands for all other modules.
 const sourcesFormat = `{{if and .Module .Module.Main}}{{.Module.GoMod}}
 {{range .GoFiles}}{{$.Dir}}/{{.}}
 {{end}}{{range .IgnoredGoFiles}}{{$.Dir}}/{{.}}
@@ -58,11 +74,20 @@ func watch(pattern string) error {
 	if err != nil {
 		return err
 	}
-	for file := range strings.Lines(sources) {
-		file = strings.TrimSuffix(file, "\n")
-		_, _ = os.Stat(file)
-		if filepath.Base(file) != "go.mod" {
-			_, _ = os.Stat(filepath.Dir(file)) // a new file changes the time of its directory
+	files := slices.DeleteFunc(strings.Split(sources, "\n"), func(line string) bool { return line == "" })
+	if len(files) == 0 {
+		return fmt.Errorf("%s matches no package of this module", pattern)
+	}
+	root, dirs := filepath.Dir(files[0]), map[string]bool{}
+	for _, file := range files {
+		info, err := os.Stat(file)
+		if err != nil {
+			return err
+		}
+		watched.LoadOrStore(file, info.ModTime())
+		for dir := filepath.Dir(file); len(dir) > len(root) && !dirs[dir]; dir = filepath.Dir(dir) {
+			dirs[dir] = true
+			_, _ = os.Stat(dir) // a new file changes the time of its directory
 		}
 	}
 	return nil

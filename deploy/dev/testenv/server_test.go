@@ -51,3 +51,16 @@ func TestCacheSeesTheServer(t *testing.T) {
 		}
 	}
 }
+
+func TestChangeDuringTheTestsIsNoticed(t *testing.T) {
+	Watch(t, "../freeport")
+	if err := CheckWatched(); err != nil {
+		t.Error(err)
+	}
+	file, _ := filepath.Abs("server.go")
+	watched.Store(file, time.Unix(1, 0))
+	defer watched.Delete(file)
+	if err := CheckWatched(); err == nil || !strings.Contains(err.Error(), file) {
+		t.Errorf("got %v, want an error that names %s", err, file)
+	}
+}

@@ -44,7 +44,7 @@ func File(t testing.TB, path string) string {
 	refuseQuickTest(t, path)
 	absolute := filepath.Join(repository(t), path)
 	if _, err := os.Stat(absolute); err != nil {
-		Missing(t, path+`, which "make test-tools" makes in a clone with the whole history`)
+		Missing(t, path+`, which "make test-tools" or "make soak" makes in a clone with the whole history`)
 	}
 	return absolute
 }
