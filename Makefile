@@ -5,7 +5,7 @@ SHELL := /bin/bash
 .NOTPARALLEL:
 unexport CDPATH
 # The parts of the tests, in running order. A test names its part with testenv.Part, or else is in quick.
-PARTS := quick client packages server operations network bots media browser packaging race
+PARTS := quick client packages server operations bots media browser network packaging race
 SOAK_ONLY_PARTS := long repeat
 # Only the command line chooses a part, not the environment.
 PART :=
@@ -160,7 +160,7 @@ tools-bots: programs-bots bots $(WEB)/node_modules
 tools-media: programs-media bin/versitygw bin/pebble $(STOCK_CLIENTS) $(EXAMPLES)/tickets/node_modules
 tools-browser: programs-browser $(STOCK_CLIENTS) $(IDENTITY_PROVIDER) $(WEB)/node_modules
 tools-packaging: programs-packaging
-tools-race: programs-race $(if $(ROOKERY_TEST_SOAK),tools-bots tools-media)
+tools-race: programs-race $(if $(ROOKERY_TEST_SOAK),tools-packages tools-bots tools-media)
 tools-long: tools-network tools-browser $(CLOUD_EMULATORS)
 
 programs-%:

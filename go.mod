@@ -268,7 +268,4 @@ require (
 
 ignore ./httpapi/web/client/node_modules
 
-tool (
-	filippo.io/age/cmd/age
-	github.com/rookery-chat/rookery/cmd/rookery
-)
+tool filippo.io/age/cmd/age

@@ -15,8 +15,8 @@ check   | pyflakes3 | pyflakes3
 '
 # A test that needs one of these skips without it: see testenv.
 optional='
-packages server media race | redis-server                          | redis-server
-packages server race       | pgbouncer /usr/sbin/pgbouncer         | pgbouncer
+packages server media      | redis-server                          | redis-server
+packages server            | pgbouncer /usr/sbin/pgbouncer         | pgbouncer
 server                     | prometheus-alertmanager alertmanager  | prometheus-alertmanager
 packages server bots       | python3                               | python3
 packages                   | promtool                              | prometheus
@@ -24,7 +24,7 @@ packages                   | nginx /usr/sbin/nginx                 | nginx
 packages                   | caddy                                 | caddy
 packages                   | haproxy /usr/sbin/haproxy             | haproxy
 bots                       | /usr/lib/python3/dist-packages/discord | python3-discord
-media browser race         | ffmpeg                                | ffmpeg
+media browser              | ffmpeg                                | ffmpeg
 media browser              | chromium google-chrome chromium-browser /Applications/Google?Chrome.app | chromium
 browser                    | firefox-esr firefox                   | firefox-esr
 browser                    | WebKitWebDriver                       | webkit2gtk-driver

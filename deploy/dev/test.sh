@@ -11,17 +11,20 @@ race_packages=$(echo ./cluster/... ./persistence/{writebehind,jobs} ./httpapi/ra
 	./actors/{connection,gateway,socket,relay,turn,auth,dispatch,voiceroom,service,service/{job,notice,push,activity}})
 race_flow='^Test(Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence)$'
 
-# go_test PACKAGES FLAG... prints JSON. Analysis is left to make check.
+# go_test PACKAGES FLAG... prints JSON. If $selected has lines of listpart, it runs only those tests. Analysis is left to make check.
 go_test() {
-	[ -z "$1" ] || go test -json -count=1 -vet=off -timeout "$([ -z "${ROOKERY_TEST_SOAK:-}" ] && echo 40m || echo 4h)" "${@:2}" $1
+	[ -n "$1" ] || return 0
+	local only=''
+	[ -z "${selected:-}" ] || only="-run ^($(grep -F "$(printf ' %s \n' $1)" <<<"$selected" | cut -d' ' -f3 | paste -sd'|' -))\$"
+	go test -json -count=1 -vet=off -timeout "$([ -z "${ROOKERY_TEST_SOAK:-}" ] && echo 40m || echo 4h)" $only "${@:2}" $1
 }
 
 # rounds PACKAGES FLAG... runs servers and browsers last: they have deadlines, so they don't share the machine.
 rounds() {
-	local large='/(servertest|browsertest)$' parallel=5 status=0
+	local large='/(servertest|browsertest)$' parallel=5 status=0 package
 	[ -z "${ROOKERY_TEST_SOAK:-}" ] || parallel=2
 	go_test "$(printf '%s\n' $1 | grep -vE "$large")" -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 "${@:2}" || status=1
-	go_test "$(printf '%s\n' $1 | grep -E "$large")" -p 1 -parallel $parallel "${@:2}" || status=1
+	for package in $(printf '%s\n' $1 | grep -E "$large"); do go_test $package -parallel $parallel "${@:2}" || status=1; done
 	return $status
 }
 export -f go_test rounds
@@ -37,9 +40,10 @@ run_race() {
 	export CGO_ENABLED=1 GOFLAGS="${GOFLAGS:-} -race" GORACE="suppressions='$PWD/deploy/dev/races.txt'"
 	unset ROOKERY_TEST_BINARY # so the tests build a server with the race detector
 	if [ -z "${ROOKERY_TEST_SOAK:-}" ]; then
-		run_tests "$race_packages" -run .
+		run_tests "$race_packages"
 	else
-		ROOKERY_TEST_SOAK='' run_tests ./cmd/rookery/servertest -run "$race_flow" -parallel 1
+		unset ROOKERY_TEST_SOAK
+		run_tests "$race_packages" -run . && run_tests ./cmd/rookery/servertest -run "$race_flow" -parallel 1
 	fi
 }
 
@@ -65,8 +69,8 @@ run() (
 		client) make --no-print-directory test-client || exit ;;
 		packaging) make --no-print-directory test-manifests || exit ;;
 		esac
-		tests=$(go run ./deploy/dev/listpart | grep "^$1 ") || exit
-		ROOKERY_TEST_PART=$1 run_tests "$(cut -d' ' -f2 <<<"$tests" | sort -u)" -run "^($(cut -d' ' -f3 <<<"$tests" | paste -sd'|' -))\$"
+		selected=$(go run ./deploy/dev/listpart | grep "^$1 ") || exit
+		selected=$selected ROOKERY_TEST_PART=$1 run_tests "$(cut -d' ' -f2 <<<"$selected" | sort -u)"
 		;;
 	esac
 )

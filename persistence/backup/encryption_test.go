@@ -279,13 +279,13 @@ func TestStockAge(t *testing.T) {
 	t.Parallel()
 	key, dir := newKey(), t.TempDir()
 	s := newScheduled(t, t.TempDir()).encryptedTo(key.Recipient())
-	program, err := exec.Command("go", "tool", "-n", "age").Output()
-	s.must(errors.Join(err, os.WriteFile(filepath.Join(dir, "backup-key.txt"), []byte(key.String()), 0o600)))
+	program := testenv.Tool(t, "filippo.io/age/cmd/age")
+	s.must(os.WriteFile(filepath.Join(dir, "backup-key.txt"), []byte(key.String()), 0o600))
 	run := func(script string) {
 		t.Helper()
 		command := exec.Command("sh", "-ec", script)
 		command.Dir = dir
-		command.Env = append(os.Environ(), "PATH="+filepath.Dir(strings.TrimSpace(string(program)))+":"+os.Getenv("PATH"))
+		command.Env = append(os.Environ(), "PATH="+filepath.Dir(program)+":"+os.Getenv("PATH"))
 		if out, err := command.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", script, err, out)
 		}

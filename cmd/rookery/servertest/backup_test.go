@@ -287,7 +287,8 @@ func TestWrongOwner(t *testing.T) {
 		}
 	}
 	// Root must not take the database from the stopped server.
-	out, err := exec.CommandContext(within(t), testenv.Server(t), "backup", "--data", data, filepath.Join(t.TempDir(), "archive")).CombinedOutput()
+	archive := filepath.Join(t.TempDir(), "archive")
+	out, err := exec.CommandContext(within(t), testenv.Server(t), "backup", "--data", data, archive).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "run this command as that user (sudo -u nobody)") {
 		t.Errorf("a backup by root: %v %s", err, out)
 	}

@@ -56,7 +56,8 @@ func TestImportBeforeFirstStartAndAgain(t *testing.T) {
 	if err := os.WriteFile(truncated, content[:len(content)-30], 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if out, err := exec.CommandContext(within(t), testenv.Server(t), command(truncated, "--dry-run")...).CombinedOutput(); err == nil || !strings.Contains(string(out), "the export is damaged") {
+	dryRun := exec.CommandContext(within(t), testenv.Server(t), command(truncated, "--dry-run")...)
+	if out, err := dryRun.CombinedOutput(); err == nil || !strings.Contains(string(out), "the export is damaged") {
 		t.Errorf("the dry run of a truncated file: %v\n%s", err, out)
 	}
 	if out := runCommand(t, command(complete, "--dry-run")...); !strings.HasPrefix(out, "Warning: messages that would be out of order: 1 (in #quay)") {

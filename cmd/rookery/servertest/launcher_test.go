@@ -28,7 +28,8 @@ func TestLauncherPassesOnSignalsAndStatus(t *testing.T) {
 		`test "$0 $*" = "--help -- --server  a b"`: 0,
 	} {
 		dir := publicTempDir(t)
-		cmd := exec.CommandContext(within(t), testenv.Server(t), "bot", "run", "--server", server+"/", "--", "sh", "-c", script, "--help", "--", "--server", "", "a b")
+		cmd := exec.CommandContext(within(t), testenv.Server(t), "bot", "run", "--server", server+"/", "--",
+			"sh", "-c", script, "--help", "--", "--server", "", "a b")
 		cmd.Env = append(os.Environ(), "TMPDIR="+dir)
 		output, _ := cmd.CombinedOutput()
 		if left, _ := os.ReadDir(dir); cmd.ProcessState.ExitCode() != want || len(output)+len(left) > 0 {
@@ -65,7 +66,8 @@ func launcherShell(t *testing.T, script string, variables ...string) *exec.Cmd {
 	cmd := exec.CommandContext(within(t), namespace.Wrap(t, "sh"), "-c", script)
 	cmd.Dir, cmd.WaitDelay = publicTempDir(t), time.Second
 	cmd.Env = append([]string{
-		"PATH=" + os.Getenv("PATH"), "HOME=" + cmd.Dir, "ROOKERY=" + testenv.Server(t), "LAUNCH=" + testenv.Server(t) + " bot run --server " + server.URL + " --",
+		"PATH=" + os.Getenv("PATH"), "HOME=" + cmd.Dir, "ROOKERY=" + testenv.Server(t),
+		"LAUNCH=" + testenv.Server(t) + " bot run --server " + server.URL + " --",
 	}, variables...)
 	return cmd
 }

@@ -17,7 +17,8 @@ import (
 // loadTest returns the command that tests a node with the login of a user, and what it will have printed.
 func loadTest(t *testing.T, n *node, name, password string, args ...string) (*exec.Cmd, *bytes.Buffer) {
 	t.Helper()
-	cmd := exec.CommandContext(within(t), testenv.Server(t), append([]string{"loadtest", n.url(), "--interval", "2s", "--max-latency", "15s"}, args...)...)
+	args = append([]string{"loadtest", n.url(), "--interval", "2s", "--max-latency", "15s"}, args...)
+	cmd := exec.CommandContext(within(t), testenv.Server(t), args...)
 	cmd.Env = append(os.Environ(), "LOADTEST_OWNER="+name, "LOADTEST_PASSWORD="+password)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out

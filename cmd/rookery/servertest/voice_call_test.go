@@ -374,11 +374,13 @@ func (s *callScene) testMute() {
 	mute(true)
 	awaitTrack(s.t, "alice's sound ends", ended, microphone)
 
+	first.Disconnect() // or it could reconnect and replace the next one
 	second := alice.connect(s.t, oldToken.Token)
 	await(s.t, "the microphone is blocked with an old token", func() bool { return microphoneBlocked(second) })
 	if _, err := publishMicrophone(s.t, second); err == nil {
 		s.t.Error("a muted participant published a microphone")
 	}
+	second.Disconnect()
 	third, _ := alice.enterCall(s.t, "/api/livekit/token", lounge)
 	if !microphoneBlocked(third) {
 		s.t.Error("the microphone of a muted participant is allowed with a new token")
@@ -408,6 +410,7 @@ func (s *callScene) testTimeout() {
 	awaitTrack(s.t, "bob receives alice's sound", received, microphone)
 	s.callAsOwner("POST", timeout, map[string]any{"durationSeconds": 600}, nil)
 	awaitTrack(s.t, "alice's sound ends", ended, microphone)
+	first.Disconnect()
 	second, _ := alice.enterCall(s.t, "/api/livekit/token", lounge)
 	if !microphoneBlocked(second) {
 		s.t.Error("the microphone of a user who is timed out is allowed on a new connection")

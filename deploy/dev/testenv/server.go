@@ -34,8 +34,27 @@ var server = sync.OnceValues(func() (string, error) {
 	if err := watch(serverPackage); err != nil {
 		return "", err
 	}
-	return runGo("tool", "-n", serverPackage) // the build cache keeps a tool, so that it's linked only once
+	return build(serverPackage)
 })
+
+// Tool returns the path of a tool that go.mod names. Unlike go tool, it honors GOFLAGS, and so shares the build cache.
+func Tool(t testing.TB, importPath string) string {
+	t.Helper()
+	path, err := build(importPath)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// build relies on go run, which keeps a program in the build cache, but uses that copy only from the second call on.
+func build(importPath string) (string, error) {
+	path, err := runGo("run", "-exec=echo", importPath)
+	if _, missing := os.Stat(path); err == nil && missing != nil {
+		return runGo("run", "-exec=echo", importPath)
+	}
+	return path, err
+}
 
 // Watch makes go test run the package's tests again after a change to the packages that match a pattern, to their embedded files,
 // or to anything that they import. A test that starts the go command needs it.
@@ -95,20 +114,16 @@ func watch(pattern string) error {
 
 // runGo runs the go command with the tags and the race detector of this test binary, and returns its output.
 func runGo(args ...string) (string, error) {
-	flags := ""
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, setting := range info.Settings {
 			if setting.Key == "-race" || setting.Key == "-tags" {
-				flags += " " + setting.Key + "=" + setting.Value
+				args = slices.Insert(args, 1, setting.Key+"="+setting.Value)
 			}
 		}
 	}
 	var problems strings.Builder
 	cmd := exec.CommandContext(context.Background(), "go", args...)
 	cmd.Stderr = &problems
-	if flags != "" { // "go tool" accepts no build flags as arguments
-		cmd.Env = append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+flags)
-	}
 	out, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("go %s: %w\n%s", args[0], err, &problems)

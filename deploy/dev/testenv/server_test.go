@@ -27,7 +27,7 @@ func TestCacheSeesTheServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	write("go.mod", "module "+strings.TrimSuffix(serverPackage, "/cmd/rookery")+"\ngo 1.26\ntool "+serverPackage)
+	write("go.mod", "module "+strings.TrimSuffix(serverPackage, "/cmd/rookery")+"\ngo 1.26")
 	write("testenv/server.go", string(source))
 	write("testenv/server_test.go", `package testenv
 		import ("os/exec"; "testing")
