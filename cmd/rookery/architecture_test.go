@@ -70,7 +70,7 @@ var layers = []struct {
 func TestImportsPointDown(t *testing.T) {
 	t.Parallel()
 	testenv.Watch(t, module+"...")
-	goList := exec.Command("go", "list", "-json=ImportPath,Imports", "./...")
+	goList := exec.Command("go", "list", "-buildvcs=false", "-json=ImportPath,Imports", "./...")
 	goList.Dir = "../.."
 	out, err := goList.Output()
 	if err != nil {
@@ -114,7 +114,7 @@ func TestMacBuildWithoutCgo(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
 	testenv.Watch(t, ".")
-	list := exec.Command("go", "list", "-deps", ".")
+	list := exec.Command("go", "list", "-buildvcs=false", "-deps", ".")
 	list.Env = append(os.Environ(), "GOOS=darwin", "GOARCH=arm64", "CGO_ENABLED=0")
 	if out, err := list.CombinedOutput(); err != nil || strings.Contains(string(out), "livekit-server") {
 		t.Errorf("%v\n%s", err, out)
@@ -126,7 +126,7 @@ func TestTimeZonesAreBuiltIn(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
 	testenv.Watch(t, ".")
-	out, err := exec.Command("go", "list", "-deps", ".").CombinedOutput()
+	out, err := exec.Command("go", "list", "-buildvcs=false", "-deps", ".").CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "\ntime/tzdata\n") {
 		t.Errorf("%v\n%s", err, out)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // parseConfig returns the settings of the server for a command line; nil if that asks only for help.
@@ -182,5 +183,16 @@ func TestNodeName(t *testing.T) {
 	}
 	if _, err := parseConfig([]string{"--node-name", strings.Repeat("n", maxNodeName+1)}, io.Discard); err == nil {
 		t.Error("a longer name is accepted")
+	}
+}
+
+func TestServersOfTestsInheritNoSetting(t *testing.T) {
+	t.Parallel()
+	for _, f := range serveFlags() {
+		for _, variable := range f.(cli.DocGenerationFlag).GetEnvVars() {
+			if !pgtest.IsHiddenFromTests(variable) {
+				t.Errorf("add %s to settingVariable in package pgtest", variable)
+			}
+		}
 	}
 }

@@ -22,7 +22,7 @@ func TestUnusedLibrariesStayOut(t *testing.T) {
 		t.Fatal(err)
 	}
 	testenv.Watch(t, ".")
-	list := exec.Command("go", "list", "-deps", ".")
+	list := exec.Command("go", "list", "-buildvcs=false", "-deps", ".")
 	list.Env = append(os.Environ(), "GOFLAGS="+strings.Join(regexp.MustCompile(`(?m)^-.*`).FindAllString(string(file), -1), " "))
 	out, err := list.CombinedOutput()
 	if err != nil {

@@ -28,7 +28,7 @@ func Server(t testing.TB) string {
 
 var server = sync.OnceValues(func() (string, error) {
 	if path := os.Getenv("ROOKERY_TEST_BINARY"); path != "" {
-		_, err := os.Stat(path) // go test notes it, like the files in watch
+		_, err := os.Stat(path) // go test notes it only within the module, so others need -count=1
 		return path, err
 	}
 	if err := watch(serverPackage); err != nil {
@@ -63,6 +63,11 @@ func Watch(t testing.TB, pattern string) {
 	if err := watch(pattern); err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(func() {
+		if err := CheckWatched(); err != nil {
+			t.Error(err)
+		}
+	})
 }
 
 // CheckWatched returns an error if a source has changed since Server or Watch saw it. Call it after m.Run: go test looks at the
@@ -114,6 +119,7 @@ func watch(pattern string) error {
 
 // runGo runs the go command with the tags and the race detector of this test binary, and returns its output.
 func runGo(args ...string) (string, error) {
+	args = slices.Insert(args, 1, "-buildvcs=false") // git refuses a clone that belongs to another user
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, setting := range info.Settings {
 			if setting.Key == "-race" || setting.Key == "-tags" {
