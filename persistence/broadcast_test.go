@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/jackc/pgx/v5"
-
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -22,6 +20,7 @@ func newReaderInCrowd(t *testing.T) *reader {
 // broadcast sends a message that mentions kind. The user r.me is connected during the given passes.
 func (r *reader) broadcast(kind string, isConnected ...bool) (events, pushes int) {
 	r.t.Helper()
+	r.addJobQueue()
 	r.exec(`WITH m AS (
 			INSERT INTO message (id, channel_id, seq, author_id, sent_at) SELECT gen_random_uuid(), $1, count(*) + 1, $2, now() - interval '1 day' FROM message RETURNING id
 		), x AS (INSERT INTO message_mention (message_id, special_kind) SELECT id, $3 FROM m)
@@ -33,15 +32,12 @@ func (r *reader) broadcast(kind string, isConnected ...bool) (events, pushes int
 			}
 			return users, nil
 		}}
-		step, found, err := r.db.NotifyStep(r.t.Context(), farFuture, who, func(_ context.Context, _ pgx.Tx, list []persistence.Push) error {
-			pushes += len(list)
-			return nil
-		})
+		step, found, err := r.db.NotifyStep(r.t.Context(), farFuture, who)
 		if err != nil {
 			r.t.Fatal(err)
 		}
 		if !found {
-			return events, pushes
+			return events, int(r.count(`WITH taken AS (DELETE FROM river.river_job RETURNING 1) SELECT count(*) FROM taken`))
 		}
 		events += len(step.Items)
 	}

@@ -16,7 +16,7 @@ import (
 // Unlike positions in the write-ahead log, rows mean the same on every timeline and after a major upgrade. They are
 // inserted instead of updated, so that transactions don't wait for each other.
 
-// StampInterval is how often a server must call RenewStamp. Those stamps cover single statements and other processes.
+// StampInterval is how often a server must call Pulse. Its stamps cover single statements and other processes.
 const StampInterval = time.Second
 
 var errDataLoss = errors.New("the database has lost changes that this server still has in memory")
@@ -27,12 +27,21 @@ var (
 	insertStamp        = query(`INSERT INTO commit_stamp (process_tag, stamp) SELECT $1::text, $2::timestamptz`)
 	insertStampIfWrote = query(insertStamp + ` WHERE pg_current_xact_id_if_assigned() IS NOT NULL`)
 
+	checkLeasesAndStamp = query(`WITH stamped AS (INSERT INTO commit_stamp (process_tag, stamp) VALUES ($4, $5)) ` + checkLeases)
+
 	// renewStamp waits for the disk even if other commits don't, or a crash would lose it.
 	renewStamp = query(`
 		WITH deleted AS (DELETE FROM commit_stamp WHERE process_tag = $1 AND stamp = ANY ($3::timestamptz[])),
 			inserted AS (` + insertStamp + `)
 		SELECT ` + dataLossCount + `
 		FROM set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'local'), true)`)
+
+	// idlePulse is renewRegistration that also returns the count of losses, and the newest stamps of the other servers.
+	idlePulse = query(`
+		WITH renewed AS (` + renewRegistration + ` RETURNING 1)
+		SELECT EXISTS (SELECT FROM renewed), ` + dataLossCount + `, ARRAY (
+			SELECT (SELECT max(stamp) FROM commit_stamp WHERE process_tag = r.process_tag)
+			FROM server_registration r WHERE process_tag <> $1 ORDER BY process_tag)::text`)
 
 	selectHasLostNothing = query(`
 		SELECT count(*) = cardinality($2::timestamptz[]) AND ` + dataLossCount + ` = $3
@@ -52,6 +61,11 @@ type Stamp struct{ at time.Time }
 type lossWatch struct {
 	losses  int           // DataLoss.Count when the watch began
 	noticed chan struct{} // closed after a loss
+
+	// For Pulse.
+	coveredUse    uint64 // activity.own before the last stamp
+	pulsedAt      time.Time
+	foreignStamps string
 
 	mu        sync.Mutex
 	issued    time.Time   // the newest stamp
@@ -74,6 +88,41 @@ func (db *DB) WatchForDataLoss(ctx context.Context) (<-chan struct{}, error) {
 	w.losses = losses
 	db.lossWatch.Store(w)
 	return w.noticed, nil
+}
+
+// Pulse is RenewStamp if this process has used the database. Otherwise it renews the registration when that is due, and learns in
+// the same statement whether other servers are active. Calls must not overlap.
+func (db *DB) Pulse(ctx context.Context) error {
+	ctx, w, use := InBackground(ctx), db.lossWatch.Load(), db.activity.own.Load()
+	if committed, _ := w.state(); use != w.coveredUse || len(committed) > 1 {
+		db.activity.foreign.Add(1) // unknown
+		err := db.RenewStamp(ctx)
+		if err == nil {
+			w.coveredUse = use
+		}
+		return err
+	}
+	if time.Since(w.pulsedAt) < RegistrationInterval-StampInterval/2 {
+		return nil
+	}
+	w.pulsedAt = time.Now()
+	var isRegistered bool
+	var losses int
+	var stamps string
+	if err := db.pool.QueryRow(ctx, idlePulse, db.processTag).Scan(&isRegistered, &losses, &stamps); err != nil {
+		return TranslateError(err, "look for changes")
+	}
+	if isRegistered {
+		db.registeredAt.Store(w.pulsedAt.UnixNano())
+	}
+	if stamps != w.foreignStamps {
+		w.foreignStamps = stamps
+		db.activity.foreign.Add(1)
+	}
+	if losses != w.losses {
+		return w.notice()
+	}
+	return nil
 }
 
 // RenewStamp replaces this process's stamps with a new one, and looks for a loss that another node has recorded.
@@ -101,12 +150,15 @@ func (db *DB) renewStamp(ctx context.Context, w *lossWatch) (losses int, err err
 	return losses, nil
 }
 
-// QueueStamp adds a stamp to a transaction. Pass the result to StampCommitted after the commit.
-func (db *DB) QueueStamp(b *pgx.Batch) (stamp Stamp) {
-	if w := db.lossWatch.Load(); w != nil {
-		stamp = w.issue()
-		b.Queue(insertStamp, db.processTag, stamp.at)
+// CheckLeasesAndStamp is CheckLeases that also adds a stamp. Pass the result to StampCommitted after the commit.
+func (db *DB) CheckLeasesAndStamp(b *pgx.Batch, leases []Lease) Stamp {
+	w := db.lossWatch.Load()
+	if w == nil {
+		CheckLeases(b, leases)
+		return Stamp{}
 	}
+	stamp := w.issue()
+	b.Queue(checkLeasesAndStamp, append(leaseArgs(leases), db.processTag, stamp.at)...)
 	return stamp
 }
 

@@ -170,7 +170,7 @@ func TestLossOfCommitThatWasOvertaken(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
 	w, slow := newWatcher(t, pgtest.URL(t)), &pgx.Batch{}
-	stamp := w.QueueStamp(slow)
+	stamp := w.CheckLeasesAndStamp(slow, nil)
 	w.check(w.RenewStamp(t.Context()))
 	w.check(w.Pool().SendBatch(t.Context(), slow).Close())
 	w.StampCommitted(stamp)

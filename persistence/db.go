@@ -48,7 +48,10 @@ type DB struct {
 	pages    pageCache // recently read pages of messages
 	seen     seenUsers // users whose last_seen is not stored yet
 	health   healthChecks
+	activity activity
 	isCopy   atomic.Bool // set by LoadRestoreOptions
+
+	registeredAt atomic.Int64 // when Pulse has last renewed the registration, as Unix time in nanoseconds
 
 	processTag string                    // random; in the names of this process's sessions
 	lossWatch  atomic.Pointer[lossWatch] // set by WatchForDataLoss
@@ -68,11 +71,13 @@ type DB struct {
 	profiles          batcher[userList, []protocol.PublicUser]
 	readers           byPlace[*readerBatchers]
 
+	jobAnnouncements batcher[string, struct{}]
+
 	searchSlots       chan struct{} // has an element for each running search
 	searchSoftTimeout time.Duration // the variable of that name, unless a test shortens it
 
-	wakeWorkers     atomic.Pointer[func()] // wakes the workers for notifications; set by OnNotificationWork
-	brokenConnFound atomic.Int64           // when the pool last found a broken connection, as Unix time in nanoseconds
+	onWork          atomic.Pointer[func(NotificationWork)] // set by OnNotificationWork
+	brokenConnFound atomic.Int64                           // when the pool last found a broken connection, as Unix time in nanoseconds
 }
 
 // Open connects to the database and checks its version, its encoding, and any pooler (such as PgBouncer) in front of it.
@@ -86,6 +91,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	db.searchSoftTimeout = searchSoftTimeout
 	db.processTag = randomHex(6)
 	db.setBatchers()
+	db.ExpectLeftovers()
 	if err := db.configure(pc, cfg); err != nil {
 		return nil, err
 	}
@@ -98,7 +104,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 		err = checkPooler(ctx, db.pool)
 	}
 	if err == nil && cfg.IsClustered {
-		db.referee, err = openReferee(ctx, pc)
+		db.referee, err = openReferee(ctx, pc, db.processTag)
 	}
 	if err != nil {
 		db.pool.Close()
@@ -118,6 +124,7 @@ func (db *DB) setBatchers() {
 	db.accounts.run = db.readAccountStates
 	db.users.run = db.readUsers
 	db.behind.run = db.readBehind
+	db.jobAnnouncements.run = db.announceJobs
 	db.topics.run = db.readTopics
 	db.overviews.run = db.readOverviews
 	db.presenceAudiences.run = db.readPresenceAudiences
@@ -133,7 +140,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	db.failover.configure(pc)
 	configureSessions(pc, db.processTag)
 	pc.ConnConfig.ConnectTimeout = cmp.Or(pc.ConnConfig.ConnectTimeout, connectTimeout)
-	pc.ConnConfig.Tracer = cfg.Tracer
+	pc.ConnConfig.Tracer, pc.PrepareConn = cfg.Tracer, db.activity.countUse
 	pc.AfterConnect = func(ctx context.Context, c *pgx.Conn) error {
 		db.failover.connected(c.PgConn())
 		if err := applySessionSettings(ctx, c); err != nil {

@@ -134,6 +134,12 @@ func isTransientCode(pe *pgconn.PgError) bool {
 	return pe.Code == "0A000" && pe.Routine == "RevalidateCachedQuery" // a migration has outdated a prepared statement
 }
 
+// IsLockTimeout reports whether a statement has waited longer than lock_timeout.
+func IsLockTimeout(err error) bool {
+	pe, ok := errors.AsType[*pgconn.PgError](err)
+	return ok && pe.Code == "55P03"
+}
+
 // IsForeignKeyViolation reports whether err means that a row refers to a missing row. Even a statement that filters out
 // such rows can fail like this, if the referenced row is deleted while it runs. The caller should retry the statement.
 func IsForeignKeyViolation(err error) bool {

@@ -24,11 +24,10 @@ func SearchIn(ctx context.Context, tx pgx.Tx, q MessageSearch) (SearchResult, er
 	return s.run(ctx)
 }
 
-// NotifyIn is NotifyStep in a transaction of the caller. Nobody is connected, and pushes are read but not sent.
-func NotifyIn(ctx context.Context, tx pgx.Tx, now protocol.Instant) (NotifyStepResult, error) {
+// NotifyIn is NotifyStep in a transaction of the caller.
+func NotifyIn(ctx context.Context, tx pgx.Tx, now protocol.Instant, who Attendance) (NotifyStepResult, error) {
 	r := NotifyStepResult{At: now}
-	who := Attendance{Connected: func(context.Context, *Notice) ([]protocol.UserID, error) { return nil, nil }}
-	err := r.notify(ctx, tx, who, func(context.Context, pgx.Tx, []Push) error { return nil })
+	err := r.notify(ctx, tx, who)
 	return r, err
 }
 

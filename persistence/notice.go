@@ -24,6 +24,7 @@ type Notice struct {
 	Parent  *protocol.MessageID // the message to which this one replies; nil: it is not a reply
 	Author  *protocol.UserID    // nil: a webhook, or the account was deleted
 	Seq     int64
+	SentAt  protocol.Instant
 	Spans   []byte // JSON
 	Files   []protocol.Attachment
 	Extra   *protocol.MessageExtra // only for a message with stickers, and only what shows them
@@ -52,34 +53,23 @@ func (n *Notice) NotifiesOnlyLevelAll() bool {
 	return n.Parent == nil && n.In.Group.IsZero() && !mentions
 }
 
-var (
-	// claimNotice returns the oldest notice that was not postponed, and locks it: other nodes skip it until the transaction
-	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
-	//
-	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel, the community or by default,
-	// or if it is the community's default. That level is ignored for replies.
-	claimNotice = query(`
-		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
-			` + attachmentList + `, ` + stickersOnly + `,
+// selectNotice returns a query for the Notice n, which the FROM clause from defines. hasLevelAll is an SQL
+// condition about the channel c. That level is ignored for replies.
+func selectNotice(from, hasLevelAll string) string {
+	return `
+		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id,
+			m.author_id, m.seq, m.sent_at, m.spans, ` + attachmentList + `, ` + stickersOnly + `,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
 				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
-			c.community_id, c.name, ` + nameOfThread + `, coalesce(` + isGated + `, false), coalesce(c.view_overridden, false),
+			c.community_id, c.name, ` + nameOfThread + `, coalesce(` + isGated + `, false) AS is_gated,
+			coalesce(c.view_overridden, false) AS view_overridden,
 			a.id, coalesce(a.username, ''), a.display_name, a.avatar_file_id,
 			` + nicknameOf("a.id", "c.community_id") + `,
-			array_remove(mentions.users || ` + repliedUser + `, NULL), mentions.aliases,
+			array_remove(mentions.users || ` + repliedUser + `, NULL) AS mentioned, mentions.aliases,
 			ARRAY (SELECT r.id FROM role r WHERE mentions.kinds IS NOT NULL AND r.community_id = c.community_id AND r.id::text = ANY (mentions.kinds)),
 			coalesce(mentions.here, false), coalesce(mentions.everybody, false),
-			m.parent_message_id IS NULL AND m.channel_id IS NOT NULL
-				AND (EXISTS (SELECT FROM channel_notification_override o WHERE o.channel_id = m.channel_id AND o.level = 'all')
-					OR EXISTS (SELECT FROM membership h WHERE h.community_id = c.community_id AND h.notification_level = 'all')
-					OR EXISTS (SELECT FROM user_notification_settings s JOIN membership h ON h.user_id = s.user_id AND h.community_id = c.community_id
-						WHERE s.default_channel_level = 'all')
-					OR ` + defaultLevelIn("c.community_id") + ` = 'all')
-		FROM (
-			SELECT message_id, after_user, broadcast_pass FROM notice WHERE queued_at <= now() + interval '1 millisecond'
-			ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
-		) AS n
-		JOIN ` + messageByID("n.message_id") + `
+			m.parent_message_id IS NULL AND m.channel_id IS NOT NULL AND ` + hasLevelAll + ` AS has_level_all
+		FROM ` + from + ` JOIN ` + messageByID("n.message_id") + `
 		LEFT JOIN LATERAL ` + senderOf("m.author_id", "m.id") + ` AS a ON true
 		LEFT JOIN channel c ON c.id = m.channel_id
 		LEFT JOIN community co ON co.id = c.community_id
@@ -90,7 +80,16 @@ var (
 				bool_or(x.special_kind = 'here') AS here, bool_or(x.special_kind = 'channel') AS everybody
 			FROM message_mention x LEFT JOIN alias_group g ON g.id = x.alias_id WHERE x.message_id = m.id
 				AND m.extra -> 'forwarded' IS NULL -- the mentions in a forward notify no one
-		) AS mentions ON true`)
+		) AS mentions ON true`
+}
+
+var (
+	// claimNotice returns the oldest notice that was not postponed, and locks it: other nodes skip it until the transaction
+	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
+	claimNotice = query(selectNotice(`(
+		SELECT message_id, after_user, broadcast_pass FROM notice WHERE queued_at <= now() + interval '1 millisecond'
+		ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
+	) AS n`, hasLevelAll))
 
 	// useOnlyIndexScans makes the cost of a batch independent of statistics. Otherwise Postgres reads a small table whole for each
 	// user, and keeps that plan while the table grows. A bitmap scan reads all members before a LIMIT can stop it.
@@ -131,6 +130,8 @@ type NotifyStepResult struct {
 	Items  []protocol.AddedNotification // the new notifications, without those that are marked as read
 	At     protocol.Instant             // when they were made
 	More   bool                         // the message has more users to notify
+
+	queues []string // that have new jobs
 }
 
 // Attendance says who is there for a message in a channel. The lists are in any order, and may repeat users.
@@ -141,24 +142,22 @@ type Attendance struct {
 	Connected func(context.Context, *Notice) ([]protocol.UserID, error)
 }
 
-// EnqueuePushes adds pushes to the queue for push services, as a part of the transaction.
-type EnqueuePushes func(ctx context.Context, tx pgx.Tx, pushes []Push) error
-
 // NotifyStep takes the oldest notice and makes its notifications for up to NoticeBatch users, in one transaction. found is
 // false if there is no notice. After an error, the result's Notice.Message says which message failed. The callbacks
-// run inside the transaction. If enqueue is nil, no push notifications are sent.
-func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, who Attendance, enqueue EnqueuePushes) (_ NotifyStepResult, found bool, err error) {
+// run inside the transaction.
+func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, who Attendance) (_ NotifyStepResult, found bool, err error) {
 	r := NotifyStepResult{At: now}
 	var isDue bool // usually no notice is, and planning claimNotice takes milliseconds
 	if err := db.pool.QueryRow(ctx, selectAnyDueNotice).Scan(&isDue); err != nil || !isDue {
 		return r, false, TranslateError(err, "look for notices")
 	}
-	err = db.InTx(ctx, func(tx pgx.Tx) error { return r.notify(ctx, tx, who, enqueue) })
+	err = db.InTx(ctx, func(tx pgx.Tx) error { return r.notify(ctx, tx, who) })
+	db.AnnounceJobs(r.queues...)
 	return r, !r.Notice.Message.IsZero(), TranslateError(err, "make notifications")
 }
 
 // notify is the transaction of NotifyStep. It sets all fields but At.
-func (r *NotifyStepResult) notify(ctx context.Context, tx pgx.Tx, who Attendance, enqueue EnqueuePushes) error {
+func (r *NotifyStepResult) notify(ctx context.Context, tx pgx.Tx, who Attendance) error {
 	var n *Notice
 	b := &pgx.Batch{}
 	b.Queue(useOnlyIndexScans)
@@ -175,20 +174,14 @@ func (r *NotifyStepResult) notify(ctx context.Context, tx pgx.Tx, who Attendance
 	if err := chooseBroadcast(ctx, tx, &r.Notice); err != nil {
 		return err
 	}
-	toPush, err := notifyBatch(ctx, tx, r, who)
+	err := notifyBatch(ctx, tx, r, who)
 	if err == nil && !r.More && r.Notice.Pass == firstPass {
 		err = storeBroadcast(ctx, tx, &r.Notice)
 	}
 	if err != nil {
 		return err
 	}
-	if err := storeNewNotificationEvent(ctx, tx, r); err != nil { // the event informs the users' devices of r.Items
-		return err
-	}
-	if enqueue == nil || len(toPush) == 0 {
-		return nil
-	}
-	return pushNotifications(ctx, tx, toPush, enqueue)
+	return storeNewNotificationEvent(ctx, tx, r)
 }
 
 // args returns the arguments of n.statement for the next batch.
@@ -213,42 +206,37 @@ func (n *Notice) args(ctx context.Context, now protocol.Instant, who Attendance)
 	return append(args, n.nextOf(connected)), err
 }
 
-// notifyBatch makes the notifications of r.Notice for the next batch of users, and sets r.Items and r.More. It returns the
-// notifications whose users have push subscriptions.
-func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, who Attendance) (toPush []protocol.AnyID, err error) {
+// notifyBatch makes the notifications of r.Notice for the next batch of users, and sets r.Items and r.More.
+func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, who Attendance) error {
 	args, err := r.Notice.args(ctx, r.At, who)
-	if err != nil {
-		return nil, err
-	}
-	rows, _ := tx.Query(ctx, r.Notice.statement(), args...) // ForEachRow returns the error
-	var added protocol.AddedNotification
-	var hasPush bool
-	_, err = pgx.ForEachRow(rows, []any{&added.ID, &added.User, &added.Type, &hasPush, &r.More}, func() error {
-		if added.ID.IsZero() { // no new unread notification: the row only carries r.More
-			return nil
-		}
-		r.Items = append(r.Items, added)
-		if hasPush {
-			toPush = append(toPush, added.ID)
-		}
-		return nil
-	})
-	return toPush, err
-}
-
-// PushNotification enqueues the pushes of a test notification. NotifyStep enqueues those of messages.
-func (db *DB) PushNotification(ctx context.Context, id protocol.AnyID, enqueue EnqueuePushes) error {
-	err := db.InTx(ctx, func(tx pgx.Tx) error { return pushNotifications(ctx, tx, []protocol.AnyID{id}, enqueue) })
-	return TranslateError(err, "push notification")
-}
-
-// pushNotifications enqueues a push for each push subscription of the users who have these notifications.
-func pushNotifications(ctx context.Context, tx pgx.Tx, notifications []protocol.AnyID, enqueue EnqueuePushes) error {
-	pushes, err := Collect(ctx, tx, scanStruct[Push], selectPushes, notifications)
 	if err != nil {
 		return err
 	}
-	return enqueue(ctx, tx, pushes)
+	rows, _ := tx.Query(ctx, r.Notice.statement(), args...) // ForEachRow returns the error
+	var added protocol.AddedNotification
+	_, err = pgx.ForEachRow(rows, []any{&added.ID, &added.User, &added.Type, &r.queues, &r.More}, func() error {
+		if added.ID.IsZero() {
+			added.ID = protocol.AlertID(r.Notice.Message, added.User)
+		}
+		if !added.User.IsZero() { // otherwise the row only carries r.More
+			r.Items = append(r.Items, added)
+		}
+		return nil
+	})
+	return err
+}
+
+// Event returns the events that inform devices of notifications about the message.
+func (n *Notice) Event(items []protocol.AddedNotification, at protocol.Instant) (*protocol.AddedNotifications, error) {
+	channel, group := n.In.Channel.Ptr(), n.In.Group.Ptr()
+	return protocol.EncodeAddedNotifications(protocol.NewNotification{
+		MessageID: &n.Message, ChannelID: channel, DirectMessageGroupID: group, ParentMessageID: n.Parent, CreatedAt: at,
+		CommunityID: n.Community.Ptr(), ChannelName: n.ChannelName, ThreadName: n.ThreadName,
+		AuthorID: n.AuthorProfile.ID, Author: &n.AuthorProfile, AuthorNickname: n.AuthorNickname,
+		Message: &protocol.NoticeMessage{
+			ID: n.Message, Spans: n.Spans, ChannelID: channel, DirectMessageGroupID: group, Attachments: n.Files, Extra: n.Extra,
+		},
+	}, items)
 }
 
 // PostponeNotice makes NotifyStep ignore a message for a minute. Call it after NotifyStep has failed for this message,

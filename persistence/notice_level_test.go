@@ -66,9 +66,11 @@ func (r *reader) measureNotice(seq int64) (persistence.NotifyStepResult, reads) 
 }
 
 func (r *reader) measureNotifyStep() (step persistence.NotifyStepResult, read reads) {
+	r.addJobQueue()
+	noOne := persistence.Attendance{Connected: func(context.Context, *persistence.Notice) ([]protocol.UserID, error) { return nil, nil }}
 	r.t.Helper()
 	read = countReads(r.t, r.db, func(ctx context.Context, tx pgx.Tx) (err error) {
-		step, err = persistence.NotifyIn(ctx, tx, farFuture)
+		step, err = persistence.NotifyIn(ctx, tx, farFuture, noOne)
 		return err
 	})
 	return step, read
@@ -182,9 +184,11 @@ func testDefaultLevelOfCommunity(t *testing.T, s statistics) {
 		if isNotified != step.want || !step.want && len(result.Items) > 0 || read.rows > 50*protocol.MaxNotifiedByDefault {
 			t.Errorf("%s: notified %v of %d, read %v", step.name, isNotified, len(result.Items), read)
 		}
-		_, opened, err := r.db.UnreadAtOpening(t.Context(), r.me, protocol.InChannel(r.channel), protocol.ReadPosition{})
-		if err != nil || opened.HasLevelAll != step.want {
-			t.Errorf("%s: the read receipt has the level all: %v, %v", step.name, opened.HasLevelAll, err)
+		listeners := &persistence.ListenersRow{Channel: r.channel}
+		r.mustStore(listeners)
+		isListener := slices.ContainsFunc(listeners.Result().Alerted, func(l persistence.Listener) bool { return l.User == r.me })
+		if rows := r.count(`SELECT count(*) FROM notification`); isListener != step.want || listeners.Result().MayPush != step.want || rows > 0 {
+			t.Errorf("%s: %d rows, and the listeners %+v", step.name, rows, listeners.Result())
 		}
 	}
 }

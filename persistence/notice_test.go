@@ -9,8 +9,31 @@ import (
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/protocol"
 )
+
+// notifyThen is NotifyStep that calls beforeCommit.
+func (r *reader) notifyThen(who persistence.Attendance, beforeCommit func()) (result persistence.NotifyStepResult) {
+	r.t.Helper()
+	err := pgx.BeginFunc(r.t.Context(), r.db.Pool(), func(tx pgx.Tx) (err error) {
+		result, err = persistence.NotifyIn(r.t.Context(), tx, farFuture, who)
+		beforeCommit()
+		return err
+	})
+	if err != nil || result.Notice.Message.IsZero() {
+		r.t.Fatalf("notified about %v: %v", result.Notice.Message, err)
+	}
+	return result
+}
+
+// addJobQueue is needed if users have push subscriptions.
+func (m *messages) addJobQueue() {
+	m.t.Helper()
+	if err := jobs.Migrate(m.t.Context(), m.db); err != nil {
+		m.t.Fatal(err)
+	}
+}
 
 // If a message is deleted while its notifications are made, none of them stays.
 func TestNotifyOfWhatIsDeleted(t *testing.T) {
@@ -33,7 +56,6 @@ func TestNotifyOfWhatIsDeleted(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			r := newReader(t)
-			r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES (gen_random_uuid(), $1, 'x', '{}')`, r.me)
 			m := r.message(1, "all")
 			here := protocol.SpecialHere
 			m.Spans[0].Type, m.Spans[0].SpecialKind = protocol.SpanSpecial, &here
@@ -53,15 +75,11 @@ func TestNotifyOfWhatIsDeleted(t *testing.T) {
 				}
 				return []protocol.UserID{r.me}, nil
 			}
-			push := func(context.Context, pgx.Tx, []persistence.Push) error {
+			r.notifyThen(persistence.Attendance{Online: online}, func() {
 				if tt.later {
 					remove()
 				}
-				return nil
-			}
-			if _, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{Online: online}, push); err != nil || !found {
-				t.Errorf("found %v, %v", found, err)
-			}
+			})
 			for _, err := range <-removed {
 				if err != nil {
 					t.Error(err)
@@ -85,7 +103,7 @@ func TestNotifyAtOnce(t *testing.T) {
 	m := r.message(1, "all")
 	r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
 	behind := protocol.InstantOf(time.Now().Add(-time.Minute))
-	if n, found, err := r.db.NotifyStep(t.Context(), behind, persistence.Attendance{}, nil); err != nil || !found || n.Notice.Message != m.ID {
+	if n, found, err := r.db.NotifyStep(t.Context(), behind, persistence.Attendance{}); err != nil || !found || n.Notice.Message != m.ID {
 		t.Errorf("found %v %v, %v", found, n.Notice.Message, err)
 	}
 }
@@ -106,7 +124,7 @@ func TestNotifyHereInGroup(t *testing.T) {
 		t.Errorf("asked who is online in community %s", n.Community)
 		return nil, nil
 	}
-	n, _, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{Online: online}, nil)
+	n, _, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{Online: online})
 	if err != nil || len(n.Items) != 1 || n.Items[0].Type != protocol.NoticeDirectMessage {
 		t.Errorf("notified %+v, %v", n.Items, err)
 	}
@@ -166,7 +184,7 @@ func TestSweepNotices(t *testing.T) {
 	if more, err := r.db.SweepNotices(t.Context(), now); more || err != nil {
 		t.Errorf("more %v, %v", more, err)
 	}
-	if n, found, err := r.db.NotifyStep(t.Context(), now, persistence.Attendance{}, nil); err != nil || !found || n.Notice.Message != waited.ID {
+	if n, found, err := r.db.NotifyStep(t.Context(), now, persistence.Attendance{}); err != nil || !found || n.Notice.Message != waited.ID {
 		t.Errorf("found %v %v, %v", found, n.Notice.Message, err)
 	}
 	if n := r.count(`SELECT count(*) FROM notice`); n != 0 {
@@ -240,7 +258,6 @@ func TestNotifyOfWhatWasRead(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			r := newReader(t)
-			r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES (gen_random_uuid(), $1, 'x', '{}')`, r.me)
 			first, m := r.message(1, "x"), r.message(2, "@me")
 			m.Spans[0].Type, m.Spans[0].UserID = protocol.SpanUser, &r.me
 			if tt.reply {
@@ -256,15 +273,13 @@ func TestNotifyOfWhatWasRead(t *testing.T) {
 			if !tt.during {
 				read()
 			}
-			push := func(context.Context, pgx.Tx, []persistence.Push) error {
+			n := r.notifyThen(persistence.Attendance{}, func() {
 				if tt.during {
 					read()
 				}
-				return nil
-			}
-			n, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}, push)
-			if err != nil || !found || len(n.Items) != tt.added {
-				t.Errorf("found %v, new notifications %+v, %v", found, n.Items, err)
+			})
+			if len(n.Items) != tt.added {
+				t.Errorf("new notifications %+v", n.Items)
 			}
 			if read := noLongerUnread(r.events()); len(read) != tt.withdrawn {
 				t.Errorf("events for read notifications = %+v, want %d", read, tt.withdrawn)

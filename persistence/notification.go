@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"errors"
 
 	"github.com/jackc/pgx/v5"
 
@@ -84,6 +85,12 @@ var (
 		WITH listed AS (
 			INSERT INTO notification (id, user_id, type, author_id, created_at) VALUES ($1, $2, $3, $2, $4) RETURNING *
 		)` + selectShownNotifications)
+	pushNotification = query(enqueuePushes(`(SELECT * FROM notification WHERE id = $1)`))
+
+	// selectAlert returns the alert $1 of the user $2 about the message $3, dismissed if $4.
+	selectAlert = query(`
+		SELECT $1::uuid, $2::uuid, 'CHANNEL_MESSAGE', id, channel_id, NULL::uuid, author_id, NULL::uuid, true, $4::boolean, sent_at
+		FROM message m WHERE id = $3 AND deleted_at IS NULL AND ` + readsChannel("$2", "m.channel_id"))
 
 	// clearNotifications returns how many rows it deleted from each table. withdrawnAs defines "withdrawn" for the WITH.
 	clearNotifications = query(`
@@ -150,7 +157,20 @@ func (db *DB) DismissNotification(ctx context.Context, user protocol.UserID, id 
 // changeNotification runs a statement of updateNotification. It returns NotFound if the user has no such notification.
 func (db *DB) changeNotification(ctx context.Context, sql string, user protocol.UserID, id protocol.AnyID) (protocol.Notification, error) {
 	defer db.wakeNotificationWorkers() // to send the event that the statement has stored
-	return readRowOrError(ctx, db, "change notification", errNoNotification, scanStruct[protocol.Notification], sql, id, user)
+	n, err := readRowOrError(ctx, db, "change notification", errNoNotification, scanStruct[protocol.Notification], sql, id, user)
+	if errors.Is(err, errNoNotification) {
+		return db.alert(ctx, user, id, sql == dismissNotification)
+	}
+	return n, err
+}
+
+// alert stands in for a notification without a row. It's always read, and nothing can change it.
+func (db *DB) alert(ctx context.Context, user protocol.UserID, id protocol.AnyID, dismissed bool) (protocol.Notification, error) {
+	if !protocol.IsAlertID(id) {
+		return protocol.Notification{}, errNoNotification
+	}
+	return readRowOrError(ctx, db, "look up alert", errNoNotification, scanStruct[protocol.Notification], selectAlert,
+		id, user, protocol.AlertedMessage(id, user), dismissed)
 }
 
 // ReadNotifications marks all notifications of a user as read and returns how many were unread.
@@ -177,13 +197,22 @@ func (db *DB) DeleteNotification(ctx context.Context, user protocol.UserID, id p
 		return err
 	}
 	defer db.wakeNotificationWorkers()
-	return TranslateError(execExpectingChange(ctx, db.pool, errNoNotification, deleteNotification, id, user), "delete notification")
+	err := execExpectingChange(ctx, db.pool, errNoNotification, deleteNotification, id, user)
+	if errors.Is(err, errNoNotification) {
+		_, err = db.alert(ctx, user, id, false)
+	}
+	return TranslateError(err, "delete notification")
 }
 
-// InsertTestNotification stores a notification without a message, with which users test their own devices.
+// InsertTestNotification stores and pushes a notification without a message, with which users test their own devices.
 func (db *DB) InsertTestNotification(ctx context.Context, user protocol.UserID, kind string, at protocol.Instant) (protocol.ShownNotification, error) {
-	return readRowOrZero(ctx, db, "make test notification", scanShownNotification, insertTestNotification,
-		protocol.NewRandomID[protocol.AnyID](), user, kind, at)
+	id := protocol.NewRandomID[protocol.AnyID]()
+	n, err := readRowOrZero(ctx, db, "make test notification", scanShownNotification, insertTestNotification, id, user, kind, at)
+	if err != nil {
+		return n, err
+	}
+	defer db.AnnounceJobs(PushQueue)
+	return n, db.exec(ctx, "push test notification", pushNotification, id)
 }
 
 // ClearNotifications deletes all notifications and notification settings of a user.

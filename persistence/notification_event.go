@@ -57,16 +57,24 @@ func withdrawBatch(selectIDs string) string {
 
 var (
 	insertAddedEvent = query(`INSERT INTO notification_event (added, users) VALUES ($1, $2)`)
-	selectAnyEvent   = query(`SELECT EXISTS (SELECT FROM notification_event)`)
 	lockUntilCommit  = query(`SELECT pg_advisory_xact_lock($1)`)
 
-	// selectEvents returns the oldest events: at most $1, and no more once they concern $2 users in total. The column
-	// "users" says how many users an event concerns.
-	selectEvents = query(`
-		SELECT id, added, read_ids, user_ids, receipt, staff_message_id FROM (
-			SELECT oldest.*, sum(users) OVER (ORDER BY id) - users AS users_before
-			FROM (SELECT * FROM notification_event ORDER BY id LIMIT $1) AS oldest
-		) AS counted WHERE users_before < $2 ORDER BY id`)
+	selectNotificationWork = query(`
+		SELECT (` + selectAnyDueNotice + `) OR (` + selectAnyReview + `), EXISTS (SELECT FROM notification_event)`)
+
+	// takeEvents waits for the lock $3, and deletes the oldest events: at most $1, and no more once they concern $2 users in total.
+	// It skips those that the previous holder has deleted, and sees none that were stored while it waited. Losing its commit
+	// only repeats the events. The first column says whether it has left some.
+	takeEvents = query(`
+		WITH oldest AS MATERIALIZED (
+			SELECT id, row_number() OVER (ORDER BY id) <= $1 AND sum(users) OVER (ORDER BY id) - users < $2 AS fits
+			FROM (SELECT id, users FROM notification_event ORDER BY id LIMIT $1 + 1) AS e,
+				(SELECT pg_advisory_xact_lock($3), set_config('synchronous_commit', 'off', true) OFFSET 0) AS locked
+		), taken AS (
+			DELETE FROM notification_event WHERE id = ANY (ARRAY (SELECT id FROM oldest WHERE fits)) RETURNING *
+		)
+		SELECT EXISTS (SELECT FROM oldest WHERE NOT fits), id, added, read_ids, user_ids, receipt, staff_message_id
+		FROM (SELECT) AS always LEFT JOIN taken ON true ORDER BY id`)
 
 	// markAlreadyRead marks each of the notifications $1 as read if its user has read the message, and stores an event
 	// about that. Notifications of replies stay unread, because read receipts do not cover threads. It locks rows in the
@@ -85,17 +93,28 @@ var (
 	// deleteUnreadable withdraws those of the notifications $1 whose users may not read the conversation any more.
 	deleteUnreadable = withdrawBatch(`SELECT n.id FROM notification n WHERE n.id = ANY ($1::uuid[]) AND NOT ` + conversationReadable)
 
-	deleteEvents    = query(`DELETE FROM notification_event WHERE id = ANY ($1)`)
 	deleteAllEvents = query(`DELETE FROM notification_event`)
 )
 
-// OnNotificationWork sets the function that wakes the workers for notifications. The DB calls f when there may be new
-// work for SendNotificationEvents or ReviewNotifications. f must not block.
-func (db *DB) OnNotificationWork(f func()) { db.wakeWorkers.Store(&f) }
+// NotificationWork says what there is to do. The zero value means that it's unknown.
+type NotificationWork struct {
+	ForWorkers bool // NotifyStep or ReviewNotifications
+	ForSender  bool // SendNotificationEvents
+}
 
-func (db *DB) wakeNotificationWorkers() {
-	if f := db.wakeWorkers.Load(); f != nil {
-		(*f)()
+// FindNotificationWork also finds what other nodes have left.
+func (db *DB) FindNotificationWork(ctx context.Context) (NotificationWork, error) {
+	return readRowOrZero(ctx, db, "look for notification work", scanStruct[NotificationWork], selectNotificationWork)
+}
+
+// OnNotificationWork sets the function that the DB calls when there may be new work. It must not block.
+func (db *DB) OnNotificationWork(f func(NotificationWork)) { db.onWork.Store(&f) }
+
+func (db *DB) wakeNotificationWorkers() { db.announceWork(NotificationWork{}) }
+
+func (db *DB) announceWork(work NotificationWork) {
+	if f := db.onWork.Load(); f != nil {
+		(*f)(work)
 	}
 }
 
@@ -110,38 +129,30 @@ func (db *DB) wakeNotificationWorkers() {
 //  3. The first transaction commits. SendNotificationEvents finds its event, and marks the notification as read.
 //     If the user has since lost the right to read the message, it deletes the notification.
 func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Context, []NotificationEvent)) (more bool, err error) {
-	var hasEvents bool
-	if err := db.pool.QueryRow(ctx, selectAnyEvent).Scan(&hasEvents); err != nil || !hasEvents {
-		return false, TranslateError(err, "look for notification events")
-	}
-	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, lockUntilCommit, int64(eventLock)); err != nil {
-			return err
-		}
-		events, err := Collect(ctx, tx, db.scanEvent, selectEvents, maxEventsPerTx, maxUsersPerTx)
-		if err != nil || len(events) == 0 {
+	err = pgx.BeginFunc(ctx, db.pool, func(tx pgx.Tx) error {
+		scan := func(row pgx.CollectableRow) (NotificationEvent, error) { return db.scanEvent(row, &more) }
+		events, err := Collect(ctx, tx, scan, takeEvents, maxEventsPerTx, maxUsersPerTx, int64(eventLock))
+		if err != nil || events[0].ID == 0 {
 			return err
 		}
 		if err := addStaffMessages(ctx, tx, events); err != nil {
 			return err
 		}
-		more = true // the limits may have left out some events
 		send(ctx, events)
-		var sent []int64
 		var added []protocol.AnyID // new notifications in the events
 		for _, event := range events {
-			sent = append(sent, event.ID)
 			if event.Added != nil {
 				for _, n := range event.Added.Items {
 					added = append(added, n.ID)
 				}
 			}
 		}
-		b := &pgx.Batch{}
-		b.Queue(deleteEvents, sent)
-		if len(added) > 0 {
-			queueRecheck(b, added)
+		if len(added) == 0 {
+			return nil
 		}
+		more = true // the recheck may store events
+		b := &pgx.Batch{}
+		queueRecheck(b, added)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return more && err == nil, TranslateError(err, "send notification events")
@@ -154,13 +165,15 @@ func queueRecheck(b *pgx.Batch, added []protocol.AnyID) {
 	b.Queue(deleteUnreadable, added)
 }
 
-func (db *DB) scanEvent(row pgx.CollectableRow) (e NotificationEvent, err error) {
+func (db *DB) scanEvent(row pgx.CollectableRow, more *bool) (e NotificationEvent, err error) {
 	var added []byte            // JSON
 	var ids []protocol.AnyID    // of notifications that are no longer unread
 	var users []protocol.UserID // users[i] has the notification ids[i]
-	if err := row.Scan(&e.ID, &added, &ids, &users, &e.Receipt, &e.staffMessageID); err != nil {
+	var eventID *int64
+	if err := row.Scan(more, &eventID, &added, &ids, &users, &e.Receipt, &e.staffMessageID); err != nil {
 		return e, err
 	}
+	e.ID = protocol.ValueOr(eventID, 0)
 	for i, id := range ids {
 		e.NoLongerUnread = append(e.NoLongerUnread, protocol.WithdrawnNotification{ID: id, User: users[i]})
 	}
@@ -184,18 +197,7 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 	if len(r.Items) == 0 {
 		return nil
 	}
-	notice, place := &r.Notice, r.Notice.In
-	event, err := protocol.EncodeAddedNotifications(protocol.NewNotification{
-		MessageID: &notice.Message, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
-		CommunityID: notice.Community.Ptr(), ChannelName: notice.ChannelName,
-		AuthorID: notice.AuthorProfile.ID, Author: &notice.AuthorProfile, CreatedAt: r.At, ParentMessageID: notice.Parent,
-		AuthorNickname: notice.AuthorNickname,
-		ThreadName:     notice.ThreadName,
-		Message: &protocol.NoticeMessage{
-			ID: notice.Message, Spans: notice.Spans, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
-			Attachments: notice.Files, Extra: notice.Extra,
-		},
-	}, r.Items)
+	event, err := r.Notice.Event(r.Items, r.At)
 	if err != nil {
 		return err
 	}

@@ -53,7 +53,7 @@ func (r *reader) notifyAll() {
 	r.t.Helper()
 	for found := true; found; {
 		var err error
-		if _, found, err = r.db.NotifyStep(r.t.Context(), farFuture, persistence.Attendance{}, nil); err != nil {
+		if _, found, err = r.db.NotifyStep(r.t.Context(), farFuture, persistence.Attendance{}); err != nil {
 			r.t.Fatal(err)
 		}
 	}

@@ -55,7 +55,7 @@ func TestWhatNotifies(t *testing.T) {
 					INSERT INTO message (id, channel_id, seq, author_id, sent_at) SELECT gen_random_uuid(), $1, count(*) + 1, $2, now() FROM message RETURNING id
 				), x AS (INSERT INTO message_mention (message_id, user_id, special_kind) SELECT id, $3::uuid, $4::text FROM m WHERE num_nonnulls($3, $4) = 1)
 				INSERT INTO notice (message_id) SELECT id FROM m`, r.channel, r.user, mention[0], mention[1])
-			made, found, err := r.db.NotifyStep(t.Context(), farFuture, online, nil)
+			made, found, err := r.db.NotifyStep(t.Context(), farFuture, online)
 			if err != nil || !found {
 				t.Fatal(found, err)
 			}

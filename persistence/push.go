@@ -2,8 +2,6 @@ package persistence
 
 import (
 	"context"
-	"fmt"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 
@@ -70,22 +68,6 @@ var (
 
 	selectSubscriptions = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
 
-	// selectDelivery returns a Delivery of the notification $1 to the subscription $2, if the user may still read it.
-	selectDelivery = query(`
-		WITH readable AS (
-			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
-				a.username, coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name) AS display_name,
-				m.spans, n.created_at, m.id AS message_id
-			FROM notification n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
-			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
-			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
-			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL AND ` + conversationReadable + `))
-		)
-		SELECT n.*, ` + recipientColumns + `
-		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id
-		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id
-		WHERE ` + acceptsPushes("n.user_id", "n.community_id", "n.channel_id", "n.direct_message_group_id"))
-
 	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
 	// message from the user $2.
 	selectCallRecipients = query(`
@@ -96,13 +78,6 @@ var (
 		WHERE g.group_id = $1 AND g.user_id <> $2 AND coalesce(t.dm_notifications, true)
 			AND ` + acceptsPushes("g.user_id", "NULL::uuid", "NULL::uuid", "g.group_id") + `
 			AND NOT EXISTS (SELECT FROM user_block b WHERE b.blocker_id = g.user_id AND b.blocked_id = $2)`)
-
-	// selectPushes returns pairs: one of the notifications $1, and a push subscription of its user. With OFFSET 0
-	// Postgres finds the rows by index. Otherwise it would read both tables, because it does not know that $1 is short.
-	selectPushes = query(`
-		SELECT wanted.id, s.id FROM unnest($1::uuid[]) AS wanted (id)
-		CROSS JOIN LATERAL (SELECT user_id FROM notification WHERE id = wanted.id OFFSET 0) AS n
-		CROSS JOIN LATERAL (SELECT id FROM push_subscription WHERE user_id = n.user_id OFFSET 0) AS s`)
 )
 
 // VAPID has the key pair by which the push services of browsers identify this instance (RFC 8292).
@@ -154,23 +129,6 @@ func (db *DB) DropSubscription(ctx context.Context, id protocol.AnyID, endpoint 
 	return db.exec(ctx, "delete push subscription", deleteDeadSubscription, id, endpoint)
 }
 
-// Delivery is a notification that must be sent to one push subscription.
-type Delivery struct {
-	ID                protocol.AnyID // of the notification
-	User              protocol.UserID
-	Type              string
-	Channel           *protocol.ChannelID
-	Group             *protocol.GroupID
-	Community         *protocol.CommunityID
-	ChannelName       *string
-	AuthorName        string  // username
-	AuthorDisplayName *string // or the nickname in the community
-	Spans             []byte  // JSON; nil if Message is nil
-	At                protocol.Instant
-	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
-	Recipient
-}
-
 // Recipient is a browser that receives pushes, with the settings of its user.
 type Recipient struct {
 	Subscription protocol.PushSubscription
@@ -183,25 +141,7 @@ type Recipient struct {
 	Language string // a tag; may be empty
 }
 
-// PushDelivery reads everything that a delivery needs. It returns nil if the user has read or dismissed the notification or
-// lost access to the message, if the notification, the message or the subscription was deleted, or if the user wants no
-// pushes from there now.
-func (db *DB) PushDelivery(ctx context.Context, notification, subscription protocol.AnyID) (*Delivery, error) {
-	return readRowOrNil(ctx, db, "read delivery", scanStruct[Delivery], selectDelivery, notification, subscription)
-}
-
 // CallRecipients lists the browsers that may be notified when a user starts a call in a direct message group.
 func (db *DB) CallRecipients(ctx context.Context, group protocol.GroupID, caller protocol.UserID) ([]Recipient, error) {
 	return listRows(ctx, db, "list recipients of a call", scanStruct[Recipient], selectCallRecipients, group, caller)
 }
-
-// Push identifies a delivery: a notification and the subscription that must receive it.
-type Push struct {
-	Notification protocol.AnyID `json:"n"`
-	Subscription protocol.AnyID `json:"s"`
-}
-
-// RetryLaterError means that a delivery was not tried yet, and must be tried once the duration After has passed.
-type RetryLaterError struct{ After time.Duration }
-
-func (e *RetryLaterError) Error() string { return fmt.Sprintf("to be delivered in %s", e.After) }

@@ -19,25 +19,34 @@ type ReceiptRow struct {
 	At      protocol.Instant   // when the user has read it
 }
 
-// advanceReceipts stores the newest ReceiptRow of each user and place. The joins skip deleted users and places, and turn
-// a deleted message into NULL. The sorting makes all transactions lock rows in one order, to avoid deadlocks.
-var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
-	table := strings.TrimSuffix(column, "_id") // column is "channel_id" or "direct_message_group_id"
-	return newStatement(Statement{
-		Name:  "advance receipts of table " + table,
-		Stage: 4, // after messages, replies and what refers to them
-		SQL: `
-	INSERT INTO read_receipt AS old (id, user_id, ` + column + `, last_read_message_id, last_read_seq, last_read_sent_at, last_read_at)
+// insertReceipts inserts the newest ReceiptRow of each user and place, and updates a stored receipt r as onConflict says. The joins
+// skip deleted users and places, and turn a deleted message into NULL. The sorting makes all transactions lock rows in one
+// order, to avoid deadlocks. column is "channel_id" or "direct_message_group_id".
+func insertReceipts(column, onConflict string) string {
+	return `
+	INSERT INTO read_receipt AS r (id, user_id, ` + column + `, ` + positionOf("") + `)
 	SELECT DISTINCT ON (n.user_id, c.id) n.id, n.user_id, c.id, m.id, n.seq, n.sent_at, n.at
 	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::uuid[], $5::uuid[], $6::bigint[], $7::timestamptz[], $8::timestamptz[])
 		AS n (id, user_id, channel_id, direct_message_group_id, message_id, seq, sent_at, at)
 	JOIN app_user u ON u.id = n.user_id
-	JOIN ` + table + ` c ON c.id = n.` + column + `
+	JOIN ` + strings.TrimSuffix(column, "_id") + ` c ON c.id = n.` + column + `
 	LEFT JOIN ` + messageByID("n.message_id") + `
 	ORDER BY n.user_id, c.id, n.seq DESC
-	ON CONFLICT (user_id, ` + column + `) DO UPDATE SET last_read_message_id = excluded.last_read_message_id,
-		last_read_seq = excluded.last_read_seq, last_read_sent_at = excluded.last_read_sent_at, last_read_at = excluded.last_read_at
-	WHERE excluded.last_read_seq > old.last_read_seq`,
+	ON CONFLICT (user_id, ` + column + `) DO UPDATE SET (` + positionOf("") + `) = ` + onConflict
+}
+
+// positionOf lists the columns that say how far a user has read, each with a prefix such as "r.".
+func positionOf(prefix string) string {
+	return strings.ReplaceAll("?last_read_message_id, ?last_read_seq, ?last_read_sent_at, ?last_read_at", "?", prefix)
+}
+
+const movesForward = `excluded.last_read_seq > r.last_read_seq`
+
+var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
+	return newStatement(Statement{
+		Name:  "advance receipts by " + column,
+		Stage: 4, // after messages, replies and what refers to them
+		SQL:   insertReceipts(column, `(`+positionOf("excluded.")+`) WHERE `+movesForward),
 	})
 })
 

@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"encoding/json"
+	"strconv"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -54,7 +55,7 @@ type AdvanceResult struct {
 	// MarkedNotifications counts the notifications marked as read. If it is not 0, an event with the receipt was stored, too.
 	MarkedNotifications int64
 	NotificationsRemain bool // marking them has failed
-	HasLevelAll         bool // the user's notification level in the channel is "all"
+	HasLevelAll         bool // the user has chosen the notification level "all" for the channel
 }
 
 // AdvanceReceipt moves the read receipt of a user forward. If the stored receipt is newer, it stays.
@@ -66,7 +67,7 @@ func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (Advanc
 	if err != nil || !progress.MarkNotifications {
 		return r, err
 	}
-	if !r.Moved { // then the receipt doesn't show that a missed mention in a thread is read
+	if !r.Moved && progress.In.Group.IsZero() { // then the receipt doesn't show that a missed mention in a thread is read
 		if err := db.catchUp(ctx, progress.User); err != nil {
 			return r, err
 		}
@@ -97,31 +98,31 @@ func (r *AdvanceResult) Event(progress ReadProgress) protocol.ReadReceiptUpdated
 	}
 }
 
-var upsertReceipts = byPlace[string]{
-	channel: query(advanceReceipts.channel.SQL + ` RETURNING user_id, channel_id`),
-	group:   query(advanceReceipts.group.SQL + ` RETURNING user_id, direct_message_group_id`),
-}
-
-// selectReceipts returns the receipts of the users $1 in the places $2. It must run after upsertReceipts, which locks them.
-// Reading ends an unread mark. If the receipt has moved, the mark is no longer valid, and otherwise "read_again" clears it.
-var selectReceipts = forChannelsAndGroups(func(column string) string {
-	return query(`
-	WITH r AS MATERIALIZED (
-		SELECT r.* FROM unnest($1::uuid[], $2::uuid[]) AS n (user_id, place_id),
-			LATERAL (SELECT * FROM read_receipt WHERE user_id = n.user_id AND ` + column + ` = n.place_id OFFSET 0) AS r
-	), read_again AS (
-		UPDATE read_receipt SET unread_behind = NULL, unread_while = NULL
-		WHERE (user_id, ` + column + `) IN (SELECT user_id, ` + column + ` FROM r WHERE ` + hasUnreadMark + `)
-	)
-	SELECT r.user_id, r.` + column + `, r.id, ` + receiptMessage + `, r.last_read_seq, r.last_read_at,
-		` + levelOf("r.user_id", "r.channel_id") + ` = 'all' FROM r`)
+// upsertReceipts is advanceReceipts that also ends unread marks, and returns the columns of userInPlace and AdvanceResult. Its
+// subquery sees the receipt as it was before.
+var upsertReceipts = forChannelsAndGroups(func(column string) string {
+	return query(insertReceipts(column, `(
+		SELECT `+positionOf("excluded.")+` WHERE `+movesForward+` UNION ALL SELECT `+positionOf("r.")+` WHERE NOT `+movesForward+`
+	), unread_behind = NULL, unread_while = NULL`) + `
+	RETURNING r.user_id, r.` + column + `, r.id, ` + receiptMessage + `, r.last_read_seq, r.last_read_at,
+		r.last_read_seq > coalesce((SELECT earlier.last_read_seq FROM read_receipt earlier WHERE earlier.id = r.id), 0),
+		` + strconv.FormatBool(column == "channel_id") + ` AND ` + levelOf("r.user_id", "r.channel_id") + ` = 'all'`)
 })
+
+var avoidLockedRows = query(useGenericIndexPlan + `, set_config('lock_timeout', '200ms', true)`)
 
 // moveReceipt is AdvanceReceipt without the notifications.
 func (db *DB) moveReceipt(ctx context.Context, p ReadProgress) (AdvanceResult, error) {
-	r, found, err := db.readers.forPlace(p.In).moves.get(ctx, &ReceiptRow{
+	mark := &ReceiptRow{
 		ID: protocol.NewRandomID[protocol.AnyID](), User: p.User, In: p.In, Message: p.Message, Seq: p.Seq, SentAt: p.SentAt, At: p.At,
-	})
+	}
+	r, found, err := db.readers.forPlace(p.In).moves.get(ctx, mark)
+	for pause := time.Duration(0); IsLockTimeout(err); pause = time.Second { // alone, it delays no one else
+		time.Sleep(pause)
+		var results map[*ReceiptRow]AdvanceResult
+		results, err = db.moveReceipts(ctx, []*ReceiptRow{mark})
+		r, found = results[mark]
+	}
 	if err == nil && !found { // the user or the place has just been deleted
 		err = protocol.ErrReadNoMessage
 	}
@@ -130,28 +131,22 @@ func (db *DB) moveReceipt(ctx context.Context, p ReadProgress) (AdvanceResult, e
 }
 
 func (db *DB) moveReceipts(ctx context.Context, marks []*ReceiptRow) (map[*ReceiptRow]AdvanceResult, error) {
-	keys := make([]userInPlace, len(marks))
-	for i, m := range marks {
-		keys[i] = userInPlace{m.User, m.In.ID()}
-	}
 	var key userInPlace
-	moved, stored := map[userInPlace]bool{}, map[userInPlace]AdvanceResult{}
-	b := &pgx.Batch{} // Postgres runs a batch as one transaction
-	b.Queue(useGenericIndexPlan)
-	queueEach(b, fieldPointers(&key), func() { moved[key] = true }, upsertReceipts.forPlace(marks[0].In), Columns(marks)...)
 	var r AdvanceResult
-	columns := fieldPointers(&key, &r.Receipt.ID, &r.Receipt.LastReadMessageID, &r.Seq, &r.Receipt.LastReadAt, &r.HasLevelAll)
-	queueEach(b, columns, func() { stored[key] = r }, selectReceipts.forPlace(marks[0].In), Columns(keys)...)
+	stored := map[userInPlace]AdvanceResult{}
+	columns := fieldPointers(&key, &r.Receipt.ID, &r.Receipt.LastReadMessageID, &r.Seq, &r.Receipt.LastReadAt, &r.Moved, &r.HasLevelAll)
+	b := &pgx.Batch{}
+	b.Queue(avoidLockedRows)
+	queueEach(b, columns, func() { stored[key] = r }, upsertReceipts.forPlace(marks[0].In), Columns(marks)...)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return nil, err
 	}
-	results := make(map[*ReceiptRow]AdvanceResult, len(marks))
-	for i, m := range marks {
-		if r, found := stored[keys[i]]; found {
-			if r.Moved = moved[keys[i]] && r.Seq == m.Seq; r.Moved {
-				delete(moved, keys[i]) // of equal marks from two devices, only one has moved it
-			}
-			results[m] = r
+	results, credited := make(map[*ReceiptRow]AdvanceResult, len(marks)), map[userInPlace]bool{}
+	for _, m := range marks {
+		key := userInPlace{m.User, m.In.ID()}
+		if r, found := stored[key]; found {
+			r.Moved = r.Moved && r.Seq == m.Seq && !credited[key] // of equal marks from two devices, only one has moved it
+			results[m], credited[key] = r, credited[key] || r.Moved
 		}
 	}
 	return results, nil
@@ -237,7 +232,7 @@ func (db *DB) markNotificationsRead(ctx context.Context, readers []*notifiedRead
 		return nil, err
 	}
 	if len(marked) > 0 {
-		db.wakeNotificationWorkers() // there are events to send
+		db.announceWork(NotificationWork{ForSender: true})
 	}
 	return marked, nil
 }

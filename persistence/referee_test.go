@@ -77,3 +77,40 @@ func TestReferee(t *testing.T) {
 	change(table.Version, protocol.NodeRecord{ID: "c", IsMember: true})
 	expect("an hour later", "c in")
 }
+
+func TestNoLockOutlastsMembership(t *testing.T) {
+	t.Parallel()
+	ctx, url := t.Context(), pgtest.FewConnections(pgtest.URL(t))
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var table protocol.NodeTable
+	nodes := map[string]*persistence.DB{}
+	for key, name := range []string{"deciding", "bystander", "frozen", "rejoined"} {
+		db, err := persistence.Open(ctx, persistence.Config{URL: url, IsClustered: true})
+		check(err)
+		t.Cleanup(db.Close)
+		conn, err := db.Pool().Acquire(ctx)
+		check(err)
+		t.Cleanup(conn.Release)
+		_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1::bigint)`, key)
+		check(err)
+		table, err = db.Referee().Heartbeat(ctx, &protocol.NodeRecord{ID: name})
+		check(err)
+		nodes[name] = db
+	}
+	_, err := nodes["rejoined"].Referee().Heartbeat(ctx, &protocol.NodeRecord{ID: "its new ID"})
+	check(err)
+	db := nodes["deciding"]
+	check(db.Referee().ChangeMembers(ctx, table.Version, []protocol.NodeRecord{{ID: "frozen"}, {ID: "rejoined"}}))
+	_, err = db.Pool().Exec(ctx, `SET LOCAL lock_timeout = '1min'; SELECT pg_advisory_xact_lock(2)`)
+	check(err)
+	var held []int
+	check(db.Pool().QueryRow(ctx, `SELECT array_agg(key) FROM generate_series(0, 3) AS key WHERE NOT pg_try_advisory_xact_lock(key)`).Scan(&held))
+	if !slices.Equal(held, []int{0, 1, 3}) {
+		t.Errorf("the locks %v are held, want all but that of the frozen node", held)
+	}
+}

@@ -3,6 +3,8 @@ package persistence
 import (
 	"reflect"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -48,6 +50,8 @@ type Statement struct {
 	SQL  string
 	// Args returns the arguments of one execution; rows is never empty. newStatement sets it to Columns by default.
 	Args func(rows []Row) []any
+	// Scan, if set, gives the rows their results. It runs before the commit, and again if the transaction is retried.
+	Scan func(rows []Row, result pgx.Rows) error
 	// Stage lets the writer sort the inserts of one actor, lowest stage first, so that they need fewer executions. Messages
 	// have stage 1 and reactions 3, so "message, reaction, message, reaction" becomes two messages and then two reactions.
 	// 0: the rows are not sorted. They keep their position among all rows of their actor.

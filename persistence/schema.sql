@@ -454,6 +454,7 @@ CREATE TABLE cluster_node (
     problem text NOT NULL,
     unreachable text[] NOT NULL,
     heartbeat_at timestamp with time zone NOT NULL DEFAULT now(),
+    process_tag text,
     PRIMARY KEY (id)
 );
 
@@ -1320,6 +1321,7 @@ CREATE UNIQUE INDEX message_direct_message_group_id_seq_key ON message USING btr
 CREATE TRIGGER message_forward_deleted AFTER DELETE ON message FOR EACH ROW EXECUTE FUNCTION orphan_forwards();
 CREATE TRIGGER message_forward_removed AFTER UPDATE OF deleted_at, extra ON message FOR EACH ROW WHEN (new.deleted_at IS NOT NULL OR ((new.extra -> 'thread'::text) -> 'emptied'::text) IS NOT NULL) EXECUTE FUNCTION orphan_forwards();
 CREATE TRIGGER message_search_changed AFTER UPDATE OF search_text ON message FOR EACH ROW WHEN (old.search_text IS DISTINCT FROM new.search_text) EXECUTE FUNCTION search_message_changed();
+CREATE TRIGGER message_search_due AFTER INSERT ON message FOR EACH ROW WHEN ((new.seq % 64::bigint) = 0) EXECUTE FUNCTION mark_search_due();
 CREATE TRIGGER message_thread_changed AFTER UPDATE OF extra, last_reply_at, deleted_at ON message FOR EACH ROW WHEN ((new.extra -> 'thread'::text) IS NOT NULL OR (old.extra -> 'thread'::text) IS NOT NULL) EXECUTE FUNCTION list_thread();
 CREATE TRIGGER message_thread_named AFTER INSERT ON message FOR EACH ROW WHEN ((new.extra -> 'thread'::text) IS NOT NULL) EXECUTE FUNCTION list_thread();
 CREATE TRIGGER relist_attachments AFTER UPDATE OF sent_at ON message FOR EACH ROW WHEN (old.sent_at <> new.sent_at) EXECUTE FUNCTION relist_attachments();
@@ -2070,6 +2072,13 @@ CREATE TABLE search_changed (
     seq bigint NOT NULL,
     at timestamp(3) with time zone NOT NULL DEFAULT now(),
     PRIMARY KEY (context_id, seq)
+);
+
+-- 00200_search_due.sql
+CREATE TABLE search_due (
+    id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    context_id uuid NOT NULL,
+    PRIMARY KEY (id)
 );
 
 -- 00016_message_search.sql
@@ -2831,6 +2840,16 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+-- 00198_enqueue_push.sql
+CREATE FUNCTION enqueue_push(to_queue text, of_kind text, with_args jsonb)
+ RETURNS text
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    INSERT INTO river.river_job (queue, kind, args, max_attempts) VALUES (to_queue, of_kind, with_args, 5);
+    RETURN to_queue;
+END $function$;
+
 -- 00155_scheduled_event.sql
 CREATE FUNCTION event_interest_member_left()
  RETURNS trigger
@@ -2962,6 +2981,16 @@ CREATE FUNCTION lost_sight_is_known()
 AS $function$
     SELECT coalesce(current_setting('rookery.lost_sight', true), '') = 'known'
 $function$;
+
+-- 00200_search_due.sql
+CREATE FUNCTION mark_search_due()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    INSERT INTO search_due (context_id) VALUES (coalesce(NEW.channel_id, NEW.direct_message_group_id));
+    RETURN NULL;
+END $function$;
 
 -- 00092_joining.sql
 CREATE FUNCTION membership_pending()

@@ -14,6 +14,7 @@ import (
 // The search index lists the messages that have each term. A term is the hash of something to search for: an author,
 // a file type, or up to three letters of a word or file name. In all tables of the index, context_id is the ID of a conversation.
 //   - search_state says up to which seq a conversation is indexed.
+//   - search_due lists conversations that may need a new segment; a trigger adds a row for every 64th message.
 //   - search_segment divides the indexed messages into segments: ranges of consecutive seqs.
 //   - search_shard has the terms of a segment with their messages, divided into several rows by the term's hash.
 //   - search_changed lists changed messages; a trigger fills it. Until a rebuild, searches read these messages directly.
@@ -35,6 +36,16 @@ const messagesInRange = `(
 			UNION ALL SELECT * FROM message WHERE direct_message_group_id = $1 AND seq BETWEEN $2 AND $3
 		) AS m`
 
+func newestSeq(conversation string) string {
+	return `coalesce(greatest(
+		(SELECT max(seq) FROM message WHERE channel_id = ` + conversation + `),
+		(SELECT max(seq) FROM message WHERE direct_message_group_id = ` + conversation + `)), 0)`
+}
+
+func unindexedMessages(conversation string) string {
+	return newestSeq(conversation) + ` - coalesce((SELECT indexed_seq FROM search_state WHERE context_id = ` + conversation + `), 0)`
+}
+
 var (
 	insertSearchState = query(`INSERT INTO search_state (context_id) VALUES ($1) ON CONFLICT DO NOTHING`)
 
@@ -43,9 +54,7 @@ var (
 
 	updateSearchState = query(`UPDATE search_state SET indexed_seq = $2 WHERE context_id = $1`)
 
-	selectNewestSeq = query(`SELECT coalesce(greatest(
-		(SELECT max(seq) FROM message WHERE channel_id = $1),
-		(SELECT max(seq) FROM message WHERE direct_message_group_id = $1)), 0)`)
+	selectNewestSeq = query(`SELECT ` + newestSeq("$1"))
 
 	// selectGapEnd returns the seq before the next message of the channel $1 after the seq $2.
 	selectGapEnd = query(`SELECT coalesce(min(seq) - 1, $2) FROM message WHERE channel_id = $1 AND seq > $2`)
@@ -55,7 +64,8 @@ var (
 	holdSearchState = query(`INSERT INTO search_state (context_id) VALUES ($1) ON CONFLICT (context_id) DO UPDATE SET context_id = $1`)
 	rewindSearch    = query(`
 		WITH segments AS (DELETE FROM search_segment WHERE context_id = $1 AND last_seq >= $2 RETURNING first_seq),
-			shards AS (DELETE FROM search_shard WHERE context_id = $1 AND first_seq >= (SELECT min(first_seq) FROM segments))
+			shards AS (DELETE FROM search_shard WHERE context_id = $1 AND first_seq >= (SELECT min(first_seq) FROM segments)),
+			due AS (INSERT INTO search_due (context_id) VALUES ($1))
 		UPDATE search_state SET indexed_seq = least($2, (SELECT min(first_seq) FROM segments)) - 1
 		WHERE context_id = $1 AND indexed_seq >= $2`)
 
@@ -95,14 +105,13 @@ var (
 		INSERT INTO search_shard (context_id, first_seq, shard, data)
 		SELECT $1, $2, n - 1, data FROM unnest($3::bytea[]) WITH ORDINALITY AS list (data, n)`)
 
-	// selectUnindexedConversations returns up to $2 conversations that have at least $1 messages to index.
-	selectUnindexedConversations = query(`
-		SELECT conversation.id FROM (
-			SELECT id, (SELECT max(seq) FROM message WHERE channel_id = channel.id) AS seq FROM channel WHERE deleted_at IS NULL
-			UNION ALL
-			SELECT id, (SELECT max(seq) FROM message WHERE direct_message_group_id = direct_message_group.id) FROM direct_message_group
-		) AS conversation LEFT JOIN search_state s ON s.context_id = conversation.id
-		WHERE conversation.seq - coalesce(s.indexed_seq, 0) >= $1 LIMIT $2`)
+	// takeDueConversations looks at $2 rows of search_due. It returns the conversations that have at least $1 messages to index, and
+	// a null for the others, whose rows it deletes.
+	takeDueConversations = query(`
+		WITH due AS MATERIALIZED (
+			SELECT id, context_id, ` + unindexedMessages("d.context_id") + ` >= $1 AS has_enough FROM search_due d ORDER BY id LIMIT $2
+		), done AS (DELETE FROM search_due WHERE id = ANY (ARRAY (SELECT id FROM due WHERE NOT has_enough)))
+		SELECT DISTINCT CASE WHEN has_enough THEN context_id END FROM due`)
 
 	// selectChangedSegment returns the most changed segment among those with at least $1 changes, or a change older than $2.
 	selectChangedSegment = query(`
@@ -298,13 +307,16 @@ func (db *DB) IndexMessages(ctx context.Context, now protocol.Instant) (more boo
 	if folded, err := db.FoldMissingNames(ctx); err != nil || folded > 0 {
 		return err == nil /* more */, err
 	}
-	const conversationsPerStep = 256 // large, because each step has to scan all conversations
-	ids, err := listRows(ctx, db, "list conversations with messages to index", pgx.RowTo[protocol.AnyID], selectUnindexedConversations,
+	const conversationsPerStep = 256
+	ids, err := listRows(ctx, db, "list conversations with messages to index", pgx.RowTo[protocol.AnyID], takeDueConversations,
 		minSegmentMessages, conversationsPerStep)
 	if err != nil {
 		return false, err
 	}
 	for _, id := range ids {
+		if id.IsZero() {
+			continue
+		}
 		if err := db.indexConversation(ctx, id); err != nil {
 			return false, err
 		}

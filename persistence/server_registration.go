@@ -74,6 +74,8 @@ var (
 		)
 		INSERT INTO server_registration (process_tag, is_clustered, name) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`)
 
+	releaseRivals = releaseLocksOf(`SELECT process_tag FROM server_registration WHERE process_tag <> $1 AND NOT (is_clustered AND $2)`)
+
 	// renewRegistration doesn't wait for the disk or a standby.
 	renewRegistration = query(`
 		UPDATE server_registration SET heartbeat_at = now() FROM set_config('synchronous_commit', 'off', true) WHERE process_tag = $1`)
@@ -128,6 +130,9 @@ func (r *Registration) Try(ctx context.Context, now time.Time) (rival *Rival, er
 				return nil
 			}
 		}
+		if _, err := tx.Exec(ctx, releaseRivals, r.db.processTag, isClustered); err != nil {
+			return err
+		}
 		_, err = tx.Exec(ctx, insertRegistration, r.db.processTag, isClustered, r.name)
 		return err
 	})
@@ -166,7 +171,10 @@ func (r *Registration) observe(name string, heartbeatAt, now time.Time) *Rival {
 
 // Renew stores a heartbeat. It returns ErrReplaced after a takeover, even if the other server has stopped since.
 func (r *Registration) Renew(ctx context.Context) error {
-	result, err := r.db.pool.Exec(ctx, renewRegistration, r.db.processTag)
+	if byPulse := time.Since(time.Unix(0, r.db.registeredAt.Load())); byPulse >= 0 && byPulse < RegistrationInterval+StampInterval/2 {
+		return nil
+	}
+	result, err := r.db.pool.Exec(InBackground(ctx), renewRegistration, r.db.processTag)
 	if err == nil && result.RowsAffected() == 0 {
 		return ErrReplaced
 	}

@@ -23,8 +23,7 @@ type Community struct {
 	DefaultNotificationLevel string `json:"defaultNotificationLevel,omitempty" enum:"all,mentions"`
 }
 
-// MaxNotifiedByDefault is the number of members up to which a community's default level "all" applies. Each message then stores a
-// notification for every member, even for those who never return.
+// MaxNotifiedByDefault is the number of members up to which a community's default level "all" applies.
 const MaxNotifiedByDefault = 100
 
 // CreateCommunity creates a community. The caller becomes its admin.

@@ -284,6 +284,10 @@ type (
 		ParentMessageID      *MessageID     `json:"parentMessageId,omitempty"` // only for a reply in a thread
 		AuthorNickname       *string        `json:"authorNickname,omitempty"`  // in the community
 		ThreadName           *string        `json:"threadName,omitempty"`      // if the thread or post has a name
+
+		// Transient marks a message that notifies only because of its community's default level. It's in no list or count, so
+		// notificationRead follows at once.
+		Transient bool `json:"transient,omitempty"`
 	}
 	// NotificationWasRead reports that an unread notification was read, dismissed or deleted. The user's own devices get it.
 	NotificationWasRead struct {

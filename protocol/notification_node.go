@@ -1,5 +1,10 @@
 package protocol
 
+import (
+	"crypto/subtle"
+	"time"
+)
+
 // OverrideGrant means that the caller may read the channel. The edge then reads or changes the level in Postgres.
 type OverrideGrant struct {
 	Channel ChannelID `json:"c"`
@@ -20,6 +25,36 @@ type ChannelLevelChanged struct {
 type AddedNotifications struct {
 	Tail  []byte              `json:"t"` // the JSON of the payloads after id and type
 	Items []AddedNotification `json:"i"`
+	// Age is set if the events are repeated after a crash. Clients that have connected since have counted them already.
+	Age time.Duration `json:"a,omitempty"`
+}
+
+// Users returns the user of each item.
+func (n *AddedNotifications) Users() [][16]byte {
+	users := make([][16]byte, len(n.Items))
+	for i := range users {
+		users[i] = n.Items[i].User
+	}
+	return users
+}
+
+// An alert is a notification without a row: that of an ordinary message for a member who follows the community's default level.
+// Its ID is that of the message, mixed with the user's and with another UUID version.
+const messageIDVersion, alertIDVersion = 0x70, 0x80
+
+// AlertID returns the ID of a user's alert about a message.
+func AlertID(message MessageID, user UserID) AnyID { return mixID(message, user, alertIDVersion) }
+
+// IsAlertID reports whether a new notification is an alert. Imported notifications can have IDs of any version.
+func IsAlertID(id AnyID) bool { return id[6]&0xf0 == alertIDVersion }
+
+// AlertedMessage is the reverse of AlertID.
+func AlertedMessage(id AnyID, user UserID) MessageID { return mixID(id, user, messageIDVersion) }
+
+func mixID(id, user [16]byte, version byte) [16]byte {
+	id[6] = id[6]&0x0f | version
+	subtle.XORBytes(id[9:], id[9:], user[9:])
+	return id
 }
 
 // AddedNotification is the part of a newNotification event that belongs to one user.
@@ -32,13 +67,16 @@ type AddedNotification struct {
 // Payload returns the payload for Items[i].
 func (n *AddedNotifications) Payload(i int) []byte {
 	item := &n.Items[i]
-	const headSize = 96 // enough for the id and the type
+	const headSize = 112 // enough for what precedes the tail
 	b := make([]byte, 0, headSize+len(n.Tail))
 	b = append(b, `{"notificationId":"`...)
 	b = item.ID.append(b)
 	b = append(b, `","type":"`...)
 	b = append(b, item.Type...) // a constant that needs no escapes
 	b = append(b, `",`...)
+	if IsAlertID(item.ID) {
+		b = append(b, `"transient":true,`...)
+	}
 	return append(b, n.Tail...)
 }
 
@@ -73,15 +111,14 @@ type OnlineMembers struct {
 	Members     int              `json:"n,omitempty"` // online or not
 }
 
-// OnlyMentionsNotify informs a channel that no user has LevelAll there. This saves work: for the next 30 seconds, only
-// the channel's thread replies and messages with a mention are checked for users to notify.
+// OnlyMentionsNotify lets a channel of revision 8 skip the notices of plain messages for 30 seconds. Later ones ignore it.
 type OnlyMentionsNotify struct{}
 
-// AllMessagesMayNotify reverts OnlyMentionsNotify, because a user may have LevelAll now. A community that receives it
-// passes it on to its channels. Its members get it too when its default level begins to notify them.
-type AllMessagesMayNotify struct {
-	IsPassedOn bool `json:"p,omitempty"`
+// ListenersChanged says that plain messages may notify other users than before. A user actor passes it on to the user's
+// communities, and a community to its channels. The answer is *Done.
+type ListenersChanged struct {
+	IsPassedOn bool `json:"p,omitempty"` // by a community
 }
 
 // NeedsNoStart implements ForRunningActor.
-func (m *AllMessagesMayNotify) NeedsNoStart() bool { return m.IsPassedOn }
+func (m *ListenersChanged) NeedsNoStart() bool { return m.IsPassedOn }

@@ -47,7 +47,7 @@ type MarkResult struct {
 type PendingRead struct {
 	At           Instant `json:"a"` // when the user has read the message
 	MentionedSeq int64   `json:"m"` // no later message or reply mentions the user
-	NoticeSeq    int64   `json:"n"` // no later message notifies users with the level "all"
+	NoticeSeq    int64   `json:"n"` // no later message notifies users who have chosen the level "all"
 }
 
 // ReadPosition says how far a user has read a conversation.

@@ -105,7 +105,7 @@ var wireTypes = typesOf(map[string]any{
 	"notices":             AddedNotifications{},
 	"noticesArrived":      ConfirmNotices{},
 	"noticesUnwanted":     OnlyMentionsNotify{},
-	"noticesWanted":       AllMessagesMayNotify{},
+	"noticesWanted":       ListenersChanged{},
 	"noticesWithdrawn":    NotificationsWithdrawn{},
 	"notMember":           NotMember{},
 	"onlineMembers":       OnlineMembers{},

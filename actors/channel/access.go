@@ -180,6 +180,7 @@ func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 // accessChanged drops outdated permissions and stores new settings. The reply acknowledges the change to the community.
 func (s *State) accessChanged(t turn.Turn, m *protocol.AccessChanged) (turn.Outcome, error) {
 	s.access.invalidate(m)
+	s.conversation.ForgetListeners()
 	if isRestored := m.Settings != nil && s.settings.NotFound; m.Deleted || isRestored {
 		s.markDeleted()
 		// The next activation reads from Postgres whether the channel exists, so these messages may arrive in any order.
@@ -264,6 +265,9 @@ func (s *State) MemberOf(user protocol.UserID) *protocol.SenderMember {
 	}
 	return nil
 }
+
+// FollowsAccess implements conversation.Rules.
+func (s *State) FollowsAccess() bool { return len(s.access.users) > 0 }
 
 // SlowsThreads implements conversation.Rules.
 func (s *State) SlowsThreads() bool { return s.settings.SlowsThreads }

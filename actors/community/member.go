@@ -121,6 +121,9 @@ func (s *State) publishMemberAs(t turn.Turn, user protocol.UserID, change string
 	}
 	out := s.joinTopicsThenReply(user, reply)
 	out.Events = events
+	if len(s.roster.members) <= protocol.MaxNotifiedByDefault+1 { // in a crowd, a newcomer's own level can wait for a minute
+		out.Messages = append(out.Messages, s.outdateListeners()...)
+	}
 	return out, nil
 }
 
@@ -245,9 +248,6 @@ func (s *State) memberRemoved(
 	// Remove the sockets at once, because the function above runs only after the channels acknowledge, which may take seconds.
 	leave := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.allTopics(aliasGroups)}
 	out.MoveSockets = append(out.MoveSockets, leave)
-	if len(s.roster.members) == protocol.MaxNotifiedByDefault {
-		out.Messages = append(out.Messages, s.announceDefaultLevel()...)
-	}
 	return out, err
 }
 

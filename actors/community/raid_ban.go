@@ -88,7 +88,6 @@ func (s *State) raidersBanned(t turn.Turn, ban persistence.RaidBan, banned persi
 	for _, user := range members {
 		out.Messages = append(out.Messages, toUser(user, left))
 	}
-	out.Messages = append(out.Messages, s.announceDefaultLevel()...)
 	if ban.Raid != nil {
 		out.Messages = append(out.Messages, s.closeRaidAlert(ban.Raid.ID, ban.Act.Moderator, protocol.ReportResolved))
 	}

@@ -63,7 +63,8 @@ func TestWithoutMentionEveryone(t *testing.T) {
 	}
 	conv.flush()
 	for _, id := range []protocol.MessageID{edited, req.ID} {
-		if spans := conv.storedMessage(id).Spans; hasMentions(spans) || *spans[0].Text+*spans[1].Text != "@here@Crew" {
+		if spans := conv.storedMessage(id).Spans; spans[0].SpecialKind != nil || spans[1].AliasID != nil || spans[1].RoleID != nil ||
+			*spans[0].Text+*spans[1].Text != "@here@Crew" {
 			t.Errorf("without the permission: %+v", spans)
 		}
 	}

@@ -38,6 +38,8 @@ type Rules interface {
 	Members() []protocol.UserID
 	// MemberOf describes a user as a member of the community. It returns nil if that is unknown.
 	MemberOf(user protocol.UserID) *protocol.SenderMember
+	// FollowsAccess reports whether the actor would learn that someone has lost the right to read.
+	FollowsAccess() bool
 	// HasBots reports whether a bot may be among the readers.
 	HasBots() bool
 	// IsWatched reports whether the community wants a protocol.MessageSeen for the caller's messages.
@@ -112,11 +114,11 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.MessageList, stateOf, (*State).listMessages)
 	onOperation(k, protocol.MessageAround, stateOf, (*State).aroundMessage)
 	onOperation(k, protocol.SearchInChannel, stateOf, (*State).searchChannel)
-	onOperation(k, protocol.NotificationOverrideGet, stateOf, (*State).getOverride)
-	onOperation(k, protocol.NotificationOverrideSet, stateOf, (*State).setOverride)
-	onOperation(k, protocol.NotificationOverrideDelete, stateOf, (*State).deleteOverride)
-	onMessage(k, stateOf, (*State).turnOffNoticeFilter) // a user wants notifications about all messages
-	onMessage(k, stateOf, (*State).turnOnNoticeFilter)  // nobody wants them
+	onOperation(k, protocol.NotificationOverrideGet, stateOf, grantOverride[protocol.GetChannelOverride])
+	onOperation(k, protocol.NotificationOverrideSet, stateOf, grantOverride[protocol.SetChannelOverride])
+	onOperation(k, protocol.NotificationOverrideDelete, stateOf, grantOverride[protocol.DeleteChannelOverride])
+	onMessage(k, stateOf, (*State).outdateListeners)
+	onMessage(k, stateOf, func(*State, turn.Turn, *protocol.OnlyMentionsNotify) (out turn.Outcome, _ error) { return out, nil })
 	onOperation(k, protocol.MessagePin, stateOf, (*State).pinMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageUnpin, stateOf, (*State).unpinMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageDeleteByModerator, stateOf, (*State).deleteByModerator, turn.WritesRows)
@@ -183,6 +185,7 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 	s := newState(place, rules, stored, storage{
 		db: env.DB, writer: env.Writer, lease: t.Lease, place: place, ask: env.Node.Ask,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
+		publishNotifications: env.PublishNotifications,
 	})
 	s.fetchPreviews = env.FetchPreviews
 	s.changes.start(t.Lease.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of an earlier activation
@@ -198,10 +201,12 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 	if s.isDeleted() || !isAfterCrash {
 		return turn.Outcome{}
 	}
-	return turn.Outcome{Events: []protocol.Event{{
+	out := s.repeatNotifications(t)
+	out.Events = []protocol.Event{{
 		Name: protocol.ActivationReplaced, Topics: []protocol.Topic{s.topic()}, Stream: s.topic(), Epoch: t.Lease.Epoch, Seq: s.lastSeq,
 		Payload: encode(protocol.Replacement{LastSentAt: s.lastLoadedSentAt}),
-	}}}
+	}}
+	return out
 }
 
 // stop is the last turn of an activation. It calls the handlers of timers early, to store pending receipts and publish delayed

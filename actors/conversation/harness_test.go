@@ -172,7 +172,9 @@ func (conv *testConversation) load() (*State, persistence.Lease) {
 	if err != nil {
 		conv.t.Fatalf("load: %v", err)
 	}
-	return New(env, turn.Turn{Now: conv.now, Self: self, Lease: lease}, conv.place(), conv.rules, stored), lease
+	s := New(env, turn.Turn{Now: conv.now, Self: self, Lease: lease}, conv.place(), conv.rules, stored)
+	s.storage.publishNotifications = func(*protocol.AddedNotifications) {}
+	return s, lease
 }
 
 func (conv *testConversation) turn(c protocol.Caller) turn.Turn {

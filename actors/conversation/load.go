@@ -228,6 +228,8 @@ type storage struct {
 
 	pageCache  *persistence.CachedPages // encoded pages that were read from Postgres
 	wakeNotice func()                   // wakes package notice, which adds and withdraws notifications; may be nil
+
+	publishNotifications func(*protocol.AddedNotifications)
 }
 
 // flush waits until all queued rows of the conversation are stored.

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -8,74 +9,139 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// noticeFilter decides which messages get a NoticeRow, which makes package notice search for users to notify.
+// A message notifies in one of three ways:
 //
-// In most channels nobody wants notifications about all messages, so only mentions matter. For such a channel, package
-// notice turns the filter on for 30 s: messages without mentions then get no row.
-type noticeFilter struct {
-	onUntil     protocol.Instant
-	turnedOffAt protocol.Instant
-}
+//   - A plain message in a channel alerts the listeners in memory, and costs Postgres nothing.
+//   - A NotifyRow makes the notifications of a few users in the message's transaction, and the conversation publishes them.
+//   - A NoticeRow leaves those of a crowd to package notice.
 
-// noticeFilterPeriod is how long a noticeFilter stays on. It is also the minimum time that it stays off after turnOff.
-const noticeFilterPeriod = protocol.Instant(30 * time.Second / time.Millisecond)
+const (
+	// listenersKeptFor covers what nobody announces, such as the end of a mute.
+	listenersKeptFor = protocol.Instant(time.Minute / time.Millisecond)
 
-// row returns the NoticeRow for a message, or nil if the filter is on and the message has no mentions. Direct messages
-// and thread replies always get a row, because they notify members and subscribers even without a mention.
-func (n *noticeFilter) row(m *protocol.Message) persistence.Row {
+	// After a crash, the notifications of the latest messages are published again. Relays remember that long what they have seen.
+	repeatedPeriod = protocol.Instant(30 * time.Second / time.Millisecond)
+	maxRepeated    = 200
+)
+
+// notify adds to out what a new message needs to notify users.
+func (s *State) notify(t turn.Turn, m *protocol.Message, out *turn.Outcome) {
 	if m.Extra != nil && m.Extra.Silent {
-		return nil
+		return
 	}
-	alwaysNeedsRow := m.DirectMessageGroupID != nil || m.ParentMessageID != nil || hasMentions(m.Spans) || m.ReplyNotifies
-	if isOn := m.SentAt < n.onUntil; isOn && !alwaysNeedsRow {
-		return nil
+	if mentionsCrowd(m) {
+		s.notified.ofEveryone, s.notified.ofUser = m.Seq, nil
+		out.Rows, out.OnStored = append(out.Rows, &persistence.NoticeRow{Message: m.ID}), s.storage.wakeNotice
+		return
 	}
-	return &persistence.NoticeRow{Message: m.ID}
+	listeners := s.listenersFor(t, m, out)
+	known := listeners.Result()
+	mayNotifyUnnamed := known == nil || known.IsIncomplete || len(known.Chosen) > 0
+	if mayNotifyUnnamed {
+		s.notified.ofLevelAll = m.Seq
+	}
+	namesUsers := s.notified.addNamed(m)
+	row := &persistence.NotifyRow{Message: m.ID, In: s.place, Listeners: known}
+	switch {
+	case !mayNotifyUnnamed && !namesUsers && len(known.Alerted) == 0:
+		return
+	case !mayNotifyUnnamed && !namesUsers && !known.MayPush && m.Extra == nil && t.Caller.Profile != nil:
+		row.Result.Notice = s.plainNotice(m, t.Caller.Profile.Author, known)
+	default:
+		out.Rows = append(out.Rows, row)
+	}
+	out.OnStored = func() { s.storage.announce(&row.Result, listeners.Result(), 0) }
 }
 
-// hasMentions reports whether a message mentions a user, a named list of users (AliasID), a role, or @here or @channel (SpecialKind).
-func hasMentions(spans []protocol.Span) bool {
-	for i := range spans {
-		if s := &spans[i]; s.UserID != nil || s.AliasID != nil || s.RoleID != nil || s.SpecialKind != nil { // a mention of a community notifies nobody
-			return true
+// mentionsCrowd reports whether a message in a channel mentions a mention group, a role, @here or @channel.
+func mentionsCrowd(m *protocol.Message) bool {
+	return m.ChannelID != nil && slices.ContainsFunc(m.Spans, func(s protocol.Span) bool {
+		return s.AliasID != nil || s.RoleID != nil || s.SpecialKind != nil
+	})
+}
+
+// listenersFor returns nil in a group or a thread. If the listeners are unknown, it reads them with the rows of out.
+func (s *State) listenersFor(t turn.Turn, m *protocol.Message, out *turn.Outcome) *persistence.ListenersRow {
+	if s.channel == nil || m.ParentMessageID != nil {
+		return nil
+	}
+	if s.listeners == nil || t.Now >= s.listenersUntil {
+		s.listeners, s.listenersUntil = &persistence.ListenersRow{Channel: s.place.Channel}, t.Now
+		if s.rules.FollowsAccess() {
+			s.listenersUntil += listenersKeptFor
+		}
+		out.Rows = append(out.Rows, s.listeners)
+	}
+	return s.listeners
+}
+
+// ForgetListeners must be called when the readers or the name of a channel may have changed.
+func (s *State) ForgetListeners() { s.listeners = nil }
+
+func (s *State) outdateListeners(turn.Turn, *protocol.ListenersChanged) (turn.Outcome, error) {
+	s.ForgetListeners()
+	return turn.Outcome{}, nil
+}
+
+// plainNotice returns what Postgres would say about a message without mentions or an Extra.
+func (s *State) plainNotice(m *protocol.Message, author protocol.Author, listeners *persistence.Listeners) persistence.Notice {
+	n := persistence.Notice{
+		Message: m.ID, In: s.place, Author: m.AuthorID, SentAt: m.SentAt, Spans: protocol.AppendSpans(nil, m.Spans), Files: m.Attachments,
+		Community: s.rules.Community(), ChannelName: &listeners.ChannelName, AuthorProfile: author,
+	}
+	if member := s.rules.MemberOf(author.ID); member != nil && member.Nickname != "" {
+		n.AuthorNickname = new(member.Nickname)
+	}
+	return n
+}
+
+// announce runs after the commit, on a goroutine of the writer. For age, see protocol.AddedNotifications.
+func (st *storage) announce(result *persistence.Notified, listeners *persistence.Listeners, age time.Duration) {
+	if result.IsDeferred && st.wakeNotice != nil {
+		st.wakeNotice()
+	}
+	st.db.AnnounceJobs(result.Queues...)
+	items := result.Items(listeners)
+	if len(items) == 0 {
+		return
+	}
+	added, err := result.Notice.Event(items, result.Notice.SentAt)
+	if err != nil {
+		st.log.Error("cannot encode notifications; clients show them only after a reload", "error", err)
+		return
+	}
+	added.Age = age
+	st.publishNotifications(added)
+}
+
+// repeatNotifications publishes what the previous activation may have stored just before it crashed.
+func (s *State) repeatNotifications(t turn.Turn) (out turn.Outcome) {
+	var announcements []func()
+	for _, sent := range s.recentSends.list[max(0, len(s.recentSends.list)-maxRepeated):] {
+		if t.Now-sent.at > repeatedPeriod {
+			continue
+		}
+		var listeners *persistence.ListenersRow
+		if e := s.byID[sent.id]; e != nil && !mentionsCrowd(e.msg) && !isAnnouncement(e.msg) && (e.msg.Extra == nil || !e.msg.Extra.Silent) {
+			if listeners = s.listeners; listeners == nil {
+				listeners = s.listenersFor(t, e.msg, &out)
+			}
+		}
+		row := &persistence.NotifyRow{Message: sent.id, In: s.place, Listeners: &persistence.Listeners{}, IsRepeat: true}
+		out.Rows = append(out.Rows, row)
+		announcements = append(announcements, func() {
+			s.storage.announce(&row.Result, listeners.Result(), max(time.Since(sent.at.Time()), time.Millisecond))
+		})
+	}
+	out.OnStored = func() {
+		for _, announce := range announcements {
+			announce()
 		}
 	}
-	return false
+	return out
 }
 
-func (n *noticeFilter) turnOff(now protocol.Instant) { n.turnedOffAt, n.onUntil = now, 0 }
-
-// turnOffNoticeFilter is called when a user wants notifications about all messages.
-func (s *State) turnOffNoticeFilter(t turn.Turn, _ *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
-	s.noticeFilter.turnOff(t.Now)
-	return turn.Outcome{}, nil
-}
-
-// turnOnNoticeFilter is called when package notice has found that nobody wants notifications about all messages.
-// It does nothing shortly after turnOff: package notice may have read the settings just before a user changed them.
-func (s *State) turnOnNoticeFilter(t turn.Turn, _ *protocol.OnlyMentionsNotify) (turn.Outcome, error) {
-	if t.Now-s.noticeFilter.turnedOffAt > noticeFilterPeriod {
-		s.noticeFilter.onUntil = t.Now + noticeFilterPeriod
-	}
-	return turn.Outcome{}, nil
-}
-
-// An override is a user's notification level for this channel, such as "all". The following handlers only return a grant.
-// The caller's node then reads or writes the override in Postgres.
-
-func (s *State) getOverride(turn.Turn, protocol.GetChannelOverride) (turn.Outcome, error) {
-	return turn.Outcome{Reply: &protocol.OverrideGrant{Channel: s.place.Channel}}, nil
-}
-
-func (s *State) setOverride(t turn.Turn, req protocol.SetChannelOverride) (turn.Outcome, error) {
-	if req.Level == protocol.LevelAll {
-		s.noticeFilter.turnOff(t.Now)
-	}
-	return turn.Outcome{Reply: &protocol.OverrideGrant{Channel: s.place.Channel}}, nil
-}
-
-// deleteOverride turns the filter off, because the user's default level may be "all".
-func (s *State) deleteOverride(t turn.Turn, _ protocol.DeleteChannelOverride) (turn.Outcome, error) {
-	s.noticeFilter.turnOff(t.Now)
+// grantOverride lets the caller's node read or write the caller's notification level for this channel.
+func grantOverride[Req any](s *State, _ turn.Turn, _ Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.OverrideGrant{Channel: s.place.Channel}}, nil
 }

@@ -16,7 +16,7 @@ const (
 	// readsInterval is the time between two writes of pending reads. The manual promises that a crash loses at most 10 s.
 	readsInterval   = protocol.Instant(8 * time.Second / time.Millisecond)
 	maxPendingReads = 10_000 // more readers than this are stored before the interval ends
-	maxMentioned    = 1000   // users in notifiedSeqs.ofUser
+	maxMentioned    = 1000   // users in each map of notifiedSeqs
 )
 
 // readsTimer is the message that makes storeReads run.
@@ -66,25 +66,21 @@ func (s *State) takeReads() []persistence.Row {
 type notifiedSeqs struct {
 	ofEveryone int64                     // @here, @channel, a mention group, a role, or a message that this activation has not seen
 	ofUser     map[protocol.UserID]int64 // a mention of the user after ofEveryone
-	ofLevelAll int64                     // any message with a NoticeRow
+	ofLevelAll int64                     // any message that may have stored notifications for users whom it doesn't name
+	readBy     map[protocol.UserID]int64 // up to where a user's notifications have been marked as read, or soon will be
 }
 
-// add records a message that has a NoticeRow.
-func (n *notifiedSeqs) add(m *protocol.Message) {
-	n.ofLevelAll = m.Seq
-	n.addUser(m.RepliedUser(), m.Seq)
+// addNamed records the users whom a message mentions or replies to, and reports whether there are any.
+func (n *notifiedSeqs) addNamed(m *protocol.Message) (hasAny bool) {
+	hasAny = n.addUser(m.RepliedUser(), m.Seq) || m.ReplyNotifies
 	for i := range m.Spans {
-		span := &m.Spans[i]
-		if span.AliasID != nil || span.RoleID != nil || span.SpecialKind != nil {
-			n.ofEveryone, n.ofUser = m.Seq, nil
-			return
-		}
-		n.addUser(span.UserID, m.Seq)
+		hasAny = n.addUser(m.Spans[i].UserID, m.Seq) || hasAny
 	}
+	return hasAny
 }
 
-// addUser records that a message notifies a user, who may be nil.
-func (n *notifiedSeqs) addUser(user *protocol.UserID, seq int64) {
+// addUser records that a message notifies a user, and returns false if that is nil.
+func (n *notifiedSeqs) addUser(user *protocol.UserID, seq int64) bool {
 	switch {
 	case user == nil:
 	case len(n.ofUser) >= maxMentioned:
@@ -94,4 +90,15 @@ func (n *notifiedSeqs) addUser(user *protocol.UserID, seq int64) {
 	default:
 		n.ofUser[*user] = seq
 	}
+	return user != nil
+}
+
+// markRead records that a user has read up to a seq, and reports whether the user may have had unread notifications.
+func (n *notifiedSeqs) markRead(user protocol.UserID, seq int64) (mayHaveUnread bool) {
+	mayHaveUnread = n.readBy[user] < max(n.ofEveryone, n.ofUser[user], n.ofLevelAll)
+	if n.readBy == nil || len(n.readBy) >= maxMentioned {
+		n.readBy = map[protocol.UserID]int64{}
+	}
+	n.readBy[user] = max(n.readBy[user], seq)
+	return mayHaveUnread
 }

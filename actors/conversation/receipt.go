@@ -2,10 +2,9 @@ package conversation
 
 import (
 	"context"
-	"maps"
-	"slices"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -31,6 +30,9 @@ func (s *State) addReceipt(user protocol.UserID, m *protocol.Message, out *turn.
 		out.Timers = []turn.Timer{{After: receiptDelay(m.SentAt.Time()), Msg: &receiptTimer{}}}
 	}
 	s.pendingReceipts[user] = protocol.ReadPosition{Message: m.ID, Seq: m.Seq, At: m.SentAt}
+	if s.notified.markRead(user, m.Seq) {
+		s.notifiedSenders = append(s.notifiedSenders, user)
+	}
 	out.MessagesWhenStored = append(out.MessagesWhenStored, turn.Message{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.AuthorHasRead{
 		In: s.place, Message: m.ID, Seq: m.Seq, At: m.SentAt,
 	}})
@@ -38,8 +40,8 @@ func (s *State) addReceipt(user protocol.UserID, m *protocol.Message, out *turn.
 
 // storeReceipts stores all pending receipts. After that, markNotificationsRead runs for their users.
 func (s *State) storeReceipts(t turn.Turn, _ *receiptTimer) (turn.Outcome, error) {
-	pending := s.pendingReceipts
-	s.pendingReceipts = map[protocol.UserID]protocol.ReadPosition{}
+	pending, notified := s.pendingReceipts, s.notifiedSenders
+	s.pendingReceipts, s.notifiedSenders = map[protocol.UserID]protocol.ReadPosition{}, nil
 	if len(pending) == 0 || s.isDeleted() {
 		return turn.Outcome{}, nil
 	}
@@ -49,13 +51,12 @@ func (s *State) storeReceipts(t turn.Turn, _ *receiptTimer) (turn.Outcome, error
 			ID: newRowID(), User: user, In: s.place, Message: last.Message, Seq: last.Seq, SentAt: last.At, At: last.At,
 		})
 	}
-	return turn.Outcome{
-		Rows: rows, RowsCanWait: true, // if they are refused, these users see some messages as unread
+	out := turn.Outcome{Rows: rows, RowsCanWait: true} // if they are refused, these users see some messages as unread
+	if len(notified) > 0 {
 		// The actor sends this message to itself, because markNotificationsRead needs a turn of its own.
-		MessagesWhenStored: []turn.Message{{Kind: t.Self.Kind, ID: t.Self.ID, Msg: &protocol.SendersHaveRead{
-			Users: slices.Collect(maps.Keys(pending)),
-		}}},
-	}, nil
+		out.MessagesWhenStored = []turn.Message{{Kind: t.Self.Kind, ID: t.Self.ID, Msg: &protocol.SendersHaveRead{Users: rules.Distinct(notified)}}}
+	}
+	return out, nil
 }
 
 // markNotificationsRead marks each user's notifications as read, up to the message in that user's receipt.
@@ -79,8 +80,11 @@ func (s *State) markRead(t turn.Turn, req protocol.MarkRead) (turn.Outcome, erro
 	}
 	grant := out.Reply.(*protocol.ReadGrant)
 	grant.Members = s.rules.Members()
-	if e := s.byID[req.LastReadMessageID]; e != nil && s.channel != nil {
-		grant.Pending = s.addRead(t, e.msg, &out)
+	if e := s.byID[req.LastReadMessageID]; e != nil {
+		s.notified.markRead(t.Caller.UserID, e.msg.Seq)
+		if s.channel != nil {
+			grant.Pending = s.addRead(t, e.msg, &out)
+		}
 	}
 	return out, nil
 }

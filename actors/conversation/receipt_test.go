@@ -178,10 +178,10 @@ func TestMentionedSeq(t *testing.T) {
 		"mention group":              {[]protocol.Span{{AliasID: new(newRowID())}}, 6},
 		"too many users to remember": {crowd, 6},
 	} {
-		s := newState(protocol.InChannel(protocol.ChannelID{1}), nil, &persistence.Log{LastSeq: 5}, storage{})
-		m := &protocol.Message{Seq: 6, Spans: tt.spans}
-		s.notified.add(m)
-		if got := s.addRead(turn.Turn{Caller: by(bob)}, m, &turn.Outcome{}); got.MentionedSeq != tt.want || got.NoticeSeq != 6 {
+		s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{LastSeq: 5}, storage{})
+		m := &protocol.Message{ChannelID: s.channel, Seq: 6, Spans: tt.spans}
+		s.notify(turn.Turn{}, m, &turn.Outcome{})
+		if got := s.addRead(turn.Turn{Caller: by(bob)}, m, &turn.Outcome{}); got.MentionedSeq != tt.want || max(got.MentionedSeq, got.NoticeSeq) != 6 {
 			t.Errorf("%s: %+v, want the mention %d", name, got, tt.want)
 		}
 	}

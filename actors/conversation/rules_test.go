@@ -96,6 +96,8 @@ func (r *testRules) ActionsOf(c protocol.Caller) protocol.ActionSet {
 
 func (r *testRules) Forum() *protocol.Forum { return r.forum }
 
+func (r *testRules) FollowsAccess() bool { return true }
+
 func (r *testRules) HasBots() bool { return r.hasBots }
 
 func (r *testRules) IsWatched(turn.Turn) bool { return false }
@@ -106,11 +108,12 @@ func (r *testRules) Members() []protocol.UserID { return nil }
 
 func (r *testRules) Community() protocol.CommunityID { return r.community }
 
-// stateWithoutDB returns a channel for turns that need no database. Its filter for notices is on.
+// stateWithoutDB returns a channel for turns that need no database.
 func stateWithoutDB() *State {
 	st := storage{pageCache: new(persistence.DB).NewCachedPages()}
 	s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{}, st)
-	s.noticeFilter.onUntil = 1 << 50
+	s.listeners, s.listenersUntil = &persistence.ListenersRow{}, 1<<50
+	s.listeners.Found.Store(&persistence.Listeners{})
 	return s
 }
 

@@ -233,15 +233,11 @@ func (s *State) newMessage(t turn.Turn, d *draft, spans []protocol.Span) (*proto
 // followUp adds to out what a new message causes, unless it is automatic.
 func (s *State) followUp(t turn.Turn, d *draft, m *protocol.Message, content *automod.Content, out *turn.Outcome) {
 	out.Rows = append(out.Rows, s.postAuthorRows(m)...)
-	if row := s.noticeFilter.row(m); row != nil {
-		s.notified.add(m)
-		out.Rows = append(out.Rows, row)
-		out.OnStored = s.storage.wakeNotice // wakes package notice, which creates the notifications
-	}
 	// The author has read everything up to m. The author of a reply may have read only the thread.
 	if m.ParentMessageID == nil && m.AuthorID != nil && !d.isDelayed {
 		s.addReceipt(*m.AuthorID, m, out)
 	}
+	s.notify(t, m, out)
 	s.requestPreviews(t, m, out)
 	s.reportIfWatched(t, m.ID, content, out)
 }

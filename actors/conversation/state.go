@@ -47,11 +47,14 @@ type State struct {
 	pendingReceipts map[protocol.UserID]protocol.ReadPosition  // not stored yet; sending a message sets one
 	pendingReads    map[protocol.UserID]persistence.ReceiptRow // not stored yet; MarkRead sets one. nil while empty
 	notified        notifiedSeqs
+	notifiedSenders []protocol.UserID // those in pendingReceipts who may have unread notifications
+
+	listeners      *persistence.ListenersRow // nil: unknown
+	listenersUntil protocol.Instant
 
 	lastUpload map[protocol.MessageID]protocol.Instant // time of the latest upload, for messages that expect more files
 
 	removedCopies []protocol.MessageID      // the latest that AutoMod has asked to remove
-	noticeFilter  noticeFilter              // decides which messages get a notice
 	throttled     map[throttleKey]publisher // the running intervals; nil: nothing has changed in it
 
 	queues  map[queueKey][]chan struct{} // requests that wait for Postgres, by message or author; no queue is empty

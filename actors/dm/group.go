@@ -116,6 +116,9 @@ func (s *State) MemberOf(protocol.UserID) *protocol.SenderMember { return nil }
 // Screen implements conversation.Rules. AutoMod doesn't read direct messages.
 func (s *State) Screen(protocol.Caller) (automod.Screen, error) { return automod.Screen{}, nil }
 
+// FollowsAccess implements conversation.Rules.
+func (s *State) FollowsAccess() bool { return true }
+
 // Members implements conversation.Rules.
 func (s *State) Members() []protocol.UserID {
 	if s.group == nil {

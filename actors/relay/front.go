@@ -2,7 +2,6 @@ package relay
 
 import (
 	"encoding/binary"
-	"math"
 	"strconv"
 	"sync/atomic"
 
@@ -28,9 +27,6 @@ type front struct {
 
 	recentNotifications *lru.Cache[uint64, struct{}] // ids of the latest events about notifications, to detect duplicates
 }
-
-// maxRecentNotifications is well above the number of events that arrive twice after a crash, see sendToUserOnce.
-const maxRecentNotifications = 1 << 13
 
 // shardRef is a shard as the front sees it.
 type shardRef struct {
@@ -218,52 +214,6 @@ func (f *front) moveSockets(m *protocol.MoveSockets) {
 			f.ctx.Send(s.pid, m)
 		}
 	}
-}
-
-// notificationSerial marks events about notifications. An ordinary event has Serial{From: its publisher, N: a counter}.
-// An event about a notification has Serial{From: its own id, N: notificationSerial}.
-const notificationSerial = math.MaxUint64
-
-// sendNotifications delivers new notifications, each to its user only.
-func (f *front) sendNotifications(m *protocol.AddedNotifications) {
-	for i := range m.Items {
-		n := &m.Items[i]
-		f.sendToUserOnce(n.User, shortID(n.ID), func() protocol.Event {
-			return protocol.EventNewNotification.WithEncoded(m.Payload(i))
-		})
-	}
-}
-
-// sendNotificationsRead notifies the devices of users that notifications were read or deleted.
-func (f *front) sendNotificationsRead(m *protocol.NotificationsWithdrawn) {
-	for i := range m.Items {
-		n := &m.Items[i]
-		id := ^shortID(n.ID) // inverted, to differ from the id of the newNotification event
-		f.sendToUserOnce(n.User, id, func() protocol.Event {
-			return protocol.EventNotificationRead.With(protocol.NotificationWasRead{NotificationID: n.ID})
-		})
-	}
-}
-
-// shortID makes an event id from the random second half of a notification's id. Package notice uses the first half.
-func shortID(id protocol.AnyID) uint64 { return binary.LittleEndian.Uint64(id[8:]) }
-
-// sendToUserOnce delivers an event about a notification to one user, unless it has delivered the event with this id
-// before. Events arrive twice when the sending node crashes before it records in Postgres that it has sent them:
-// another node then sends them again, and clients would count them twice.
-func (f *front) sendToUserOnce(user protocol.UserID, id uint64, event func() protocol.Event) {
-	s := f.shardOf(user)
-	topic := protocol.UserTopic(user)
-	if !s.mayHaveSubscribers(topic) {
-		return
-	}
-	if isRepeated, _ := f.recentNotifications.ContainsOrAdd(id, struct{}{}); isRepeated {
-		return
-	}
-	f.ctx.Send(s.pid, f.newDelivery(&protocol.Fanout{
-		Event:  event().To(topic),
-		Serial: protocol.Serial{From: id, N: notificationSerial},
-	}))
 }
 
 // newDelivery prepares an event for the shards, gives it the next position, and adds it to the history.

@@ -254,7 +254,7 @@ func (s *shard) subscribe(m *subscribe) {
 	if sub == nil {
 		sub = &subscriber{
 			socket: m.socket, conn: m.conn, caller: m.caller, connID: m.caller.Conn, startPosition: s.audiences.lastPosition,
-			hasSink: m.socket.Sink() != nil,
+			hasSink: m.socket.Sink() != nil, subscribedAt: socket.Now(),
 		}
 		s.audiences.subscribers[m.socket] = sub
 		s.relay.sockets.Add(1)

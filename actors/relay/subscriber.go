@@ -33,6 +33,7 @@ type subscriber struct {
 	typingNumbers *numberSet       // which of its events were typing indicators; nil: none
 	watch         []watched        // communities that the connection watches
 	heldBack      []*delivery      // events that wait for the greeting
+	subscribedAt  int64            // a socket.Now
 	startPosition uint64           // position of the last event before it subscribed
 	joined        []joinedAudience // its audiences, in no order
 	endedStays    []stay           // when it was in the audiences that it has left, latest last

@@ -41,7 +41,13 @@ func (s *Service) subscribe(c command[protocol.Subscribe]) (done protocol.PushDo
 	if err := s.cfg.Push.Check(c.Req); err != nil {
 		return done, err
 	}
-	err = s.cfg.DB.SubscribeToPushes(c, c.Caller.UserID, c.Caller.Session, c.Req, now())
+	before, err := s.cfg.DB.PushSubscriptions(c, c.Caller.UserID)
+	if err == nil {
+		err = s.cfg.DB.SubscribeToPushes(c, c.Caller.UserID, c.Caller.Session, c.Req, now())
+	}
+	if err == nil && len(before) == 0 { // after a failure, channels find the subscription within a minute
+		_, _ = s.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), &protocol.ListenersChanged{})
+	}
 	return protocol.PushDone{Success: true, Message: "Successfully subscribed to push notifications"}, err
 }
 

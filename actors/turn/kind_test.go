@@ -17,7 +17,7 @@ func TestEveryOperationHasHandler(t *testing.T) {
 		Handles(*protocol.Operation) bool
 	}{
 		protocol.KindChannel: channel.New(), protocol.KindDM: dm.New(), protocol.KindCommunity: community.New(),
-		protocol.KindUser: user.New(nil), protocol.KindInstance: instance.New(),
+		protocol.KindUser: user.New(), protocol.KindInstance: instance.New(),
 		protocol.KindReplay: recording.New(recording.Config{}),
 	}
 	for _, op := range protocol.Operations() {

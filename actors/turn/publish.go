@@ -59,6 +59,13 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	}
 }
 
+// PublishNotifications sends new notifications to the relays of their users. Any goroutine may call it.
+func (e *Env) PublishNotifications(added *protocol.AddedNotifications) {
+	if isRepeat := added.Age > 0; !isRepeat || e.Node.View().LowestRevision() >= 9 { // older relays would deliver it to all sockets
+		e.Node.Publish(added.Users(), relayName, added)
+	}
+}
+
 func (a *activation[S]) sendToAllRelays(msg any) {
 	a.env.Node.SendToNodes(a.env.Node.View().IDs(), relayName, msg)
 }

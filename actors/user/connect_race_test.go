@@ -20,7 +20,7 @@ func (w *world) startNode() *cluster.Node {
 	log := slog.New(slog.DiscardHandler)
 	env := &turn.Env{DB: w.db, Writer: writebehind.New(w.db, writebehind.Config{}), Log: log}
 	node, err := cluster.Start(w.t.Context(), cluster.Config{
-		Log: log, Kinds: []cluster.Kind{New(nil).Cluster(env)},
+		Log: log, Kinds: []cluster.Kind{New().Cluster(env)},
 		Prepare: func(n *cluster.Node) error { env.Node = n; return nil },
 	})
 	if err != nil {

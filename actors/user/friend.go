@@ -128,7 +128,7 @@ func (s *State) changeBlock(update protocol.BlockUpdated,
 		}
 		return s.db.GroupsAffectedByBlock(ctx, s.id, update.UserID)
 	}, func(_ turn.Turn, groups []protocol.GroupID) (turn.Outcome, error) {
-		out := s.notifyGroups(groups, update.Blocked) // replies with Success once all groups have answered
+		out := afterListenersChanged(s.notifyGroups(groups, update.Blocked), s.communities) // replies once all have answered
 		if ended != nil {
 			out.Events = friendshipEvents(*ended, true /* deleted */)
 		}

@@ -1,7 +1,6 @@
 package user
 
 import (
-	"context"
 	"encoding/json"
 	"reflect"
 	"slices"
@@ -56,7 +55,6 @@ func (w *world) activate(id protocol.UserID) {
 	if w.s, err = load(w.t.Context(), w.db, id, w.turn().Now); err != nil {
 		w.t.Fatal(err)
 	}
-	w.s.sendPush = func(context.Context, protocol.AnyID) error { return nil }
 	w.s.nodes = func() []string {
 		return slices.DeleteFunc([]string{"n1", "n2", "n3"}, func(n string) bool { return w.lostNodes[n] })
 	}

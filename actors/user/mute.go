@@ -35,6 +35,10 @@ func (s *State) setMute(mute protocol.Mute, isMuted bool) (turn.Outcome, error) 
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.SetMute(ctx, s.id, update)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		return turn.Outcome{Reply: &update, Events: []protocol.Event{s.toDevices(protocol.EventMuteUpdated.With(update))}}, nil
+		var affected []protocol.CommunityID
+		if mute.CommunityID != nil {
+			affected = append(affected, *mute.CommunityID)
+		}
+		return afterListenersChanged(turn.Outcome{Reply: &update}, affected, s.toDevices(protocol.EventMuteUpdated.With(update))), nil
 	})
 }

@@ -2,6 +2,7 @@ package user
 
 import (
 	"context"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
@@ -40,21 +41,13 @@ func (s *State) markThreadNotificationsRead(_ turn.Turn, req protocol.ReadThread
 	})
 }
 
-// updateNotificationSettings changes the notification settings. If the user now wants a notification for every message,
-// it notifies the user's communities. Their channels may have been creating notifications only for mentions.
 func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotificationSettings) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (protocol.NotificationSettings, error) {
 		return s.db.ChangeNotificationSettings(ctx, s.id, req, t.Now)
 	}, func(t turn.Turn, settings protocol.NotificationSettings) (turn.Outcome, error) {
 		s.forgetReceipts(t.Now)
-		out := turn.Outcome{Reply: &settings, Events: []protocol.Event{s.toDevices(protocol.EventNotificationSettingsUpdated.With(settings))}}
-		if settings.DefaultChannelLevel == protocol.LevelAll {
-			for _, c := range s.communities {
-				m := turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.AllMessagesMayNotify{}}
-				out.Messages = append(out.Messages, m)
-			}
-		}
-		return out, nil
+		event := s.toDevices(protocol.EventNotificationSettingsUpdated.With(settings))
+		return afterListenersChanged(turn.Outcome{Reply: &settings}, s.communities, event), nil
 	})
 }
 
@@ -69,14 +62,33 @@ func (s *State) publishNotificationLevel(t turn.Turn, m *protocol.ChannelLevelCh
 		if override != nil { // otherwise Level stays nil, which means that the user's default level applies
 			level.Level = &override.Level
 		}
-		return turn.Outcome{Events: []protocol.Event{s.toDevices(protocol.EventNotificationLevelUpdated.With(level))}}, nil
+		out := turn.AskThen([]turn.Ask{outdateListeners(protocol.KindChannel, m.Channel.String())}, turn.Outcome{})
+		out.Events = []protocol.Event{s.toDevices(protocol.EventNotificationLevelUpdated.With(level))}
+		return out, nil
 	})
 }
 
-// followDefaultLevel is called when a community begins to notify of all messages. Reading them must then clear their notifications.
-func (s *State) followDefaultLevel(t turn.Turn, _ *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
-	s.forgetReceipts(t.Now)
-	return turn.Outcome{}, nil
+// afterListenersChanged performs next once the communities know that their messages may notify the user differently.
+func afterListenersChanged(next turn.Outcome, communities []protocol.CommunityID, events ...protocol.Event) turn.Outcome {
+	var asks []turn.Ask
+	for _, id := range communities {
+		asks = append(asks, outdateListeners(protocol.KindCommunity, id.String()))
+	}
+	out := turn.AskThen(asks, next)
+	out.Events = append(out.Events, events...) // at once, to keep their order
+	return out
+}
+
+// outdateListeners may fail: channels keep their listeners for only a minute.
+func outdateListeners(kind protocol.Kind, id string) turn.Ask {
+	return turn.Ask{Kind: kind, ID: id, Msg: &protocol.ListenersChanged{}, Timeout: time.Second}
+}
+
+func (s *State) forwardToCommunities(_ turn.Turn, m *protocol.ListenersChanged) (turn.Outcome, error) {
+	if m.IsPassedOn { // by a community of revision 8
+		return turn.Outcome{}, nil
+	}
+	return afterListenersChanged(turn.Outcome{}, s.communities), nil
 }
 
 // testNotification creates a notification for the caller, who must be an instance owner, to test the devices.
@@ -85,11 +97,7 @@ func (s *State) testNotification(t turn.Turn, req protocol.SendTestNotification)
 		return turn.Outcome{}, protocol.ErrDebugOwners
 	}
 	return turn.AwaitResult(func(ctx context.Context) (protocol.ShownNotification, error) {
-		n, err := s.db.InsertTestNotification(ctx, s.id, req.Type, t.Now)
-		if err == nil {
-			err = s.sendPush(ctx, n.ID)
-		}
-		return n, err
+		return s.db.InsertTestNotification(ctx, s.id, req.Type, t.Now)
 	}, func(_ turn.Turn, n protocol.ShownNotification) (turn.Outcome, error) {
 		return turn.Outcome{
 			Reply: &protocol.TestNotification{Success: true, Notification: n, Message: "Test " + n.Type + " notification created"},

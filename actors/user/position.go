@@ -28,7 +28,7 @@ type storedReceipt struct {
 	id          protocol.AnyID // zero: there is no row yet
 	seq         int64
 	notifiedSeq int64 // the notifications of the messages up to this one are read
-	hasLevelAll bool  // every message of the channel notifies the user
+	hasLevelAll bool  // every message of the channel stores a notification for the user
 }
 
 // canWriteBehind reports whether a mark changes nothing in Postgres but the position, and its reply is known. p may be nil.

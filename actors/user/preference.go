@@ -16,21 +16,21 @@ var errFolderName = protocol.Invalid([]protocol.FieldError{{
 }})
 
 func (s *State) updatePreferences(_ turn.Turn, req protocol.UpdatePreferences) (turn.Outcome, error) {
-	var messages []turn.Message
-	if protocol.ValueOr(req.Level.Value, "") == protocol.LevelAll {
-		messages = []turn.Message{{Kind: protocol.KindCommunity, ID: req.CommunityID.String(), Msg: &protocol.AllMessagesMayNotify{}}}
-	}
-	return s.changePreferences(func(ctx context.Context) error { return s.db.UpdatePreferences(ctx, s.id, req) }, messages...)
+	return s.changePreferences(func(ctx context.Context) error { return s.db.UpdatePreferences(ctx, s.id, req) }, req.CommunityID)
 }
 
 func (s *State) muteChannel(t turn.Turn, req protocol.MuteChannel) (turn.Outcome, error) {
 	mute := protocol.ChannelMute{ID: req.TargetID, Until: secondsFromNow(t, req.DurationSeconds)}
-	return s.changePreferences(func(ctx context.Context) error { return s.db.SetChannelMute(ctx, s.id, req.CommunityID, mute, true) })
+	return s.changePreferences(func(ctx context.Context) error {
+		return s.db.SetChannelMute(ctx, s.id, req.CommunityID, mute, true)
+	}, req.CommunityID)
 }
 
 func (s *State) unmuteChannel(_ turn.Turn, req protocol.UnmuteChannel) (turn.Outcome, error) {
 	mute := protocol.ChannelMute{ID: req.TargetID}
-	return s.changePreferences(func(ctx context.Context) error { return s.db.SetChannelMute(ctx, s.id, req.CommunityID, mute, false) })
+	return s.changePreferences(func(ctx context.Context) error {
+		return s.db.SetChannelMute(ctx, s.id, req.CommunityID, mute, false)
+	}, req.CommunityID)
 }
 
 func (s *State) arrangeCommunities(_ turn.Turn, req protocol.ArrangeCommunities) (turn.Outcome, error) {
@@ -45,8 +45,8 @@ func (s *State) arrangeCommunities(_ turn.Turn, req protocol.ArrangeCommunities)
 	return s.changePreferences(func(ctx context.Context) error { return s.db.ArrangeCommunities(ctx, s.id, list) })
 }
 
-// changePreferences stores a change. Then it sends all preferences to the user's devices, and the messages.
-func (s *State) changePreferences(store func(context.Context) error, messages ...turn.Message) (turn.Outcome, error) {
+// changePreferences stores a change. Then it sends all preferences to the user's devices, and informs the affected communities.
+func (s *State) changePreferences(store func(context.Context) error, affected ...protocol.CommunityID) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (protocol.Preferences, error) {
 		if err := store(ctx); err != nil {
 			return protocol.Preferences{}, err
@@ -54,6 +54,6 @@ func (s *State) changePreferences(store func(context.Context) error, messages ..
 		return s.db.Preferences(ctx, s.id)
 	}, func(t turn.Turn, all protocol.Preferences) (turn.Outcome, error) {
 		s.forgetReceipts(t.Now)
-		return turn.Outcome{Reply: &all, Events: []protocol.Event{s.toDevices(protocol.EventPreferencesUpdated.With(all))}, Messages: messages}, nil
+		return afterListenersChanged(turn.Outcome{Reply: &all}, affected, s.toDevices(protocol.EventPreferencesUpdated.With(all))), nil
 	})
 }

@@ -53,6 +53,9 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 		return s.markReadBehind(t, m), nil
 	}
 	progress := persistence.ReadProgress{User: s.id, In: m.In, Message: m.Message, Seq: m.Seq, SentAt: m.SentAt, At: t.Now, MarkNotifications: true}
+	if m.ReadByWriting && !m.In.Group.IsZero() { // the group marks them when it stores the author's receipt
+		progress.MarkNotifications = false
+	}
 	if p != nil && p.markedAt != 0 && p.Seq > m.Seq { // otherwise the reply and the event could go back behind an earlier mark
 		progress.Message, progress.Seq, progress.SentAt, progress.At = p.Message, p.Seq, p.At, p.At
 	}

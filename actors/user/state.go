@@ -12,11 +12,10 @@ import (
 
 // State is a user in memory.
 type State struct {
-	db       *persistence.DB
-	node     *cluster.Node
-	id       protocol.UserID
-	nodes    func() []string                                              // returns the ids of all nodes
-	sendPush func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push
+	db    *persistence.DB
+	node  *cluster.Node
+	id    protocol.UserID
+	nodes func() []string // returns the ids of all nodes
 
 	loadedAt      protocol.Instant
 	noAccount     bool // there is no such account

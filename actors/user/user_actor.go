@@ -15,8 +15,8 @@ const (
 	reportInterval = 2 * time.Minute  // between two reports to communities that the user is online
 )
 
-// New returns the handlers of the actor, with which package turn runs it. sendPush sends a notification by web push.
-func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) *turn.Kind[State] {
+// New returns the handlers of the actor, with which package turn runs it.
+func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:             protocol.KindUser,
 		MustStayInMemory: (*State).mustStayInMemory,
@@ -32,7 +32,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		if err != nil {
 			return nil, err
 		}
-		s.node, s.sendPush = env.Node, sendPush
+		s.node = env.Node
 		s.nodes = func() []string { return env.Node.View().IDs() } // the ids of all nodes of the cluster
 		return s, nil
 	}
@@ -111,7 +111,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.On(k, protocol.NotificationDelete, (*State).deleteNotification)
 	turn.On(k, protocol.NotificationSettingsUpdate, (*State).updateNotificationSettings, turn.Structural)
 	turn.OnMessage(k, (*State).publishNotificationLevel, turn.Structural)
-	turn.OnMessage(k, (*State).followDefaultLevel)
+	turn.OnMessage(k, (*State).forwardToCommunities)
 	turn.OnMessage(k, (*State).publishLinkEvent)
 	turn.OnMessage(k, (*State).publishDesktopSignIn)
 	turn.OnMessage(k, (*State).publishEvent)

@@ -42,7 +42,7 @@ func (c *crowdCluster) install(ctx context.Context) {
 	c.postgres = must(large.StartPostgres(ctx, dir))
 	c.postgresPID = must(postgresPID(filepath.Join(dir, "postgres")))
 	c.startNodes(ctx, 1)
-	owner := must(c.api("").Setup(ctx))
+	owner := setUpServer(ctx, c.api(""))
 	c.community, c.generalChannel, c.ownerToken = owner.Community, owner.General, owner.Token
 }
 

@@ -107,7 +107,7 @@ func (s *setup) createCommunities(ctx context.Context, n int) []joinedCommunity 
 	list := make([]joinedCommunity, n)
 	for i := range list {
 		var created struct{ ID string }
-		check(api.Call(ctx, "POST", "/api/community", map[string]string{"name": fmt.Sprint("joined", i)}, &created))
+		check(api.Call(ctx, "POST", "/api/community", newCommunity("joined", i), &created))
 		list[i].id = created.ID
 	}
 	db := s.connectDatabase(ctx)

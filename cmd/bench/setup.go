@@ -140,11 +140,24 @@ func (s *setup) createWith(ctx context.Context, insertUsers func(context.Context
 	s.createDirectories()
 	server := s.startServer(ctx)
 	defer server.stop()
-	created := must(client.API{Base: "http://" + server.addr}.Setup(ctx)) // creates the first user and a community
+	created := setUpServer(ctx, client.API{Base: "http://" + server.addr})
 	s.community, s.generalChannel = created.Community, created.General
 	insertUsers(ctx)
 	s.writeTokens()
 	progress("setup: created %d users in %.1f s", len(s.users), time.Since(began).Seconds())
+}
+
+// setUpServer creates the first user and community, which gets the notification level of the default template.
+func setUpServer(ctx context.Context, api client.API) *client.Owner {
+	owner := must(api.Setup(ctx))
+	level := map[string]string{"defaultNotificationLevel": "all"}
+	check(api.WithToken(owner.Token).Call(ctx, "PATCH", "/api/community/"+owner.Community, level, nil))
+	return owner
+}
+
+// newCommunity is a request for a community with the template that the web client preselects.
+func newCommunity(name string, number int) map[string]string {
+	return map[string]string{"name": fmt.Sprint(name, number), "template": "FRIENDS"}
 }
 
 func (s *setup) createDirectories() {

@@ -4,7 +4,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -79,7 +78,7 @@ func (c *crowdCluster) seedCommunities(ctx context.Context, people int) (visits 
 	communities := make([]joinedCommunity, people/roomSize)
 	for i := range communities {
 		var created struct{ ID string }
-		check(c.api(c.ownerToken).Call(ctx, "POST", "/api/community", map[string]string{"name": fmt.Sprint("small", i)}, &created))
+		check(c.api(c.ownerToken).Call(ctx, "POST", "/api/community", newCommunity("small", i), &created))
 		communities[i].id = created.ID
 		general := c.postgres.Admin.QueryRow(ctx, "SELECT id FROM channel WHERE community_id = $1 AND name = 'general'", created.ID)
 		check(general.Scan(&communities[i].general))

@@ -56,7 +56,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 			channel.New().Cluster(env),
 			dm.New().Cluster(env),
 			community.New().Cluster(env),
-			user.New(s.deliverNotification).Cluster(env),
+			user.New().Cluster(env),
 			instance.New().Cluster(env),
 			voiceroom.New(voiceroom.Config{
 				Media: s.media, ReconcileInterval: s.cfg.voiceReconcile, Log: s.log, Calls: &s.monitor.calls,

@@ -72,7 +72,7 @@ func (r *lossRecovery) watch(ctx context.Context) (stop func(), err error) {
 		}
 	}()
 	return repeat(persistence.StampInterval, func(ctx context.Context) {
-		_ = r.db.RenewStamp(ctx) // checkDatabase reports an outage
+		_ = r.db.Pulse(ctx) // checkDatabase reports an outage
 	}), nil
 }
 

@@ -45,8 +45,8 @@ func (s *server) newMailer() *email.Sender {
 
 // followEmailSettings needs the job runner.
 func (s *server) followEmailSettings(ctx context.Context) error {
-	s.periodic = append(s.periodic, repeat(email.RefreshInterval, func(ctx context.Context) {
+	s.periodic = append(s.periodic, repeat(email.RefreshInterval, s.db.UnlessIdle(func(ctx context.Context) {
 		_ = s.mailer.Refresh(ctx) // checkDatabase reports an outage
-	}))
+	})))
 	return s.mailer.Refresh(ctx)
 }

@@ -76,7 +76,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 		return unlessStopped(ctx, err)
 	}
 	defer endRegistration()
-	defer repeat(waiterCheckInterval, watchWaiters(db, log))()
+	defer repeat(waiterCheckInterval, db.UnlessIdle(watchWaiters(db, log)))()
 	if cfg.databaseURL != "" { // the embedded Postgres can't go back while this process runs
 		stopWatching, err := recovery.watch(registered)
 		if err != nil {

@@ -179,20 +179,21 @@ func (s *server) startPeriodic(ctx context.Context) {
 	checkClock(ctx)
 	countSockets := func() int { return s.socketPoller.Stats().Open }
 	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}
+	s.node.OnView(func(cluster.View) { s.db.ExpectLeftovers() })
 	s.periodic = append(s.periodic,
 		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),
 		repeat(clockCheckInterval, checkClock),
-		repeat(keyCheckInterval, s.watchKeys),
+		repeat(keyCheckInterval, s.db.UnlessIdle(s.watchKeys)),
 		repeat(retentionCheckInterval, s.checkRetention),
-		repeat(takeOverInterval, func(ctx context.Context) {
+		repeat(takeOverInterval, s.db.UnlessIdle(func(ctx context.Context) {
 			s.recorder.TakeOverRecordings(ctx)
 			s.media.StartRoomActors(ctx) // each voice call needs a running actor to notice who joins or leaves
-		}),
+		})),
 		// Load the actors that have stored a change, such as revoked access, that some node has not acknowledged. An actor
 		// publishes such changes again when it is loaded.
-		repeat(republishInterval, actorJobs.LoadUnacknowledged),
-		repeat(storageCheckInterval, s.checkStorage),
+		repeat(republishInterval, s.db.UnlessIdle(actorJobs.LoadUnacknowledged)),
+		repeat(storageCheckInterval, s.db.UnlessIdle(s.checkStorage)),
 		repeat(storageCheckInterval, s.watchDisk()),
 		repeat(blob.RenewInterval, s.renewClaim),
 	)
@@ -212,13 +213,13 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 		Thumbnails: s.thumbnails(), // for the jobs that make thumbnails of videos
 		SendEmail:  s.mailer.Send,
 
+		DeliverAlerts:    s.push.DeliverAlerts,
 		DeliverReminders: s.push.DeliverReminders,
 	})
 	if err != nil {
 		return err
 	}
-	s.noticeService.Store(notice.Start(notice.Config{Node: s.node, DB: s.db, Log: s.log,
-		EnqueuePushes: s.jobs.EnqueuePushes}))
+	s.noticeService.Store(notice.Start(notice.Config{Node: s.node, DB: s.db, Log: s.log}))
 	return s.followEmailSettings(ctx)
 }
 
@@ -228,14 +229,6 @@ func (s *server) onMessagesStored() {
 	if n := s.noticeService.Load(); n != nil {
 		n.Wake()
 	}
-}
-
-// deliverNotification queues the notification with this id for web push to the user's browsers. User actors call it.
-func (s *server) deliverNotification(ctx context.Context, id protocol.AnyID) error {
-	if n := s.noticeService.Load(); n != nil {
-		return n.EnqueuePushes(ctx, id)
-	}
-	return protocol.ErrUnavailable
 }
 
 // start serves clients on the listeners in the background. The returned channel receives the error of a failed listener.
@@ -258,7 +251,7 @@ const periodicTimeout = 30 * time.Second
 // repeat runs a task once per interval until stop is called. The first run comes after one interval, and runs never
 // overlap. Calling stop cancels the current run and waits for it to return.
 func repeat(interval time.Duration, task func(context.Context)) (stop func()) {
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := context.WithCancel(persistence.InBackground(context.Background()))
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)

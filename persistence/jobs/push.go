@@ -15,20 +15,17 @@ import (
 
 // Pushes have their own queue, so that tasks need not wait for slow push services.
 const (
-	pushQueue    = "push"
+	pushQueue    = persistence.PushQueue
 	pushWorkers  = 16               // per node; actors/service/push lets a single user occupy only a few of these workers
 	pushAttempts = 5                // with river's backoff, all attempts span about five minutes
 	maxPushAge   = 10 * time.Minute // an older push is dropped instead of postponed
+
+	firstRetryDelay = 15 * time.Second // doubles with each retry
 )
 
 type pushJob struct{ persistence.Push }
 
-func (pushJob) Kind() string { return "push.deliver" }
-
-// InsertOpts returns the options with which river stores each job.
-func (pushJob) InsertOpts() river.InsertOpts {
-	return river.InsertOpts{Queue: pushQueue, MaxAttempts: pushAttempts}
-}
+func (pushJob) Kind() string { return persistence.PushKind }
 
 type pushWorker struct {
 	river.WorkerDefaults[pushJob]
@@ -50,19 +47,41 @@ func (w *pushWorker) Work(ctx context.Context, j *river.Job[pushJob]) error {
 	return river.JobSnooze(max(retryLater.After, age))
 }
 
-// EnqueuePushes adds pushes to the queue, as a part of the transaction.
-func (r *Runner) EnqueuePushes(ctx context.Context, tx pgx.Tx, list []persistence.Push) error {
-	if len(list) == 0 {
+// alertJob has its own queue, because nodes of revision 8 would fail it.
+type alertJob struct {
+	persistence.AlertPush
+	Retries int `json:"retries,omitempty"`
+}
+
+func (alertJob) Kind() string { return persistence.AlertKind }
+
+// DeliverAlerts sends pushes, and returns the subscriptions that should be tried again.
+type DeliverAlerts func(context.Context, persistence.AlertPush) (remaining []protocol.AnyID, err error)
+
+type alertWorker struct {
+	river.WorkerDefaults[alertJob]
+	deliver DeliverAlerts
+}
+
+func (w *alertWorker) Work(ctx context.Context, j *river.Job[alertJob]) (err error) {
+	rest := j.Args
+	rest.Retries++
+	if rest.Subscriptions, err = w.deliver(ctx, j.Args.AlertPush); err != nil || len(rest.Subscriptions) == 0 {
+		return err
+	}
+	return retryRest(ctx, j.Queue, rest, rest.Retries)
+}
+
+// retryRest moves failed pushes to a new job, because retrying the current one would repeat the others.
+func retryRest(ctx context.Context, queue string, rest river.JobArgs, retry int) error {
+	if retry == pushAttempts {
 		return nil
 	}
-	params := make([]river.InsertManyParams, len(list))
-	for i, p := range list {
-		params[i].Args = pushJob{p}
-	}
-	if _, err := r.client.InsertManyFastTx(ctx, tx, params); err != nil {
-		return fmt.Errorf("store pushes: %w", err)
-	}
-	return nil
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second) // they may have failed because the node is stopping
+	defer cancel()
+	later := &river.InsertOpts{Queue: queue, MaxAttempts: pushAttempts, ScheduledAt: time.Now().Add(firstRetryDelay << (retry - 1))}
+	_, err := river.ClientFromContext[pgx.Tx](ctx).Insert(ctx, rest, later)
+	return err
 }
 
 // sweepPushes returns the step of a task that deletes the push jobs that ended over ten minutes ago. River would keep
@@ -75,7 +94,7 @@ func sweepPushes(db *persistence.DB) StepFunc {
 				SELECT id FROM `+schema+`.river_job
 				WHERE queue = ANY ($1) AND state IN ('completed', 'cancelled', 'discarded')
 					AND finalized_at < now() - interval '10 minutes'
-				LIMIT $2)`, []string{pushQueue, reminderQueue}, jobsPerStep)
+				LIMIT $2)`, []string{pushQueue, reminderQueue, persistence.AlertQueue}, jobsPerStep)
 		if err != nil {
 			return false, fmt.Errorf("sweep pushes: %w", err)
 		}

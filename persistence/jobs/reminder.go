@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/riverqueue/river"
@@ -14,10 +13,9 @@ import (
 
 // The pushes of reminders have their own queue, so that a large event doesn't delay mentions.
 const (
-	reminderQueue      = "reminder"
-	reminderWorkers    = 4 // per node
-	pushesPerJob       = 200
-	reminderRetryDelay = 15 * time.Second // doubles with each retry
+	reminderQueue   = "reminder"
+	reminderWorkers = 4 // per node
+	pushesPerJob    = 200
 )
 
 // DeliverReminders sends pushes, and returns those that should be tried again.
@@ -40,18 +38,13 @@ type reminderWorker struct {
 	deliver DeliverReminders
 }
 
-// Work moves failed pushes to a new job, because retrying this one would repeat the others.
 func (w *reminderWorker) Work(ctx context.Context, j *river.Job[reminderJob]) error {
 	failed, err := w.deliver(ctx, j.Args.Pushes)
-	retry := reminderJob{Pushes: failed, Retries: j.Args.Retries + 1}
-	if err != nil || len(failed) == 0 || retry.Retries == pushAttempts {
+	if err != nil || len(failed) == 0 {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second) // they may have failed because the node is stopping
-	defer cancel()
-	later := &river.InsertOpts{ScheduledAt: time.Now().Add(reminderRetryDelay << j.Args.Retries)}
-	_, err = river.ClientFromContext[pgx.Tx](ctx).Insert(ctx, retry, later)
-	return err
+	rest := reminderJob{Pushes: failed, Retries: j.Args.Retries + 1}
+	return retryRest(ctx, j.Queue, rest, rest.Retries)
 }
 
 // EnqueueReminderPushes is a persistence.EnqueueReminderPushes. It needs the context of a ScheduledTask.

@@ -46,6 +46,8 @@ type Config struct {
 
 	// Deliver sends a push. Nil: this node sends no pushes.
 	Deliver func(ctx context.Context, p persistence.Push) error
+	// DeliverAlerts is required with Deliver.
+	DeliverAlerts DeliverAlerts
 
 	// DeliverReminders is required if a task calls EnqueueReminderPushes.
 	DeliverReminders DeliverReminders
@@ -90,6 +92,8 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	if cfg.Deliver != nil {
 		river.AddWorker(riverCfg.Workers, &pushWorker{deliver: cfg.Deliver})
 		riverCfg.Queues[pushQueue] = queueWith(pushWorkers)
+		river.AddWorker(riverCfg.Workers, &alertWorker{deliver: cfg.DeliverAlerts})
+		riverCfg.Queues[persistence.AlertQueue] = queueWith(pushWorkers)
 	}
 	if cfg.DeliverReminders != nil {
 		river.AddWorker(riverCfg.Workers, &reminderWorker{deliver: cfg.DeliverReminders})
@@ -102,7 +106,7 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	if err != nil {
 		return nil, fmt.Errorf("configure scheduled work: %w", err)
 	}
-	if err := client.Start(context.WithoutCancel(ctx)); err != nil {
+	if err := client.Start(persistence.InBackground(context.WithoutCancel(ctx))); err != nil {
 		return nil, fmt.Errorf("start scheduled work: %w", err)
 	}
 	return &Runner{client: client, db: cfg.DB, thumbnails: cfg.Thumbnails}, nil
@@ -120,6 +124,8 @@ func queueWith(workers int) river.QueueConfig {
 
 func riverConfig(cfg Config) *river.Config {
 	rescueAfter := cmp.Or(cfg.RescueAfter, 6*time.Minute)
+	tasks := queueWith(taskWorkers)
+	tasks.FetchPollInterval = time.Minute // new jobs come that often anyway
 	return &river.Config{
 		CompletedJobRetentionPeriod: keepCompleted,
 		ErrorHandler:                errorLogger{cfg.Log},
@@ -129,8 +135,8 @@ func riverConfig(cfg Config) *river.Config {
 		Logger:                      slog.New(slog.DiscardHandler), // the server logs the same problems itself
 		MaxAttempts:                 taskAttempts,
 		Queues: map[string]river.QueueConfig{
-			TaskQueue(protocol.CurrentRevision): queueWith(taskWorkers),
-			TaskQueue(protocol.OldestRevision):  queueWith(taskWorkers),
+			TaskQueue(protocol.CurrentRevision): tasks,
+			TaskQueue(protocol.OldestRevision):  tasks,
 		},
 		RescueStuckJobsAfter: rescueAfter,
 		Schema:               schema,

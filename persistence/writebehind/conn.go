@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -18,7 +19,8 @@ import (
 // configureConnection makes Postgres plan each statement only once, because planning costs more than storing a small batch. It
 // also discourages sequential scans: a plan made while a table was small would keep scanning it after it has grown.
 const configureConnection = `
-	SELECT set_config('plan_cache_mode', 'force_generic_plan', false), set_config('enable_seqscan', 'off', false)`
+	SELECT set_config('plan_cache_mode', 'force_generic_plan', false), set_config('enable_seqscan', 'off', false),
+		set_config('lock_timeout', $1, false)`
 
 var errNoConnection = errors.New("no connection to the database")
 
@@ -26,6 +28,7 @@ var errNoConnection = errors.New("no connection to the database")
 // compete with reads for a connection. After an error it opens a new one.
 type laneConn struct {
 	db   *persistence.DB
+	cfg  *Config
 	conn *pgxpool.Conn         // nil before the first transaction and after a loss
 	lost []persistence.Backend // Postgres sessions of broken connections; their last transaction may still be running
 
@@ -51,15 +54,16 @@ func (c *laneConn) run(ctx context.Context, t transaction, timeout time.Duration
 // all arguments first: if encoding failed halfway through sending, Postgres would commit the statements sent so far.
 func (c *laneConn) send(ctx context.Context, t transaction) error {
 	b := &pgx.Batch{} // only collects the statements and their arguments; the pipeline sends them
-	persistence.CheckLeases(b, t.leases)
+	var stamp persistence.Stamp
+	if t.isAwaited {
+		stamp = c.db.CheckLeasesAndStamp(b, t.leases)
+	} else {
+		persistence.CheckLeases(b, t.leases)
+	}
 	names := []string{"check leases"} // of the statements, for errors
 	for i, e := range t.executions {
 		b.Queue(e.statement.SQL, t.args[i]...)
 		names = append(names, e.statement.Name)
-	}
-	stamp := c.db.QueueStamp(b)
-	if b.Len() > len(names) {
-		names = append(names, "store a stamp")
 	}
 	c.buffer = c.buffer[:0]
 	bound := make([]boundStatement, b.Len())
@@ -72,18 +76,33 @@ func (c *laneConn) send(ctx context.Context, t transaction) error {
 	pipeline := c.conn.Conn().PgConn().StartPipeline(ctx)
 	argumentFormats := []int16{pgx.BinaryFormatCode} // a single entry applies to all arguments
 	for _, s := range bound {
-		pipeline.SendQueryStatement(s.description, s.values, argumentFormats, nil /* no results */)
+		pipeline.SendQueryStatement(s.description, s.values, argumentFormats, nil /* results are text */)
 	}
 	err := pipeline.Sync()
+	var scanErr error // doesn't prevent the commit
 	for i := 0; i < len(names) && err == nil; i++ {
-		if _, err = pipeline.GetResults(); err != nil {
+		var result any
+		if result, err = pipeline.GetResults(); err == nil && i > 0 && t.executions[i-1].statement.Scan != nil {
+			e, reader := t.executions[i-1], result.(*pgconn.ResultReader)
+			scanErr = cmp.Or(scanErr, c.scan(e, reader))
+			_, err = reader.Close()
+		}
+		if err != nil {
 			err = fmt.Errorf("%s: %w", names[i], err)
 		}
 	}
 	if err = cmp.Or(err, pipeline.Close()); err == nil { // Close waits for the commit
 		c.db.StampCommitted(stamp)
+		if scanErr != nil {
+			c.cfg.Log.Error("cannot read the results of stored rows", "error", scanErr)
+		}
 	}
 	return err
+}
+
+func (c *laneConn) scan(e execution, reader *pgconn.ResultReader) (err error) {
+	defer panics.Recover(&err)
+	return e.statement.Scan(e.rows, pgx.RowsFromResultReader(c.conn.Conn().TypeMap(), reader))
 }
 
 type boundStatement struct {
@@ -124,7 +143,7 @@ func (c *laneConn) open(ctx context.Context) error {
 			return fmt.Errorf("%w: %w", errNoConnection, err)
 		}
 		c.conn = conn
-		if _, err := conn.Exec(ctx, configureConnection); err != nil {
+		if _, err := conn.Exec(ctx, configureConnection, strconv.FormatInt(c.cfg.LockTimeout.Milliseconds(), 10)); err != nil {
 			c.close()
 			return fmt.Errorf("%w: %w", errNoConnection, err)
 		}

@@ -9,14 +9,15 @@
 //  3. plan merges the rows of the batch into few executions of statements: one INSERT of a thousand messages instead of
 //     a thousand INSERTs. Each statement has a stage. An actor's inserts (stage 1 and up) may be reordered by stage;
 //     rows of stage 0 keep their place. Two rows with the same key need two executions.
-//  4. The lane sends one transaction in one round trip: the check of the actors' leases, the executions, and a
-//     persistence.Stamp.
+//  4. The lane sends one transaction in one round trip: the check of the actors' leases, with a persistence.Stamp
+//     if a user waits, and the executions.
 //  5. Each Write.Done receives its result.
 //
 // # What can go wrong
 //
 //   - An actor lost its lease: the lane refuses its writes with persistence.ErrFenced and sends the rest again.
 //   - Postgres refuses a row: the lane halves the batch until the faulty write is alone, and refuses only that one.
+//   - Another session has locked a row: the lane finds the actor in the same way, and retries its writes between other batches.
 //   - Postgres cannot be reached: the lane retries until it can. The queue grows up to Config.MaxRows and
 //     Config.MaxBytes; then Enqueue refuses new writes.
 //   - The disk of the database is full: writes that their actor can undo fail at once, because senders wait for them,

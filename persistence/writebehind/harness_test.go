@@ -1,6 +1,7 @@
 package writebehind_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -135,6 +136,7 @@ func (r *results) failed() []int {
 // newWriter starts a writer, which is closed when the test ends.
 func newWriter(t *testing.T, db *persistence.DB, cfg writebehind.Config) *writebehind.Writer {
 	t.Helper()
+	cfg.LockTimeout = cmp.Or(cfg.LockTimeout, time.Hour) // tests hold batches back with locks
 	w := writebehind.New(db, cfg)
 	t.Cleanup(func() { closeWriter(t, w) })
 	return w

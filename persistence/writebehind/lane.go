@@ -25,6 +25,7 @@ func (q queuedWrite) countedRows() int { return max(1, len(q.Rows)) }
 type lane struct {
 	writer  *Writer
 	conn    laneConn                    // used by run only
+	blocked map[actorKey]*blockedActor  // used by run only
 	failure atomic.Pointer[laneFailure] // nil unless run is retrying a transaction
 
 	mu         sync.Mutex
@@ -69,6 +70,12 @@ func (l *lane) isIdle() bool {
 	return len(l.queue) == 0 && l.storingSince.IsZero()
 }
 
+func (l *lane) isClosed() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.closed
+}
+
 // keepsUp reports whether a new write would probably be stored soon.
 func (l *lane) keepsUp(now time.Time) bool {
 	l.mu.Lock()
@@ -101,8 +108,9 @@ func (l *lane) run() {
 	defer l.conn.close()
 	expectedRows, maxWait := 1, time.Duration(0)
 	for {
-		batch := l.nextBatch(expectedRows, maxWait)
-		if batch == nil {
+		l.retryBlocked()
+		batch, isClosed := l.nextBatch(expectedRows, maxWait)
+		if batch == nil && isClosed && len(l.blocked) == 0 {
 			return
 		}
 		start := time.Now()
@@ -119,22 +127,26 @@ func (l *lane) run() {
 }
 
 // nextBatch waits for the first write, and then for the batch that the writes want, or else up to maxWait for expectedRows.
-// It returns nil when the lane is closed and its queue is empty.
-func (l *lane) nextBatch(expectedRows int, maxWait time.Duration) []queuedWrite {
+// With an empty queue, it returns nil when the lane is closed or a blocked actor is due.
+func (l *lane) nextBatch(expectedRows int, maxWait time.Duration) (_ []queuedWrite, isClosed bool) {
+	var retry <-chan time.Time
+	if b := l.nextBlocked(); b != nil {
+		retry = time.After(time.Until(b.retryAt))
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.storingSince = time.Time{}
-	l.await(func() bool { return len(l.queue) > 0 }, nil /* no timeout */)
+	l.await(func() bool { return len(l.queue) > 0 }, retry)
 	switch {
 	case len(l.queue) == 0:
-		return nil
+		return nil, l.closed
 	case l.wantedRows > 1:
 		l.await(func() bool { return l.queuedRows >= l.wantedRows }, time.After(maxBatchWait-time.Since(l.queuedSince)))
 	case expectedRows > 1:
 		l.await(func() bool { return l.queuedRows >= min(expectedRows, l.writer.cfg.MaxBatchRows) }, time.After(maxWait))
 	}
 	l.storingSince = time.Now()
-	return l.takeBatch()
+	return l.takeBatch(), l.closed
 }
 
 // await waits until isReady is true, the lane is closed, or the timeout fires. The caller holds mu, which is released meanwhile.

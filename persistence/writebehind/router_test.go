@@ -49,7 +49,7 @@ func simulate(writes, actors int, gap time.Duration, canWait bool, commitTimes .
 
 func (s *simulation) run(l *lane, commitTime time.Duration) {
 	defer close(l.done)
-	for batch := l.nextBatch(1, 0); batch != nil; batch = l.nextBatch(1, 0) {
+	for batch, _ := l.nextBatch(1, 0); batch != nil; batch, _ = l.nextBatch(1, 0) {
 		s.waits <- time.Since(batch[0].Rows[0].(numberedRow).at)
 		time.Sleep(commitTime)
 		s.batches <- batch

@@ -22,7 +22,8 @@ const (
 // store stores the batch and completes every write of it. While the database cannot be reached, it retries.
 func (l *lane) store(batch []queuedWrite) {
 	referenceRetries := 0
-	for len(batch) > 0 { // every case that does not return retries what is left of the batch
+	// Every case that does not return retries what is left of the batch.
+	for batch = l.withoutBlocked(batch); len(batch) > 0; batch = l.withoutBlocked(batch) {
 		err := l.commit(batch)
 		lostLeases := persistence.LostLeases(err) // indexes into leasesIn(batch)
 		switch {
@@ -36,8 +37,11 @@ func (l *lane) store(batch []queuedWrite) {
 			return
 		case errors.Is(err, errDiskFull):
 			batch = l.refuse(batch, isUndoable, errDiskFull) // writes that their actor cannot undo are retried
+		case persistence.IsLockTimeout(err) && hasOneActor(batch):
+			l.block(batch)
+			return
 		case len(batch) > 1:
-			// One write is faulty: find it by halving. The first half goes first, to keep the order of each actor.
+			// One write is faulty or blocked: find it by halving. The first half goes first, to keep the order of each actor.
 			l.store(batch[:len(batch)/2])
 			batch = batch[len(batch)/2:]
 		case persistence.IsForeignKeyViolation(err) && referenceRetries < maxReferenceRetries:
@@ -112,7 +116,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 			}
 			return nil
 		}
-		if !l.conn.isRetryable(err) || l.writer.ctx.Err() != nil {
+		if !l.conn.isRetryable(err) || persistence.IsLockTimeout(err) || l.writer.ctx.Err() != nil {
 			return err
 		}
 		if errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, errNoConnection) { // timed out after connecting
@@ -145,6 +149,7 @@ type transaction struct {
 	leases     []persistence.Lease // whose leases are checked
 	executions []execution
 	args       [][]any // of each execution
+	isAwaited  bool    // a user waits for it, so it needs a stamp
 }
 
 // newTransaction plans the batch and makes the arguments. It turns a panic of Statement.Args into an error, so that a
@@ -152,6 +157,7 @@ type transaction struct {
 func newTransaction(batch []queuedWrite) (t transaction, err error) {
 	defer panics.Recover(&err)
 	t = transaction{leases: leasesIn(batch), executions: plan(batch)}
+	t.isAwaited = slices.ContainsFunc(batch, func(q queuedWrite) bool { return !q.CanWait })
 	for _, e := range t.executions {
 		t.args = append(t.args, e.statement.Args(e.rows))
 	}

@@ -31,6 +31,7 @@ type Config struct {
 	MaxBatchRows int           // default: 1,000
 	MaxBytes     int           // limits the rows that are queued or being stored; default: 256 MiB
 	FirstTimeout time.Duration // for a transaction's first attempt; doubles after each timeout. Default: 30 s
+	LockTimeout  time.Duration // how long a locked row delays the other actors of a lane at a time; default: 100 ms
 }
 
 func (c Config) withDefaults(poolSize int) Config {
@@ -40,6 +41,7 @@ func (c Config) withDefaults(poolSize int) Config {
 	c.MaxRows = cmp.Or(c.MaxRows, 100_000)
 	c.MaxBytes = cmp.Or(c.MaxBytes, 256<<20)
 	c.FirstTimeout = cmp.Or(c.FirstTimeout, 30*time.Second)
+	c.LockTimeout = cmp.Or(c.LockTimeout, 100*time.Millisecond)
 	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
 	return c
 }
@@ -90,7 +92,8 @@ func New(db *persistence.DB, cfg Config) *Writer {
 	w.counters.commitTime = histogram.NewTimes()
 	w.ctx, w.cancel = context.WithCancel(context.Background())
 	for range w.cfg.Lanes {
-		l := &lane{writer: w, conn: laneConn{db: db}, wake: make(chan struct{}, 1), done: make(chan struct{})}
+		l := &lane{writer: w, conn: laneConn{db: db, cfg: &w.cfg}, wake: make(chan struct{}, 1), done: make(chan struct{})}
+		l.blocked = map[actorKey]*blockedActor{}
 		w.lanes = append(w.lanes, l)
 		go l.run()
 	}

@@ -77,20 +77,21 @@ func (w *Worker) run(ctx context.Context) {
 	defer close(w.stopped)
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
+	poll := w.Target.DB.UnlessIdle(func(context.Context) { w.poll(ctx) })
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
 		}
-		w.poll(ctx)
+		poll(ctx)
 	}
 }
 
 // poll carries out the next task, if there is one.
 func (w *Worker) poll(ctx context.Context) {
 	defer panics.Log(w.Log, "import")
-	claim, err := importdb.ClaimTask(ctx, w.Target.DB, w.workerID)
+	claim, err := importdb.ClaimTask(persistence.InBackground(ctx), w.Target.DB, w.workerID)
 	switch {
 	case err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err): // neither a shutdown nor a database outage
 		w.Log.Error("no import can be started", "error", err)

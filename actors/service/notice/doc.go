@@ -1,12 +1,12 @@
-// Package notice creates the notifications for a message: for users who are mentioned, get a direct message, or want to be
-// notified of every message. It withdraws them when a user may no longer read the message, and informs the user's devices.
+// Package notice creates the notifications of messages that may concern a crowd, withdraws those that users may no longer read, and
+// informs the users' devices of both. Conversations notify a few users by themselves: see persistence.NotifyRow.
 //
-// Bob mentions Ada in a channel:
+// Bob mentions a role in a channel:
 //
 //  1. The channel stores the message. In the same transaction it stores a persistence.NoticeRow.
 //  2. The channel calls Wake on its node's Service, and a worker takes the row.
-//  3. One SQL statement creates Ada's notification, an event for her devices, and a job for web push.
-//  4. A goroutine called the sender passes the event to the relays of the user's nodes, the actors that serve their sockets.
+//  3. One transaction creates the notifications, an event for the devices, and the jobs for web push.
+//  4. A goroutine called the sender passes the event to the relays of the users' nodes, the actors that serve their sockets.
 //
 // For a message to many users, a worker creates at most 1,000 notifications in one step. The row stores which users are
 // done, and workers handle other messages between the steps. If it mentions more than that, absent members get their
@@ -31,8 +31,6 @@
 //
 //   - A NoticeRow is used instead of a job of package jobs, because it takes only 40 bytes. It is stored in the same
 //     transaction as the message, so a crash cannot lose one without the other.
-//   - Few users want to be notified of every message (the level "all"). If a channel has no such user, it stores no
-//     NoticeRow for messages without mentions for the next 30 s, or until somebody chooses that level.
 //   - The SQL looks up permissions user by user. Otherwise Postgres would read all members of the community in each step.
 //   - Events are rows in Postgres, so they survive a node failure. The next sender then repeats the last events, and
 //     relays drop the duplicates. A client that connects in between may count a notification twice.

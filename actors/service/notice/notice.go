@@ -8,8 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/jackc/pgx/v5"
-
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -18,8 +16,7 @@ import (
 
 const (
 	workers = 2
-	// pollInterval is how long an idle worker sleeps at least, unless it is woken. It then polls, because another node may
-	// have stored work and died before it woke its own workers.
+	// pollInterval is the least time between two searches for work that nobody has announced, such as that of a failed step.
 	pollInterval = 5 * time.Second
 	stepTimeout  = 30 * time.Second
 	askTimeout   = 3 * time.Second // timeout of a request to a community or a relay
@@ -31,13 +28,12 @@ type Config struct {
 	Node *cluster.Node
 	DB   *persistence.DB
 	Log  *slog.Logger // nil: no logs
-	// EnqueuePushes stores jobs for web push in a transaction; nil: web push is disabled.
-	EnqueuePushes func(ctx context.Context, tx pgx.Tx, list []persistence.Push) error
 }
 
 // Service creates notifications, and sends their events. Use Start to create one.
 type Service struct {
 	cfg         Config
+	wakeFinder  chan struct{}
 	wakeWorkers chan struct{}
 	wakeSender  chan struct{}
 	goroutines  sync.WaitGroup // the workers and the sender
@@ -51,22 +47,56 @@ type Service struct {
 // Start starts the workers and the sender of a node.
 func Start(cfg Config) *Service {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
-	s := &Service{cfg: cfg, wakeWorkers: make(chan struct{}, workers), wakeSender: make(chan struct{}, 1)}
+	s := &Service{cfg: cfg, wakeWorkers: make(chan struct{}, workers)}
+	s.wakeFinder, s.wakeSender = make(chan struct{}, 1), make(chan struct{}, 1)
 	s.running, s.stop = context.WithCancel(context.Background())
 	s.stepContext, s.cancelSteps = context.WithCancel(context.Background())
 	s.startSender()
+	s.goroutines.Go(func() { s.loop(s.wakeFinder, s.findWork) })
+	s.goroutines.Go(s.poll)
 	for range workers {
 		s.goroutines.Go(func() { s.loop(s.wakeWorkers, s.step) })
 	}
-	cfg.DB.OnNotificationWork(s.Wake)                // called when there may be new events or reviews
+	cfg.DB.OnNotificationWork(s.assign)
 	cfg.Node.OnView(func(cluster.View) { s.Wake() }) // on each change of the nodes: one that left may have unfinished work
 	return s
 }
 
-// Wake makes the workers and the sender search for work. It does not block.
-func (s *Service) Wake() {
-	wakeUp(s.wakeWorkers)
-	wakeUp(s.wakeSender)
+// Wake makes the Service search for work. It does not block.
+func (s *Service) Wake() { wakeUp(s.wakeFinder) }
+
+// poll has a random delay, which keeps the nodes from searching at the same time.
+func (s *Service) poll() {
+	wake := s.cfg.DB.UnlessIdle(func(context.Context) { s.Wake() })
+	for {
+		wake(s.running)
+		select {
+		case <-time.After(pollInterval + rand.N(pollInterval)):
+		case <-s.running.Done():
+			return
+		}
+	}
+}
+
+func (s *Service) findWork() (more bool) {
+	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
+	defer cancel()
+	if work, _ := s.cfg.DB.FindNotificationWork(persistence.InBackground(ctx)); work != (persistence.NotificationWork{}) { // the server reports an outage
+		s.assign(work)
+	}
+	return false
+}
+
+func (s *Service) assign(work persistence.NotificationWork) {
+	if work.ForWorkers {
+		wakeUp(s.wakeWorkers)
+	}
+	if work.ForSender {
+		wakeUp(s.wakeSender)
+	}
+	if !work.ForWorkers && !work.ForSender {
+		s.Wake()
+	}
 }
 
 // wakeUp wakes one of the goroutines that wait for the channel.
@@ -75,14 +105,6 @@ func wakeUp(wake chan<- struct{}) {
 	case wake <- struct{}{}:
 	default: // enough wake-ups are queued
 	}
-}
-
-// EnqueuePushes stores the web push jobs for the notification with this id. It is for notifications that other packages create.
-func (s *Service) EnqueuePushes(ctx context.Context, id protocol.AnyID) error {
-	if s.cfg.EnqueuePushes == nil {
-		return nil
-	}
-	return s.cfg.DB.PushNotification(ctx, id, s.cfg.EnqueuePushes)
 }
 
 // Stop waits for the running steps, at most stopTimeout, and ends all goroutines. Another node does the remaining work.
@@ -94,18 +116,16 @@ func (s *Service) Stop() {
 	s.cancelSteps()
 }
 
-// loop calls step until no work remains, then sleeps until it is woken or 5 to 10 s have passed, and repeats. The
-// random delay keeps the nodes from polling at the same time. loop returns when Stop is called.
+// loop waits until it is woken, and then calls step until no work remains. It returns when Stop is called.
 func (s *Service) loop(wake <-chan struct{}, step func() (more bool)) {
 	for {
-		for more := true; more && s.running.Err() == nil && s.cfg.Node.IsServing(); {
-			more = s.runStep(step)
-		}
 		select {
 		case <-wake:
-		case <-time.After(pollInterval + rand.N(pollInterval)):
 		case <-s.running.Done():
 			return
+		}
+		for more := true; more && s.running.Err() == nil && s.cfg.Node.IsServing(); {
+			more = s.runStep(step)
 		}
 	}
 }
@@ -138,7 +158,7 @@ func (s *Service) reviewNotifications(ctx context.Context) (more bool) {
 // notifyUsers creates a batch of notifications for one message. It reports whether the worker should continue at once.
 func (s *Service) notifyUsers(ctx context.Context) bool {
 	now := protocol.InstantOf(time.Now())
-	result, found, err := s.cfg.DB.NotifyStep(ctx, now, s.attendance(), s.cfg.EnqueuePushes)
+	result, found, err := s.cfg.DB.NotifyStep(ctx, now, s.attendance())
 	switch {
 	case err == nil:
 		if found {
@@ -164,8 +184,7 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	return true
 }
 
-// handleResult wakes the sender if there are new notifications. It also informs a channel if its message notified nobody
-// because no user has the level "all". For 30 seconds, the channel then stores no NoticeRow for messages without mentions.
+// handleResult wakes the sender if there are new notifications.
 func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 	if n := &r.Notice; !n.Deleted && n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers {
 		s.cfg.Node.Send(string(protocol.KindChannel), n.In.Channel.String(), &protocol.OnlyMentionsNotify{})

@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -193,7 +194,7 @@ func (c *crowd) online(context.Context, *persistence.Notice) (list []protocol.Us
 func (c *crowd) notifyAll() (items []protocol.AddedNotification, steps int) {
 	c.t.Helper()
 	for {
-		r, found, err := c.db.NotifyStep(c.t.Context(), now, c.attendance, nil)
+		r, found, err := c.db.NotifyStep(c.t.Context(), now, c.attendance)
 		if err != nil {
 			c.t.Fatal(err)
 		}
@@ -268,20 +269,21 @@ func TestNotifyAgain(t *testing.T) {
 	t.Parallel()
 	c := newCrowd(t)
 	id := c.send(testMessage{special: "channel"})
-	r, found, err := c.db.NotifyStep(t.Context(), now, c.attendance, nil)
+	r, found, err := c.db.NotifyStep(t.Context(), now, c.attendance)
 	if err != nil || !found {
 		t.Fatal(found, err)
 	}
-	failed := fmt.Errorf("for a test")
 	if _, err := c.db.Pool().Exec(t.Context(), `INSERT INTO push_subscription (id, user_id, endpoint, keys) SELECT gen_random_uuid(), id, id::text, '{}' FROM app_user`); err != nil {
 		t.Fatal(err)
 	}
 	if r.More {
-		// The second step fails after it has created notifications. The transaction must remove them.
-		_, _, err = c.db.NotifyStep(t.Context(), now, c.attendance, func(context.Context, pgx.Tx, []persistence.Push) error { return failed })
-		if err == nil {
-			t.Error("the error of the push function was ignored")
+		// The second step fails after it has created notifications, because there is no job queue yet.
+		if _, _, err = c.db.NotifyStep(t.Context(), now, c.attendance); err == nil {
+			t.Error("the pushes were skipped")
 		}
+	}
+	if err := jobs.Migrate(t.Context(), c.db); err != nil {
+		t.Fatal(err)
 	}
 	rest, _ := c.notifyAll()
 	all := len(r.Items) + len(rest)

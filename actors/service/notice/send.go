@@ -50,10 +50,10 @@ func (s *Service) sendStep() (more bool) {
 	more, err := s.cfg.DB.SendNotificationEvents(ctx, func(ctx context.Context, list []persistence.NotificationEvent) {
 		notifications = s.sendEvents(ctx, list)
 	})
-	if more && notifications < smallBatch {
+	if notifications > 0 && notifications < smallBatch {
 		time.Sleep(sendPause)
 	}
-	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // the workers already log outages
+	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // the server reports an outage
 		s.cfg.Log.Warn("cannot send notification events; they will be sent later", "error", err)
 	}
 	return more
@@ -82,12 +82,8 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 	}
 	for i := range list {
 		e := &list[i]
-		if e.Added != nil { // new notifications
-			users := make([]cluster.Key, len(e.Added.Items))
-			for i := range users {
-				users[i] = e.Added.Items[i].User
-			}
-			publish(users, e.Added)
+		if e.Added != nil {
+			publish(e.Added.Users(), e.Added)
 		}
 		for items := range slices.Chunk(e.NoLongerUnread, persistence.NoticeBatch) { // read, dismissed or deleted notifications
 			users := make([]cluster.Key, len(items))

@@ -5,7 +5,7 @@
 //
 //   - A subscription allows sending messages to one browser of a user. It has an endpoint, which is a secret URL of the
 //     push service, and the keys with which messages are encrypted.
-//   - A delivery sends one notification to one subscription.
+//   - A delivery sends one notification to one subscription. All alerts about a message (protocol.AlertID) share one job.
 //   - VAPID (RFC 8292) is the way in which an instance identifies itself to push services: by a pair of keys and a
 //     subject, which is the address of its operator.
 //   - A user is active while they are using a client of this server.
@@ -16,7 +16,7 @@
 //
 // # What it does not do
 //
-// It does not decide who is notified; package notice does. It has no queue: a job calls Deliver and retries after an error.
+// It does not decide who is notified; package persistence does. It has no queue: a job calls Deliver and retries after an error.
 // Calls and reports are the exceptions: they have no stored notification, so Ring and Report send once.
 //
 // # Decisions

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -56,4 +57,30 @@ func (l *deliveryLimits) start(user protocol.UserID, subscription protocol.AnyID
 			delete(l.running, user)
 		}
 	}, nil
+}
+
+// sendByUser serves several users at a time, and the browsers of each one by one. It returns what has failed, and one of the errors.
+func sendByUser[D any](deliveries []D, recipient func(*D) *persistence.Recipient, send func(*D) error) (failed []*D, err error) {
+	byUser := map[protocol.UserID][]*D{}
+	for i := range deliveries {
+		user := recipient(&deliveries[i]).Subscription.UserID
+		byUser[user] = append(byUser[user], &deliveries[i])
+	}
+	var mu sync.Mutex
+	var sends errgroup.Group
+	sends.SetLimit(maxSendsPerCall)
+	for _, own := range byUser {
+		sends.Go(func() (lastErr error) {
+			for _, d := range own {
+				if err := send(d); err != nil {
+					mu.Lock()
+					failed, lastErr = append(failed, d), err
+					mu.Unlock()
+				}
+			}
+			return lastErr
+		})
+	}
+	err = sends.Wait()
+	return failed, err
 }

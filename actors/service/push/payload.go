@@ -2,7 +2,10 @@ package push
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"time"
 
 	webpush "github.com/SherClockHolmes/webpush-go"
@@ -23,10 +26,11 @@ const (
 type payload struct {
 	Title string `json:"title"`
 	Body  string `json:"body"`
-	Tag   string `json:"tag"` // the id of the notification; a browser shows only one notification per tag
+	Tag   string `json:"tag"` // a browser shows only one notification per tag
 	Data  any    `json:"data"`
 
 	// These go to the push service in headers.
+	topic   string          // the push replaces a waiting one with the same topic
 	urgency webpush.Urgency // empty: normal
 	ttl     time.Duration   // how long the service stores the message for a browser that is offline; 0: defaultTTL
 }
@@ -68,7 +72,18 @@ func payloadOf(delivery *persistence.Delivery) payload {
 		delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message,
 		protocol.MarkReadToken(delivery.Subscription.ID, delivery.ID),
 	}
-	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click, urgency: urgencyOf(delivery)}
+	tag := delivery.ID // which Semaphore Chat also gives the notification of an open page
+	if delivery.Type == protocol.NoticeChannelMessage && delivery.Channel != nil {
+		tag = protocol.AnyID(*delivery.Channel)
+	}
+	return payload{Title: title, Body: body, Tag: tag.String(), Data: click, topic: topicOf(delivery), urgency: urgencyOf(delivery)}
+}
+
+// topicOf includes the type, so that small talk replaces no mention. The secret ID of the subscription keeps the push service from
+// learning who shares a conversation.
+func topicOf(d *persistence.Delivery) string {
+	hash := sha256.Sum256(fmt.Append(nil, d.Subscription.ID, d.Channel, d.Group, d.Type))
+	return base64.RawURLEncoding.EncodeToString(hash[:24]) // 32 characters are the most that RFC 8030 allows
 }
 
 // urgencyOf returns high urgency for mentions and direct messages. Only that wakes a sleeping Android phone.

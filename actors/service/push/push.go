@@ -169,10 +169,28 @@ func webpushKeys(k protocol.SubscriptionKeys) (keys webpush.Keys, valid bool) {
 // Retry after an error; a persistence.RetryLaterError says how long to wait.
 func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 	delivery, err := s.cfg.DB.PushDelivery(ctx, push.Notification, push.Subscription)
-	if err != nil {
+	if err != nil || delivery == nil { // nil: the notification was read or deleted
 		return err
 	}
-	if delivery == nil || doNotDisturb(&delivery.Recipient, time.Now()) { // nil: the notification was read or deleted
+	return s.deliver(ctx, delivery)
+}
+
+// DeliverAlerts is Deliver for all alerts about a message. It returns the subscriptions that should be tried again.
+func (s *Sender) DeliverAlerts(ctx context.Context, push persistence.AlertPush) (remaining []protocol.AnyID, err error) {
+	deliveries, err := s.cfg.DB.AlertDeliveries(ctx, push)
+	recipient := func(d *persistence.Delivery) *persistence.Recipient { return &d.Recipient }
+	failed, _ := sendByUser(deliveries, recipient, func(d *persistence.Delivery) error {
+		defer panics.Log(s.cfg.Log, "send the push for a message")
+		return s.deliver(ctx, d)
+	})
+	for _, d := range failed {
+		remaining = append(remaining, d.Subscription.ID)
+	}
+	return remaining, err
+}
+
+func (s *Sender) deliver(ctx context.Context, delivery *persistence.Delivery) error {
+	if doNotDisturb(&delivery.Recipient, time.Now()) {
 		return nil
 	}
 	if s.isActive(ctx, delivery.User) {
@@ -257,7 +275,7 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 	subscription := &webpush.Subscription{Endpoint: to.Endpoint, Keys: keys}
 	resp, err := webpush.SendNotificationWithContext(ctx, text, subscription, &webpush.Options{
 		Subscriber: strings.TrimPrefix(s.cfg.Keys.Subject, "mailto:"), // package webpush adds "mailto:" again
-		HTTPClient: s.client, RecordSize: recordSize,
+		HTTPClient: s.client, RecordSize: recordSize, Topic: p.topic,
 		TTL: int(cmp.Or(p.ttl, defaultTTL).Seconds()), Urgency: cmp.Or(p.urgency, webpush.UrgencyNormal),
 		VAPIDPublicKey: s.cfg.Keys.PublicKey, VAPIDPrivateKey: s.cfg.Keys.PrivateKey,
 	})

@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"sync"
 	"time"
 
 	webpush "github.com/SherClockHolmes/webpush-go"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -23,27 +21,12 @@ func (s *Sender) DeliverReminders(ctx context.Context, pushes []persistence.Remi
 	if err != nil {
 		return nil, err
 	}
-	byUser := map[protocol.UserID][]persistence.ReminderDelivery{} // sent one by one, to stay within maxConcurrentPerUser
-	for _, d := range deliveries {
-		byUser[d.Subscription.UserID] = append(byUser[d.Subscription.UserID], d)
+	recipient := func(d *persistence.ReminderDelivery) *persistence.Recipient { return &d.Recipient }
+	unsent, err := sendByUser(deliveries, recipient, func(d *persistence.ReminderDelivery) error { return s.remind(ctx, d) })
+	for _, d := range unsent {
+		failed = append(failed, persistence.ReminderPush{Reminder: d.ID, FiredAt: d.FiredAt, Subscription: d.Subscription.ID})
 	}
-	var mu sync.Mutex
-	var sends errgroup.Group
-	sends.SetLimit(maxSendsPerCall)
-	for _, own := range byUser {
-		sends.Go(func() (lastErr error) {
-			for _, d := range own {
-				if err := s.remind(ctx, &d); err != nil {
-					lastErr = err
-					mu.Lock()
-					failed = append(failed, persistence.ReminderPush{Reminder: d.ID, FiredAt: d.FiredAt, Subscription: d.Subscription.ID})
-					mu.Unlock()
-				}
-			}
-			return lastErr
-		})
-	}
-	if err := sends.Wait(); err != nil {
+	if err != nil {
 		s.cfg.Log.Info("some push notifications about reminders have failed", "count", len(failed), "error", err)
 	}
 	return failed, nil

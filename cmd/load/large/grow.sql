@@ -77,5 +77,7 @@ SELECT gen_random_uuid(), user_id, 'USER_MENTION', id, channel_id, author_id, no
 ) AS n;
 
 DROP TABLE meter.post, meter.read;
+INSERT INTO search_due (context_id) SELECT id FROM channel UNION ALL SELECT id FROM direct_message_group;
+
 RESET session_replication_role;
 ANALYZE

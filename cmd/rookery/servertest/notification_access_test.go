@@ -120,7 +120,7 @@ func TestKilledBetweenNotificationAndEvent(t *testing.T) {
 	if _, err := lock.Exec(ctx, `SELECT pg_advisory_xact_lock($1)`, int64(senderLock)); err != nil {
 		t.Fatal(err)
 	}
-	body := mentionBody(setup.General, "are you there", userMention("bob", id))
+	body := mentionBody(setup.General, "are you there", specialMention("channel"))
 	if err := first.api().WithToken(setup.Token).Call(ctx, "POST", "/api/messages", body, nil); err != nil {
 		t.Fatal(err)
 	}

@@ -60,7 +60,7 @@ func testCrashBeforeNotification(t *testing.T, crash func(t *testing.T, database
 	owner := first.api().WithToken(setup.Token)
 	var m load.Message
 	mentionBob := func(text string) map[string]any {
-		return mentionBody(setup.General, text, userMention("bob", id))
+		return mentionBody(setup.General, text, specialMention("channel"))
 	}
 	if err := owner.Call(ctx, "POST", "/api/messages", mentionBob("are you there"), &m); err != nil {
 		t.Fatal(err)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -32,6 +31,7 @@ type notificationTest struct {
 	nodes                    []*node
 	db                       *pgxpool.Pool
 	community, general       string
+	invite                   string
 	owner, alice, bob, carol *socketClient
 }
 
@@ -54,14 +54,15 @@ func TestNotifications(t *testing.T) {
 	expectCleanLogs(t, s.nodes...)
 }
 
-func newNotificationTest(t *testing.T, database string) *notificationTest {
+func newNotificationTest(t *testing.T, database string, args ...string) *notificationTest {
 	t.Helper()
-	nodes := startCluster(t, database, 2)
+	nodes := startCluster(t, database, 2, args...)
 	setup, err := nodes[0].api().Setup(within(t))
 	if err != nil {
 		t.Fatal(err)
 	}
 	s := &notificationTest{t: t, nodes: nodes, db: connectPool(t, database), community: setup.Community, general: setup.General}
+	s.invite = setup.Invite
 	s.owner = newSocketClient(t, "owner", setup.UserID, setup.Token, nodes[0])
 	for i, user := range []struct {
 		name   string
@@ -261,21 +262,4 @@ func (s *notificationTest) unfinishedNotice() {
 		s.t.Fatal(err)
 	}
 	s.bob.awaitNotification("are you here")
-}
-
-// TestDefaultNotificationLevel checks that the community's level applies at once, and that reading clears notifications.
-func TestDefaultNotificationLevel(t *testing.T) {
-	testenv.Part(t, "server")
-	t.Parallel()
-	s := newNotificationTest(t, pgtest.URL(t))
-	read := func(message string) {
-		s.bob.call("POST", "/api/read-receipts/mark-read", map[string]string{"lastReadMessageId": message, "channelId": s.general}, nil)
-	}
-	read(s.owner.send(mentionBody(s.general, "before the change", s.alice.mention()))) // bob's actor now knows his level
-	s.owner.call("PATCH", "/api/community/"+s.community, map[string]string{"defaultNotificationLevel": "all"}, nil)
-	s.owner.sendText(s.general, "by default")
-	n := s.bob.awaitNotification("by default")
-	read(n.MessageID)
-	s.bob.awaitEvent("notificationRead", n.NotificationID)
-	expectCleanLogs(t, s.nodes...)
 }

@@ -65,7 +65,7 @@ func (b *pushBrowser) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if data, _ := p["data"].(map[string]any); data["eventId"] == nil && r.Header.Get("TTL") != "86400" { // an event's ends at its start
 		b.t.Errorf("the TTL is %s, want 86400", r.Header.Get("TTL"))
 	}
-	p["urgency"] = r.Header.Get("Urgency")
+	p["urgency"], p["topic"] = r.Header.Get("Urgency"), r.Header.Get("Topic")
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.pushes = append(b.pushes, p)

@@ -19,7 +19,8 @@ var unrestored = []string{
 	// Records of what has happened
 	"audit_entry", "moderation_log", "member_join", "ended_name", "newcomer", "channel.private_periods", "channel.opened_at",
 	// Bookkeeping
-	"actor_lease", "change_mark", "done_command", "untold_change", "search_changed", "search_segment", "search_shard", "snowflake",
+	"actor_lease", "change_mark", "done_command", "untold_change", "snowflake",
+	"search_changed", "search_due", "search_segment", "search_shard",
 	// Inboxes are not reset
 	"notification", "notification_review", "notification_event", "staff_message",
 	// Derived, and incomplete in a scene

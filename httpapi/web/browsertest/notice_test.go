@@ -91,6 +91,20 @@ func TestDefaultNotificationLevel(t *testing.T) {
 	oskar.Click("Notifications")
 	oskar.See("Default (all messages)")
 	bea.Post(bea.PathOf("general"), "Is the kettle on?")
+	bea.Go(bea.PathOf("general"))
+	mention(bea, "oskar", "Tea is ready")
+	oskar.Until(`document.title.startsWith("(1) ")`)
+
+	// With a level of his own, the messages are in the inbox, but take one row and don't count.
+	webtest.Ask[any](oskar, "PUT", "/api/notifications/settings", map[string]string{"defaultChannelLevel": "all"})
+	for n := range 60 {
+		bea.Post(bea.PathOf("general"), fmt.Sprint("lol ", n))
+	}
+	oskar.Go("/inbox")
+	oskar.See("Tea is ready")
+	oskar.Click("All")
+	oskar.See("lol 59")
+	oskar.SeeNot("lol 58")
 	oskar.Until(`document.title.startsWith("(1) ")`)
 
 	oskar.Go("/settings/notifications")

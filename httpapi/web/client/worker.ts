@@ -40,6 +40,7 @@ interface Push {
   tag: string;
   data: {
     type?: string;
+    notificationId?: string;
     communityId?: string;
     channelId?: string | null;
     directMessageGroupId?: string | null;
@@ -113,7 +114,7 @@ async function showMessage({ title, body, tag: id, data }: Push) {
   const conversation = data.type !== "REMINDER" && data.messageId && (data.channelId ?? data.directMessageGroupId);
   const tag = conversation || id;
   const earlier = await worker.registration.getNotifications({ tag });
-  const ids = [...new Set([...earlier.flatMap((one) => one.data?.ids ?? []), id])].slice(-99);
+  const ids = [...new Set([...earlier.flatMap((one) => one.data?.ids ?? []), data.notificationId ?? id])].slice(-99);
   for (const one of earlier) one.close(); // Safari doesn't replace by tag, and other browsers would do it silently
   await worker.registration.showNotification(ids.length > 1 ? `${title} (${ids.length})` : title, {
     body,

@@ -6,6 +6,7 @@ import { conversationOf } from "../state/conversation";
 import { unreadItems } from "../state/notification";
 import { unreadReminders } from "../state/saved";
 import { isSilenced } from "../state/silence";
+import { peekUnread, unreadKnown } from "../state/unread";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { recall, remember } from "../wire/memory";
@@ -73,13 +74,16 @@ export async function showOnDesktop(title: string, body: string, tag: string, pa
 }
 
 /** Closes the device's notifications about conversations and reminders that have been read, here or elsewhere. */
-export async function closeRead() {
+export async function closeRead(justRead?: string) {
   if (desktopNotifications?.permission !== "granted") return;
+  await unreadKnown;
   const open = (await (await serviceWorker?.getRegistration())?.getNotifications()) ?? [];
   const unread = new Set(unreadItems.peek()?.map((item) => conversationOf(item).id));
   const isRead = ({ tag, data }: (typeof open)[number]) =>
     tag.startsWith("reminder-")
       ? unreadReminders.peek()?.every((id) => !tag.includes(id))
-      : data?.conversation && !unread.has(data.conversation);
+      : data?.conversation &&
+        !unread.has(data.conversation) &&
+        (data.conversation === justRead || !peekUnread(data.conversation).messages);
   for (const one of open) if (isRead(one)) one.close();
 }

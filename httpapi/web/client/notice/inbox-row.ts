@@ -8,11 +8,15 @@ export interface InboxRow {
 
 const weightOf = (notice: ShownNotification) => (notice.read ? 0 : notice.type === "THREAD_REPLY" ? 1 : 2);
 
-/** Makes one row of all notifications from a thread. Both lists have the newest first. */
+/** What the notifications of a row share: a thread, or the channel of plain messages. */
+export const rowKey = (notice: ShownNotification) =>
+  notice.parentMessageId ?? (notice.type === "CHANNEL_MESSAGE" ? notice.channelId : null) ?? notice.id;
+
+/** Both lists have the newest first. */
 export function inboxRows(notices: readonly ShownNotification[]): InboxRow[] {
   const rows = new Map<string, InboxRow>();
   for (const notice of notices) {
-    const key = notice.parentMessageId ?? notice.id;
+    const key = rowKey(notice);
     const row = rows.get(key) ?? { notice, all: [] };
     row.all.push(notice);
     if (weightOf(notice) > weightOf(row.notice)) row.notice = notice;

@@ -10,6 +10,7 @@ import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { toastFailure } from "../parts/toast";
 import type { ShownNotification } from "../sdk/types";
+import { isForUser, unreadItems } from "../state/notification";
 import { go } from "../state/route";
 import { unreadInInbox } from "../state/saved";
 import { staffMessages } from "../state/staff-message";
@@ -17,8 +18,8 @@ import { text } from "../text";
 import { day, startOfDay } from "../text/format";
 import * as css from "./inbox.module.css";
 import type { InboxRow } from "./inbox-row";
-import { inboxRows } from "./inbox-row";
-import { complete, failure, followInbox, loadMore, loadNewest, markAllRead, notifications } from "./list";
+import { inboxRows, rowKey } from "./inbox-row";
+import { complete, failure, followInbox, loadMore, loadNewest, markAllRead, notifications as loaded } from "./list";
 import { NoticeRow } from "./notice-row";
 import { QuietHours } from "./quiet-hours";
 import { Reminders } from "./reminders";
@@ -29,15 +30,14 @@ type Filter = "forYou" | "threads" | "all";
 
 /** Which notifications each filter shows. */
 const filters: Record<Filter, (notice: ShownNotification) => boolean> = {
-  forYou: ({ type }) => type !== "CHANNEL_MESSAGE",
+  forYou: isForUser,
   threads: ({ type, parentMessageId }) => type === "THREAD_REPLY" || !!parentMessageId,
   all: () => true,
 };
 
 /** The inbox: all notifications of the user, by day. */
 export function Inbox() {
-  const [chosenFilter, setChosenFilter] = useState<Filter>();
-  const filter = chosenFilter ?? firstFilter();
+  const [filter, setFilter] = useState<Filter>("forYou");
   const hasSections = filter !== "threads";
   useEffect(followInbox, []);
   return (
@@ -47,7 +47,7 @@ export function Inbox() {
           <Icon of={InboxIcon} />
           {text.notice.inbox}
         </h1>
-        {unreadInInbox.value > 0 && (
+        {(unreadInInbox.value > 0 || !!unreadItems.value?.length) && (
           <Button kind="quiet" size="small" icon={CheckCheck} onClick={() => markAllRead().catch(toastFailure)}>
             {text.notice.allRead}
           </Button>
@@ -61,12 +61,12 @@ export function Inbox() {
               label={text.notice.kind}
               value={filter}
               options={(Object.keys(filters) as Filter[]).map((value) => ({ value, name: text.notice.kinds[value] }))}
-              onChange={setChosenFilter}
+              onChange={setFilter}
             />
             <StaffMessages isHidden={!hasSections} />
             <Reminders isHidden={!hasSections} />
             <List
-              of={notifications.value?.filter(filters[filter])}
+              of={loaded.value?.filter(filters[filter])}
               isAlone={!hasSections || !(reminders.value?.length || staffMessages.value?.length)}
             />
           </div>
@@ -75,12 +75,6 @@ export function Inbox() {
       </div>
     </>
   );
-}
-
-/** The first filter. It must show an unread notification if there is one, because the badge counts all of them. */
-function firstFilter(): Filter {
-  const unread = notifications.value?.filter(({ read }) => !read) ?? [];
-  return unread.length > 0 && !unread.some(filters.forYou) ? "all" : "forYou";
 }
 
 /** The list of notifications, or why there is none. */
@@ -100,7 +94,7 @@ function List({ of: notifications, isAlone }: { of: ShownNotification[] | undefi
       {[...byDay(inboxRows(notifications))].map(([date, sameDay]) => (
         <Day key={date} rows={sameDay} />
       ))}
-      <LoadMore key={notifications.length} />
+      <LoadMore key={loaded.value?.length} />
     </>
   );
 }
@@ -118,7 +112,7 @@ function byDay(rows: InboxRow[]): Map<string, InboxRow[]> {
 
 function Day({ rows }: { rows: InboxRow[] }) {
   const at = rows[0]?.notice.createdAt ?? "";
-  const unread = rows.flatMap(({ all }) => all).filter(({ read }) => !read).length;
+  const unread = rows.flatMap(({ all }) => all).filter((notice) => !notice.read && isForUser(notice)).length;
   return (
     <section>
       <h2 class={css.day}>
@@ -127,7 +121,7 @@ function Day({ rows }: { rows: InboxRow[] }) {
       </h2>
       <ul class={css.card} {...useKeptFocus<HTMLUListElement>()}>
         {rows.map((row) => (
-          <MessageBoundary key={row.notice.parentMessageId ?? row.notice.id} resetOn={row.notice}>
+          <MessageBoundary key={rowKey(row.notice)} resetOn={row.notice}>
             <NoticeRow row={row} />
           </MessageBoundary>
         ))}

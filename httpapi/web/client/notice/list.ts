@@ -112,6 +112,7 @@ async function removeDeleted() {
 const removeDeletedSoon = throttled(() => void removeDeleted(), 250, 2000);
 
 on("newNotification", (notice) => {
+  if (notice.transient) return;
   arrivals?.push(notice);
   addNotification(notice);
 });

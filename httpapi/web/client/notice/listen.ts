@@ -1,8 +1,10 @@
+import { effect } from "@preact/signals";
 import { isLogoutPending, phase } from "../state/me";
 import { isBeingRead, unreadItems } from "../state/notification";
 import { go, route } from "../state/route";
 import { readReminderAt, unreadReminders } from "../state/saved";
 import { onUnreadStaffMessage } from "../state/staff-message";
+import { endInView, isAttentive } from "../state/unread";
 import { on, onResync } from "../wire/connection";
 import { desktopNotifications, serviceWorker } from "../wire/secure";
 import { alertUser, closeRead } from "./alert";
@@ -18,6 +20,8 @@ export function listenForNotifications() {
     if (!notice.read && !isBeingRead(notice)) void alertUser(notice);
   });
   unreadItems.follow(() => void closeRead());
+  on("readReceiptUpdated", ({ channelId }) => void (channelId && closeRead(channelId)));
+  effect(() => void (isAttentive.value && closeRead(endInView.value)));
   on("reminderFired", (reminder) => void alertOfReminder(reminder));
   unreadReminders.follow(() => void closeRead());
   route.subscribe((opened) => void readReminderAt(opened));

@@ -7,9 +7,10 @@ import { toastFailure } from "../parts/toast";
 import type { ShownNotification } from "../sdk/types";
 import { distinctNameOf } from "../state/channel-name";
 import { communityOf } from "../state/community";
+import { conversationOf } from "../state/conversation";
 import { nameIn } from "../state/nickname";
 import { go } from "../state/route";
-import { markThreadRead } from "../state/unread";
+import { markConversationRead, markThreadRead } from "../state/unread";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { clock, moment } from "../text/format";
@@ -30,7 +31,7 @@ const icons: Record<ShownNotification["type"], IconNode> = {
   THREAD_REPLY: Reply,
 };
 
-/** A row of the inbox: one notification, or all of a thread. A click opens the message that it shows. */
+/** A row of the inbox: one notification, or all of a thread or a busy channel. A click opens the message that it shows. */
 export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
   const author = userOf(notice.authorId) ?? notice.author;
   const channelName = distinctNameOf(notice.channelId);
@@ -39,13 +40,16 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
   const where = [communityOf(notice.communityId ?? "")?.name, channelName && `#${channelName}`, threadName]
     .filter(Boolean)
     .join(" › ");
-  const markRead = () =>
-    notice.read ? undefined : threadId ? markThreadRead(threadId) : markNoticeRead(notice.id).catch(toastFailure);
+  const markRead = () => {
+    if (notice.read) return;
+    if (threadId) return markThreadRead(threadId);
+    return (all.length > 1 ? markConversationRead(conversationOf(notice)) : markNoticeRead(notice.id)).catch(toastFailure);
+  };
   const dismissAll = async () => {
     for (const { id } of all) await patiently(() => dismiss(id));
   };
   const open = (event: MouseEvent) => {
-    void markRead();
+    if (threadId || all.length === 1) void markRead(); // opening a channel reads its messages
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
     event.preventDefault();
     go(pathOfNotification(notice));
@@ -63,7 +67,7 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
           <span>
             {rich((slot) => notificationTitle(notice.type, slot(<b>{nameIn(notice.communityId, author)}</b>)))}
           </span>
-          {all.length > 1 && <small>{text.chat.replyCount(all.length)}</small>}
+          {threadId && all.length > 1 && <small>{text.chat.replyCount(all.length)}</small>}
         </span>
         {where && <small class={css.where}>{where}</small>}
         {notice.message && (

@@ -6222,6 +6222,8 @@ export interface NewNotification {
   read: boolean;
   /** if the thread or post has a name */
   threadName?: string;
+  /** Marks a message that notifies only because of its community's default level. It's in no list or count, so notificationRead follows at once. */
+  transient?: boolean;
   /** as in a Notification */
   type: string;
 }

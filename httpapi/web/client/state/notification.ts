@@ -43,8 +43,11 @@ unreadItems.follow();
 
 onInitialData(({ notifications }) => unreadItems.fill(notifications.unreadItems));
 
-/** How many notifications the user has not read. */
-export const unreadNotifications = computed(() => unreadItems.value?.length ?? 0);
+/** Whether a notification is addressed to the user. Only those count in red. */
+export const isForUser = ({ type }: Pick<UnreadItem, "type">) => type !== "CHANNEL_MESSAGE";
+
+/** How many of those the user has not read. */
+export const unreadNotifications = computed(() => unreadItems.value?.filter(isForUser).length ?? 0);
 
 const mentionTypes = new Set(["USER_MENTION", "SPECIAL_MENTION", "DIRECT_MESSAGE"]);
 
@@ -130,7 +133,8 @@ export function isLookedAt({ id }: Pick<Conversation, "id">): boolean {
 export const isBeingRead = (notice: NewNotification) =>
   isLookedAt({ id: notice.channelId ?? notice.directMessageGroupId ?? "" });
 
-on("newNotification", ({ notificationId: id, type, channelId, directMessageGroupId, parentMessageId }) => {
+on("newNotification", ({ notificationId: id, type, channelId, directMessageGroupId, parentMessageId, transient }) => {
+  if (transient) return;
   const added = { id, type, channelId, directMessageGroupId, parentMessageId };
   unreadItems.change((items) => withinLimit([added, ...items.filter((item) => item.id !== id)]));
 });

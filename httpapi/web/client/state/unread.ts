@@ -343,7 +343,7 @@ on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {
 });
 
 on("newNotification", (notice) => {
-  const isRead = !notice.parentMessageId && isReadAtOnce(conversationOf(notice).id);
+  const isRead = !notice.transient && !notice.parentMessageId && isReadAtOnce(conversationOf(notice).id);
   if (!isRead) return;
   removeUnread(({ id }) => id === notice.notificationId);
   sendMarksSoon(); // the other devices show the notification until then

@@ -1,0 +1,146 @@
+package persistence
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// maxNotifiedAtOnce keeps short the transactions that senders wait for.
+const maxNotifiedAtOnce = 20
+
+// NotifyRow makes the notifications of a message in the transaction that stores it. It finds the members of a group, the followers
+// of a thread and directly mentioned users; other mentions in a channel need a NoticeRow. If they are too many, it stores one.
+type NotifyRow struct {
+	Message   protocol.MessageID
+	In        protocol.Place
+	Listeners *Listeners // of the channel; nil: unknown
+	IsRepeat  bool       // only read the notifications that exist
+
+	Result Notified // set before the commit
+}
+
+// Notified is the result of a NotifyRow.
+type Notified struct {
+	Notice     Notice
+	IsDeferred bool     // NotifyStep does everything, including alerts
+	Queues     []string // for AnnounceJobs
+	stored     []storedNotification
+}
+
+type storedNotification struct {
+	protocol.AddedNotification
+	Message  protocol.MessageID `json:"m"`
+	IsUnread bool               `json:"r"`
+}
+
+// notifyAtOnce returns one row for each message. The first one has the notifications of all, including those that an earlier
+// attempt has stored.
+var notifyAtOnce = forChannelsAndGroups(func(column string) *Statement {
+	isGroup, limit := strconv.FormatBool(column != "channel_id"), strconv.Itoa(maxNotifiedAtOnce)
+	decide := arguments{
+		"$1": "x.message_id", "$3": "x.direct_message_group_id", "$4": "x.parent_message_id", "$5": "x.author_id",
+		"$8": "x.mentioned", "$19": "x.mentioned", "$14": "x.sent_at", "$15": "x.seq",
+	}.fill(decideTypes(`unnest(x.candidates) AS batch (user_id)`, isGroup))
+	return newStatement(Statement{
+		Name:  "notify by " + column,
+		Stage: 3, // after messages and replies
+		SQL: `
+	WITH x AS MATERIALIZED (
+		SELECT asked.i - 1 AS i, about.has_level_all OR cardinality(found.users) > ` + limit + ` AS is_deferred,
+			NOT asked.is_repeat AND NOT about.deleted AS is_due, asked.may_push, found.users AS candidates, about.*
+		FROM unnest($1::uuid[], $2::boolean[], $3::boolean[], $4::boolean[], $5::text[]) WITH ORDINALITY
+			AS asked (message_id, is_repeat, lacks_chosen, may_push, chosen, i),
+		LATERAL (` + selectNotice(`(SELECT asked.message_id, NULL::uuid AS after_user, 0::smallint AS broadcast_pass) AS n`,
+			`NOT `+isGroup+` AND asked.lacks_chosen AND `+hasChosenAll) + ` OFFSET 0) AS about,
+		LATERAL (SELECT ARRAY (
+			SELECT unnest(about.mentioned || asked.chosen::uuid[])
+			UNION SELECT user_id FROM direct_message_group_member WHERE ` + isGroup + ` AND group_id = about.direct_message_group_id
+			UNION (SELECT user_id FROM thread_subscriber WHERE NOT ` + isGroup + ` AND parent_message_id = about.parent_message_id
+				ORDER BY user_id LIMIT ` + limit + ` + 1)
+		) AS users OFFSET 0) AS found
+	), deferred AS (
+		INSERT INTO notice (message_id) SELECT message_id FROM x WHERE is_due AND is_deferred ON CONFLICT (message_id) DO NOTHING
+	), decided AS (
+		SELECT d.* FROM x, LATERAL (` + decide + `) AS d WHERE x.is_due AND NOT x.is_deferred
+	), ` + storeDecided(`SELECT message_id FROM x
+		WHERE NOT `+isGroup+` AND is_due AND NOT is_deferred AND may_push AND parent_message_id IS NULL AND `+alertsMayPush) + `
+	SELECT CASE WHEN row_number() OVER () = 1 THEN (
+		SELECT json_agg(json_build_object('m', message_id, 'n', id, 'u', user_id, 't', type, 'r', NOT is_read)) FROM (
+			SELECT message_id, id, user_id, type, read AS is_read FROM added
+			UNION ALL SELECT n.* FROM x, LATERAL (
+				SELECT message_id, id, user_id, type, read OR dismissed FROM notification WHERE message_id = x.message_id
+				LIMIT ` + strconv.Itoa(protocol.MaxNotifiedByDefault) + `) AS n
+		) AS stored) END, ARRAY (SELECT DISTINCT queue FROM pushed), x.*
+	FROM x`,
+		Args: notifyArgs,
+		Scan: scanNotified,
+	})
+})
+
+func notifyArgs(rows []Row) []any {
+	return []any{
+		Column(rows, func(r *NotifyRow) protocol.MessageID { return r.Message }),
+		Column(rows, func(r *NotifyRow) bool { return r.IsRepeat }),
+		Column(rows, func(r *NotifyRow) bool { return r.Listeners == nil || r.Listeners.IsIncomplete }),
+		Column(rows, func(r *NotifyRow) bool { return r.Listeners == nil || r.Listeners.MayPush }),
+		Column(rows, func(r *NotifyRow) string {
+			var chosen []string
+			for _, user := range protocol.ValueOr(r.Listeners, Listeners{}).Chosen {
+				chosen = append(chosen, user.String())
+			}
+			return "{" + strings.Join(chosen, ",") + "}"
+		}),
+	}
+}
+
+func scanNotified(rows []Row, result pgx.Rows) error {
+	byMessage := map[protocol.MessageID][]storedNotification{}
+	for result.Next() {
+		var all []storedNotification
+		var i int
+		var n Notified
+		if err := result.Scan(append([]any{&all, &n.Queues, &i, &n.IsDeferred, nil, nil, nil}, fieldPointers(&n.Notice)...)...); err != nil {
+			return err
+		}
+		for _, stored := range all {
+			byMessage[stored.Message] = append(byMessage[stored.Message], stored)
+		}
+		n.stored = byMessage[n.Notice.Message]
+		rows[i].(*NotifyRow).Result = n
+	}
+	return result.Err()
+}
+
+// Statement implements Row.
+func (r *NotifyRow) Statement() *Statement { return notifyAtOnce.forPlace(r.In) }
+
+// Items returns the unread notifications, and an alert for each other listener. listeners may be nil.
+func (n *Notified) Items(listeners *Listeners) []protocol.AddedNotification {
+	if n.IsDeferred || n.Notice.Deleted || n.Notice.Message.IsZero() {
+		return nil
+	}
+	var alerted []Listener
+	if listeners != nil {
+		alerted = listeners.Alerted
+	}
+	items := make([]protocol.AddedNotification, 0, len(n.stored)+len(alerted))
+	for _, stored := range n.stored {
+		if stored.IsUnread {
+			items = append(items, stored.AddedNotification)
+		}
+	}
+	author := protocol.ValueOr(n.Notice.Author, protocol.UserID{})
+	for _, l := range alerted {
+		hasRow := slices.ContainsFunc(n.stored, func(stored storedNotification) bool { return stored.User == l.User })
+		if !hasRow && l.User != author && !slices.Contains(l.Blocked, author) {
+			id := protocol.AlertID(n.Notice.Message, l.User)
+			items = append(items, protocol.AddedNotification{User: l.User, ID: id, Type: protocol.NoticeChannelMessage})
+		}
+	}
+	return items
+}

@@ -1,0 +1,134 @@
+package persistence
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// The jobs of package jobs that SQL enqueues. Their arguments are a Push and an AlertPush.
+const (
+	PushQueue, PushKind   = "push", "push.deliver"
+	AlertQueue, AlertKind = "alert", "alert.deliver"
+)
+
+// enqueuePushes returns a query that enqueues a Push for each subscription of the users of some notifications.
+func enqueuePushes(notifications string) string {
+	return `SELECT enqueue_push('` + PushQueue + `', '` + PushKind + `', jsonb_build_object('n', n.id, 's', s.id)) AS queue
+		FROM ` + notifications + ` n, LATERAL (SELECT id FROM push_subscription WHERE user_id = n.user_id OFFSET 0) AS s WHERE NOT n.read`
+}
+
+var (
+	// announceJobs sends the notification for which the job queue listens.
+	announceJobs = query(`
+		SELECT pg_notify('` + JobSchema + `.river_insert', json_build_object('queue', queue)::text)
+		FROM unnest($1::text[]) AS queue, set_config('synchronous_commit', 'off', true)`)
+
+	// selectDelivery returns a Delivery of the notification $1 to the subscription $2, if the user may still read it.
+	selectDelivery = query(`
+		WITH readable AS (
+			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
+				a.username, coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name) AS display_name,
+				m.spans, n.created_at, m.id AS message_id
+			FROM notification n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
+			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
+			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
+			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL AND ` + conversationReadable + `))
+		)
+		SELECT n.*, ` + recipientColumns + `
+		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id
+		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id
+		WHERE ` + acceptsPushes("n.user_id", "n.community_id", "n.channel_id", "n.direct_message_group_id"))
+
+	// selectAlertDeliveries is selectDelivery for the alerts about the message $1, as far as they are unread. A retry has the
+	// subscriptions $2, and gives way to a later message.
+	selectAlertDeliveries = query(`
+		SELECT NULL::uuid, d.user_id, 'CHANNEL_MESSAGE', x.channel_id, NULL::uuid, x.community_id, x.name,
+			a.username, coalesce(` + nicknameOf("a.id", "x.community_id") + `, a.display_name), m.spans, m.sent_at, m.id,
+			` + recipientColumns + `
+		FROM message m
+		CROSS JOIN LATERAL (SELECT ` + channelTerms + ` FROM channel c WHERE c.id = m.channel_id AND c.deleted_at IS NULL
+			AND ` + isLiveCommunity("c.community_id") + ` AND ` + defaultLevelIn("c.community_id") + ` = 'all' OFFSET 0) AS x
+		CROSS JOIN LATERAL ` + senderOf("m.author_id", "m.id") + ` AS a
+		CROSS JOIN LATERAL (` + arguments{"$1": "m.id", "$5": "m.author_id"}.fill(decideTypes(`(
+			SELECT user_id FROM membership h WHERE community_id = $6
+				AND `+RowExists(`FROM push_subscription s WHERE s.user_id = h.user_id`)+`
+				AND NOT `+RowExists(`FROM read_receipt r WHERE r.user_id = h.user_id AND r.channel_id = $2 AND r.last_read_seq >= m.seq`)+`
+			OFFSET 0) AS batch`, "false")) + ` OFFSET 0) AS d
+		JOIN push_subscription s ON s.user_id = d.user_id AND coalesce(s.id = ANY ($2::uuid[]), true)
+		LEFT JOIN user_notification_settings t ON t.user_id = d.user_id
+		WHERE m.id = $1 AND m.deleted_at IS NULL AND d.type = '` + alertType + `'
+			AND ` + acceptsPushes("d.user_id", "x.community_id", "x.channel_id", "NULL::uuid") + `
+			AND ($2::uuid[] IS NULL OR NOT ` + RowExists(`FROM message later WHERE later.channel_id = m.channel_id AND later.seq > m.seq
+				AND later.parent_message_id IS NULL AND later.deleted_at IS NULL AND later.extra IS NULL`) + `)`)
+)
+
+// AnnounceJobs wakes the workers of the queues to which SQL has added jobs, or else they poll. It doesn't block. A NOTIFY in the
+// transaction itself would make the commits of all nodes wait for each other.
+func (db *DB) AnnounceJobs(queues ...string) {
+	for _, queue := range queues {
+		go func() { _, _, _ = db.jobAnnouncements.get(context.Background(), queue) }()
+	}
+}
+
+func (db *DB) announceJobs(ctx context.Context, queues []string) (map[string]struct{}, error) {
+	_, err := db.pool.Exec(ctx, announceJobs, queues)
+	return nil, err
+}
+
+// Delivery is a notification that must be sent to one push subscription.
+type Delivery struct {
+	ID                protocol.AnyID // of the notification
+	User              protocol.UserID
+	Type              string
+	Channel           *protocol.ChannelID
+	Group             *protocol.GroupID
+	Community         *protocol.CommunityID
+	ChannelName       *string
+	AuthorName        string  // username
+	AuthorDisplayName *string // or the nickname in the community
+	Spans             []byte  // JSON; nil if Message is nil
+	At                protocol.Instant
+	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
+	Recipient
+}
+
+// PushDelivery reads everything that a delivery needs. It returns nil if the user has read or dismissed the notification or
+// lost access to the message, if the notification, the message or the subscription was deleted, or if the user wants no
+// pushes from there now.
+func (db *DB) PushDelivery(ctx context.Context, notification, subscription protocol.AnyID) (*Delivery, error) {
+	return readRowOrNil(ctx, db, "read delivery", scanStruct[Delivery], selectDelivery, notification, subscription)
+}
+
+// AlertPush identifies the deliveries of a message's alerts; see protocol.AlertID.
+type AlertPush struct {
+	Message       protocol.MessageID `json:"m"`
+	Subscriptions []protocol.AnyID   `json:"s,omitempty"` // nil: all
+}
+
+// AlertDeliveries is PushDelivery for an AlertPush.
+func (db *DB) AlertDeliveries(ctx context.Context, push AlertPush) (list []Delivery, err error) {
+	b := &pgx.Batch{}
+	b.Queue(useGenericIndexPlan)
+	queueList(b, &list, scanStruct[Delivery], selectAlertDeliveries, push.Message, push.Subscriptions)
+	err = db.pool.SendBatch(ctx, b).Close()
+	for i := range list {
+		list[i].ID = protocol.AlertID(push.Message, list[i].User)
+	}
+	return list, TranslateError(err, "read deliveries of alerts")
+}
+
+// Push identifies a delivery: a notification and the subscription that must receive it.
+type Push struct {
+	Notification protocol.AnyID `json:"n"`
+	Subscription protocol.AnyID `json:"s"`
+}
+
+// RetryLaterError means that a delivery was not tried yet, and must be tried once the duration After has passed.
+type RetryLaterError struct{ After time.Duration }
+
+func (e *RetryLaterError) Error() string { return fmt.Sprintf("to be delivered in %s", e.After) }
