@@ -2,25 +2,37 @@ package persistence
 
 import (
 	"context"
+	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 )
 
-// Each node polls for a dozen things. While no node uses the database for anything else, their answers can only change with time.
+// Each node polls for a dozen rare things. One statement, that of Pulse, says whether it's worth it.
 
 const (
-	// idlePollInterval covers what changes with time, and other programs.
+	// idlePollInterval covers what signsOfWork doesn't.
 	idlePollInterval = time.Minute
 	// takeOverPeriod is how long the work of a node that has ended may take to become due, such as a claim that must expire.
 	takeOverPeriod = 30 * time.Second
 )
 
+// signsOfWork is an SQL expression: empty if a poll may find work, and otherwise a text that changes with what polls read.
+var signsOfWork = `CASE WHEN ` + keysAreExposed + ` OR EXISTS (SELECT FROM untold_change) OR EXISTS (SELECT FROM voice_room)
+		OR EXISTS (SELECT FROM import_task WHERE state IN ('CHECKING', 'IMPORTING')) OR EXISTS (SELECT FROM notice)
+		OR EXISTS (SELECT FROM notification_review) OR EXISTS (SELECT FROM notification_event) THEN ''
+	ELSE concat(` + keyID + `, (SELECT xmin FROM email_settings), (SELECT id FROM file ORDER BY id DESC LIMIT 1)) END`
+
 // activity says whether anything happens.
 type activity struct {
-	own, foreign atomic.Uint64 // rise when this node or another one uses the database
-	nodesChanged atomic.Pointer[time.Time]
+	uses   atomic.Uint64 // of the pool, by anything but routine
+	workAt atomic.Pointer[time.Time]
+
+	// For Pulse.
+	usesAtPulse uint64
+	pulsedAt    time.Time
+	signs       string
 }
 
 type backgroundKey struct{}
@@ -33,24 +45,75 @@ func InBackground(ctx context.Context) context.Context {
 // countUse is the pool's PrepareConn.
 func (a *activity) countUse(ctx context.Context, _ *pgx.Conn) (bool, error) {
 	if ctx.Value(backgroundKey{}) == nil {
-		a.own.Add(1)
+		a.uses.Add(1)
 	}
 	return true, nil
 }
 
-// ExpectLeftovers keeps polls running for a while. Call it when a node has started or ended.
-func (db *DB) ExpectLeftovers() { db.activity.nodesChanged.Store(new(time.Now())) }
+// ExpectWork keeps polls running for a while. Call it when a node has started or ended.
+func (db *DB) ExpectWork() { db.activity.workAt.Store(new(time.Now())) }
 
-// UnlessIdle returns a function that calls poll if anything has happened since its last call, and otherwise once a minute.
+// UnlessIdle returns a function that calls poll if there were signs of work lately, and otherwise once a minute.
 // Calls must not overlap.
 func (db *DB) UnlessIdle(poll func(context.Context)) func(context.Context) {
-	var seen uint64
 	var polledAt time.Time
 	return func(ctx context.Context) {
-		current := db.activity.own.Load() + db.activity.foreign.Load()
-		if current != seen || time.Since(polledAt) >= idlePollInterval || time.Since(*db.activity.nodesChanged.Load()) < takeOverPeriod {
-			seen, polledAt = current, time.Now()
+		if time.Since(polledAt) >= idlePollInterval || time.Since(*db.activity.workAt.Load()) < takeOverPeriod {
+			polledAt = time.Now()
 			poll(InBackground(ctx))
 		}
 	}
+}
+
+var (
+	selectAnyNewNotification = query(`SELECT EXISTS (SELECT FROM notification WHERE created_at > now() - interval '2 hours')`)
+	selectAnyNewFile         = query(`
+		SELECT EXISTS (SELECT FROM file WHERE uploaded_at > now() - interval '2 days' AND deleted_at IS NULL AND size > 0)`)
+)
+
+// HasNewNotifications looks back two periods of an hourly task.
+func (db *DB) HasNewNotifications(ctx context.Context) (bool, error) {
+	found, err := listByIndex(ctx, db, "look for new notifications", pgx.RowTo[bool], selectAnyNewNotification)
+	return slices.Contains(found, true), err
+}
+
+// HasNewFiles looks back two periods of a daily task.
+func (db *DB) HasNewFiles(ctx context.Context) (bool, error) {
+	found, err := listByIndex(ctx, db, "look for new files", pgx.RowTo[bool], selectAnyNewFile)
+	return slices.Contains(found, true), err
+}
+
+var renewAndLook = query(`
+	WITH renewed AS (` + renewRegistration + ` RETURNING 1) SELECT EXISTS (SELECT FROM renewed), ` + dataLossCount + `, ` + signsOfWork)
+
+// Pulse looks for signs of work, and for a loss that another node has recorded. The same statement renews the stamp if this process
+// has used the database, and otherwise the registration when that is due. Call it once per PulseInterval.
+func (db *DB) Pulse(ctx context.Context) (err error) {
+	ctx, a, w := InBackground(ctx), &db.activity, db.lossWatch.Load()
+	uses, losses, signs := a.uses.Load(), 0, ""
+	isUsed := uses != a.usesAtPulse
+	switch {
+	case w != nil && (isUsed || w.hasNewStamps()):
+		losses, signs, err = db.renewStamp(ctx, w)
+	case isUsed || time.Since(a.pulsedAt) >= RegistrationInterval-PulseInterval/2:
+		a.pulsedAt = time.Now()
+		var isRegistered bool
+		err = TranslateError(db.pool.QueryRow(ctx, renewAndLook, db.processTag).Scan(&isRegistered, &losses, &signs), "look for work")
+		if isRegistered {
+			db.registeredAt.Store(a.pulsedAt.UnixNano())
+		}
+	default:
+		return nil
+	}
+	if err != nil || signs == "" || signs != a.signs {
+		db.ExpectWork()
+	}
+	if err != nil {
+		return err
+	}
+	a.usesAtPulse, a.signs = uses, signs
+	if w != nil && losses != w.losses {
+		return w.notice()
+	}
+	return nil
 }

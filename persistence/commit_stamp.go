@@ -16,8 +16,8 @@ import (
 // Unlike positions in the write-ahead log, rows mean the same on every timeline and after a major upgrade. They are
 // inserted instead of updated, so that transactions don't wait for each other.
 
-// StampInterval is how often a server must call Pulse. Its stamps cover single statements and other processes.
-const StampInterval = time.Second
+// PulseInterval is how often a server must call Pulse. Its stamps cover single statements and other processes.
+const PulseInterval = time.Second
 
 var errDataLoss = errors.New("the database has lost changes that this server still has in memory")
 
@@ -33,15 +33,8 @@ var (
 	renewStamp = query(`
 		WITH deleted AS (DELETE FROM commit_stamp WHERE process_tag = $1 AND stamp = ANY ($3::timestamptz[])),
 			inserted AS (` + insertStamp + `)
-		SELECT ` + dataLossCount + `
+		SELECT ` + dataLossCount + `, ` + signsOfWork + `
 		FROM set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'local'), true)`)
-
-	// idlePulse is renewRegistration that also returns the count of losses, and the newest stamps of the other servers.
-	idlePulse = query(`
-		WITH renewed AS (` + renewRegistration + ` RETURNING 1)
-		SELECT EXISTS (SELECT FROM renewed), ` + dataLossCount + `, ARRAY (
-			SELECT (SELECT max(stamp) FROM commit_stamp WHERE process_tag = r.process_tag)
-			FROM server_registration r WHERE process_tag <> $1 ORDER BY process_tag)::text`)
 
 	selectHasLostNothing = query(`
 		SELECT count(*) = cardinality($2::timestamptz[]) AND ` + dataLossCount + ` = $3
@@ -62,11 +55,6 @@ type lossWatch struct {
 	losses  int           // DataLoss.Count when the watch began
 	noticed chan struct{} // closed after a loss
 
-	// For Pulse.
-	coveredUse    uint64 // activity.own before the last stamp
-	pulsedAt      time.Time
-	foreignStamps string
-
 	mu        sync.Mutex
 	issued    time.Time   // the newest stamp
 	committed []time.Time // acknowledged, and no other vouches for them; never empty
@@ -81,7 +69,7 @@ func (db *DB) WatchForDataLoss(ctx context.Context) (<-chan struct{}, error) {
 		return nil, err
 	}
 	w := &lossWatch{noticed: make(chan struct{})}
-	losses, err := db.renewStamp(ctx, w)
+	losses, _, err := db.renewStamp(ctx, w)
 	if err != nil {
 		return nil, err
 	}
@@ -90,64 +78,19 @@ func (db *DB) WatchForDataLoss(ctx context.Context) (<-chan struct{}, error) {
 	return w.noticed, nil
 }
 
-// Pulse is RenewStamp if this process has used the database. Otherwise it renews the registration when that is due, and learns in
-// the same statement whether other servers are active. Calls must not overlap.
-func (db *DB) Pulse(ctx context.Context) error {
-	ctx, w, use := InBackground(ctx), db.lossWatch.Load(), db.activity.own.Load()
-	if committed, _ := w.state(); use != w.coveredUse || len(committed) > 1 {
-		db.activity.foreign.Add(1) // unknown
-		err := db.RenewStamp(ctx)
-		if err == nil {
-			w.coveredUse = use
-		}
-		return err
-	}
-	if time.Since(w.pulsedAt) < RegistrationInterval-StampInterval/2 {
-		return nil
-	}
-	w.pulsedAt = time.Now()
-	var isRegistered bool
-	var losses int
-	var stamps string
-	if err := db.pool.QueryRow(ctx, idlePulse, db.processTag).Scan(&isRegistered, &losses, &stamps); err != nil {
-		return TranslateError(err, "look for changes")
-	}
-	if isRegistered {
-		db.registeredAt.Store(w.pulsedAt.UnixNano())
-	}
-	if stamps != w.foreignStamps {
-		w.foreignStamps = stamps
-		db.activity.foreign.Add(1)
-	}
-	if losses != w.losses {
-		return w.notice()
-	}
-	return nil
-}
-
-// RenewStamp replaces this process's stamps with a new one, and looks for a loss that another node has recorded.
-// Calls must not overlap.
-func (db *DB) RenewStamp(ctx context.Context) error {
-	w := db.lossWatch.Load()
-	losses, err := db.renewStamp(ctx, w)
-	if err == nil && losses != w.losses {
-		return w.notice()
-	}
-	return err
-}
-
-func (db *DB) renewStamp(ctx context.Context, w *lossWatch) (losses int, err error) {
+// renewStamp replaces this process's stamps with a new one.
+func (db *DB) renewStamp(ctx context.Context, w *lossWatch) (losses int, signs string, err error) {
 	stamp := w.issue()
 	w.mu.Lock()
 	vouchedFor, replaced := w.committed, w.replaced
 	w.mu.Unlock()
-	if err := db.pool.QueryRow(ctx, renewStamp, db.processTag, stamp.at, replaced).Scan(&losses); err != nil {
-		return 0, TranslateError(err, "store a stamp")
+	if err := db.pool.QueryRow(ctx, renewStamp, db.processTag, stamp.at, replaced).Scan(&losses, &signs); err != nil {
+		return 0, "", TranslateError(err, "store a stamp")
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.committed, w.replaced = append([]time.Time{stamp.at}, w.committed[len(vouchedFor):]...), vouchedFor
-	return losses, nil
+	return losses, signs, nil
 }
 
 // CheckLeasesAndStamp is CheckLeases that also adds a stamp. Pass the result to StampCommitted after the commit.
@@ -237,6 +180,11 @@ func (w *lossWatch) state() (committed []time.Time, isLost bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.committed, w.isLost
+}
+
+func (w *lossWatch) hasNewStamps() bool {
+	committed, _ := w.state()
+	return len(committed) > 1
 }
 
 // notice always returns errDataLoss.

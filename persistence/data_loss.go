@@ -15,7 +15,7 @@ import (
 // DataLoss describes the last time that the database went back to an earlier state. It is a row of instance_secret.
 type DataLoss struct {
 	Count int `json:"count"` // rises with each loss; 0: there was none
-	// The changes between these times are lost. They are exact to about StampInterval.
+	// The changes between these times are lost. They are exact to about PulseInterval.
 	From  time.Time `json:"from"`
 	Until time.Time `json:"until"`
 }

@@ -91,7 +91,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	db.searchSoftTimeout = searchSoftTimeout
 	db.processTag = randomHex(6)
 	db.setBatchers()
-	db.ExpectLeftovers()
+	db.ExpectWork()
 	if err := db.configure(pc, cfg); err != nil {
 		return nil, err
 	}

@@ -92,3 +92,9 @@ func KeptReferences() []string {
 	}
 	return references
 }
+
+// RenewStamp is the Pulse of a process that has used the database.
+func (db *DB) RenewStamp(ctx context.Context) error {
+	db.activity.uses.Add(1)
+	return db.Pulse(ctx)
+}

@@ -13,10 +13,13 @@ import (
 const keyID = `left(encode(sha256(convert_to(
 	coalesce((SELECT value FROM instance_secret WHERE name = '` + accessSalt + `'), ''), 'UTF8')), 'hex'), 16)`
 
+// keysAreExposed is an SQL condition: someone has downloaded them who is no longer an owner.
+const keysAreExposed = `EXISTS (SELECT FROM key_holder h
+	WHERE NOT EXISTS (SELECT FROM app_user u WHERE u.id = h.user_id AND u.role = 'OWNER' AND NOT u.banned))`
+
 var (
 	selectKeyState = query(`
-		SELECT ` + keyID + `, EXISTS (SELECT FROM key_holder h
-			WHERE NOT EXISTS (SELECT FROM app_user u WHERE u.id = h.user_id AND u.role = 'OWNER' AND NOT u.banned))`)
+		SELECT ` + keyID + `, ` + keysAreExposed)
 	lockKeys = query(`LOCK TABLE key_holder IN EXCLUSIVE MODE`)
 
 	// endComputableTokens deletes the refresh tokens that a holder of the keys can compute, or all of that kind if $1 is true.

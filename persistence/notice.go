@@ -46,9 +46,9 @@ type Notice struct {
 	HasLevelAllUsers bool // some users have the notification level "all": every message notifies them
 }
 
-// NotifiesOnlyLevelAll reports whether only users with the notification level "all" are notified: the message is in a
+// notifiesOnlyLevelAll reports whether only users with the notification level "all" are notified: the message is in a
 // channel, mentions nobody and is not a reply.
-func (n *Notice) NotifiesOnlyLevelAll() bool {
+func (n *Notice) notifiesOnlyLevelAll() bool {
 	mentions := len(n.MentionedUsers)+len(n.MentionedAliases)+len(n.MentionedRoles) > 0 || n.MentionsHere || n.MentionsChannel
 	return n.Parent == nil && n.In.Group.IsZero() && !mentions
 }
@@ -166,7 +166,7 @@ func (r *NotifyStepResult) notify(ctx context.Context, tx pgx.Tx, who Attendance
 		return err
 	}
 	r.Notice = *n
-	notifiesNobody := n.Deleted || (n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers)
+	notifiesNobody := n.Deleted || (n.notifiesOnlyLevelAll() && !n.HasLevelAllUsers)
 	if notifiesNobody {
 		_, err := tx.Exec(ctx, deleteNotice, n.Message)
 		return err

@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"context"
 	"slices"
 	"strconv"
 	"strings"
@@ -48,7 +49,7 @@ var notifyAtOnce = forChannelsAndGroups(func(column string) *Statement {
 	}.fill(decideTypes(`unnest(x.candidates) AS batch (user_id)`, isGroup))
 	return newStatement(Statement{
 		Name:  "notify by " + column,
-		Stage: 3, // after messages and replies
+		Stage: 5, // after messages, and after the followers that a reply adds
 		SQL: `
 	WITH x AS MATERIALIZED (
 		SELECT asked.i - 1 AS i, about.has_level_all OR cardinality(found.users) > ` + limit + ` AS is_deferred,
@@ -143,4 +144,15 @@ func (n *Notified) Items(listeners *Listeners) []protocol.AddedNotification {
 		}
 	}
 	return items
+}
+
+// selectLatelyNotifying finds the notifications by the time in their IDs; see newNotificationID.
+var selectLatelyNotifying = query(`
+	SELECT DISTINCT CASE WHEN channel_id IS NULL THEN 'dm' ELSE 'channel' END, coalesce(channel_id, direct_message_group_id)::text
+	FROM notification, (SELECT extract(epoch FROM now())::bigint AS now, repeat('0', 24) AS zeros) AS t
+	WHERE id BETWEEN (to_hex(now - 30) || zeros)::uuid AND (to_hex(now + 1) || zeros)::uuid AND message_id IS NOT NULL AND NOT read`)
+
+// LatelyNotifying lists the conversations that have made unread notifications in the last half minute.
+func (db *DB) LatelyNotifying(ctx context.Context) ([]protocol.Origin, error) {
+	return listByIndex(ctx, db, "list conversations with new notifications", scanStruct[protocol.Origin], selectLatelyNotifying)
 }

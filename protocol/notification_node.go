@@ -38,6 +38,17 @@ func (n *AddedNotifications) Users() [][16]byte {
 	return users
 }
 
+// AlertsRead returns what makes a relay of revision 8 take alerts out of its clients' counts.
+func (n *AddedNotifications) AlertsRead() *NotificationsWithdrawn {
+	read := &NotificationsWithdrawn{}
+	for _, item := range n.Items {
+		if IsAlertID(item.ID) {
+			read.Items = append(read.Items, WithdrawnNotification{ID: item.ID, User: item.User})
+		}
+	}
+	return read
+}
+
 // An alert is a notification without a row: that of an ordinary message for a member who follows the community's default level.
 // Its ID is that of the message, mixed with the user's and with another UUID version.
 const messageIDVersion, alertIDVersion = 0x70, 0x80

@@ -262,7 +262,7 @@ func (s *State) channelUpdated(
 		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, events...)
 	}
-	return turn.Outcome{Reply: &updated, Events: events}, nil
+	return turn.Outcome{Reply: &updated, Events: events, Messages: s.outdateListeners()}, nil // they have the name
 }
 
 func (s *State) replaceChannels(changed ...protocol.Channel) {

@@ -185,7 +185,7 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 	s := newState(place, rules, stored, storage{
 		db: env.DB, writer: env.Writer, lease: t.Lease, place: place, ask: env.Node.Ask,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
-		publishNotifications: env.PublishNotifications,
+		publishNotifications: env.PublishNotifications, hasOlderNodes: func() bool { return env.Node.View().LowestRevision() < 9 },
 	})
 	s.fetchPreviews = env.FetchPreviews
 	s.changes.start(t.Lease.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of an earlier activation

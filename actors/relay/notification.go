@@ -26,7 +26,7 @@ func (f *front) sendNotifications(m *protocol.AddedNotifications) {
 			f.repeatNotification(m, i)
 		case f.isFirstEvent(n.User, id):
 			f.sendToUser(n.User, id, protocol.EventNewNotification.WithEncoded(m.Payload(i)))
-			if protocol.IsAlertID(n.ID) { // released clients count every notification
+			if protocol.IsAlertID(n.ID) && f.isFirstEvent(n.User, ^id) { // released clients count every notification
 				f.sendToUser(n.User, ^id, notificationRead(n.ID))
 			}
 		}

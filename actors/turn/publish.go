@@ -61,8 +61,12 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 
 // PublishNotifications sends new notifications to the relays of their users. Any goroutine may call it.
 func (e *Env) PublishNotifications(added *protocol.AddedNotifications) {
-	if isRepeat := added.Age > 0; !isRepeat || e.Node.View().LowestRevision() >= 9 { // older relays would deliver it to all sockets
+	switch {
+	case e.Node.View().LowestRevision() >= 9:
 		e.Node.Publish(added.Users(), relayName, added)
+	case added.Age == 0: // older relays would deliver a repeat to all sockets
+		e.Node.Publish(added.Users(), relayName, added)
+		e.Node.Publish(added.Users(), relayName, added.AlertsRead())
 	}
 }
 

@@ -16,7 +16,11 @@ var errFolderName = protocol.Invalid([]protocol.FieldError{{
 }})
 
 func (s *State) updatePreferences(_ turn.Turn, req protocol.UpdatePreferences) (turn.Outcome, error) {
-	return s.changePreferences(func(ctx context.Context) error { return s.db.UpdatePreferences(ctx, s.id, req) }, req.CommunityID)
+	var affected []protocol.CommunityID
+	if req.Level.Given {
+		affected = append(affected, req.CommunityID)
+	}
+	return s.changePreferences(func(ctx context.Context) error { return s.db.UpdatePreferences(ctx, s.id, req) }, affected...)
 }
 
 func (s *State) muteChannel(t turn.Turn, req protocol.MuteChannel) (turn.Outcome, error) {

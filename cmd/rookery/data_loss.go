@@ -55,14 +55,14 @@ func (r *lossRecovery) record(ctx context.Context) error {
 }
 
 // watch restarts the process after a loss, until ctx ends. Call it before loading anything.
-func (r *lossRecovery) watch(ctx context.Context) (stop func(), err error) {
+func (r *lossRecovery) watch(ctx context.Context) error {
 	var noticed <-chan struct{}
-	err = retryWhileUnreachable(ctx, func() (err error) {
+	err := retryWhileUnreachable(ctx, func() (err error) {
 		noticed, err = r.db.WatchForDataLoss(ctx)
 		return err
 	})
 	if err != nil {
-		return nil, err
+		return err
 	}
 	go func() {
 		select {
@@ -71,9 +71,7 @@ func (r *lossRecovery) watch(ctx context.Context) (stop func(), err error) {
 			r.restart(ctx)
 		}
 	}()
-	return repeat(persistence.StampInterval, func(ctx context.Context) {
-		_ = r.db.Pulse(ctx) // checkDatabase reports an outage
-	}), nil
+	return nil
 }
 
 // onServerStarted needs the server's email settings and job runner.

@@ -78,12 +78,11 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 	defer endRegistration()
 	defer repeat(waiterCheckInterval, db.UnlessIdle(watchWaiters(db, log)))()
 	if cfg.databaseURL != "" { // the embedded Postgres can't go back while this process runs
-		stopWatching, err := recovery.watch(registered)
-		if err != nil {
+		if err := recovery.watch(registered); err != nil {
 			return unlessStopped(ctx, err)
 		}
-		defer stopWatching()
 	}
+	defer repeat(persistence.PulseInterval, func(ctx context.Context) { _ = db.Pulse(ctx) })() // checkDatabase reports an outage
 	return runServer(registered, cfg, db, recovery, listener, https, command.Root().Writer, log)
 }
 

@@ -179,7 +179,8 @@ func (s *server) startPeriodic(ctx context.Context) {
 	checkClock(ctx)
 	countSockets := func() int { return s.socketPoller.Stats().Open }
 	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}
-	s.node.OnView(func(cluster.View) { s.db.ExpectLeftovers() })
+	s.node.OnView(func(cluster.View) { s.db.ExpectWork() })
+	s.node.OnDeath(func() { go actorJobs.RepeatNotifications() })
 	s.periodic = append(s.periodic,
 		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),

@@ -59,6 +59,9 @@ func (s *server) checkStorage(ctx context.Context) {
 		s.surveyStorage(ctx)
 	}
 	s.reportStorage(ctx)
+	if s.storageProblem() != "" || s.storage.isDisputed.Load() {
+		s.db.ExpectWork()
+	}
 }
 
 func (s *server) usesBucket() bool { return s.blobs.NewFileDir() == "" }

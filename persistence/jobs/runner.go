@@ -26,7 +26,10 @@ const (
 	stepPause     = 50 * time.Millisecond // between two steps of a task
 	taskAttempts  = 10                    // with river's backoff, all attempts span about four hours
 	keepCompleted = 72 * time.Hour        // how long river keeps a completed job, and so rejects its duplicates
-	pollInterval  = 15 * time.Second      // in case a notification about a new job is lost
+	pollInterval  = time.Minute           // in case a notification about a new job is lost
+
+	// River announces only the postponed jobs that are due after the next run of its scheduler, which runs every five seconds.
+	shortDelay = 6 * time.Second
 )
 
 // Config configures the work of a node. Only DB is required.
@@ -125,7 +128,13 @@ func queueWith(workers int) river.QueueConfig {
 func riverConfig(cfg Config) *river.Config {
 	rescueAfter := cmp.Or(cfg.RescueAfter, 6*time.Minute)
 	tasks := queueWith(taskWorkers)
-	tasks.FetchPollInterval = time.Minute // new jobs come that often anyway
+	announcePostponed := river.WorkerMiddlewareFunc(func(ctx context.Context, j *rivertype.JobRow, work func(context.Context) error) error {
+		err := work(ctx)
+		if err != nil {
+			time.AfterFunc(shortDelay, func() { cfg.DB.AnnounceJobs(j.Queue) })
+		}
+		return err
+	})
 	return &river.Config{
 		CompletedJobRetentionPeriod: keepCompleted,
 		ErrorHandler:                errorLogger{cfg.Log},
@@ -134,6 +143,7 @@ func riverConfig(cfg Config) *river.Config {
 		JobTimeout:                  rescueAfter * 5 / 6,           // a job must end before another node takes it
 		Logger:                      slog.New(slog.DiscardHandler), // the server logs the same problems itself
 		MaxAttempts:                 taskAttempts,
+		Middleware:                  []rivertype.Middleware{announcePostponed},
 		Queues: map[string]river.QueueConfig{
 			TaskQueue(protocol.CurrentRevision): tasks,
 			TaskQueue(protocol.OldestRevision):  tasks,

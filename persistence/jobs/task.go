@@ -81,17 +81,17 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 		{"interaction.sweep", "*/5 * * * *", db.SweepInteractions},
 		{"reminder.expire", "36 * * * *", UnlessPaused(db, db.SweepReminders)},
 		{"notification.expire", "35 * * * *", UnlessPaused(db, db.SweepOldNotifications)},
-		{"notification.sweep", "45 * * * *", Walk(db.SweepExcessNotifications)}, // all but each user's newest notifications
+		{"notification.sweep", "45 * * * *", onlyIf(db.HasNewNotifications, Walk(db.SweepExcessNotifications))},
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                         // push jobs that have ended
 		{"upload.sweep", "40 3 * * *", UnlessPaused(db, Walk(db.SweepUploads))}, // uploads that nothing uses
 		{"file.expire", "50 * * * *", UnlessPaused(db, Walk(db.ExpireFiles))},   // files past their retention period
 		{"moderation.expire", "55 * * * *", UnlessPaused(db, func(ctx context.Context, now protocol.Instant) (bool, error) {
 			return db.ExpireModerationLogs(ctx, now, purgeLimit)
 		})},
-		{"storage.recount", "0 3 * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
+		{"storage.recount", "0 3 * * *", onlyIf(db.HasNewFiles, func(ctx context.Context, _ protocol.Instant) (bool, error) {
 			_, err := db.RecountStorage(ctx)
 			return false, err
-		}},
+		})},
 		{"trash.expire", "28 * * * *", UnlessPaused(db, singleStep(db.ExpireTrash))},
 		{"community.purge", "* * * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
 			return db.PurgeDeleted(ctx, purgeLimit) // the rows of deleted threads, channels, groups and communities
@@ -135,6 +135,16 @@ func Walk[ID comparable](step func(ctx context.Context, now protocol.Instant, af
 func UnlessPaused(db *persistence.DB, step StepFunc) StepFunc {
 	return func(ctx context.Context, now protocol.Instant) (bool, error) {
 		if isPaused, err := db.IsDeletionPaused(ctx, now); isPaused || err != nil {
+			return false, err
+		}
+		return step(ctx, now)
+	}
+}
+
+// onlyIf spares an idle server the tasks that go through all users.
+func onlyIf(hasChanged func(context.Context) (bool, error), step StepFunc) StepFunc {
+	return func(ctx context.Context, now protocol.Instant) (bool, error) {
+		if isNeeded, err := hasChanged(ctx); !isNeeded || err != nil {
 			return false, err
 		}
 		return step(ctx, now)

@@ -2,7 +2,9 @@ package job
 
 import (
 	"context"
+	"time"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -17,7 +19,21 @@ func (w *Worker) LoadUnacknowledged(ctx context.Context) {
 		w.Log.Debug("unacknowledged changes are published later: the list of their actors can't be read", "error", err)
 		return
 	}
-	for _, a := range list {
+	w.activate(list)
+}
+
+// RepeatNotifications makes up for a node that has died between storing notifications and publishing them.
+func (w *Worker) RepeatNotifications() {
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+	defer cancel()
+	w.DB.AnnounceJobs(persistence.PushQueue, persistence.AlertQueue)
+	list, _ := w.DB.LatelyNotifying(ctx) // the server reports an outage
+	w.activate(list)
+}
+
+// activate loads those of the actors that belong on this node.
+func (w *Worker) activate(actors []protocol.Origin) {
+	for _, a := range actors {
 		if _, runsOnThisNode := w.Node.Locate(string(a.Kind), a.ID); runsOnThisNode {
 			w.Node.Send(string(a.Kind), a.ID, &protocol.Activate{})
 		}

@@ -161,8 +161,8 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	result, found, err := s.cfg.DB.NotifyStep(ctx, now, s.attendance())
 	switch {
 	case err == nil:
-		if found {
-			s.handleResult(&result)
+		if len(result.Items) > 0 {
+			wakeUp(s.wakeSender)
 		}
 		return found
 	case s.stepContext.Err() != nil: // the Service is stopping
@@ -182,14 +182,4 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 		return false
 	}
 	return true
-}
-
-// handleResult wakes the sender if there are new notifications.
-func (s *Service) handleResult(r *persistence.NotifyStepResult) {
-	if n := &r.Notice; !n.Deleted && n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers {
-		s.cfg.Node.Send(string(protocol.KindChannel), n.In.Channel.String(), &protocol.OnlyMentionsNotify{})
-	}
-	if len(r.Items) > 0 { // the new notifications
-		wakeUp(s.wakeSender)
-	}
 }

@@ -195,8 +195,8 @@ func (s *Sender) deliver(ctx context.Context, delivery *persistence.Delivery) er
 	}
 	if s.isActive(ctx, delivery.User) {
 		isTooOld := time.Since(delivery.At.Time()) >= activeWindow
-		mayBeSeen := delivery.Type == protocol.NoticeThreadReply // reading a reply does not mark its notification as read
-		if isTooOld || mayBeSeen {
+		mayBeSeen := delivery.Type == protocol.NoticeThreadReply      // reading a reply does not mark its notification as read
+		if isTooOld || mayBeSeen || protocol.IsAlertID(delivery.ID) { // an alert has sounded in the client
 			return nil
 		}
 		return &persistence.RetryLaterError{After: activeRetryDelay}

@@ -60,6 +60,7 @@ func StartPostgres(ctx context.Context, dir string) (*Postgres, error) {
 
 // Statement is what all runs of one statement have cost, with their triggers.
 type Statement struct {
+	ID             int64 // stays the same, whereas SQL may have constants or placeholders
 	SQL            string
 	Calls, Buffers float64
 }
@@ -72,8 +73,8 @@ type Cost struct {
 
 // Take returns the cost since the previous call.
 func (p *Postgres) Take(ctx context.Context) (c Cost, err error) {
-	rows, _ := p.Admin.Query(ctx, `SELECT regexp_replace(btrim(query), '\s+', ' ', 'g'), calls, shared_blks_hit + shared_blks_read
-		FROM meter.pg_stat_statements ORDER BY 3 DESC`)
+	rows, _ := p.Admin.Query(ctx, `SELECT queryid, regexp_replace(btrim(query), '\s+', ' ', 'g'), calls, shared_blks_hit + shared_blks_read
+		FROM meter.pg_stat_statements ORDER BY 4 DESC`)
 	if c.Statements, err = pgx.CollectRows(rows, pgx.RowToStructByPos[Statement]); err != nil {
 		return c, fmt.Errorf("read the cost of statements: %w", err)
 	}

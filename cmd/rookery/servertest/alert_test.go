@@ -210,6 +210,7 @@ func TestKilledBeforePublishingNotifications(t *testing.T) {
 	await(t, "the commit ends", holds(`SELECT count(*) = 3 FROM notification`))
 	awaitMembers(t, survivor, 1)
 
+	await(t, "bob is notified without anyone using the channel", func() bool { return bob.hasReceived("newNotification", "are you there") })
 	alice := connect(s.alice)
 	connect(s.owner).send(mentionBody(s.general, "later", alice.mention()))
 	for _, c := range []*socketClient{alice, bob, carol} {

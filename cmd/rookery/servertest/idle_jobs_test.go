@@ -2,9 +2,8 @@ package servertest
 
 import (
 	"context"
+	"strings"
 	"testing"
-
-	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/cmd/load/large"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -38,11 +37,11 @@ func TestIdleJobsReadLittle(t *testing.T) {
 	n.start()
 
 	db := connectPool(t, g.postgres.URL())
-	rows, _ := db.Query(t.Context(), `SELECT DISTINCT kind FROM river.river_job WHERE queue LIKE 'task%' ORDER BY kind`)
-	kinds, err := pgx.CollectRows(rows, pgx.RowTo[string])
-	if err != nil || len(kinds) < 40 {
-		t.Fatalf("the jobs are %v: %v", kinds, err)
-	}
+	var kinds []string
+	await(t, "the jobs of the start are done", func() bool {
+		const done = `SELECT array_agg(DISTINCT kind) FROM river.river_job HAVING bool_and(state = 'completed') AND count(DISTINCT kind) > 30`
+		return db.QueryRow(within(t), done).Scan(&kinds) == nil
+	})
 	for _, kind := range kinds {
 		runJob(t, db, kind)
 		_, err := g.postgres.Take(t.Context())
@@ -50,8 +49,10 @@ func TestIdleJobsReadLittle(t *testing.T) {
 		runJob(t, db, kind)
 		cost, err := g.postgres.Take(t.Context())
 		g.check(err)
-		if s := cost.Statements[0]; s.Buffers > maxBuffers {
-			t.Errorf("%s reads %.0f buffers in %.0f calls of %.300s", kind, s.Buffers, s.Calls, s.SQL)
+		for _, s := range cost.Statements {
+			if isOfRunJob := strings.HasPrefix(s.SQL, "SELECT state = "); s.Buffers > maxBuffers && !isOfRunJob {
+				t.Errorf("%s reads %.0f buffers in %.0f calls of %.300s", kind, s.Buffers, s.Calls, s.SQL)
+			}
 		}
 	}
 }

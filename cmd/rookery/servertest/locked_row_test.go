@@ -16,7 +16,8 @@ func TestLockedChannelDelaysNoOther(t *testing.T) {
 	ctx := within(t)
 	others := make([]struct{ ID string }, 9)
 	for i := range others {
-		s.owner.call("POST", "/api/channels", map[string]any{"name": fmt.Sprint("other-", i), "communityId": s.community, "type": "TEXT"}, &others[i])
+		channel := map[string]any{"name": fmt.Sprint("other-", i), "communityId": s.community, "type": "TEXT", "isPrivate": false}
+		s.owner.call("POST", "/api/channels", channel, &others[i])
 		s.owner.sendText(others[i].ID, "first")
 	}
 	first := s.owner.send(load.MessageBody(s.general, "first"))

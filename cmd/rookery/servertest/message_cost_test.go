@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,25 +18,46 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// databaseCost is what Postgres does for one action, or in one second.
+// usage is all that Postgres has done during some actions.
+type usage struct {
+	large.Cost
+	actions, seconds, cpuMillis float64
+}
+
+// databaseCost is what Postgres does for one action.
 type databaseCost struct {
 	statements, buffers, walKB, cpuMillis float64
-	calls                                 map[string]float64 // by SQL
+	calls                                 []string
 }
 
 func (c databaseCost) String() string {
 	return fmt.Sprintf("%.1f statements, %.0f buffers, %.1f KB of WAL, %.2f ms", c.statements, c.buffers, c.walKB, c.cpuMillis)
 }
 
-func (c databaseCost) details() string {
-	var lines []string
-	for sql, calls := range c.calls {
-		if calls >= 0.01 {
-			lines = append(lines, fmt.Sprintf("%5.2f %.130s", calls, sql))
-		}
+// multipurpose matches the statements that both actions and the background use.
+var multipurpose = regexp.MustCompile(`^(begin|commit|SELECT set_config|INSERT INTO commit_stamp|-- name: Job(GetAvailable|SetState))`)
+
+// less subtracts the background. Its jobs come in bursts, so statements of its own are left out instead of subtracted.
+func (u usage) less(idle usage) databaseCost {
+	share := 0.0
+	if idle.seconds > 0 {
+		share = u.seconds / idle.seconds
 	}
-	slices.Sort(lines)
-	return strings.Join(lines, "\n")
+	cost := databaseCost{
+		walKB: (u.WALBytes - idle.WALBytes*share) / 1000 / u.actions, cpuMillis: (u.cpuMillis - idle.cpuMillis*share) / u.actions,
+	}
+	for _, s := range u.Statements {
+		calls := s.Calls
+		if i := slices.IndexFunc(idle.Statements, func(other large.Statement) bool { return other.ID == s.ID }); i >= 0 {
+			if calls -= idle.Statements[i].Calls * share; calls < 0 || !multipurpose.MatchString(s.SQL) {
+				continue
+			}
+		}
+		cost.statements += calls / u.actions
+		cost.buffers += s.Buffers * calls / s.Calls / u.actions
+		cost.calls = append(cost.calls, fmt.Sprintf("%5.2f %5.0f %.130s", calls/u.actions, s.Buffers/s.Calls, s.SQL))
+	}
+	return cost
 }
 
 // meteredCluster has two nodes, and a community with 20 members who are connected.
@@ -45,7 +67,6 @@ type meteredCluster struct {
 	owner              *socketClient
 	viewers            []*socketClient
 	community, general string
-	background         databaseCost
 }
 
 func newMeteredCluster(t *testing.T, args ...string) *meteredCluster {
@@ -84,39 +105,20 @@ func (c *meteredCluster) cpuMillis() map[int]float64 {
 	return times
 }
 
-// measure returns the cost of run, less the background, divided by its result.
-func (c *meteredCluster) measure(run func() (actions float64)) databaseCost {
+func (c *meteredCluster) measure(actions int, run func()) (u usage) {
 	c.check(c.postgres.Settle(c.t.Context()))
 	_, err := c.postgres.Take(c.t.Context())
 	c.check(err)
 	start, cpuBefore := time.Now(), c.cpuMillis()
-	actions := run()
+	run()
 	c.check(c.postgres.Settle(c.t.Context()))
-	total, err := c.postgres.Take(c.t.Context())
+	u.Cost, err = c.postgres.Take(c.t.Context())
 	c.check(err)
-	seconds, cpu := time.Since(start).Seconds(), 0.0
+	u.actions, u.seconds = float64(actions), time.Since(start).Seconds()
 	for pid, millis := range c.cpuMillis() {
-		cpu += millis - cpuBefore[pid]
+		u.cpuMillis += millis - cpuBefore[pid]
 	}
-	cost := databaseCost{
-		walKB:     (total.WALBytes/1000 - c.background.walKB*seconds) / actions,
-		cpuMillis: (cpu - c.background.cpuMillis*seconds) / actions,
-		calls:     map[string]float64{},
-	}
-	for _, s := range total.Statements {
-		calls := max(0, s.Calls-c.background.calls[s.SQL]*seconds)
-		cost.calls[s.SQL] += calls / actions
-		cost.statements += calls / actions
-		cost.buffers += s.Buffers * calls / s.Calls / actions
-	}
-	return cost
-}
-
-func (c *meteredCluster) idleFor(d time.Duration) databaseCost {
-	return c.measure(func() float64 {
-		time.Sleep(d)
-		return d.Seconds()
-	})
+	return u
 }
 
 // awaitReceipts waits until Postgres knows that so many users have read a message.
@@ -135,8 +137,8 @@ func (c *socketClient) markRead(field, place, message string) {
 }
 
 // chat measures messages that all viewers read. Each waits for its author's receipt, so that they share no transaction.
-func (c *meteredCluster) chat(messages int) databaseCost {
-	return c.measure(func() float64 {
+func (c *meteredCluster) chat(messages int) usage {
+	return c.measure(messages, func() {
 		var id string
 		for i := range messages {
 			author := c.viewers[i%3]
@@ -147,13 +149,12 @@ func (c *meteredCluster) chat(messages int) databaseCost {
 			}
 		}
 		c.awaitReceipts(id, len(c.viewers))
-		return float64(messages)
 	})
 }
 
 // address measures messages that two users address to each other in turn, and that both then mark as read.
-func (c *meteredCluster) address(messages int, field, place string, body func(to *socketClient) map[string]any) databaseCost {
-	return c.measure(func() float64 {
+func (c *meteredCluster) address(messages int, field, place string, body func(to *socketClient) map[string]any) usage {
+	return c.measure(messages, func() {
 		for i := range messages {
 			from, to := c.viewers[i%2], c.viewers[1-i%2]
 			id := from.send(body(to))
@@ -162,51 +163,80 @@ func (c *meteredCluster) address(messages int, field, place string, body func(to
 			to.awaitEvent("notificationRead", "")
 			c.awaitReceipts(id, 2)
 		}
-		return float64(messages)
 	})
 }
 
-type messageCosts struct{ idle, plain, friends, direct, mention, afterQuiet databaseCost }
+type messageCosts struct{ idleNode, plain, friends, direct, mention, afterQuiet databaseCost }
 
-func measureMessageCosts(t *testing.T, args ...string) (costs messageCosts) {
+func measureMessageCosts(t *testing.T, warmUp, messages int, args ...string) messageCosts {
 	t.Helper()
 	c := newMeteredCluster(t, args...)
 	var group struct{ ID string }
 	c.viewers[0].call("POST", "/api/direct-messages", map[string]any{"userIds": []string{c.viewers[1].id}}, &group)
-	direct := func(*socketClient) map[string]any { return directMessageBody(group.ID, "psst") }
-	mention := func(to *socketClient) map[string]any { return mentionBody(c.general, "look", to.mention()) }
-	warmUp, messages := testenv.Size(2, 16), testenv.Size(4, 16)
+	psst := func(*socketClient) map[string]any { return directMessageBody(group.ID, "psst") }
+	look := func(to *socketClient) map[string]any { return mentionBody(c.general, "look", to.mention()) }
 
-	c.address(warmUp, "directMessageGroupId", group.ID, direct)
+	c.address(warmUp, "directMessageGroupId", group.ID, psst)
+	direct := c.address(messages, "directMessageGroupId", group.ID, psst)
+	c.address(warmUp, "channelId", c.general, look)
+	mention := c.address(messages, "channelId", c.general, look)
 	c.chat(warmUp)
-	c.background = c.idleFor(time.Minute) // the period of the most frequent jobs
-	costs.idle = c.background
-	costs.afterQuiet = c.measure(func() float64 {
-		c.awaitReceipts(c.viewers[0].send(load.MessageBody(c.general, "anyone here?")), 1)
-		return 1
-	})
-	costs.plain = c.chat(messages)
-	costs.direct = c.address(messages, "directMessageGroupId", group.ID, direct)
-	costs.mention = c.address(messages, "channelId", c.general, mention)
+	plain := c.chat(messages)
 	c.owner.call("PATCH", "/api/community/"+c.community, map[string]string{"defaultNotificationLevel": "all"}, nil)
 	c.chat(warmUp)
-	costs.friends = c.chat(messages)
+	friends := c.chat(messages)
 	c.viewers[19].awaitNotification("lol")
-	return costs
+
+	idle := c.measure(60*len(c.nodes), func() { time.Sleep(time.Minute) }) // the period of the most frequent jobs
+	afterQuiet := c.measure(1, func() { c.awaitReceipts(c.viewers[0].send(load.MessageBody(c.general, "anyone here?")), 1) })
+	return messageCosts{
+		idleNode: idle.less(usage{}), afterQuiet: afterQuiet.less(idle),
+		plain: plain.less(idle), friends: friends.less(idle), direct: direct.less(idle), mention: mention.less(idle),
+	}
 }
 
 func TestMessageCosts(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	var args []string
-	if p := os.Getenv("OLD"); p != "" {
-		args = append(args, programPrefix+p)
-	}
-	costs := measureMessageCosts(t, args...)
+	costs := measureMessageCosts(t, 1, 8)
 	for _, c := range []struct {
-		name string
-		cost databaseCost
-	}{{"idle", costs.idle}, {"quiet", costs.afterQuiet}, {"plain", costs.plain}, {"friends", costs.friends}, {"direct", costs.direct}, {"mention", costs.mention}} {
-		t.Logf("%s: %v\n%s", c.name, c.cost, c.cost.details())
+		name                string
+		cost                databaseCost
+		statements, buffers float64
+	}{
+		{"a plain message", costs.plain, 7, 150},
+		{"a message among friends", costs.friends, 8, 150},
+		{"a DM that is read", costs.direct, 15, 300},
+		{"a mention that is read", costs.mention, 15, 400},
+		{"a message after a quiet minute", costs.afterQuiet, 11, 1500},
+		{"a second of an idle node", costs.idleNode, 3, 100},
+	} {
+		t.Logf("%s: %v\n%s", c.name, c.cost, strings.Join(c.cost.calls, "\n"))
+		if c.cost.statements > c.statements || c.cost.buffers > c.buffers {
+			t.Errorf("%s may cost %v statements and %v buffers", c.name, c.statements, c.buffers)
+		}
+	}
+}
+
+func TestMessageCostsBesidePreviousRelease(t *testing.T) {
+	testenv.Part(t, "long")
+	const warmUp, messages = 16, 30 // each session of Postgres plans a statement five times
+	var previous, current messageCosts
+	t.Run("measure", func(t *testing.T) {
+		t.Run("previous", func(t *testing.T) {
+			t.Parallel()
+			previous = measureMessageCosts(t, warmUp, messages, programPrefix+previousProgram(t))
+		})
+		t.Run("current", func(t *testing.T) {
+			t.Parallel()
+			current = measureMessageCosts(t, warmUp, messages)
+		})
+	})
+	for _, c := range []messageCosts{previous, current} {
+		t.Logf("\nplain: %v\nfriends: %v\nDM: %v\nmention: %v\nafter quiet: %v\nidle node: %v",
+			c.plain, c.friends, c.direct, c.mention, c.afterQuiet, c.idleNode)
+	}
+	if current.friends.walKB > previous.friends.walKB/10 || current.direct.statements > previous.direct.statements/2 {
+		t.Error("messages cost almost as much as in the previous release")
 	}
 }
