@@ -12,8 +12,7 @@ import (
 // Each node polls for a dozen rare things. One statement, that of Pulse, says whether it's worth it.
 
 const (
-	// idlePollInterval covers what signsOfWork doesn't.
-	idlePollInterval = time.Minute
+	idlePulseInterval = 2 * RegistrationInterval
 	// takeOverPeriod is how long the work of a node that has ended may take to become due, such as a claim that must expire.
 	takeOverPeriod = 30 * time.Second
 )
@@ -53,12 +52,16 @@ func (a *activity) countUse(ctx context.Context, _ *pgx.Conn) (bool, error) {
 // ExpectWork keeps polls running for a while. Call it when a node has started or ended.
 func (db *DB) ExpectWork() { db.activity.workAt.Store(new(time.Now())) }
 
-// UnlessIdle returns a function that calls poll if there were signs of work lately, and otherwise once a minute.
-// Calls must not overlap.
+// UnlessIdle returns a function that calls poll if there were signs of work lately. Calls must not overlap.
 func (db *DB) UnlessIdle(poll func(context.Context)) func(context.Context) {
+	return db.LessOftenIfIdle(10*time.Minute, poll)
+}
+
+// LessOftenIfIdle is UnlessIdle for a poll that also finds things which leave no sign.
+func (db *DB) LessOftenIfIdle(interval time.Duration, poll func(context.Context)) func(context.Context) {
 	var polledAt time.Time
 	return func(ctx context.Context) {
-		if time.Since(polledAt) >= idlePollInterval || time.Since(*db.activity.workAt.Load()) < takeOverPeriod {
+		if time.Since(polledAt) >= interval || time.Since(*db.activity.workAt.Load()) < takeOverPeriod {
 			polledAt = time.Now()
 			poll(InBackground(ctx))
 		}
@@ -95,12 +98,15 @@ func (db *DB) Pulse(ctx context.Context) (err error) {
 	switch {
 	case w != nil && (isUsed || w.hasNewStamps()):
 		losses, signs, err = db.renewStamp(ctx, w)
-	case isUsed || time.Since(a.pulsedAt) >= RegistrationInterval-PulseInterval/2:
-		a.pulsedAt = time.Now()
+	case isUsed || time.Since(a.pulsedAt) >= idlePulseInterval-PulseInterval/2:
+		sentAt := time.Now()
 		var isRegistered bool
 		err = TranslateError(db.pool.QueryRow(ctx, renewAndLook, db.processTag).Scan(&isRegistered, &losses, &signs), "look for work")
 		if isRegistered {
-			db.registeredAt.Store(a.pulsedAt.UnixNano())
+			db.registeredAt.Store(sentAt.UnixNano())
+		}
+		if err == nil {
+			a.pulsedAt = sentAt
 		}
 	default:
 		return nil

@@ -126,6 +126,13 @@ var (
 // the rows that refer to them. It marks files as deleted; blob.Sweeper deletes their bytes. Several nodes may call it at
 // the same time. more reports whether there may be other rows: then call it again.
 func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error) {
+	anyDue := `SELECT EXISTS (` + selectDeletedThread + `)` // saves an idle server a transaction for each kind
+	for _, p := range purges {
+		anyDue += ` OR EXISTS (` + p.next + `)`
+	}
+	if err := db.pool.QueryRow(ctx, anyDue).Scan(&more); err != nil || !more {
+		return false, TranslateError(err, "look for deleted things")
+	}
 	if found, err := db.purgeDeletedThread(ctx, limit); found || err != nil {
 		return err == nil, TranslateError(err, "purge thread") // after a successful step, there may be more
 	}

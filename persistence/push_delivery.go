@@ -28,7 +28,8 @@ var (
 		SELECT pg_notify('` + JobSchema + `.river_insert', json_build_object('queue', queue)::text)
 		FROM unnest($1::text[]) AS queue, set_config('synchronous_commit', 'off', true)`)
 
-	// selectDelivery returns a Delivery of the notification $1 to the subscription $2, if the user may still read it.
+	// selectDelivery returns a Delivery of the notification $1 to the subscription $2, if the user may still read it. One that has
+	// waited gives way to a later one, which it would replace.
 	selectDelivery = query(`
 		WITH readable AS (
 			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
@@ -38,6 +39,10 @@ var (
 			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
 			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL AND ` + conversationReadable + `))
+				AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = n.user_id AND b.blocked_id = n.author_id`) + `
+				AND (n.created_at > now() - interval '10 seconds' OR NOT ` + RowExists(`FROM notification later
+					WHERE later.user_id = n.user_id AND later.created_at > n.created_at AND later.type = n.type AND NOT later.read
+						AND NOT later.dismissed AND (later.channel_id = n.channel_id OR later.direct_message_group_id = n.direct_message_group_id)`) + `)
 		)
 		SELECT n.*, ` + recipientColumns + `
 		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id

@@ -171,7 +171,7 @@ func (r *Registration) observe(name string, heartbeatAt, now time.Time) *Rival {
 
 // Renew stores a heartbeat. It returns ErrReplaced after a takeover, even if the other server has stopped since.
 func (r *Registration) Renew(ctx context.Context) error {
-	if byPulse := time.Since(time.Unix(0, r.db.registeredAt.Load())); byPulse >= 0 && byPulse < RegistrationInterval+PulseInterval/2 {
+	if byPulse := time.Since(time.Unix(0, r.db.registeredAt.Load())); byPulse >= 0 && byPulse < idlePulseInterval+PulseInterval/2 {
 		return nil
 	}
 	result, err := r.db.pool.Exec(InBackground(ctx), renewRegistration, r.db.processTag)

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/urfave/cli/v3"
 
@@ -76,7 +77,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 		return unlessStopped(ctx, err)
 	}
 	defer endRegistration()
-	defer repeat(waiterCheckInterval, db.UnlessIdle(watchWaiters(db, log)))()
+	defer repeat(waiterCheckInterval, db.LessOftenIfIdle(time.Minute, watchWaiters(db, log)))()
 	if cfg.databaseURL != "" { // the embedded Postgres can't go back while this process runs
 		if err := recovery.watch(registered); err != nil {
 			return unlessStopped(ctx, err)

@@ -194,7 +194,7 @@ func (s *server) startPeriodic(ctx context.Context) {
 		// Load the actors that have stored a change, such as revoked access, that some node has not acknowledged. An actor
 		// publishes such changes again when it is loaded.
 		repeat(republishInterval, s.db.UnlessIdle(actorJobs.LoadUnacknowledged)),
-		repeat(storageCheckInterval, s.db.UnlessIdle(s.checkStorage)),
+		repeat(storageCheckInterval, s.db.LessOftenIfIdle(time.Minute, s.checkStorage)),
 		repeat(storageCheckInterval, s.watchDisk()),
 		repeat(blob.RenewInterval, s.renewClaim),
 	)

@@ -35,7 +35,7 @@ func (c databaseCost) String() string {
 }
 
 // multipurpose matches the statements that both actions and the background use.
-var multipurpose = regexp.MustCompile(`^(begin|commit|SELECT set_config|INSERT INTO commit_stamp|-- name: Job(GetAvailable|SetState))`)
+var multipurpose = regexp.MustCompile(`^(begin|commit|SELECT set_config|INSERT INTO commit_stamp)`)
 
 // less subtracts the background. Its jobs come in bursts, so statements of its own are left out instead of subtracted.
 func (u usage) less(idle usage) databaseCost {
@@ -60,13 +60,15 @@ func (u usage) less(idle usage) databaseCost {
 	return cost
 }
 
-// meteredCluster has two nodes, and a community with 20 members who are connected.
+// meteredCluster has two nodes and a community.
 type meteredCluster struct {
 	grownScene
 	nodes              []*node
 	owner              *socketClient
 	viewers            []*socketClient
 	community, general string
+	invite             string
+	isHurried          bool // messages don't wait for the receipts of earlier ones
 }
 
 func newMeteredCluster(t *testing.T, args ...string) *meteredCluster {
@@ -79,15 +81,33 @@ func newMeteredCluster(t *testing.T, args ...string) *meteredCluster {
 	c.nodes = startCluster(t, c.postgres.URL(), 2, args...)
 	setup, err := c.nodes[0].api().Setup(within(t))
 	c.check(err)
-	c.community, c.general = setup.Community, setup.General
-	c.owner = newSocketClient(t, "owner", setup.UserID, setup.Token, c.nodes[0])
+	c.community, c.general, c.invite = setup.Community, setup.General, setup.Invite
+	c.owner = &socketClient{t: t, name: "owner", api: c.nodes[0].api().WithToken(setup.Token)}
+	return c
+}
+
+func (c *meteredCluster) connectViewers() {
 	for i := range 20 {
 		name := fmt.Sprint("viewer", i)
-		id, token, err := c.nodes[0].api().Register(within(t), name, setup.Invite)
+		id, token, err := c.nodes[0].api().Register(within(c.t), name, c.invite)
 		c.check(err)
-		c.viewers = append(c.viewers, newSocketClient(t, name, id, token, c.nodes[i%2]))
+		c.viewers = append(c.viewers, newSocketClient(c.t, name, id, token, c.nodes[i%2]))
 	}
-	return c
+}
+
+// pauseTasks keeps scheduled work out of the measurements.
+func (c *meteredCluster) pauseTasks() {
+	_, err := c.postgres.Admin.Exec(c.t.Context(), `
+		WITH paused AS (UPDATE river.river_queue SET paused_at = now() WHERE name LIKE 'task%' RETURNING name)
+		SELECT pg_notify('river.river_control', json_build_object('action', 'pause', 'queue', name)::text) FROM paused`)
+	c.check(err)
+}
+
+// pace waits for the receipts of a message, so that it shares no transaction with the next.
+func (c *meteredCluster) pace(message string, readers int) {
+	if !c.isHurried {
+		c.awaitReceipts(message, readers)
+	}
 }
 
 // cpuMillis returns the CPU time of the sessions, by process. It's empty on other systems than Linux.
@@ -136,14 +156,14 @@ func (c *socketClient) markRead(field, place, message string) {
 	c.call("POST", "/api/read-receipts/mark-read", map[string]string{"lastReadMessageId": message, field: place}, nil)
 }
 
-// chat measures messages that all viewers read. Each waits for its author's receipt, so that they share no transaction.
+// chat measures messages that all viewers read.
 func (c *meteredCluster) chat(messages int) usage {
 	return c.measure(messages, func() {
 		var id string
 		for i := range messages {
 			author := c.viewers[i%3]
 			id = author.send(load.MessageBody(c.general, "lol"))
-			c.awaitReceipts(id, 1)
+			c.pace(id, 1)
 			for _, viewer := range c.viewers {
 				viewer.markRead("channelId", c.general, id)
 			}
@@ -161,16 +181,18 @@ func (c *meteredCluster) address(messages int, field, place string, body func(to
 			to.awaitEvent("newNotification", id)
 			to.markRead(field, place, id)
 			to.awaitEvent("notificationRead", "")
-			c.awaitReceipts(id, 2)
+			c.pace(id, 2)
 		}
 	})
 }
 
 type messageCosts struct{ idleNode, plain, friends, direct, mention, afterQuiet databaseCost }
 
-func measureMessageCosts(t *testing.T, warmUp, messages int, args ...string) messageCosts {
-	t.Helper()
-	c := newMeteredCluster(t, args...)
+func (c *meteredCluster) measureCosts(warmUp, messages int) messageCosts {
+	time.Sleep(40 * time.Second)                                           // a node that has just started looks for leftovers
+	idle := c.measure(60*len(c.nodes), func() { time.Sleep(time.Minute) }) // the period of the most frequent jobs
+	c.pauseTasks()
+	c.connectViewers()
 	var group struct{ ID string }
 	c.viewers[0].call("POST", "/api/direct-messages", map[string]any{"userIds": []string{c.viewers[1].id}}, &group)
 	psst := func(*socketClient) map[string]any { return directMessageBody(group.ID, "psst") }
@@ -187,7 +209,8 @@ func measureMessageCosts(t *testing.T, warmUp, messages int, args ...string) mes
 	friends := c.chat(messages)
 	c.viewers[19].awaitNotification("lol")
 
-	idle := c.measure(60*len(c.nodes), func() { time.Sleep(time.Minute) }) // the period of the most frequent jobs
+	c.owner.call("PATCH", "/api/community/"+c.community, map[string]string{"defaultNotificationLevel": "mentions"}, nil)
+	// The channel has forgotten its listeners, as it does each minute.
 	afterQuiet := c.measure(1, func() { c.awaitReceipts(c.viewers[0].send(load.MessageBody(c.general, "anyone here?")), 1) })
 	return messageCosts{
 		idleNode: idle.less(usage{}), afterQuiet: afterQuiet.less(idle),
@@ -198,7 +221,7 @@ func measureMessageCosts(t *testing.T, warmUp, messages int, args ...string) mes
 func TestMessageCosts(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	costs := measureMessageCosts(t, 1, 8)
+	costs := newMeteredCluster(t).measureCosts(1, 5)
 	for _, c := range []struct {
 		name                string
 		cost                databaseCost
@@ -209,7 +232,7 @@ func TestMessageCosts(t *testing.T) {
 		{"a DM that is read", costs.direct, 15, 300},
 		{"a mention that is read", costs.mention, 15, 400},
 		{"a message after a quiet minute", costs.afterQuiet, 11, 1500},
-		{"a second of an idle node", costs.idleNode, 3, 100},
+		{"a second of an idle node", costs.idleNode, 3.5, 100}, // under 3 in a minute without hourly jobs
 	} {
 		t.Logf("%s: %v\n%s", c.name, c.cost, strings.Join(c.cost.calls, "\n"))
 		if c.cost.statements > c.statements || c.cost.buffers > c.buffers {
@@ -220,23 +243,22 @@ func TestMessageCosts(t *testing.T) {
 
 func TestMessageCostsBesidePreviousRelease(t *testing.T) {
 	testenv.Part(t, "long")
-	const warmUp, messages = 16, 30 // each session of Postgres plans a statement five times
 	var previous, current messageCosts
 	t.Run("measure", func(t *testing.T) {
-		t.Run("previous", func(t *testing.T) {
-			t.Parallel()
-			previous = measureMessageCosts(t, warmUp, messages, programPrefix+previousProgram(t))
-		})
-		t.Run("current", func(t *testing.T) {
-			t.Parallel()
-			current = measureMessageCosts(t, warmUp, messages)
-		})
+		for costs, args := range map[*messageCosts][]string{&previous: {programPrefix + previousProgram(t)}, &current: nil} {
+			t.Run("", func(t *testing.T) {
+				t.Parallel()
+				c := newMeteredCluster(t, args...)
+				c.isHurried = true // otherwise the CPU time of the background would hide that of the messages
+				*costs = c.measureCosts(100, 400)
+			})
+		}
 	})
 	for _, c := range []messageCosts{previous, current} {
 		t.Logf("\nplain: %v\nfriends: %v\nDM: %v\nmention: %v\nafter quiet: %v\nidle node: %v",
 			c.plain, c.friends, c.direct, c.mention, c.afterQuiet, c.idleNode)
 	}
-	if current.friends.walKB > previous.friends.walKB/10 || current.direct.statements > previous.direct.statements/2 {
-		t.Error("messages cost almost as much as in the previous release")
+	if current.friends.walKB > previous.friends.walKB/10 || current.direct.cpuMillis > previous.direct.cpuMillis/2 {
+		t.Error("small talk or DMs cost almost as much as in the previous release")
 	}
 }

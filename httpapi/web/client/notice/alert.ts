@@ -16,9 +16,15 @@ import { isQuiet, preference, timeOfDay } from "./preference";
 import { playSound } from "./sound";
 import { notificationTitle } from "./title";
 
+const smallTalkPause = 30_000;
+/** When each conversation has last alerted the user. */
+const alertedAt = new Map<string, number>();
+
 /** Plays a sound and shows a notification on the desktop, if the user wants that. */
 export async function alertUser(notice: NewNotification) {
   const { id } = conversationOf(notice);
+  if (notice.transient && Date.now() - (alertedAt.get(id) ?? 0) < smallTalkPause) return;
+  alertedAt.set(id, Date.now());
   if (!(await soundAlert(notice.notificationId, id, channelOf(id)?.categoryId ?? null, notice.communityId))) return;
   const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
   const title = `${notificationTitle(notice.type, author)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;

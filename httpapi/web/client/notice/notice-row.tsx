@@ -8,6 +8,7 @@ import type { ShownNotification } from "../sdk/types";
 import { distinctNameOf } from "../state/channel-name";
 import { communityOf } from "../state/community";
 import { conversationOf } from "../state/conversation";
+import { groupOf, nameOfGroup } from "../state/group";
 import { nameIn } from "../state/nickname";
 import { go } from "../state/route";
 import { markConversationRead, markThreadRead } from "../state/unread";
@@ -31,13 +32,15 @@ const icons: Record<ShownNotification["type"], IconNode> = {
   THREAD_REPLY: Reply,
 };
 
-/** A row of the inbox: one notification, or all of a thread or a busy channel. A click opens the message that it shows. */
+/** A row of the inbox: one notification, or all of a thread, a DM or a busy channel. */
 export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
   const author = userOf(notice.authorId) ?? notice.author;
   const channelName = distinctNameOf(notice.channelId);
   const threadId = notice.parentMessageId;
   const threadName = notice.threadName ?? followedIn(notice.channelId ?? "").find(({ id }) => id === threadId)?.title;
-  const where = [communityOf(notice.communityId ?? "")?.name, channelName && `#${channelName}`, threadName]
+  const group = groupOf(notice.directMessageGroupId ?? "");
+  const home = group?.isGroup ? nameOfGroup(group.id) : communityOf(notice.communityId ?? "")?.name;
+  const where = [home, channelName && `#${channelName}`, threadName]
     .filter(Boolean)
     .join(" › ");
   const markRead = () => {
@@ -48,11 +51,14 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
   const dismissAll = async () => {
     for (const { id } of all) await patiently(() => dismiss(id));
   };
+  // A conversation opens at its first unread message, and that reads it.
+  const isWholeConversation = !threadId && all.length > 1;
+  const path = pathOfNotification(isWholeConversation ? { ...notice, messageId: null } : notice);
   const open = (event: MouseEvent) => {
-    if (threadId || all.length === 1) void markRead(); // opening a channel reads its messages
+    if (!isWholeConversation) void markRead();
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
     event.preventDefault();
-    go(pathOfNotification(notice));
+    go(path);
   };
   return (
     <li class={notice.read ? css.notice : css.unread}>
@@ -62,12 +68,13 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
           <Icon of={icons[notice.type] ?? MessagesSquare} />
         </i>
       </span>
-      <a href={pathOfNotification(notice)} onClick={open}>
+      <a href={path} onClick={open}>
         <span class={css.what}>
           <span>
             {rich((slot) => notificationTitle(notice.type, slot(<b>{nameIn(notice.communityId, author)}</b>)))}
           </span>
           {threadId && all.length > 1 && <small>{text.chat.replyCount(all.length)}</small>}
+          {isWholeConversation && <small>{text.raid.messages(all.length)}</small>}
         </span>
         {where && <small class={css.where}>{where}</small>}
         {notice.message && (
