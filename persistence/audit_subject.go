@@ -67,7 +67,7 @@ var (
 
 	_ = auditSubject(protocol.AuditCommunity, `
 		SELECT c.name, c.description, c.avatar_file_id AS "iconFile", c.banner_file_id AS "bannerFile", c.rules, c.language,
-			c.default_notification_level AS "defaultNotificationLevel",
+			c.default_notification_level AS "defaultNotificationLevel", `+audienceOf+` AS audience,
 			c.approval_required AS "approvalRequired", nullif(array_to_string(c.application_questions, E'\n'), '') AS questions,
 			c.join_channel_id AS "joinChannel", `+auditedRetention+`, `+chosenDays("c", "log")+` AS "logRetentionDays"
 		FROM community c WHERE c.id = coalesce(target.community_id, target.id) AND c.deleted_at IS NULL`)

@@ -17,6 +17,13 @@ func isCleanedUp(at string) string {
 		AND (k.community_id IS NULL OR c.community_id = k.community_id) AND (k.channel_ids IS NULL OR c.id = ANY (k.channel_ids))`
 }
 
+// isBannedFrom returns an SQL condition: a user is banned from the server or from a community.
+func isBannedFrom(user, community string) string {
+	return `(` + RowExists(`FROM app_user u WHERE u.id = `+user+` AND u.banned AND u.leaving_at IS NULL`) + ` OR ` +
+		RowExists(`FROM community_ban b WHERE b.user_id = `+user+` AND b.community_id = `+community+`
+			AND b.active AND coalesce(b.expires_at > now(), true)`) + `)`
+}
+
 var (
 	insertCleanup = query(`
 		INSERT INTO cleanup (act_id, user_id, community_id, channel_ids, moderator_id, reason, created_at, sent_since)
@@ -57,6 +64,23 @@ var (
 			FROM message_reaction r JOIN message m ON m.id = r.message_id WHERE r.user_id = ANY ($2)
 		) AS a JOIN cleanup k ON k.user_id = a.user_id JOIN channel c ON c.id = a.channel_id
 		WHERE ` + isCleanedUp("a.at") + ` LIMIT $3`)
+
+	// closeReportsOfCleanup dismisses the reports that the users of the cleanup $1 have filed, if only banned users have, and resolves
+	// the community's alerts about them. It leaves what accuses the moderator, or may be illegal.
+	closeReportsOfCleanup = query(`
+		WITH found AS (
+			SELECT r.id, k.moderator_id, 'dismissed' AS status FROM cleanup k
+			JOIN report_complaint own ON own.reporter_id = k.user_id AND own.created_at >= k.sent_since JOIN report r ON r.id = own.report_id
+			WHERE k.act_id = $1 AND r.status = 'open' AND r.kind IN ('message', 'user') AND r.user_id IS DISTINCT FROM k.moderator_id
+				AND (k.community_id IS NULL OR r.community_id = k.community_id AND NOT r.on_server)
+				AND NOT EXISTS (SELECT FROM report_complaint c WHERE c.report_id = r.id
+					AND (c.category = 'illegal' OR NOT ` + isBannedFrom("c.reporter_id", "r.community_id") + `))
+			UNION SELECT r.id, k.moderator_id, 'resolved' FROM cleanup k JOIN report r ON r.user_id = k.user_id
+			WHERE k.act_id = $1 AND r.status = 'open' AND r.kind IN ('automod', 'contacts') AND NOT r.on_server
+				AND r.community_id = coalesce(k.community_id, r.community_id) AND ` + isBannedFrom("k.user_id", "r.community_id") + `
+		)
+		UPDATE report r SET status = found.status, closed_by = found.moderator_id, updated_at = now() FROM found
+		WHERE r.id = found.id RETURNING r.id`)
 
 	deleteCleanup = query(`DELETE FROM cleanup WHERE act_id = $1`)
 )
@@ -119,6 +143,11 @@ func (db *DB) MessagesToClean(ctx context.Context, c Cleanup, limit int) ([]Plac
 func (db *DB) AdditionsToClean(ctx context.Context, c Cleanup, limit int) ([]PlacedAddition, error) {
 	return listByIndex(ctx, db, "list thread names and reactions to clean up", scanStruct[PlacedAddition], selectAdditionsToClean,
 		c.Act, c.Users, limit)
+}
+
+// CleanUpReports closes the entries that a ban has made pointless, and returns them.
+func (db *DB) CleanUpReports(ctx context.Context, c Cleanup) ([]protocol.AnyID, error) {
+	return listRows(ctx, db, "clean up reports", pgx.RowTo[protocol.AnyID], closeReportsOfCleanup, c.Act)
 }
 
 // FinishCleanup records that a cleanup has nothing left to remove.

@@ -23,7 +23,10 @@ const isSharedFile = `(EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed
 
 var communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
 	` + chosenDays("c", "message") + `, ` + chosenDays("c", "file") + `, ` + chosenDays("c", "log") + `,
-	c.owner_id, coalesce(c.language, ''), c.default_notification_level`
+	c.owner_id, coalesce(c.language, ''), c.default_notification_level, coalesce(` + audienceOf + `, '')`
+
+// audienceOf is protocol.Community.Audience of the community c, or null.
+const audienceOf = `CASE WHEN c.approval_required AND c.audience IS NOT NULL THEN 'APPROVAL' ELSE c.audience END`
 
 var (
 	selectChannelsWithCall = query(`SELECT c.id FROM voice_room r JOIN channel c ON c.id = r.id WHERE c.community_id = $1`)
@@ -185,7 +188,7 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 		b.Queue(insertRole, roleArgs(c.ID, r)...)
 	}
 	queueLayoutChange(b, LayoutChange{Overrides: created.Overrides})
-	queueGuards(b, c.ID, created.Protection, created.AutoMod)
+	queueGuards(b, c.ID, Guards{c.Audience, created.Protection, created.AutoMod})
 	b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), created.Founder, c.ID, created.Admin) // assigns the role
 	return tx.SendBatch(ctx, b).Close()
 }

@@ -14,7 +14,7 @@ import (
 var (
 	selectGroup = query(`
 		SELECT name, avatar_file_id, is_group, created_at, pair_low, pair_high, EXISTS (SELECT FROM voice_room WHERE id = $1),
-			` + groupRefusalColumns + `, ` + groupHasBots + `
+			` + groupRefusalColumns + `, ` + groupHasBots + `, is_uncounted
 		FROM direct_message_group WHERE id = $1 AND deleted_at IS NULL`)
 
 	selectExistingGroup = query(`SELECT id FROM direct_message_group WHERE id = $1 AND deleted_at IS NULL`)
@@ -100,6 +100,8 @@ type Group struct {
 	Refusals  GroupRefusals
 	HasCall   bool // a call is running
 	HasBots   bool
+
+	IsUncounted bool // CountFirstMessage must precede the first message or call
 }
 
 // GroupLog reads a group and its newest messages (the Log, limited by scope) in one round trip. A nil *Group means no such group.
@@ -109,7 +111,7 @@ func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope)
 	b := &pgx.Batch{}
 	queueRowOrNil(b, &g, func(row pgx.CollectableRow) (r Group, err error) {
 		err = row.Scan(&r.Name, &r.Avatar, &r.IsGroup, &r.CreatedAt, &r.Pair[0], &r.Pair[1], &r.HasCall,
-			&r.Refusals.NotAccepted, &r.Refusals.ByOwnSetting, &r.HasBots)
+			&r.Refusals.NotAccepted, &r.Refusals.ByOwnSetting, &r.HasBots, &r.IsUncounted)
 		return r, err
 	}, selectGroup, id)
 	queueList(b, &members, pgx.RowTo[protocol.UserID], selectGroupMembers, id)
@@ -181,8 +183,8 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		if !isNew && (lookupErr != nil || isComplete) {
 			return lookupErr
 		}
-		if err := db.chargeFirstContacts(ctx, tx, n.Creator, n.Members...); err != nil || !isNew {
-			return err
+		if !isNew {
+			return db.chargeFirstContacts(ctx, tx, n.Creator, n.Members...)
 		}
 		// The limit applies only to the creator, who could do nothing about another member having too many groups.
 		errFull := protocol.Conflict(protocol.ReasonTooManyDMs, "You are a member of as many DM groups as you can be")
@@ -194,7 +196,10 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		batch.Queue(insertGroup, n.ID, n.Name, n.At, n.IsGroup, a, b)
 		batch.Queue(insertGroupMembers, n.ID, n.Members, n.At, newMembershipIDs(n.Members))
 		batch.Queue(insertUnacknowledgedGroups, []protocol.GroupID{n.ID})
-		return tx.SendBatch(ctx, batch).Close()
+		if err := tx.SendBatch(ctx, batch).Close(); err != nil {
+			return err
+		}
+		return db.chargeNewGroup(ctx, tx, n)
 	})
 	return id, db.alertIfOverBudget(ctx, n.Creator, TranslateError(err, "open direct message group"))
 }

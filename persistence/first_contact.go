@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The SQL in this file calls the two accounts "sender" and "recipient". It counts a contact when a conversation, membership or
-// friend request is created, so that sending a message costs nothing.
+// The SQL in this file calls the two accounts "sender" and "recipient". It counts a contact when a group, membership or friend
+// request is created, and at the first message of a DM, so that other messages cost nothing.
 
 const (
 	hasContactBudget = `EXISTS (SELECT FROM instance_settings WHERE first_contacts_per_day > 0)`
@@ -23,8 +23,9 @@ const (
 )
 
 var (
-	// hasAnswered includes those who took the first step, or have taken part in a community to which the sender brought them.
-	hasAnswered = `(` + RowExists(`FROM friendship f WHERE (f.status = 'ACCEPTED' OR f.user_a_id = recipient.id)
+	// hasAnswered includes acquaintances, those who took the first step, and those who have written where the sender added them.
+	hasAnswered = `(` + knows("recipient.id", "sender.id") + `
+		OR ` + RowExists(`FROM friendship f WHERE (f.status = 'ACCEPTED' OR f.user_a_id = recipient.id)
 			AND least(f.user_a_id, f.user_b_id) = least(sender.id, recipient.id)
 			AND greatest(f.user_a_id, f.user_b_id) = greatest(sender.id, recipient.id)`) + `
 		OR ` + RowExists(`FROM direct_message_group_member own
@@ -32,13 +33,28 @@ var (
 			LATERAL (SELECT author_id FROM message WHERE direct_message_group_id = own.group_id ORDER BY seq DESC LIMIT 50) AS m
 			WHERE own.user_id = sender.id AND m.author_id = recipient.id`) + `
 		OR ` + RowExists(`FROM member_join j JOIN membership brought USING (community_id, user_id)
-			WHERE j.user_id = recipient.id AND j.inviter_id = sender.id AND `+isChosen("brought")) + `)`
+			WHERE j.user_id = recipient.id AND j.inviter_id = sender.id AND brought.unasked AND `+isChosen("brought")) + `)`
 
 	// moderatesRecipient needs a chosen community, because anyone can create one and add others to it.
 	moderatesRecipient = RowExists(`FROM membership theirs WHERE theirs.user_id = recipient.id
 		AND ` + isLiveCommunity("theirs.community_id") + `
 		AND theirs.community_id IN (` + permittedCommunities("sender.id", protocol.ActionTimeoutUser) + `
 			EXCEPT ` + suspendingCommunities("sender.id") + `) AND ` + isChosen("theirs"))
+
+	// isSendersStaff needs that too.
+	isSendersStaff = `(recipient.id IN (` + serverAdmins + `) OR ` + RowExists(`FROM membership own JOIN membership theirs USING (community_id)
+		WHERE own.user_id = sender.id AND theirs.user_id = recipient.id AND `+isLiveCommunity("own.community_id")+`
+			AND `+isStaffOf("recipient.id", "own.community_id")+` AND `+isChosen("theirs")) + `)`
+
+	// postponeCounting marks the new DM $2 of the user $1. Empty DMs show in their recipients' lists, so they have a limit too.
+	postponeCounting = query(`
+		UPDATE direct_message_group SET is_uncounted = true WHERE id = $2 AND (SELECT first_contacts_per_day FROM instance_settings) > (
+			SELECT count(*) FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id
+			WHERE own.user_id = $1 AND g.is_uncounted AND g.created_at > now() - interval '24 hours')`)
+
+	markCounted = query(`
+		UPDATE direct_message_group SET is_uncounted = false WHERE id = $1 AND is_uncounted
+		RETURNING ARRAY (SELECT user_id FROM direct_message_group_member WHERE group_id = $1)`)
 
 	// unansweredContacts completes a query for the recipients who count against the sender's budget.
 	unansweredContacts = `FROM first_contact c JOIN app_user recipient ON recipient.id = c.recipient_id
@@ -53,7 +69,7 @@ var (
 		SELECT sender.id, recipient.id, now() FROM app_user sender, app_user recipient
 		WHERE sender.id = ` + chargedUser + ` AND recipient.id = ANY ($2) AND recipient.id <> sender.id AND NOT recipient.bot
 			AND ` + hasContactBudget + ` AND sender.id NOT IN (` + serverAdmins + `)
-			AND NOT ` + hasAnswered + ` AND NOT ` + moderatesRecipient + `
+			AND NOT ` + hasAnswered + ` AND NOT ` + moderatesRecipient + ` AND NOT ` + isSendersStaff + `
 			AND NOT ` + RowExists(`FROM app_user acting WHERE acting.id = $1 AND acting.bot AND `+shareCommunity("recipient", "acting")) + `
 		ON CONFLICT (sender_id, recipient_id) DO UPDATE SET contacted_at = now() WHERE c.contacted_at <= now() - interval '24 hours'`)
 
@@ -159,6 +175,31 @@ func (db *DB) chargeFirstContacts(ctx context.Context, tx pgx.Tx, sender protoco
 		return err
 	}
 	return refuseIf(ctx, tx, protocol.ErrFirstContactLimit, selectExceedsContactBudget, sender)
+}
+
+// chargeNewGroup charges its creator, unless that can wait for the first message.
+func (db *DB) chargeNewGroup(ctx context.Context, tx pgx.Tx, n NewGroup) error {
+	if a, _ := n.pair(); !a.IsZero() && db.limitsFirstContacts() {
+		if _, err := tx.Exec(ctx, lockSender, n.Creator); err != nil {
+			return err
+		}
+		if postponed, err := tx.Exec(ctx, postponeCounting, n.Creator, n.ID); err != nil || postponed.RowsAffected() > 0 {
+			return err
+		}
+	}
+	return db.chargeFirstContacts(ctx, tx, n.Creator, n.Members...)
+}
+
+// CountFirstMessage charges the user who is about to write or call first in a DM, or returns ErrFirstContactLimit.
+func (db *DB) CountFirstMessage(ctx context.Context, group protocol.GroupID, sender protocol.UserID) error {
+	err := db.InTx(ctx, func(tx pgx.Tx) error {
+		var members []protocol.UserID
+		if err := tx.QueryRow(ctx, markCounted, group).Scan(&members); err != nil {
+			return replaceNoRows(err, nil)
+		}
+		return db.chargeFirstContacts(ctx, tx, sender, members...)
+	})
+	return db.alertIfOverBudget(ctx, sender, TranslateError(err, "count a first message"))
 }
 
 // admitAddition checks and charges the addition of a member, which older releases allowed even during a hold.

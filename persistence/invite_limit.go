@@ -56,13 +56,19 @@ var visitorInvite = `
 // maxOpenInvites is how many usable invites a member may have to one community, unless the member manages it.
 const maxOpenInvites = 100
 
+// registrationOf returns an SQL expression: the ID of a user's row in invite_registration, which may outlast the account.
+func registrationOf(user string) string { return `md5('registration ' || ` + user + `::uuid)::uuid` }
+
 var (
+	// forgetRegistration frees the place of the banned user $1.
+	forgetRegistration = query(`DELETE FROM invite_registration WHERE id = ` + registrationOf("$1"))
+
 	// insertInviteRegistration counts a use of the invite $1 at the time $2, unless that exceeds a limit. It also deletes the
 	// rows that are too old to count, which keeps the table small.
 	insertInviteRegistration = query(`
 		WITH expired AS (DELETE FROM invite_registration WHERE NOT ` + isWithinDay("$2") + `)
 		INSERT INTO invite_registration (id, inviter_id, registered_at, is_visitor)
-		SELECT gen_random_uuid(), i.created_by, $2, ` + isVisitorInvite + ` FROM instance_invite i, instance_settings s
+		SELECT ` + registrationOf("$3") + `, i.created_by, $2, ` + isVisitorInvite + ` FROM instance_invite i, instance_settings s
 		WHERE i.id = $1 AND NOT ` + reachedDailyLimit("$2"))
 
 	selectAccountsPerDay = query(`SELECT ` + accountsPerDay + ` FROM instance_invite i WHERE i.id = $1`)
@@ -84,8 +90,8 @@ var (
 )
 
 // countMemberInvite counts a registration with a member's invite, or refuses it. The caller holds lockInstance.
-func countMemberInvite(ctx context.Context, tx pgx.Tx, invite protocol.InviteID, now protocol.Instant) error {
-	return execExpectingChange(ctx, tx, errInviteLimit, insertInviteRegistration, invite, now)
+func countMemberInvite(ctx context.Context, tx pgx.Tx, invite protocol.InviteID, n NewUser) error {
+	return execExpectingChange(ctx, tx, errInviteLimit, insertInviteRegistration, invite, n.At, n.ID)
 }
 
 // CheckOpenInvites returns a conflict if the creator of a new invite to a community has maxOpenInvites others.

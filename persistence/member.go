@@ -13,7 +13,7 @@ const membershipColumns = `m.id, m.user_id, m.community_id, m.joined_at, m.nickn
 // membersWhere returns a part of searchMembersByName: its result for one SQL condition on the member m and the user u.
 func membersWhere(condition string) string {
 	return `(SELECT m.id FROM membership m JOIN app_user u ON u.id = m.user_id
-		WHERE m.community_id = $6 AND (` + condition + `) AND ` + afterUser + ` ORDER BY ` + byUsername + ` LIMIT $5)`
+		WHERE m.community_id = $6 AND NOT u.banned AND (` + condition + `) AND ` + afterUser + ` ORDER BY ` + byUsername + ` LIMIT $5)`
 }
 
 var (
@@ -42,7 +42,7 @@ var (
 	searchMembersByName = query(`
 		WITH early AS (
 			SELECT m.id FROM (
-				SELECT u.id FROM app_user u WHERE $1 <> '' AND ` + nameContains + ` AND ` + afterUser + `
+				SELECT u.id FROM app_user u WHERE $1 <> '' AND NOT u.banned AND ` + nameContains + ` AND ` + afterUser + `
 					AND EXISTS (SELECT FROM membership WHERE community_id = $6 ORDER BY user_id OFFSET 2000)
 				ORDER BY ` + byUsername + ` LIMIT 4 * $5::bigint
 			) AS u JOIN membership m ON m.user_id = u.id AND m.community_id = $6
@@ -293,19 +293,21 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	return r, TranslateError(err, "read member "+user.String()+" of "+community.String())
 }
 
-// selectMemberOrder returns one row with two lists: all members sorted by name, and those who may be online at the time $2.
+// selectMemberOrder returns one row with the lists of a MemberOrder at the time $2.
 // folded_name holds "username\ndisplay name", and is NULL in rows from earlier releases. The name is the first of these
 // that is not empty: the folded nickname, the display name in folded_name, display_name in lower case, username in lower case.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(m.folded_nickname, nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),
-		coalesce(array_agg(u.id) FILTER (WHERE ` + mayBeOnlineUntil + ` > $2), '{}')
+		coalesce(array_agg(u.id) FILTER (WHERE ` + mayBeOnlineUntil + ` > $2), '{}'),
+		coalesce(array_agg(u.id) FILTER (WHERE u.banned), '{}')
 	FROM membership m JOIN app_user u ON u.id = m.user_id WHERE m.community_id = $1`)
 
 // MemberOrder has what the server needs to sort the list of members, besides their roles.
 type MemberOrder struct {
 	ByName         []protocol.UserID // all members, sorted by name
 	RecentlyOnline []protocol.UserID // who are online, as far as their actors have stored it
+	Banned         []protocol.UserID // from the server; they stay members, because the ban can end
 }
 
 // MemberOrder reads the order of a community's members. With 100,000 members it takes a few tenths of a second.

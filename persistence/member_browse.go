@@ -13,6 +13,7 @@ import (
 const browsedMembers = ` FROM membership m LEFT JOIN app_user u ON u.id = m.user_id
 	WHERE m.community_id = $4 AND ($1 = '' OR m.user_id IN (SELECT u.id FROM app_user u WHERE ` + nameContains + `)
 			OR m.nickname IS NOT NULL AND m.folded_nickname ~ $1)
+		AND m.user_id NOT IN (SELECT id FROM app_user WHERE banned)
 		AND ($5::uuid IS NULL OR m.user_id = ANY (SELECT user_id FROM role_assignment WHERE role_id = $5))
 		AND NOT EXISTS (SELECT FROM role_assignment a WHERE $6::text = 'noRole' AND a.user_id = m.user_id AND a.community_id = (SELECT $4)
 			AND a.role_id <> ALL (ARRAY (SELECT id FROM role WHERE community_id = $4 AND kind = 'MEMBER')))

@@ -29,7 +29,8 @@ var selectMembersByPrefix = query(`
 			UNION ALL ` + firstByName(`left(split_part(u.folded_name, chr(10), 2), 32)`, `JOIN app_user u ON u.id = m.user_id`) + `
 			UNION ALL ` + firstByName(`m.folded_nickname`, `WHERE m.nickname IS NOT NULL`) + `
 		) AS named GROUP BY id ORDER BY 2, id LIMIT $3
-	) AS found JOIN membership m ON m.id = found.id JOIN app_user u ON u.id = m.user_id ORDER BY found.name, found.id`)
+	) AS found JOIN membership m ON m.id = found.id JOIN app_user u ON u.id = m.user_id AND NOT u.banned
+	ORDER BY found.name, found.id`)
 
 // CompleteMembers is like SearchMembers, but begins with the members who have a name that equals the text or starts with it.
 // The larger the community, the more often those fill the list, which saves the search inside names.

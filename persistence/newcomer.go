@@ -24,12 +24,18 @@ var (
 const (
 	newcomerRows = `SELECT n.user_id, n.joined_at, u.created_at, n.released, ` + reportedUntil + `
 		FROM newcomer n JOIN app_user u ON u.id = n.user_id`
-
-	// unbannedNewcomers are those of the community $1 at the time $2 who have joined since $3. (SELECT $1) hides the community
-	// from the planner, which would read all bans for each newcomer if its statistics have none.
-	unbannedNewcomers = `FROM newcomer n WHERE n.community_id = $1 AND n.joined_at >= $3
-		AND NOT EXISTS (SELECT FROM community_ban b WHERE b.community_id = (SELECT $1) AND b.user_id = n.user_id AND ` + isCurrentBan + `)`
 )
+
+// flooders ends a query for the users whose flood AutoMod has removed from the community $1, and whose alert is open.
+const flooders = `user_id FROM report WHERE community_id = $1 AND status = 'open' AND kind = 'automod' AND automod ->> 'removedCopies' = 'true'`
+
+// unbannedNewcomers are those of the community $1 at the time $2 who have joined since $3, or flooded the channels $4. (SELECT $1)
+// hides the community from the planner, which would read all bans for each newcomer if its statistics have none.
+const unbannedNewcomers = `FROM (
+		SELECT community_id, user_id, joined_at, released FROM newcomer WHERE community_id = $1 AND joined_at >= $3
+		UNION ALL SELECT community_id, user_id, joined_at, false FROM membership WHERE community_id = $1 AND joined_at < $3
+			AND user_id = ANY (ARRAY (SELECT ` + flooders + ` AND updated_at >= $3 AND channel_id = ANY ($4)))
+	) AS n WHERE NOT EXISTS (SELECT FROM community_ban b WHERE b.community_id = (SELECT $1) AND b.user_id = n.user_id AND ` + isCurrentBan + `)`
 
 var (
 	// putNewcomer records that the user $1 has joined the community $2, or all of their communities if that is null.
@@ -94,7 +100,7 @@ func (db *DB) ReviewNewcomers(
 ) (protocol.NewcomerReview, error) {
 	review := protocol.NewcomerReview{Since: g.Since}
 	b := &pgx.Batch{}
-	queueRowOrZero(b, &review.Total, countNewcomers, community, g.Now, g.Since)
+	queueRowOrZero(b, &review.Total, countNewcomers, community, g.Now, g.Since, g.Channels)
 	queueList(b, &review.Newcomers, scanStruct[protocol.Newcomer], selectNewcomerReview, community, g.Now, g.Since, g.Channels,
 		protocol.MaxRaidAccounts, offset)
 	err := db.pool.SendBatch(ctx, b).Close()

@@ -38,7 +38,11 @@ var (
 			JOIN app_user reporter ON reporter.id = c.reporter_id AND NOT reporter.bot
 			JOIN membership m ON m.user_id = reporter.id AND m.community_id = n.community_id
 			WHERE n.community_id = $1 AND n.user_id = $2 AND r.status = 'open' AND r.kind IN ('message', 'user') AND c.holds_until IS NULL
-				AND m.joined_at < c.created_at - make_interval(days => $4)
+				AND m.joined_at < c.created_at - make_interval(days => $4) AND NOT reporter.banned
+				AND n.community_id NOT IN (` + suspendingCommunities("reporter.id") + `)
+				AND NOT ` + RowExists(`FROM report_complaint earlier JOIN report dismissed ON dismissed.id = earlier.report_id
+					WHERE earlier.reporter_id = reporter.id AND dismissed.community_id = n.community_id AND dismissed.status = 'dismissed'
+						AND (dismissed.user_id = n.user_id OR dismissed.updated_at > $3::timestamptz - make_interval(days => $4))`) + `
 				AND coalesce(` + reportedUntil + ` <= $3::timestamptz, true) AND NOT ` + isTrusted + `)
 		UPDATE report_complaint c SET holds_until = least($3 + make_interval(hours => $5), counted.joined_at + make_interval(days => $4))
 		FROM counted WHERE c.id = counted.id AND c.holds_until IS NULL AND (SELECT count(DISTINCT reporter_id) FROM counted) >= $6

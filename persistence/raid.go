@@ -33,8 +33,9 @@ var (
 
 	// lockRaiders returns those of the users $2 who can be banned in bulk, and keeps their accounts from being deleted.
 	lockRaiders = query(`
-		SELECT u.id FROM newcomer n JOIN app_user u ON u.id = n.user_id
-		WHERE n.community_id = $1 AND n.user_id = ANY ($2) AND n.joined_at >= $3 AND u.role <> 'OWNER' AND u.leaving_at IS NULL
+		SELECT u.id FROM app_user u WHERE u.role <> 'OWNER' AND u.leaving_at IS NULL AND u.id = ANY (ARRAY (
+			SELECT user_id FROM newcomer WHERE community_id = $1 AND user_id = ANY ($2) AND joined_at >= $3
+			UNION SELECT ` + flooders + ` AND user_id = ANY ($2)))
 		ORDER BY u.id FOR KEY SHARE OF u`)
 
 	// logRaidBans must run before putBans. It skips users who are banned permanently, so that a retry logs nothing.

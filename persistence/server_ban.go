@@ -195,6 +195,7 @@ func (ban AccountBan) store(ctx context.Context, tx pgx.Tx, act protocol.AnyID) 
 		if _, err := endSessionsExcept(ctx, tx, ban.User, keepNone, ban.At); err != nil {
 			return stored, err
 		}
+		b.Queue(forgetRegistration, ban.User)
 		if ban.CleanupSince != 0 { // without the reason, which isn't for the moderators of communities
 			b.Queue(insertCleanup, act, []protocol.UserID{ban.User}, nil, nil, ban.By, nil, ban.At, ban.CleanupSince)
 			b.Queue(putServerBanItem, act)

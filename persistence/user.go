@@ -206,7 +206,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 			err = refuseIf(ctx, tx, protocol.ErrInvitesPaused, selectInvitePaused, invite, n.At)
 		}
 		if err == nil && !invitingMember.IsZero() {
-			err = countMemberInvite(ctx, tx, invite, n.At)
+			err = countMemberInvite(ctx, tx, invite, n)
 		}
 		if err != nil {
 			return err

@@ -6,7 +6,7 @@ const (
 	AutoModLinks       = "LINKS"        // has a link to one of Sites, or any link if there are none
 	AutoModInvites     = "INVITES"      // has an invite to a chat
 	AutoModMentions    = "MENTIONS"     // mentions more than Limit users, roles and groups
-	AutoModRepeats     = "REPEATS"      // was sent to more than Limit channels within a minute
+	AutoModRepeats     = "REPEATS"      // floods: see AutoModSettings.Limit
 	AutoModNewAccounts = "NEW_ACCOUNTS" // any message; AccountAgeHours says whose
 )
 
@@ -28,7 +28,10 @@ type AutoModSettings struct {
 	Patterns []string `json:"patterns,omitempty"` // regular expressions in the syntax of RE2
 	Sites    []string `json:"sites,omitempty"`    // domains, optionally with the start of a path
 	Allowed  []string `json:"allowed,omitempty"`  // exceptions: words, or sites for LINKS and INVITES
-	Limit    int      `json:"limit,omitempty"`    // the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows
+
+	// Limit is the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS
+	// also allows three times as many copies anywhere, and messages that notify people who don't answer.
+	Limit int `json:"limit,omitempty"`
 
 	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS ignores texts under MinSpamLetters letters without a link or file
 	RemoveCopies bool `json:"removeCopies,omitempty"` // REPEATS with Block moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE

@@ -21,6 +21,8 @@ type Community struct {
 	// DefaultNotificationLevel applies to members who have no level for the channel or community, and who haven't chosen a
 	// DefaultChannelLevel. With over MaxNotifiedByDefault members, "all" works like "mentions".
 	DefaultNotificationLevel string `json:"defaultNotificationLevel,omitempty" enum:"all,mentions"`
+
+	Audience string `json:"audience,omitempty" enum:"KNOWN,OPEN,APPROVAL"` // see ChooseAudience; absent: not chosen
 }
 
 // MaxNotifiedByDefault is the number of members up to which a community's default level "all" applies.
@@ -192,6 +194,7 @@ type CommunityUpdated struct {
 	Language string  `json:"language,omitempty"`
 
 	DefaultNotificationLevel string `json:"defaultNotificationLevel,omitempty" enum:"all,mentions"`
+	Audience                 string `json:"audience,omitempty" enum:"KNOWN,OPEN,APPROVAL"`
 }
 
 // CommunityDeleted reports that a community was deleted. All members get it.

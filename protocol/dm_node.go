@@ -20,3 +20,8 @@ type PairBlocked struct {
 
 // RefreshRefusals is a message of a group of two to itself: read again what the PrivacySettings of the members allow.
 type RefreshRefusals struct{}
+
+// CountFirstMessage is a message of a DM to itself: charge the first contact to the user who is about to write or call.
+type CountFirstMessage struct {
+	User UserID `json:"u"`
+}

@@ -6,11 +6,22 @@ type MessageSeen struct {
 	Author      UserID    `json:"u"`
 	Channel     ChannelID `json:"c"`
 	Message     MessageID `json:"m"`
-	Fingerprint uint64    `json:"f"` // the same for similar messages; never 0
-	Letters     int       `json:"l"` // in the text; 0: the fingerprint is that of the files
+	Fingerprint uint64    `json:"f"`           // the same for similar messages; 0: it has only pings
+	Letters     int       `json:"l"`           // in the text; 0: the fingerprint is that of the files
+	Links       []uint64  `json:"k,omitempty"` // hashes
+	Pings       []Ping    `json:"p,omitempty"`
+	IsPlain     bool      `json:"x,omitempty"` // it has no link, file or mention
 }
 
-// Repeats says in how many channels an author has recently sent a message, the asking channel included.
+// Ping is someone whom a message mentions or replies to.
+type Ping struct {
+	User    UserID  `json:"u"` // zero: a role, a mention group, @here or @channel
+	WroteAt Instant `json:"w"` // their last message in the channel; 0: none lately
+}
+
+// Repeats says how often an author has recently done the same, the new message included.
 type Repeats struct {
-	Channels int `json:"c"`
+	Channels int `json:"c"`           // that have a copy
+	Copies   int `json:"n,omitempty"` // in all channels
+	Pings    int `json:"p,omitempty"` // messages that notify people who haven't asked for it
 }

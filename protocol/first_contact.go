@@ -17,7 +17,7 @@ var (
 
 	ErrFirstContactLimit = Forbidden(ReasonFirstContactLimit,
 		"You can't contact that many new people until some reply, or until tomorrow. "+
-			"Server admins can raise the setting First contacts per day (firstContactsPerDay)")
+			"If you all know each other, an admin of your community can set Who it's for to People I know")
 	ErrDMWhileTimedOut = Forbidden(ReasonDMWhileTimedOut, "You can contact the members of this community when your timeout ends")
 	ErrDMBeforeRules   = Forbidden(ReasonDMBeforeRules, "You can contact the members of this community once you accept its rules")
 )

@@ -1,6 +1,24 @@
 package protocol
 
-// Guards are the AutoMod rules and raid settings with which the template PUBLIC starts.
+// Audiences say who a community is for.
+const (
+	AudienceKnown    = "KNOWN"
+	AudienceOpen     = "OPEN"
+	AudienceApproval = "APPROVAL"
+)
+
+// MaxAcquaintedMembers is the size up to which the members of a community with AudienceKnown are no strangers to each other.
+const MaxAcquaintedMembers = 100
+
+// ChooseAudience says who a community is for, and sets its guards to match. KNOWN turns off raid detection, holds, approval and the
+// rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each
+// choice turns off the verification level. The settings can still be changed one by one.
+type ChooseAudience struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	Audience    string      `json:"audience" rule:"enum=KNOWN;OPEN;APPROVAL"`
+}
+
+// Guards are the AutoMod rules and raid settings of AudienceOpen.
 const (
 	GuardMentions    = "MENTIONS"     // a rule on mention spam
 	GuardNewMentions = "NEW_MENTIONS" // a stricter one for new accounts
@@ -28,6 +46,10 @@ type AddGuards struct {
 
 // Operations on guards.
 var (
+	GuardChoose = Define[ChooseAudience, Community](Operation{
+		Name: "guard.choose", Method: "PUT", Path: "/api/guards/{communityId}/audience",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Audit: LoggedChange(AuditCommunity),
+	})
 	GuardListMissing = Define[ListMissingGuards, GuardList](Operation{
 		Name: "guard.listMissing", Method: "GET", Path: "/api/guards/{communityId}/missing",
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,

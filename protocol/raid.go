@@ -55,6 +55,8 @@ type Raid struct {
 	Since      Instant  `json:"since"` // when the first of its accounts joined
 	DetectedAt Instant  `json:"detectedAt"`
 	UndoneAt   *Instant `json:"undoneAt"` // when a moderator banned its accounts
+	// OnlyAlerts marks similar messages without links, files or mentions, which start no lockdown.
+	OnlyAlerts bool `json:"onlyAlerts,omitempty"`
 }
 
 // RaidProtection is the state of a community's raid protection.
@@ -109,7 +111,8 @@ type SetLockdown struct {
 	HoldSeconds *int `json:"holdSeconds" rule:"optional,max=604800,min=0,int"`
 }
 
-// ReviewNewcomers lists the users who have joined recently and aren't banned, the earliest first.
+// ReviewNewcomers lists the users who have joined recently and aren't banned, the earliest first. It includes older members whose
+// flood AutoMod has removed in that time, as long as its alert is open. BanRaiders and KickRaiders accept those too.
 type ReviewNewcomers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	// Minutes is how far back the list goes. By default it begins with the last raid, or else an hour ago.

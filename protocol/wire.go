@@ -136,6 +136,7 @@ var wireTypes = typesOf(map[string]any{
 	"recording":           Recording{},
 	"recordingNews":       RecorderReport{},
 	"refreshRefusals":     RefreshRefusals{},
+	"firstMessage":        CountFirstMessage{},
 	"reloadData":          ReloadData{},
 	"reloadKeys":          ReloadKeys{},
 	"registerBySSO":       RegisterBySSO{},

@@ -21,7 +21,17 @@ func (s *State) configureApproval(t turn.Turn, req protocol.SetApprovalSettings)
 	settings := protocol.ApprovalSettings{Required: req.Required, Questions: questions}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.SetApprovalSettings(ctx, t.Lease, s.id, settings)
-	}, turn.ReplyWith(&settings))
+	}, func(turn.Turn) (turn.Outcome, error) {
+		out := turn.Outcome{Reply: &settings}
+		if s.row.Audience != "" && req.Required != (s.row.Audience == protocol.AudienceApproval) {
+			s.row.Audience = protocol.AudienceOpen
+			if req.Required {
+				s.row.Audience = protocol.AudienceApproval
+			}
+			out.Events = []protocol.Event{s.communityUpdatedEvent()}
+		}
+		return out, nil
+	})
 }
 
 func (s *State) approveApplications(t turn.Turn, req protocol.ApproveApplications) (turn.Outcome, error) {

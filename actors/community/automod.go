@@ -36,6 +36,7 @@ func registerAutoMod(k *turn.Kind[State]) {
 	turn.On(k, protocol.AutoModDelete, (*State).deleteAutoModRule, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.AutoModDryRun, (*State).grantDryRun)
 	turn.On(k, protocol.GuardListMissing, (*State).listMissingGuards)
+	turn.On(k, protocol.GuardChoose, (*State).chooseAudience, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.GuardAdd, (*State).addGuards, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).answerScreening)
 	turn.OnMessage(k, (*State).removeCopies)

@@ -153,7 +153,7 @@ func (s *State) communityUpdatedEvent() protocol.Event {
 	return s.toMembers(protocol.EventCommunityUpdated.With(protocol.CommunityUpdated{
 		CommunityID: s.id, Name: c.Name, Description: c.Description, Avatar: c.Avatar, Banner: c.Banner, OwnerID: c.OwnerID,
 		MessageRetentionDays: c.MessageRetentionDays, FileRetentionDays: c.FileRetentionDays, LogRetentionDays: c.LogRetentionDays,
-		Language: c.Language, DefaultNotificationLevel: c.DefaultNotificationLevel,
+		Language: c.Language, DefaultNotificationLevel: c.DefaultNotificationLevel, Audience: c.Audience,
 	}))
 }
 

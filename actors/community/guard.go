@@ -11,13 +11,33 @@ import (
 	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
-// guards are what a community lacks of the protection of the template PUBLIC. A new community lacks all of it.
+// An open community lets a few school classes arrive at once.
+const raidJoins, raidAuthors = 100, 5
+
+// guards are changes to the protection of a community.
 type guards struct {
-	names      []string
-	rules      []protocol.AutoModRule     // to add
-	protection persistence.RaidProtection // with the missing settings
+	names      []string               // of the missing ones
+	rules      []protocol.AutoModRule // new or changed
+	protection persistence.RaidProtection
 }
 
+// guardsFor returns what protocol.ChooseAudience changes.
+func guardsFor(audience string, words locales.Template, roles []protocol.Role, own []protocol.AutoModRule, p persistence.RaidProtection) guards {
+	p.Settings, p.IsDetectionChosen, p.IsHoldReportedChosen = protocol.DefaultRaidSettings, audience == protocol.AudienceApproval, false
+	g, isGuarded := guards{protection: p}, audience != protocol.AudienceKnown
+	if isGuarded {
+		g = missingGuards(words, roles, own, p)
+	}
+	for _, rule := range own {
+		if rule.Kind == protocol.AutoModRepeats && rule.Enabled != isGuarded {
+			rule.Enabled = isGuarded
+			g.rules = append(g.rules, rule)
+		}
+	}
+	return g
+}
+
+// missingGuards returns what a community lacks of the protection of an open one.
 func missingGuards(words locales.Template, roles []protocol.Role, own []protocol.AutoModRule, p persistence.RaidProtection) guards {
 	g := guards{names: []string{}, protection: p}
 	var moderators []protocol.RoleID
@@ -46,7 +66,7 @@ func missingGuards(words locales.Template, roles []protocol.Role, own []protocol
 	settings := &g.protection.Settings
 	if !p.IsDetectionChosen && settings.JoinThreshold+settings.MessageThreshold == 0 {
 		// Invites stay open, because a rush of real people looks the same as a raid.
-		settings.JoinThreshold, settings.MessageThreshold, settings.HoldNewcomers = 30, 5, true
+		settings.JoinThreshold, settings.MessageThreshold, settings.HoldNewcomers = raidJoins, raidAuthors, true
 		g.names = append(g.names, protocol.GuardRaids)
 	}
 	if !p.IsHoldReportedChosen && !settings.HoldReported {
@@ -70,24 +90,43 @@ func (s *State) addGuards(t turn.Turn, _ protocol.AddGuards) (turn.Outcome, erro
 	if len(g.names) == 0 {
 		return out, nil
 	}
-	list := slices.Concat(s.autoMod.rules, g.rules)
+	return s.changeGuards(t, g, "" /* audience */, out)
+}
+
+func (s *State) chooseAudience(t turn.Turn, req protocol.ChooseAudience) (turn.Outcome, error) {
+	g, row := guardsFor(req.Audience, locales.Match(s.row.Language).Template(), s.roles, s.autoMod.rules, s.protection), s.row
+	row.Audience = req.Audience
+	return s.changeGuards(t, g, req.Audience, turn.Outcome{Reply: &row})
+}
+
+func (s *State) changeGuards(t turn.Turn, g guards, audience string, success turn.Outcome) (turn.Outcome, error) {
+	list := slices.Clone(s.autoMod.rules)
+	var added []string
+	for _, rule := range g.rules {
+		if err := checkRuleActions(&rule.AutoModSettings, s.callerActions(t.Caller)); err != nil && rule.Enabled {
+			return turn.Outcome{}, err
+		}
+		if i := s.autoModRuleIndex(rule.ID); i >= 0 {
+			list[i] = rule
+		} else {
+			list, added = append(list, rule), append(added, rule.Name)
+		}
+	}
 	if len(list) > protocol.MaxAutoModRules {
 		return turn.Outcome{}, errTooManyAutoModRules
 	}
-	var ruleNames []string
-	for _, rule := range g.rules {
-		if err := checkRuleActions(&rule.AutoModSettings, s.callerActions(t.Caller)); err != nil {
-			return turn.Outcome{}, err
-		}
-		ruleNames = append(ruleNames, rule.Name)
-	}
-	if t.Audit != nil && len(ruleNames) > 0 {
-		t.Audit.Add("autoModRules", nil, ruleNames)
+	if t.Audit != nil && len(added) > 0 {
+		t.Audit.Add("autoModRules", nil, added)
 	}
 	return turn.AwaitResult(func(ctx context.Context) (autoMod, error) {
-		return newAutoMod(list), s.db.AddGuards(ctx, t.Lease, s.id, &g.protection, g.rules)
+		return newAutoMod(list), s.db.StoreGuards(ctx, t.Lease, s.id, persistence.Guards{Audience: audience, Protection: &g.protection, Rules: g.rules})
 	}, func(t turn.Turn, changed autoMod) (turn.Outcome, error) {
 		s.autoMod, s.protection = changed, g.protection
-		return s.invalidateAccess(t, allUsers, replyIfAcknowledged(out))
+		var events []protocol.Event
+		if audience != "" {
+			s.row.Audience = audience
+			events = append(events, s.communityUpdatedEvent(), s.toMembers(protocol.EventHoldChanged.With(protocol.HoldChanged{CommunityID: s.id})))
+		}
+		return s.invalidateAccess(t, allUsers, replyIfAcknowledged(success), events...)
 	})
 }

@@ -18,6 +18,7 @@ const (
 
 	// raidCooldown is the least time between two detections, so that a moderator can end a false alarm. Undoing a raid ends it.
 	raidCooldown   = 10 * time.Minute
+	reviewedRaid   = 24 * time.Hour
 	raidRetryDelay = 5 * time.Second
 	raidCountDelay = 2 * time.Second // between two updates of an alert's number of accounts
 )
@@ -40,12 +41,17 @@ func (w wave) with(latest sighting, window protocol.Instant, limit int) wave {
 	return w[max(0, len(w)-limit):]
 }
 
+type waveKey struct {
+	hash    uint64
+	isPlain bool
+}
+
 // raidDetector counts across users, because each account of a raid may stay below every limit for one user.
 type raidDetector struct {
 	joins      wave
-	texts      *simplelru.LRU[uint64, wave] // by fingerprint; nil until the first message
-	unstored   *protocol.Raid               // detected, and waiting for respondToRaid
-	isCountDue bool                         // a raidCountTimer is running
+	texts      *simplelru.LRU[waveKey, wave] // nil until the first message
+	unstored   *protocol.Raid                // detected, and waiting for respondToRaid
+	isCountDue bool                          // a raidCountTimer is running
 }
 
 type (
@@ -76,23 +82,31 @@ func (s *State) recordNewcomer(n *persistence.Newcomer, now protocol.Instant) (t
 		return timers
 	}
 	d.joins = d.joins.with(joinOf(*n), seconds(settings.WindowSeconds), settings.JoinThreshold)
-	return append(timers, s.detectRaid(protocol.RaidOfJoins, d.joins, settings.JoinThreshold, now)...)
+	return append(timers, s.detectRaid(protocol.Raid{Cause: protocol.RaidOfJoins}, d.joins, settings.JoinThreshold, now)...)
 }
 
-// recordNewcomerMessage counts a message, if its author is watched.
-func (s *State) recordNewcomerMessage(m *protocol.MessageSeen, now protocol.Instant) []turn.Timer {
-	author, isShortText := s.newcomers[m.Author], m.Letters > 0 && m.Letters < protocol.MinSpamLetters
-	if isShortText || watchedUntil(s.protection, author, now) == 0 {
+// recordNewcomerMessage counts a message by its text and by each link, if its author is watched.
+func (s *State) recordNewcomerMessage(m *protocol.MessageSeen, now protocol.Instant) (timers []turn.Timer) {
+	author := s.newcomers[m.Author]
+	if watchedUntil(s.protection, author, now) == 0 {
 		return nil
 	}
-	d, settings := &s.detector, s.protection.Settings
-	if d.texts == nil {
-		d.texts, _ = simplelru.NewLRU[uint64, wave](maxWatchedTexts, nil /* onEvict */) // never fails
+	keys := m.Links
+	if isShortText := m.Letters > 0 && m.Letters < protocol.MinSpamLetters; m.Fingerprint != 0 && !isShortText {
+		keys = append(slices.Clone(keys), m.Fingerprint)
 	}
-	similar, _ := d.texts.Get(m.Fingerprint)
-	similar = similar.with(sighting{m.Author, author.JoinedAt, now}, seconds(settings.WindowSeconds), settings.MessageThreshold)
-	d.texts.Add(m.Fingerprint, similar)
-	return s.detectRaid(protocol.RaidOfMessages, similar, settings.MessageThreshold, now)
+	for _, hash := range keys {
+		d, settings, key := &s.detector, s.protection.Settings, waveKey{hash, m.IsPlain}
+		if d.texts == nil {
+			d.texts, _ = simplelru.NewLRU[waveKey, wave](maxWatchedTexts, nil /* onEvict */) // never fails
+		}
+		similar, _ := d.texts.Get(key)
+		similar = similar.with(sighting{m.Author, author.JoinedAt, now}, seconds(settings.WindowSeconds), settings.MessageThreshold)
+		d.texts.Add(key, similar)
+		raid := protocol.Raid{Cause: protocol.RaidOfMessages, OnlyAlerts: m.IsPlain}
+		timers = append(timers, s.detectRaid(raid, similar, settings.MessageThreshold, now)...)
+	}
+	return timers
 }
 
 func (s *State) isRaidOngoing(now protocol.Instant) bool {
@@ -100,19 +114,28 @@ func (s *State) isRaidOngoing(now protocol.Instant) bool {
 	return r != nil && r.UndoneAt == nil && now-r.DetectedAt < milliseconds(raidCooldown)
 }
 
-// detectRaid returns the timer that starts the response, if a wave has reached its threshold.
-func (s *State) detectRaid(cause string, w wave, threshold int, now protocol.Instant) []turn.Timer {
-	if threshold == 0 || len(w) < threshold || s.detector.unstored != nil || s.isRaidOngoing(now) {
+// detectRaid returns the timer that starts the response, if a wave has reached its threshold. A harmless wave hides no other.
+func (s *State) detectRaid(raid protocol.Raid, w wave, threshold int, now protocol.Instant) []turn.Timer {
+	last := s.protection.LastRaid
+	if last != nil && last.OnlyAlerts && !raid.OnlyAlerts {
+		last = nil
+	}
+	if threshold == 0 || len(w) < threshold || s.detector.unstored != nil || last != nil && s.isRaidOngoing(now) {
 		return nil
 	}
-	raid := &protocol.Raid{ID: protocol.NewID[protocol.AnyID](), Cause: cause, Since: now, DetectedAt: now}
-	if last := s.protection.LastRaid; last != nil && last.UndoneAt == nil && now-last.DetectedAt < milliseconds(2*raidCooldown) {
+	raid.ID, raid.Since, raid.DetectedAt = protocol.NewID[protocol.AnyID](), now, now
+	if last != nil && last.UndoneAt == nil && now-last.DetectedAt < milliseconds(2*raidCooldown) {
 		raid.ID, raid.Since = last.ID, last.Since // it goes on
+	}
+	if raid.OnlyAlerts && last != nil && !last.OnlyAlerts && last.UndoneAt == nil && now-last.DetectedAt < milliseconds(reviewedRaid) {
+		return nil // moderators have yet to review the accounts of that one
 	}
 	for _, seen := range w {
 		raid.Since = min(raid.Since, seen.joinedAt)
 	}
-	s.detector = raidDetector{unstored: raid}
+	if s.detector.unstored = &raid; !raid.OnlyAlerts {
+		s.detector = raidDetector{unstored: &raid}
+	}
 	return []turn.Timer{{Msg: &raidResponseTimer{}}}
 }
 
@@ -123,10 +146,10 @@ func (s *State) respondToRaid(t turn.Turn, timer *raidResponseTimer) (turn.Outco
 	}
 	p, until := s.protection, t.Now+seconds(s.protection.Settings.LockdownSeconds)
 	p.LastRaid = s.detector.unstored
-	if p.Settings.PauseInvites {
+	if p.Settings.PauseInvites && !p.LastRaid.OnlyAlerts {
 		p.InvitesPausedUntil = max(p.InvitesPausedUntil, until)
 	}
-	if p.Settings.HoldNewcomers {
+	if p.Settings.HoldNewcomers && !p.LastRaid.OnlyAlerts {
 		p = withHold(p, p.LastRaid.Since, max(p.HoldUntil, until), t.Now)
 	}
 	record := &protocol.AuditRecord{

@@ -20,6 +20,7 @@ type roster struct {
 	byName  []protocol.UserID   // the members, sorted by name; members who joined after setNameOrder are at the end
 	sets    map[string]*roleSet // by keyOf(roleSet.roles)
 	rights  map[protocol.RoleID]roleRights
+	hidden  map[protocol.UserID]bool // from the list, because the server has banned them
 
 	observers []protocol.UserID // a cache for possibleObservers; nil: out of date
 
@@ -66,6 +67,13 @@ func (r *roster) setNameOrder(users []protocol.UserID) {
 	r.byName = slices.DeleteFunc(users, func(u protocol.UserID) bool { return !r.has(u) })
 	if len(r.byName) < len(r.members) { // some joined after the list was read
 		r.byName = rules.Distinct(slices.AppendSeq(r.byName, maps.Keys(r.members)))
+	}
+}
+
+func (r *roster) hide(users []protocol.UserID) {
+	r.hidden = make(map[protocol.UserID]bool, len(users))
+	for _, u := range users {
+		r.hidden[u] = true
 	}
 }
 
@@ -250,6 +258,7 @@ func (s *State) resortThenReply(t turn.Turn, reply func(memberList) any) (turn.O
 		return s.db.MemberOrder(ctx, s.id, t.Now)
 	}, func(t turn.Turn, order persistence.MemberOrder) (turn.Outcome, error) {
 		s.roster.setNameOrder(order.ByName)
+		s.roster.hide(order.Banned)
 		s.memberList = memberList{} // out of date
 		return turn.Outcome{Reply: reply(s.currentList(t.Now))}, nil
 	})
@@ -299,6 +308,9 @@ func (s *State) composeList(now protocol.Instant) memberList {
 		i := offline
 		if _, online := s.online[u]; online {
 			i = groupOfSet[s.roster.members[u]]
+		} else if s.roster.hidden[u] {
+			users = users[:len(users)-1]
+			continue
 		}
 		groups[i] = append(groups[i], u)
 	}

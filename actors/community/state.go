@@ -110,6 +110,7 @@ func (s *State) setRows(rows persistence.CommunityRows) {
 	}
 	s.channels, s.categories, s.roles = rows.Channels, rows.Categories, rows.Roles
 	s.roster = newRoster(s.roles, rows.Members, rows.Order.ByName)
+	s.roster.hide(rows.Order.Banned)
 	s.loadOverrides(rows.Overrides)
 	s.setJoiningRows(rows.Joining)
 	s.setRaidRows(rows)

@@ -20,10 +20,8 @@ func applyTemplate(rows *persistence.NewCommunity, templateIn func(locales.Templ
 	if template.NotifiesAll {
 		rows.Community.DefaultNotificationLevel = protocol.LevelAll
 	}
-	if template.IsGuarded {
-		g := missingGuards(words, rows.Roles, nil /* own rules */, persistence.RaidProtection{Settings: protocol.DefaultRaidSettings})
-		rows.Protection, rows.AutoMod = &g.protection, g.rules
-	}
+	g := guardsFor(template.Audience, words, rows.Roles, nil /* own rules */, persistence.RaidProtection{})
+	rows.Community.Audience, rows.Protection, rows.AutoMod = template.Audience, &g.protection, g.rules
 	rows.Channels = nil
 	for _, k := range template.Categories {
 		addTemplateCategory(rows, k)

@@ -11,7 +11,7 @@ type template struct {
 	MemberActions protocol.ActionSet // besides the default ones
 	NotifiesAll   bool               // of every message, by default
 	Rules         string             // that new members must accept; empty: none
-	IsGuarded     bool               // it starts with all guards
+	Audience      string
 }
 
 // templateCategory is a category whose channels have its permissions.
@@ -32,7 +32,7 @@ var templates = map[string]func(locales.Template) template{"FRIENDS": friendsTem
 
 func friendsTemplate(words locales.Template) template {
 	actions := protocol.NewActionSet(protocol.ActionCreateInvite, protocol.ActionCreateEvents)
-	return template{MemberActions: actions, NotifiesAll: true, Categories: []templateCategory{
+	return template{MemberActions: actions, NotifiesAll: true, Audience: protocol.AudienceKnown, Categories: []templateCategory{
 		{words.CategoryText(), protocol.PresetNormal, []templateChannel{
 			{Name: words.ChannelNameGeneral(), AnnouncesJoins: true},
 			{Name: words.ChannelNamePlans(), Topic: words.TopicPlans()},
@@ -44,7 +44,7 @@ func friendsTemplate(words locales.Template) template {
 }
 
 func clubTemplate(words locales.Template) template {
-	return template{Categories: []templateCategory{
+	return template{Audience: protocol.AudienceKnown, Categories: []templateCategory{
 		informationCategory(words, templateChannel{Name: words.ChannelNameEvents(), Topic: words.TopicEvents()}),
 		{words.CategoryText(), protocol.PresetNormal, []templateChannel{
 			{Name: words.ChannelNameGeneral(), AnnouncesJoins: true},
@@ -59,7 +59,7 @@ func clubTemplate(words locales.Template) template {
 // Joins are not announced, because there can be too many.
 func publicTemplate(words locales.Template) template {
 	actions := protocol.NewActionSet(protocol.ActionCreateInvite)
-	return template{MemberActions: actions, IsGuarded: true, Rules: words.Rules(), Categories: []templateCategory{
+	return template{MemberActions: actions, Audience: protocol.AudienceOpen, Rules: words.Rules(), Categories: []templateCategory{
 		informationCategory(words, templateChannel{Name: words.ChannelNameFaq(), Topic: words.TopicFaq()}),
 		{words.CategoryText(), protocol.PresetNormal, []templateChannel{
 			{Name: words.ChannelNameGeneral()},

@@ -73,7 +73,7 @@ func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files 
 		changed.Attachments = append(slices.Clone(changed.Attachments), added...)
 		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: changed.ID, File: *req.FileID})
 	}
-	content := automod.Content{Files: changed.Attachments[len(e.msg.Attachments):], RepeatedIn: repeats.channels, Print: repeats.print}
+	content := automod.Content{Files: changed.Attachments[len(e.msg.Attachments):], Repeats: repeats.answer, Print: repeats.print}
 	actions, err := s.screen(t, changed.ID, &content)
 	if err != nil {
 		return turn.RefuseAfter(actions, err)

@@ -17,30 +17,53 @@ const repeatTimeout = 2 * time.Second
 // maxRemovedCopies limits State.removedCopies, which only has to outlast repeatTimeout.
 const maxRemovedCopies = 2 * protocol.MaxErased
 
-// newMessageSeen returns nil for content without a fingerprint.
-func newMessageSeen(author protocol.UserID, in protocol.Place, id protocol.MessageID, p automod.Print) *protocol.MessageSeen {
-	if p.Hash == 0 {
-		return nil
+// maxPings limits what is compared of one message. The rules on mentions are for more.
+const maxPings = 20
+
+// pingsOf returns whom a draft would notify by name.
+func (s *State) pingsOf(author protocol.UserID, d *draft) (p automod.Pings) {
+	if d.isSilent || !d.forwardOf.IsZero() {
+		return p
 	}
-	return &protocol.MessageSeen{Author: author, Channel: in.Channel, Message: id, Fingerprint: p.Hash, Letters: p.Letters}
+	add := func(user protocol.UserID) {
+		if user != author && len(p.List) < maxPings && !slices.ContainsFunc(p.List, func(old protocol.Ping) bool { return old.User == user }) {
+			p.List = append(p.List, protocol.Ping{User: user, WroteAt: s.recentSends.lastOf(user)})
+		}
+	}
+	if original := s.byID[d.reply.original]; !d.reply.isSilent && !d.reply.original.IsZero() {
+		if original == nil {
+			add(protocol.UserID(d.reply.original)) // stands in for its author
+		} else if original.msg.AuthorID != nil {
+			add(*original.msg.AuthorID)
+		}
+	}
+	for _, span := range d.spans {
+		if span.UserID != nil || span.RoleID != nil || span.AliasID != nil || span.SpecialKind != nil {
+			user, _ := protocol.ParseID[protocol.UserID](protocol.ValueOr(span.UserID, ""))
+			add(user)
+			p.HasMention = true
+		}
+	}
+	return p
 }
 
 // reportIfWatched adds to out the report of a new message, if the community watches its author and has not seen it yet.
-func (s *State) reportIfWatched(t turn.Turn, id protocol.MessageID, content *automod.Content, out *turn.Outcome) {
-	if content.RepeatedIn > 0 || !s.rules.IsWatched(t) {
+func (s *State) reportIfWatched(t turn.Turn, d *draft, content *automod.Content, out *turn.Outcome) {
+	if content.Repeats != (protocol.Repeats{}) || !s.rules.IsWatched(t) {
 		return
 	}
-	if seen := newMessageSeen(t.Caller.UserID, s.place, id, automod.Fingerprint(content)); seen != nil {
+	if seen := automod.Fingerprint(content).Seen(t.Caller.UserID, s.place.Channel, d.id, s.pingsOf(t.Caller.UserID, d)); seen != nil {
 		out.Messages = append(out.Messages, s.toCommunity(seen))
 	}
 }
 
-// repeatCheck is the question in how many channels the author has sent a draft. The draft waits for the answer, because
-// spammers send to all channels at once.
+// repeatCheck is the question how often the author has sent a draft. The draft waits for the answer, because spammers send to all
+// channels at once.
 type repeatCheck struct {
 	community protocol.CommunityID // zero: no rule needs the answer
-	channels  int
+	pings     automod.Pings
 	print     automod.Print
+	answer    protocol.Repeats
 }
 
 func (s *State) newRepeatCheck(t turn.Turn) repeatCheck {
@@ -65,12 +88,12 @@ func (st *storage) countRepeats(ctx context.Context, author protocol.UserID, d *
 	for _, file := range d.loadedFiles {
 		content.Files = append(content.Files, file.Attachment)
 	}
-	st.askForRepeats(ctx, &d.repeats, author, d.id, &content)
+	d.repeats.print = automod.Fingerprint(&content)
+	st.askForRepeats(ctx, &d.repeats, author, d.id)
 }
 
-func (st *storage) askForRepeats(ctx context.Context, c *repeatCheck, author protocol.UserID, id protocol.MessageID, in *automod.Content) {
-	c.print = automod.Fingerprint(in)
-	seen := newMessageSeen(author, st.place, id, c.print)
+func (st *storage) askForRepeats(ctx context.Context, c *repeatCheck, author protocol.UserID, id protocol.MessageID) {
+	seen := c.print.Seen(author, st.place.Channel, id, c.pings)
 	if seen == nil {
 		return
 	}
@@ -78,7 +101,7 @@ func (st *storage) askForRepeats(ctx context.Context, c *repeatCheck, author pro
 	defer cancel()
 	answer, err := st.ask(ctx, string(protocol.KindCommunity), c.community.String(), seen)
 	if repeats, ok := answer.(*protocol.Repeats); ok {
-		c.channels = repeats.Channels
+		c.answer = *repeats
 	} else {
 		st.log.Debug("a message was not checked for repeats, because its community did not answer", "error", err)
 	}
@@ -86,9 +109,9 @@ func (st *storage) askForRepeats(ctx context.Context, c *repeatCheck, author pro
 
 // addRepeats completes content with the answer to its repeatCheck, which removeCopies may have overtaken.
 func (s *State) addRepeats(content *automod.Content, id protocol.MessageID, c repeatCheck) {
-	content.RepeatedIn, content.Print = c.channels, c.print
+	content.Repeats, content.Print = c.answer, c.print
 	if slices.Contains(s.removedCopies, id) {
-		content.RepeatedIn = math.MaxInt
+		content.Repeats.Pings = math.MaxInt
 	}
 }
 
@@ -103,13 +126,38 @@ func (s *State) countThenAttach(t turn.Turn, e *entry, req protocol.AddAttachmen
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: req.ID}, caller: t.Caller, needs: protocol.AttachmentAdd.Permission,
 		load: func(ctx context.Context) error {
-			s.storage.askForRepeats(ctx, &check, author, req.ID, &content)
+			check.print = automod.Fingerprint(&content)
+			s.storage.askForRepeats(ctx, &check, author, req.ID)
 			return nil
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) {
 			return s.withMessage(t, req.ID, protocol.AttachmentAdd.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 				return s.attach(t, e, req, files, check)
 			})
+		},
+	}), nil
+}
+
+// additionPrint makes all additions of followers to threads copies of each other.
+var additionPrint = automod.Print{Hash: 1, Letters: 1, HasPayload: true}
+
+// countThenAdd calls add unless the caller has added too many followers. That has no other consequence, because it may be honest.
+func (s *State) countThenAdd(t turn.Turn, add turn.Continuation) (turn.Outcome, error) {
+	check := s.newRepeatCheck(t)
+	if check.print = additionPrint; !check.mustAsk() {
+		return add(t)
+	}
+	return s.loadThenRun(loadJob{
+		queue: queueKey{author: t.Caller.UserID}, caller: t.Caller, needs: protocol.ThreadAddFollower.Permission,
+		load: func(ctx context.Context) error {
+			s.storage.askForRepeats(ctx, &check, t.Caller.UserID, newMessageID())
+			return nil
+		},
+		run: func(t turn.Turn) (turn.Outcome, error) {
+			if _, refusal := s.screen(t, protocol.MessageID{}, &automod.Content{Repeats: protocol.Repeats{Copies: check.answer.Copies}}); refusal != nil {
+				return turn.Outcome{}, refusal
+			}
+			return add(t)
 		},
 	}), nil
 }

@@ -56,6 +56,16 @@ func (s *recentSends) expire(now protocol.Instant, limit int) {
 	}
 }
 
+// lastOf returns when a user has last sent a message, or 0.
+func (s *recentSends) lastOf(user protocol.UserID) protocol.Instant {
+	for i := len(s.list) - 1; i >= 0 && !user.IsZero(); i-- {
+		if s.list[i].author == user {
+			return s.list[i].at
+		}
+	}
+	return 0
+}
+
 // find returns the message that the author has already sent with this id or nonce.
 func (s *recentSends) find(author protocol.UserID, id protocol.MessageID, nonce string, now protocol.Instant) (protocol.MessageID, bool) {
 	s.expire(now, maxSends)

@@ -75,7 +75,9 @@ func (s *State) sendDraft(t turn.Turn, d *draft) (turn.Outcome, error) {
 	d.reply.mustLoad = s.mustLoadOriginal(d.reply)
 	d.emoji = s.newEmojiCheck(emojiOfSpans(d.spans)...)
 	d.emoji.uncheckedStickers = d.stickers
-	d.repeats = s.newRepeatCheck(t)
+	if d.repeats = s.newRepeatCheck(t); d.repeats.mustAsk() {
+		d.repeats.pings = s.pingsOf(t.Caller.UserID, d)
+	}
 	queue := queueKey{author: t.Caller.UserID}
 	if !s.mustLoad(d) && s.queues[queue] == nil {
 		return s.loadParentAndAccept(t, d)
@@ -239,7 +241,7 @@ func (s *State) followUp(t turn.Turn, d *draft, m *protocol.Message, content *au
 	}
 	s.notify(t, m, out)
 	s.requestPreviews(t, m, out)
-	s.reportIfWatched(t, m.ID, content, out)
+	s.reportIfWatched(t, d, content, out)
 }
 
 func (d *draft) newSpans() (spans []protocol.Span, err error) {

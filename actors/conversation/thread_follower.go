@@ -21,8 +21,10 @@ func (s *State) listFollowers(t turn.Turn, req protocol.ListFollowers) (turn.Out
 
 // addFollower leaves the subscription to package service, because only Postgres knows here whether the user can read.
 func (s *State) addFollower(t turn.Turn, req protocol.AddFollower) (turn.Outcome, error) {
-	return s.ifOwnsThread(t, req.ParentMessageID, func(isOwn bool) turn.Outcome {
-		return turn.Outcome{Reply: &protocol.FollowerGrant{Now: t.Now, IsOwnThread: isOwn}, ReplyWhenStored: true}
+	return s.countThenAdd(t, func(t turn.Turn) (turn.Outcome, error) {
+		return s.ifOwnsThread(t, req.ParentMessageID, func(isOwn bool) turn.Outcome {
+			return turn.Outcome{Reply: &protocol.FollowerGrant{Now: t.Now, IsOwnThread: isOwn}, ReplyWhenStored: true}
+		})
 	})
 }
 

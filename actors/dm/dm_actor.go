@@ -63,6 +63,7 @@ func New() *turn.Kind[State] {
 	// updateBlock reads from Postgres whether a block applies. With Structural, an older read cannot finish after a newer one.
 	turn.OnMessage(k, (*State).updateBlock, turn.Structural)
 	turn.OnMessage(k, (*State).refreshRefusals, turn.Structural)
+	turn.OnMessage(k, (*State).countFirstMessage, turn.Structural)
 	registerVoice(k)
 	turn.OnMessage(k, (*State).checkClipTarget)           // a clip is a video cut from the recording of a call
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows) // WritesRows: refused while too many rows wait to be stored

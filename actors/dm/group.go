@@ -32,6 +32,9 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if verdict.Allowed && usesRefusals && s.refusalsExpired(t.Caller.UserID, t.Now) {
 		return s.awaitRefresh()
 	}
+	if verdict.Allowed && s.isFirstContact(op) {
+		return s.awaitCounting(t.Caller.UserID)
+	}
 	if verdict.Allowed || !t.Caller.Owner {
 		return verdict
 	}

@@ -36,8 +36,8 @@ type checkedMessage struct {
 	isCaught bool
 	isExempt bool
 	screen   automod.Screen
-	seen     protocol.MessageSeen // only for a rule on repeats
-	print    automod.Print        // likewise
+	seen     *protocol.MessageSeen // only for a rule on repeats
+	print    automod.Print         // likewise
 }
 
 func (s *Service) tryAutoModRule(c command[protocol.TryAutoModRule], grant *protocol.DryRunGrant) (protocol.DryRun, error) {
@@ -88,9 +88,9 @@ func (r *dryRun) check(m *protocol.Message, sample persistence.Sample) {
 	}
 	if m.AuthorID != nil && checked.screen.CountsRepeats(m.SentAt) {
 		checked.print = automod.Fingerprint(&content)
-		checked.seen = protocol.MessageSeen{Author: *m.AuthorID, Channel: *m.ChannelID, Fingerprint: checked.print.Hash}
+		checked.seen = checked.print.Seen(*m.AuthorID, *m.ChannelID, m.ID, automod.Pings{})
 	}
-	if checked.isCaught || checked.seen.Fingerprint != 0 {
+	if checked.isCaught || checked.seen != nil {
 		checked.hit.Text = protocol.Shorten(content.Text(), maxDryRunText)
 	}
 	r.checked = append(r.checked, checked)
@@ -100,8 +100,8 @@ func (r *dryRun) check(m *protocol.Message, sample persistence.Sample) {
 func (r *dryRun) checkRepeats() {
 	var repeats automod.Repeats
 	for i, m := range slices.Backward(r.checked) {
-		if at := m.hit.Message.SentAt; m.seen.Fingerprint != 0 {
-			r.checked[i].isCaught = m.screen.Check(&automod.Content{RepeatedIn: repeats.Add(&m.seen, at), Print: m.print}, at) != nil
+		if at := m.hit.Message.SentAt; m.seen != nil {
+			r.checked[i].isCaught = m.screen.Check(&automod.Content{Repeats: repeats.Add(m.seen, at), Print: m.print}, at) != nil
 		}
 	}
 }

@@ -21,6 +21,9 @@ func init() {
 	atEdge(protocol.DirectStrangers, func(s *Service, c command[protocol.None]) ([]protocol.Stranger, error) {
 		return s.cfg.DB.Strangers(c, c.Caller.UserID)
 	})
+	atEdge(protocol.UserAcquaintances, func(s *Service, c command[protocol.ListAcquaintances]) ([]protocol.UserID, error) {
+		return s.cfg.DB.KnownUsers(c, c.Caller.UserID, c.Req.UserIDs)
+	})
 	atEdge(protocol.PrivacyGet, (*Service).getPrivacySettings)
 	atEdge(protocol.PrivacySet, (*Service).setPrivacySettings)
 	// These can end what allowed two users to write to each other. So can a kick or ban: see afterRemoval.

@@ -19,8 +19,8 @@ type Content struct {
 	Label string   // a plain text that is no message: the name of a member, or a reaction
 	Texts []string // those of a scheduled event, which clients show as Markdown or as typed
 
-	RepeatedIn int   // channels in which the author has recently sent the message; 0: not counted
-	Print      Print // by which they were counted
+	Repeats protocol.Repeats // zero: not counted
+	Print   Print            // by which they were counted
 }
 
 // ContentOf returns all that the author of a message has written in it.

@@ -70,7 +70,7 @@ func readsText(kind string) bool {
 	return kind == protocol.AutoModWords || kind == protocol.AutoModLinks || kind == protocol.AutoModInvites
 }
 
-// CountsRepeats reports whether Check needs Content.RepeatedIn.
+// CountsRepeats reports whether Check needs Content.Repeats.
 func (s Screen) CountsRepeats(now protocol.Instant) bool {
 	return !s.at(now).Where(func(r *protocol.AutoModRule) bool { return r.Kind == protocol.AutoModRepeats }).IsEmpty()
 }
@@ -119,7 +119,8 @@ func exceedsLimit(rule *protocol.AutoModRule, c *Content) bool {
 	case protocol.AutoModMentions:
 		return c.mentionCount() > rule.Limit
 	case protocol.AutoModRepeats:
-		return c.RepeatedIn > rule.Limit && (!rule.SkipShort || !c.Print.IsShort)
+		isRepeated := c.Repeats.Channels > rule.Limit || c.Repeats.Copies > messagesPerChannel*rule.Limit
+		return isRepeated && (!rule.SkipShort || !c.Print.IsShort) || c.Repeats.Pings > messagesPerChannel*rule.Limit
 	}
 	return rule.Kind == protocol.AutoModNewAccounts && c.saysSomething()
 }

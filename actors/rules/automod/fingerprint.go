@@ -1,6 +1,7 @@
 package automod
 
 import (
+	"hash/fnv"
 	"regexp"
 	"strings"
 	"unicode"
@@ -13,6 +14,31 @@ type Print struct {
 	Hash    uint64 // the same on all nodes; 0: the message has no letters, files or stickers
 	Letters int    // 0: Hash is that of the files
 	IsShort bool   // the message has only a few words or emoji, and no link or file
+
+	Links      []uint64 // hashes of the first few
+	HasPayload bool     // a link or a file
+}
+
+const maxLinks = 8
+
+// linkPattern captures an address without its scheme and fragment. Without a scheme, it needs www or a path, unlike a file name.
+var linkPattern = regexp.MustCompile(`(?:://(?:www\.)?|\bwww\.)([^\s<>()\[\]#|*]+)|([a-z0-9.-]+\.[a-z]{2,}/[^\s<>()\[\]#|*]+)`)
+
+// Seen describes a message for Repeats. It returns nil if there is nothing to compare.
+func (p Print) Seen(author protocol.UserID, in protocol.ChannelID, id protocol.MessageID, pings Pings) *protocol.MessageSeen {
+	if p.Hash == 0 && len(pings.List) == 0 {
+		return nil
+	}
+	return &protocol.MessageSeen{
+		Author: author, Channel: in, Message: id, Fingerprint: p.Hash, Letters: p.Letters, Links: p.Links,
+		Pings: pings.List, IsPlain: !p.HasPayload && !pings.HasMention,
+	}
+}
+
+// Pings are those whom a message notifies by name.
+type Pings struct {
+	List       []protocol.Ping
+	HasMention bool // otherwise it's only a reply
 }
 
 var emojiName = regexp.MustCompile(`:[\w+-]+:|:[\pL\pM\pN_]{1,32}:`)
@@ -56,6 +82,13 @@ func Fingerprint(c *Content) (p Print) {
 			p.Hash = (p.Hash ^ uint64(r)) * prime
 		}
 		p.Letters = 1 // like an emoji, it is short whatever its name
+	}
+	if p.HasPayload = hasLink || len(c.Files) > 0; hasLink {
+		for _, match := range linkPattern.FindAllStringSubmatch(reading, maxLinks) {
+			hash := fnv.New64a()
+			hash.Write([]byte(strings.TrimRight(match[1]+match[2], `/.,;:!?"'_~`)))
+			p.Links = append(p.Links, hash.Sum64())
+		}
 	}
 	return p
 }

@@ -25,7 +25,7 @@ var standardExplanations = map[string]string{
 	protocol.AutoModLinks:       "This has a link that this community doesn't allow",
 	protocol.AutoModInvites:     "This community doesn't allow invite links",
 	protocol.AutoModMentions:    "This has too many mentions",
-	protocol.AutoModRepeats:     "You just sent this in other channels",
+	protocol.AutoModRepeats:     "You have sent this, or notified people, too often",
 	protocol.AutoModNewAccounts: "Your account is too new to send messages here",
 	protocol.AutoModLength:      "This is too long to check. Send it in shorter parts",
 }

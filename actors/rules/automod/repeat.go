@@ -9,68 +9,115 @@ import (
 )
 
 const (
-	repeatWindow  = 60_000 // milliseconds
-	maxRemembered = 8192   // distinct messages of a community
+	burstWindow = 60_000      // milliseconds
+	floodWindow = 10 * 60_000 // for what honest members don't repeat even slowly: a link, a file, or a ping without an answer
+
+	// A rule allows this many copies or pings for each channel of its limit.
+	messagesPerChannel = 3
+
+	maxAuthors   = 4096 // of a community
+	maxSightings = messagesPerChannel*maxLimit + 1
 )
 
-// Repeats remembers where authors have recently sent which message. The zero value is ready. It is not safe for concurrent use.
+// Repeats remembers what authors have recently sent. The zero value is ready. It is not safe for concurrent use.
 type Repeats struct {
-	recent *simplelru.LRU[repeatKey, []sighting]
-}
-
-type repeatKey struct {
-	author      protocol.UserID
-	fingerprint uint64
+	byAuthor *simplelru.LRU[protocol.UserID, []sighting] // oldest first
 }
 
 type sighting struct {
-	channel protocol.ChannelID
-	at      protocol.Instant     // of the latest copy
-	copies  []protocol.MessageID // that TakeCopies hasn't returned yet
-	act     protocol.AnyID       // that has removed the others
+	*protocol.MessageSeen
+	at  protocol.Instant
+	act protocol.AnyID // that has removed it
 }
 
-// Add records a message, and returns in how many channels its author has sent it within a minute.
-func (r *Repeats) Add(m *protocol.MessageSeen, now protocol.Instant) int {
-	if r.recent == nil {
-		r.recent, _ = simplelru.NewLRU[repeatKey, []sighting](maxRemembered, nil /* onEvict */) // never fails
-	}
-	if _, oldest, exists := r.recent.GetOldest(); exists && now-oldest[len(oldest)-1].at >= repeatWindow {
-		r.recent.RemoveOldest() // so that a quiet community doesn't fill the list
-	}
-	key := repeatKey{m.Author, m.Fingerprint}
-	seen, _ := r.recent.Get(key)
-	seen = slices.DeleteFunc(seen, func(s sighting) bool { return now-s.at >= repeatWindow })
-	latest := sighting{channel: m.Channel}
-	if i := slices.IndexFunc(seen, func(s sighting) bool { return s.channel == m.Channel }); i >= 0 {
-		latest = seen[i]
-		seen = slices.Delete(seen, i, i+1)
-	}
-	latest.at = now
-	if !slices.Contains(latest.copies, m.Message) {
-		latest.copies = append(latest.copies[max(0, len(latest.copies)+1-protocol.MaxErased):], m.Message)
-	}
-	seen = append(seen[max(0, len(seen)-maxLimit):], latest)
-	r.recent.Add(key, seen)
-	return len(seen)
+// isCopyOf is also true of other words around the same link.
+func (s sighting) isCopyOf(m *protocol.MessageSeen) bool {
+	return s.Fingerprint == m.Fingerprint && m.Fingerprint != 0 ||
+		slices.ContainsFunc(s.Links, func(link uint64) bool { return slices.Contains(m.Links, link) })
 }
 
-// TakeCopies returns the IDs under which Add has seen a message since the last call, including those of refused attempts. All
-// calls about one burst return the same act.
-func (r *Repeats) TakeCopies(author protocol.UserID, fingerprint uint64) (map[protocol.ChannelID][]protocol.MessageID, protocol.AnyID) {
-	copies, act := map[protocol.ChannelID][]protocol.MessageID{}, protocol.NewID[protocol.AnyID]()
-	if r.recent == nil {
-		return copies, act
+func (s sighting) pings(p protocol.Ping) bool {
+	return s.at > p.WroteAt && slices.ContainsFunc(s.Pings, func(own protocol.Ping) bool { return own.User == p.User })
+}
+
+func (s sighting) pingsAbsent() bool {
+	return slices.ContainsFunc(s.Pings, func(p protocol.Ping) bool { return p.WroteAt == 0 })
+}
+
+// Add records a message, which may be recorded already, and counts what its author has repeated with it.
+func (r *Repeats) Add(m *protocol.MessageSeen, now protocol.Instant) protocol.Repeats {
+	if r.byAuthor == nil {
+		r.byAuthor, _ = simplelru.NewLRU[protocol.UserID, []sighting](maxAuthors, nil /* onEvict */) // never fails
 	}
-	seen, _ := r.recent.Peek(repeatKey{author, fingerprint})
-	if i := slices.IndexFunc(seen, func(s sighting) bool { return !s.act.IsZero() }); i >= 0 {
-		act = seen[i].act
+	if _, oldest, exists := r.byAuthor.GetOldest(); exists && now-oldest[len(oldest)-1].at >= floodWindow {
+		r.byAuthor.RemoveOldest() // so that a quiet community doesn't fill the list
 	}
-	for i, s := range seen {
-		if len(s.copies) > 0 {
-			copies[s.channel] = s.copies
+	seen, _ := r.byAuthor.Get(m.Author)
+	seen = slices.DeleteFunc(seen, func(s sighting) bool {
+		return now-s.at >= floodWindow || s.IsPlain && len(s.Pings) == 0 && now-s.at >= burstWindow || s.Message == m.Message
+	})
+	seen = append(seen[max(0, len(seen)+1-maxSightings):], sighting{MessageSeen: m, at: now})
+	r.byAuthor.Add(m.Author, seen)
+
+	var channels []protocol.ChannelID
+	copies, pings := related(seen, len(seen)-1)
+	for _, i := range copies {
+		if now-seen[i].at < burstWindow && !slices.Contains(channels, seen[i].Channel) {
+			channels = append(channels, seen[i].Channel)
 		}
-		seen[i] = sighting{channel: s.channel, at: s.at, act: act}
 	}
-	return copies, act
+	return protocol.Repeats{Channels: len(channels), Copies: len(copies), Pings: len(pings)}
+}
+
+// related returns the indexes of the copies of seen[last], and of the longest run of pings that it continues: to one user who hasn't
+// answered, or within a minute to any who aren't in the conversation.
+func related(seen []sighting, last int) (copies, pings []int) {
+	where := func(matches func(sighting) bool) (found []int) {
+		for i, s := range seen {
+			if matches(s) {
+				found = append(found, i)
+			}
+		}
+		return found
+	}
+	m := seen[last]
+	if m.pingsAbsent() {
+		pings = where(func(s sighting) bool { return m.at-s.at < burstWindow && s.pingsAbsent() })
+	}
+	for _, p := range m.Pings {
+		if run := where(func(s sighting) bool { return s.pings(p) }); len(run) > len(pings) {
+			pings = run
+		}
+	}
+	return where(func(s sighting) bool { return s.isCopyOf(m.MessageSeen) }), pings
+}
+
+// TakeCopies returns the IDs of what has led up to the author's latest message with this fingerprint, including those of refused
+// attempts, unless an earlier call has returned them. All calls about one flood return the same act.
+func (r *Repeats) TakeCopies(author protocol.UserID, fingerprint uint64) (map[protocol.ChannelID][]protocol.MessageID, protocol.AnyID) {
+	taken, act := map[protocol.ChannelID][]protocol.MessageID{}, protocol.NewID[protocol.AnyID]()
+	if r.byAuthor == nil {
+		return taken, act
+	}
+	seen, _ := r.byAuthor.Peek(author)
+	last := len(seen) - 1
+	for last >= 0 && seen[last].Fingerprint != fingerprint {
+		last--
+	}
+	if last < 0 {
+		return taken, act
+	}
+	flood, pings := related(seen, last)
+	if len(pings) > len(flood) {
+		flood = pings
+	}
+	if i := slices.IndexFunc(flood, func(i int) bool { return !seen[i].act.IsZero() }); i >= 0 {
+		act = seen[flood[i]].act
+	}
+	for _, i := range flood {
+		if s := &seen[i]; s.act.IsZero() && len(taken[s.Channel]) < protocol.MaxErased {
+			s.act, taken[s.Channel] = act, append(taken[s.Channel], s.Message)
+		}
+	}
+	return taken, act
 }

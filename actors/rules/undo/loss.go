@@ -48,7 +48,7 @@ var declarations = []struct {
 		instance.setTerms user.banMany user.role webhook.update`},
 	{Settable, "the file can be released, and the user can upload another avatar", `quarantine.add`},
 	{Settable, "staff can still add or remove an applicant, and the log has the old questions", `application.approve
-		application.configure application.decline`},
+		application.configure application.decline guard.choose`},
 	{Settable, "it switches something", `backup.schedule community.setOwner instance.requireFactor sso.require thread.removeFollower
 		voice.mute`},
 	{Settable, "undoing never punishes anyone again", `joining.approve moderation.removeTimeout moderation.unban moderation.undeafen
@@ -87,7 +87,7 @@ var declarations = []struct {
 		session.secondFactor sso.login sso.start sso.startOwn`},
 	{Nothing, "it reads or tests", `automod.dryRun command.list debug.emit email.test import.discordBot member.describe message.find
 		message.range notification.test placeholder.get poll.list privateAnswer.list push.debug push.test role.ofMembers storage.recount
-		thread.inCommunity user.evasionHints user.staff voice.test webhook.test`},
+		thread.inCommunity user.acquaintances user.evasionHints user.staff voice.test webhook.test`},
 	{Nothing, "its effect isn't stored", `command.complete command.use component.use modal.submit node.drain replay.start typing.show
 		voice.deafen voice.deafenGroup voice.declineGroup voice.disconnect voice.join voice.leave voice.leaveGroup voice.move
 		voice.pulse voice.raiseHand voice.refresh voice.refreshGroup voice.reportFailure voice.setSpeaker voice.token

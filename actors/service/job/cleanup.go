@@ -83,6 +83,13 @@ func (j Cleanups) Continue(ctx context.Context, now protocol.Instant) (more bool
 
 // removeBatch skips actors that do not answer, so that they do not hold up the others.
 func (j Cleanups) removeBatch(ctx context.Context, c persistence.Cleanup) (found, removed int, err error) {
+	closed, err := j.DB.CleanUpReports(ctx, c)
+	if err != nil {
+		return 0, 0, err
+	}
+	if len(closed) > 0 { // after a failure, reviewers see the change at their next load
+		_, _ = j.Cluster.Ask(ctx, string(protocol.KindInstance), protocol.InstanceKey, &protocol.AnnounceReports{Changed: closed})
+	}
 	if c.Community.IsZero() {
 		groups, err := j.DB.GroupsToClean(ctx, c, protocol.MaxErased /* limit */)
 		if err != nil {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 
@@ -235,13 +234,6 @@ func TestBusyFirstDay(t *testing.T) {
 	}
 
 	class := s.newAccounts(30, "1 hour")
-	var refusal answer
-	for _, classmate := range class[1:7] {
-		refusal = s.dm(class[0], classmate, "hi")
-	}
-	if !strings.Contains(refusal.body, "First contacts per day") {
-		t.Errorf("the refusal doesn't name the setting: %s", refusal)
-	}
 	s.must(s.owner, "instance.update", `{"firstContactsPerDay":200}`)
 	allAtOnce(class, func(_ int, student account) {
 		for _, classmate := range class {
@@ -250,4 +242,70 @@ func TestBusyFirstDay(t *testing.T) {
 			}
 		}
 	})
+}
+
+// In each case, a sender whose budget is used up contacts one more person.
+func TestWhoIsNoStranger(t *testing.T) {
+	testenv.Part(t, "server")
+	t.Parallel()
+	s := newOpenServer(t, 1)
+	sender := s.newAccounts(1, "1 year")[0]
+	s.exec(t, `INSERT INTO role_assignment (id, user_id, role_id) VALUES ($1, $2, $3)`, newID(), sender.id, s.instanceRoles["Community Creator"])
+	s.exec(t, `UPDATE instance_settings SET first_contacts_per_day = 6`)
+	create := func(template string) string {
+		return s.must(sender, "community.create", `{"name":%q,"template":%q}`, newID().String(), template).Get("id").Str
+	}
+	invited := func(community, limit string) account {
+		a, invite := s.newAccounts(1, "1 year")[0], s.must(sender, "communityInvite.create", `{"communityId":%q%s}`, community, limit)
+		s.must(a, "invite.accept", `{"code":%q}`, invite.Get("code").Str)
+		return a
+	}
+	circle, published, crowded, open := create("FRIENDS"), create("FRIENDS"), create("FRIENDS"), create("PUBLIC")
+	s.exec(t, `UPDATE channel SET publication = '{}' WHERE community_id = $1 AND name = 'plans'`, published)
+	added, moderator := s.newAccounts(1, "1 year")[0], s.newMembers(1, "1 year")[0]
+	s.must(sender, "member.add", `{"communityId":%q,"userId":%q}`, circle, added.id)
+	s.exec(t, `DELETE FROM first_contact`)
+	const makeModerator = `INSERT INTO role_assignment (id, user_id, community_id, role_id)
+		SELECT gen_random_uuid(), $1, $2, id FROM role WHERE community_id = $2 AND name = 'Moderator'`
+	s.exec(t, makeModerator, added.id, circle)
+	s.exec(t, makeModerator, moderator.id, s.community)
+	s.join(sender)
+	cases := []struct {
+		name    string
+		who     account
+		isKnown bool
+		want    protocol.Reason
+	}{
+		{"a member of People I know", invited(circle, ""), true, allowed},
+		{"someone with a single-use invite", invited(open, `,"maxUses":1`), true, allowed},
+		{"someone with a published invite", invited(open, ""), false, overLimit},
+		{"someone who was added, and made staff", added, false, overLimit},
+		{"a member beside a published channel", invited(published, ""), false, overLimit},
+		{"one of 101 members", invited(crowded, ""), false, overLimit},
+		{"a moderator", moderator, false, allowed},
+		{"the server's owner", s.owner, false, allowed},
+	}
+	for _, a := range s.newAccounts(99, "1 year") {
+		s.exec(t, `INSERT INTO membership (id, user_id, community_id) VALUES ($1, $1, $2)`, a.id, crowded)
+	}
+	// Moderators may contact their members anyway.
+	s.exec(t, `DELETE FROM role_assignment WHERE user_id = $1 AND role_id IN (SELECT id FROM role WHERE kind IS DISTINCT FROM 'MEMBER')`, sender.id)
+	s.exec(t, `UPDATE community SET owner_id = NULL WHERE owner_id = $1`, sender.id)
+
+	strangers := s.newAccounts(12, "1 year")
+	for _, a := range strangers[:6] {
+		s.must(sender, "dm.create", `{"userIds":[%q]}`, a.id)
+	}
+	for _, a := range strangers[6:] {
+		s.expect("a DM after empty ones", s.dm(sender, a, "hi"), allowed)
+	}
+	silent := s.must(sender, "dm.create", `{"userIds":[%q]}`, strangers[0].id).Get("id").Str
+	s.expect("a first message", s.dm(sender, strangers[0], "hi"), overLimit)
+	s.expect("a first call", s.try(sender, "voice.tokenGroup", `{"roomId":%q,"identity":"x"}`, silent), overLimit)
+	for _, c := range cases {
+		s.expect(c.name, s.dm(sender, c.who, "hi"), c.want)
+		if known := s.must(c.who, "user.acquaintances", `{"userIds":[%q]}`, sender.id).Array(); (len(known) == 1) != c.isKnown {
+			t.Errorf("%s knows %v", c.name, known)
+		}
+	}
 }

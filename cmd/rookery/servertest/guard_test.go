@@ -127,15 +127,14 @@ func checkAllowsChatter(s *guardedServer) {
 }
 
 func checkHoldsReported(s *guardedServer) {
-	members := s.newMembers(4, "1 year")
-	newcomer, reporters := members[0], members[1:]
+	newcomer := s.newMembers(1, "1 year")[0]
 	awaitAnswer := func(want protocol.Reason) {
 		await(s.t, "the answer "+string(want), func() bool {
 			return gjson.Get(s.say(newcomer, s.channels[0], "hi").body, "errorCode").Str == string(want)
 		})
 	}
 	for _, end := range []string{"report.close", "raid.release"} {
-		for _, m := range reporters {
+		for _, m := range s.newMembers(3, "1 year") { // after a dismissal, the same ones wouldn't count
 			s.exec(s.t, `UPDATE membership SET joined_at = now() - interval '31 days' WHERE user_id = $1`, m.id)
 			s.must(m, "report.user", `{"userId":%q,"communityId":%q,"category":"spam"}`, newcomer.id, s.community)
 		}
@@ -170,7 +169,7 @@ func checkAddsGuards(s *guardedServer) {
 	expect("guard.add", plain)
 	got := s.must(s.owner, "automod.list", `{"communityId":%q}`, plain).Get("#.limit").Raw +
 		s.must(s.owner, "raid.get", `{"communityId":%q}`, plain).Get("settings.[joinThreshold,windowSeconds,holdReported]").Raw
-	if want := "[40,5,3][30,300,false]"; got != want {
+	if want := "[40,5,3][100,300,false]"; got != want {
 		s.t.Errorf("the limits and settings are %s, want %s", got, want)
 	}
 }

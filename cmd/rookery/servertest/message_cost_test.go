@@ -37,6 +37,9 @@ func (c databaseCost) String() string {
 // multipurpose matches the statements that both actions and the background use.
 var multipurpose = regexp.MustCompile(`^(begin|commit|SELECT set_config|INSERT INTO commit_stamp)`)
 
+// byTheClock matches what a busy node or REST client repeats after some seconds, however many messages it sends.
+var byTheClock = regexp.MustCompile(`^(WITH deleted AS \(DELETE FROM commit_stamp|UPDATE server_registration|SELECT k.user_id)`)
+
 // less subtracts the background. Its jobs come in bursts, so statements of its own are left out instead of subtracted.
 func (u usage) less(idle usage) databaseCost {
 	share := 0.0
@@ -48,6 +51,9 @@ func (u usage) less(idle usage) databaseCost {
 	}
 	for _, s := range u.Statements {
 		calls := s.Calls
+		if share > 0 && byTheClock.MatchString(s.SQL) {
+			continue
+		}
 		if i := slices.IndexFunc(idle.Statements, func(other large.Statement) bool { return other.ID == s.ID }); i >= 0 {
 			if calls -= idle.Statements[i].Calls * share; calls < 0 || !multipurpose.MatchString(s.SQL) {
 				continue

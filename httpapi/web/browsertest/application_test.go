@@ -16,7 +16,7 @@ func TestApplication(t *testing.T) {
 	bea.SetUp("bea", "Heron & Hull")
 	community := webtest.Eval[string](bea, `localStorage.getItem("community")`)
 	bea.Go("/c/" + community + "/settings/joining")
-	bea.Click("Require approval")
+	bea.Click("By approval")
 	bea.Click("Add question")
 	bea.Fill("Question 1", "What do you row?")
 	bea.Click("Save")

@@ -108,6 +108,7 @@ func TestMessagePreviews(t *testing.T) {
 	oskar.See("1 message")
 	check("search")
 
+	server.ExecSQL(t, `UPDATE community SET audience = 'OPEN'`)
 	dm := webtest.Ask[struct{ ID string }](bea, "POST", "/api/direct-messages", map[string]any{"userIds": []string{idOf("oskar")}}).ID
 	oskar.Go("/inbox")
 	sendFiles(bea, "/dm/"+dm, "Look", uploadPhoto(t, bea, "unasked.jpg"))

@@ -18,6 +18,7 @@ func TestRaid(t *testing.T) {
 	page, api := "/c/"+community+"/settings/raids", "/api/raid-protection/"+community
 	webtest.Ask[any](bea, "PATCH", api+"/settings", map[string]any{"joinThreshold": 2, "windowSeconds": 3600})
 	bea.Go(page)
+	bea.Click("Advanced settings")
 	bea.Click("Pause invites automatically")
 	bea.Click("Hold new members automatically")
 	bea.See("2 unsaved changes")

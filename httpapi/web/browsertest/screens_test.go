@@ -189,7 +189,7 @@ var screens = []screen{
 	{"custom emoji", func(p *webtest.Person) { closeDialogs(p); openPath("C/settings/emoji", "No custom emoji yet")(p) }, pane},
 	{"stickers", func(p *webtest.Person) { p.Click("Stickers"); p.See("No stickers yet") }, pane},
 	{"soundboard", openPath("C/settings/soundboard", "No sounds yet"), pane},
-	{"AutoMod", openPath("C/settings/automod", "Recommended protection"), pane},
+	{"AutoMod", openPath("C/settings/automod", "Blocked words"), pane},
 	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},
 	{"alias groups", func(p *webtest.Person) { p.Click("Reset"); openPath("C/settings/groups", "crew")(p) }, pane},
 	{"invites of the community", openPath("C/settings/invites", "Everyone's invite links"), pane},

@@ -17,6 +17,7 @@ var readsByPost = []*protocol.Operation{
 	&protocol.CommandList.Operation, &protocol.MemberDescribe.Operation, &protocol.MessageFind.Operation,
 	&protocol.MessageRange.Operation, &protocol.PollList.Operation, &protocol.PrivateAnswerList.Operation,
 	&protocol.RoleOfMembers.Operation, &protocol.ThreadsInCommunity.Operation, &protocol.UserStaff.Operation,
+	&protocol.UserAcquaintances.Operation,
 }
 
 func clientOperations() string {

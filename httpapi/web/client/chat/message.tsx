@@ -200,7 +200,7 @@ function Face({ message }: { message: Message }) {
   const user = isDeleted(message.authorId) ? "" : message.authorId;
   return (
     <button type="button" class={css.face} data-user={user} tabIndex={-1} aria-hidden="true" onClick={openCard}>
-      <Avatar user={faceOf(message, authorOf(message))} isStaff={!!staffAuthorOf(message)} />
+      <Avatar user={faceOf(message, authorOf(message))} />
     </button>
   );
 }

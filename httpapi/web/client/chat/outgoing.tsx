@@ -65,11 +65,7 @@ export function OutgoingRow({ message, follows, isElsewhere }: Props) {
           <OutgoingQuote message={message} />
         </div>
       )}
-      {follows ? (
-        <span class={css.mark}>{state === "waiting" && <Icon of={Clock} />}</span>
-      ) : (
-        <Author message={message} />
-      )}
+      {follows ? <span class={css.mark}>{state === "waiting" && <Icon of={Clock} />}</span> : <Author />}
       <div class={css.body}>
         {!follows && <Head message={message} />}
         <div class={css.waiting}>
@@ -136,9 +132,9 @@ const EditOrDiscard = ({
 );
 
 /** The picture of the user, who is the author. */
-const Author = ({ message }: { message: Outgoing }) => (
+const Author = () => (
   <span class={css.face}>
-    <Avatar user={me.value ?? { id: "", avatarUrl: null }} isStaff={!!ownStaffAt(message.where)} />
+    <Avatar user={me.value ?? { id: "", avatarUrl: null }} />
   </span>
 );
 

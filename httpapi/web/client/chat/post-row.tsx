@@ -17,7 +17,6 @@ import { nameHere } from "../state/nickname";
 import { activeAt } from "../state/post-list";
 import { pathOf } from "../state/route";
 import { isSpoiler, shownNameOf } from "../state/spoiler";
-import { staffAuthorOf } from "../state/staff";
 import { channelAround } from "../state/thread-name";
 import { authorOf, userOf } from "../state/user";
 import { text } from "../text";
@@ -48,7 +47,7 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
   const classes = [css.post, (isNew || unread > 0) && css.unread, isOpen && css.open].filter(Boolean).join(" ");
   return (
     <li class={classes} {...contextMenu(showMenu)}>
-      <Avatar user={faceOf(message, authorOf(message))} isStaff={!!staffAuthorOf(message)} />
+      <Avatar user={faceOf(message, authorOf(message))} />
       <div class={css.body}>
         <h2 class={css.title}>
           <a

@@ -1,8 +1,10 @@
 import { ReportDialog } from "../moderation/report-dialog";
 import { Button } from "../parts/button";
 import { openDialog } from "../parts/open";
+import { toastFailure } from "../parts/toast";
 import { BlockDialog } from "../people/block-dialog";
 import { communityOf } from "../state/community";
+import { befriend, relationTo } from "../state/friend";
 import { me } from "../state/me";
 import { strangerIn } from "../state/stranger";
 import { nameOf, userOf } from "../state/user";
@@ -30,6 +32,11 @@ export function StrangerNote({ messages }: { messages: MessageWindow }) {
         {places.length > 0 ? text.people.sharedCommunities(some(places)) : text.people.noSharedCommunity}{" "}
         {friends.length > 0 && text.people.mutualFriends(some(friends))}
       </p>
+      {relationTo(user.id) !== "sent" && (
+        <Button size="small" onClick={() => befriend(user.id).catch(toastFailure)}>
+          {text.people.addFriend}
+        </Button>
+      )}
       <Button size="small" onClick={() => openDialog(BlockDialog, { user })}>
         {text.people.block}
       </Button>

@@ -3,20 +3,22 @@ import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
 import { useRead } from "../parts/use-load";
+import { type Audience, AudienceCards, chooseAudience } from "../safety/audience";
 import { maxCommunityRules } from "../sdk/limits";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
+import { communityOf } from "../state/community";
 import { joiningOf } from "../state/joining";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { ApprovalFields } from "./approval";
+import { Questions } from "./approval";
 
 type Settings = Record<"rules" | "joinChannelId", string>;
 
-/** The page with the approval and the rules of a community, and the channel that announces new members. */
+/** The page with the audience and the rules of a community, and the channel that announces new members. */
 export function Joining({ communityId }: { communityId: string }) {
   const source = joiningOf(communityId);
   const stored: Settings = { rules: source.value?.rules ?? "", joinChannelId: source.value?.joinChannelId ?? "" };
@@ -24,14 +26,16 @@ export function Joining({ communityId }: { communityId: string }) {
   const approval = useRead("settings", "application.settings", { communityId });
   // The questions are one text, because a draft compares its values by identity.
   const approvalDraft = useDraft({
-    required: approval.value?.required ?? false,
+    audience: (communityOf(communityId)?.audience ?? (approval.value?.required ? "APPROVAL" : "")) as Audience,
     questions: JSON.stringify(approval.value?.questions ?? []),
   });
   if (!source.value) return <LoadError of={source} />;
-  const { required } = approvalDraft.values;
+  const { audience } = approvalDraft.values;
+  const required = audience === "APPROVAL";
   const questions: string[] = JSON.parse(approvalDraft.values.questions);
   const save = async () => {
     if (approvalDraft.bar.changes > 0) {
+      if (approvalDraft.changes.audience) await chooseAudience(communityId, audience);
       const asked = questions.filter((question) => question.trim());
       approval.set(await command("application.configure", { communityId, required, questions: asked }));
       approvalDraft.reset();
@@ -52,10 +56,14 @@ export function Joining({ communityId }: { communityId: string }) {
     <div class={css.form}>
       <LoadError of={approval} />
       {approval.value && (
-        <ApprovalFields
-          value={{ required, questions }}
-          onChange={(next) => approvalDraft.set({ ...next, questions: JSON.stringify(next.questions) })}
+        <AudienceCards
+          label={text.guard.audience}
+          value={audience}
+          onChange={(chosen) => approvalDraft.set({ audience: chosen })}
         />
+      )}
+      {approval.value && required && (
+        <Questions questions={questions} onChange={(next) => approvalDraft.set({ questions: JSON.stringify(next) })} />
       )}
       <SelectField
         label={text.joining.joinChannel}

@@ -8,6 +8,7 @@ import { Period } from "../parts/period";
 import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { SelectField } from "../parts/select";
 import { Tile } from "../parts/tile";
+import { AudienceOffer } from "../safety/audience";
 import { maxCommunityDescription, maxCommunityName, maxNotifiedByDefault } from "../sdk/limits";
 import type { Community } from "../sdk/types";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
@@ -46,6 +47,7 @@ export function Overview({ communityId: id }: { communityId: string }) {
   if (!community) return null;
   return (
     <>
+      {mayInCommunity("UPDATE_COMMUNITY", id) && <AudienceOffer community={community} />}
       {mayInCommunity("UPDATE_COMMUNITY", id) && <About community={community} />}
       <OwnerSection community={community} />
       {mayInCommunity("DELETE_COMMUNITY", id) && <DeleteSection community={community} />}

@@ -68,8 +68,12 @@ export function communitySettings(communityId: string): SettingsByTab {
       [text.owner.title, keywords.owner],
       mayDelete && [text.community.deleteCommunity],
     ],
-    joining: [[text.application.require], [text.joining.joinChannel], [text.joining.rules]],
-    raids: [[text.raid.lockdown, text.raid.pauseInvites], mayEdit && [text.raid.verification]],
+    joining: [
+      [text.guard.audience, text.guard.audiences.APPROVAL.name],
+      [text.joining.joinChannel],
+      [text.joining.rules],
+    ],
+    raids: [[text.raid.lockdown, text.raid.pauseInvites], mayEdit && [text.guard.advanced, text.raid.verification]],
   };
 }
 

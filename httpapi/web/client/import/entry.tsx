@@ -1,7 +1,7 @@
 import { Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
-import { GuardOffer } from "../safety/guard-offer";
+import { AudienceOffer } from "../safety/audience";
 import type { Import } from "../sdk/types";
 import { Confirm } from "../settings/confirm";
 import { communityOf } from "../state/community";
@@ -62,10 +62,7 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
       {state === "DONE" && entry.result && <Result result={entry.result} source={source} isOpen={isNewest} />}
       {entry.result?.communityIds
         ?.map(communityOf)
-        .map(
-          (community) =>
-            community && <GuardOffer key={community.id} communityId={community.id} name={community.name} />,
-        )}
+        .map((community) => community && <AudienceOffer key={community.id} community={community} />)}
       {deleting && (
         <Confirm
           title={text.imports.deleteTitle}

@@ -111,6 +111,7 @@ const fieldsWithIds = /^(category|channel|joinChannel|communities|createdBy|memb
 function describeText(field: string, value: string, nameOf: NameOf): string {
   if (fieldsWithConstants.has(field)) return labelIn(text.audit.values, value) ?? value;
   if (field === "defaultNotificationLevel") return labelIn(text.notice.levels, value) ?? value;
+  if (field === "audience") return text.guard.audiences[value as "OPEN"]?.name ?? value;
   if (field === "trashKind") return labelIn(text.trash.kinds, value) ?? value;
   if (/^(language|pageLanguage)$/.test(field)) return languages.find(({ code }) => code === value)?.name ?? value;
   if (field.endsWith("File")) return text.audit.image;

@@ -40,12 +40,12 @@ async function loadAccused() {
   return [...accused];
 }
 
-/** Selects the accounts with alerts about first contacts. Anyone can file a report, so those need a decision. */
+/** Nothing is selected at first: anyone can file a report, and honest people meet limits. */
 function BanMany({ onClose }: { onClose: () => void }) {
   const source = useLoad("reports", "accused", loadAccused);
   const [choices, setChoices] = useState<Record<string, boolean>>({});
   const accused = source.value?.filter(([id]) => !isServerOwner(userOf(id))) ?? [];
-  const selected = accused.filter(([id, kinds]) => choices[id] ?? kinds.has("contacts")).map(([id]) => id);
+  const selected = accused.filter(([id]) => choices[id]).map(([id]) => id);
   return (
     <ServerBanDialog
       title={text.serverBan.banManyTitle}

@@ -10,7 +10,9 @@ const weightOf = (notice: ShownNotification) => (notice.read ? 0 : notice.type =
 
 /** What the notifications of a row share: a thread, a DM, or the channel of plain messages. */
 export const rowKey = (notice: ShownNotification) =>
-  notice.parentMessageId ?? (notice.type === "CHANNEL_MESSAGE" ? notice.channelId : notice.directMessageGroupId) ?? notice.id;
+  notice.parentMessageId ??
+  (notice.type === "CHANNEL_MESSAGE" ? notice.channelId : notice.directMessageGroupId) ??
+  notice.id;
 
 /** Both lists have the newest first. */
 export function inboxRows(notices: readonly ShownNotification[]): InboxRow[] {

@@ -19,7 +19,7 @@ import { day, startOfDay } from "../text/format";
 import * as css from "./inbox.module.css";
 import type { InboxRow } from "./inbox-row";
 import { inboxRows, rowKey } from "./inbox-row";
-import { complete, failure, followInbox, loadMore, loadNewest, markAllRead, notifications as loaded } from "./list";
+import { complete, failure, followInbox, notifications as loaded, loadMore, loadNewest, markAllRead } from "./list";
 import { NoticeRow } from "./notice-row";
 import { QuietHours } from "./quiet-hours";
 import { Reminders } from "./reminders";

@@ -40,19 +40,20 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
   const threadName = notice.threadName ?? followedIn(notice.channelId ?? "").find(({ id }) => id === threadId)?.title;
   const group = groupOf(notice.directMessageGroupId ?? "");
   const home = group?.isGroup ? nameOfGroup(group.id) : communityOf(notice.communityId ?? "")?.name;
-  const where = [home, channelName && `#${channelName}`, threadName]
-    .filter(Boolean)
-    .join(" › ");
+  const where = [home, channelName && `#${channelName}`, threadName].filter(Boolean).join(" › ");
   const markRead = () => {
     if (notice.read) return;
     if (threadId) return markThreadRead(threadId);
-    return (all.length > 1 ? markConversationRead(conversationOf(notice)) : markNoticeRead(notice.id)).catch(toastFailure);
+    return (all.length > 1 ? markConversationRead(conversationOf(notice)) : markNoticeRead(notice.id)).catch(
+      toastFailure,
+    );
   };
   const dismissAll = async () => {
     for (const { id } of all) await patiently(() => dismiss(id));
   };
   // A conversation opens at its first unread message, and that reads it.
   const isWholeConversation = !threadId && all.length > 1;
+  const unread = all.filter(({ read }) => !read).length;
   const path = pathOfNotification(isWholeConversation ? { ...notice, messageId: null } : notice);
   const open = (event: MouseEvent) => {
     if (!isWholeConversation) void markRead();
@@ -74,7 +75,7 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
             {rich((slot) => notificationTitle(notice.type, slot(<b>{nameIn(notice.communityId, author)}</b>)))}
           </span>
           {threadId && all.length > 1 && <small>{text.chat.replyCount(all.length)}</small>}
-          {isWholeConversation && <small>{text.raid.messages(all.length)}</small>}
+          {isWholeConversation && unread > 1 && <small>{text.chat.newBelow(unread)}</small>}
         </span>
         {where && <small class={css.where}>{where}</small>}
         {notice.message && (

@@ -3,7 +3,6 @@ import type { User } from "../state/user";
 import { text } from "../text";
 import * as css from "./avatar.module.css";
 import { Bird, hueOf } from "./bird";
-import { StaffShield } from "./staff-mark";
 
 /** The width of each size in CSS pixels. */
 const widths = { tiny: 20, pair: 22, row: 28, small: 30, list: 32, message: 36, card: 72, large: 80 };
@@ -13,12 +12,10 @@ interface Props {
   size?: keyof typeof widths;
   /** Whether a dot shows the user's status. */
   presence?: boolean;
-  /** Don't use it on top of a banner, which could show the same shield. */
-  isStaff?: boolean;
 }
 
 /** The picture of a user; without one, a drawn bird. */
-export function Avatar({ user, size = "message", presence, isStaff }: Props) {
+export function Avatar({ user, size = "message", presence }: Props) {
   return (
     <span class={`${css.avatar} ${css[size]} ${presence ? css.withDot : ""}`} data-hue={hueOf(user.id)}>
       {user.avatarUrl ? (
@@ -27,7 +24,6 @@ export function Avatar({ user, size = "message", presence, isStaff }: Props) {
         <Bird of={user.id} />
       )}
       {presence && <PresenceDot userId={user.id} />}
-      {isStaff && <StaffShield />}
     </span>
   );
 }

@@ -3,8 +3,7 @@ import type { Staff } from "../state/staff";
 import { Icon } from "./icon";
 import * as css from "./staff-mark.module.css";
 
-// A name is text of one color in a box of its own, and an avatar is cut to a circle. So neither can draw a filled label
-// beside that box, or a shield in the corner outside that circle.
+// A name is text of one color in a box of its own, so it can't draw a filled mark beside that box.
 
 interface Props {
   of: Staff | undefined;
@@ -15,22 +14,10 @@ interface Props {
   isInControl?: boolean;
 }
 
-/** The label beside the name of a staff member. Put it in a flex box, outside the element with the name. */
+/** The mark beside the name of a staff member. Put it in a flex box, outside the element with the name. */
 export const StaffMark = ({ of, isInControl }: Props) =>
   of ? (
-    <span
-      class={css.label}
-      role="img"
-      aria-label={of.description}
-      aria-hidden={isInControl}
-      title={of.description}
-      data-staff={of.label}
-    />
+    <span class={css.mark} role="img" aria-label={of.description} aria-hidden={isInControl} title={of.description}>
+      <Icon of={ShieldCheck} />
+    </span>
   ) : null;
-
-/** The shield on the avatar of a staff member. */
-export const StaffShield = () => (
-  <i class={css.shield}>
-    <Icon of={ShieldCheck} />
-  </i>
-);

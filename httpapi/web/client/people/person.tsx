@@ -32,7 +32,7 @@ export function Person({ user, communityId, roleIds }: PersonProps) {
       aria-description={staff?.description}
       {...memberMenu(user.id, communityId)}
     >
-      <Avatar user={user} size="row" presence={!user.placeholder} isStaff={!!staff} />
+      <Avatar user={user} size="row" presence={!user.placeholder} />
       <span class={css.two}>
         <b data-hue={hueOf(user.id)} style={nameStyle(communityId, user.id)} dir="auto">
           {nameIn(communityId, user)}

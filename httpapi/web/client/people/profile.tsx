@@ -55,7 +55,7 @@ export function Profile({ user, community, anchor }: Props) {
         {staff && (
           <p class={css.staff}>
             <StaffMark of={staff} />
-            {staff.names && <bdi aria-hidden="true">{staff.names}</bdi>}
+            <bdi aria-hidden="true">{staff.description}</bdi>
           </p>
         )}
         <TimeoutMark communityId={community} userId={user} withText />

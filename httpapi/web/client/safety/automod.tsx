@@ -15,7 +15,6 @@ import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { command } from "../wire/connection";
 import { RuleEditor } from "./automod-rule";
-import { GuardOffer } from "./guard-offer";
 
 type Kind = AutoModRule["kind"];
 
@@ -98,7 +97,6 @@ export function AutoMod({ communityId }: { communityId: string }) {
               </Row>
             ))}
           </Rows>
-          <GuardOffer communityId={communityId} />
           <section class={css.section}>
             <h2>{text.autoMod.add}</h2>
             <Rows>

@@ -9,14 +9,17 @@ const longestGap = 120_000;
 export const openRaid = ({ lastRaid: raid }: RaidProtection) =>
   raid && !raid.undoneAt && Date.now() - Date.parse(raid.detectedAt) < raidLifetime ? raid : undefined;
 
-/** The IDs of those who joined with a raid. The list must begin with the raid, and be in the order of joining. */
-export function suspectsOf(raid: Pick<Raid, "detectedAt">, newcomers: readonly Newcomer[]): Set<string> {
+/** The IDs of those who joined with a raid. The list must be in the order of joining. */
+export function suspectsOf(
+  raid: Pick<Raid, "since" | "detectedAt" | "onlyAlerts">,
+  newcomers: readonly Newcomer[],
+): Set<string> {
   const suspects = new Set<string>();
   let end = Date.parse(raid.detectedAt);
   for (const { user, joinedAt, isTrusted } of newcomers) {
     if (Date.parse(joinedAt) - end > longestGap) break;
     end = Math.max(end, Date.parse(joinedAt));
-    if (!isTrusted) suspects.add(user.id);
+    if (!isTrusted && !raid.onlyAlerts && joinedAt >= raid.since) suspects.add(user.id);
   }
   return suspects;
 }

@@ -14,7 +14,6 @@ import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
-import { GuardOffer } from "./guard-offer";
 import { RaidReview } from "./raid-review";
 import { openRaid } from "./raid-selection";
 import { lockdownDurations, NumberRow, RaidSettingsForm } from "./raid-settings";
@@ -47,10 +46,10 @@ export function Raids({ communityId }: { communityId: string }) {
       <Lockdown {...props} />
       <RaidReview communityId={communityId} protection={protection} />
       {mayInCommunity("UPDATE_COMMUNITY", communityId) && (
-        <>
-          <GuardOffer communityId={communityId} />
+        <details class={css.more}>
+          <summary>{text.guard.advanced}</summary>
           <RaidSettingsForm {...props} />
-        </>
+        </details>
       )}
     </>
   );

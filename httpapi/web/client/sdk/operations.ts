@@ -201,6 +201,7 @@ export const reads: ReadonlySet<string> = new Set([
   "trash.communities",
   "trash.list",
   "trash.settings",
+  "user.acquaintances",
   "user.adminGet",
   "user.adminList",
   "user.byName",

@@ -294,7 +294,7 @@ export interface Operations {
   "dm.reopen": { in: ReopenDirect; out: null };
   /** Sends a message to a DM or group DM. Needs the permission CREATE_MESSAGE. The message itself arrives as an event. */
   "dm.send": { in: SendMessage; out: Sent };
-  /** Returns the users who aren't friends and have begun a DM that the caller hasn't answered. It looks at the caller's 100 newest DMs. Not for bots. */
+  /** Returns the users who aren't friends or acquaintances, and have begun a DM that the caller hasn't answered. It looks at the caller's 100 newest DMs. Not for bots. */
   "dm.strangers": { in: Record<string, never>; out: Stranger[] };
   /** Ends the caller's mute of a DM. */
   "dm.unmute": { in: UnmuteDirect; out: MuteUpdated };
@@ -378,6 +378,8 @@ export interface Operations {
   "gif.search": { in: SearchGIFs; out: GIFPage };
   /** Adds the guards against spam and raids that a community lacks, and returns them. They are the AutoMod rules and raid settings of the template PUBLIC. It leaves out those for which the community has a rule or a setting of its own, even one that is turned off. Needs the permission UPDATE_COMMUNITY. */
   "guard.add": { in: AddGuards; out: GuardList };
+  /** Says who a community is for, and sets its guards to match. KNOWN turns off raid detection, holds, approval and the rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each choice turns off the verification level. The settings can still be changed one by one. Needs the permission UPDATE_COMMUNITY. */
+  "guard.choose": { in: ChooseAudience; out: Community };
   /** Returns the guards against spam and raids that `guard.add` would add to a community. Needs the permission UPDATE_COMMUNITY. */
   "guard.listMissing": { in: ListMissingGuards; out: GuardList };
   /** Creates an import from a Slack, Mattermost or Discord export, which is uploaded next. A client that resumes an upload compares `fileName`, `fileSize` and `fileModifiedAt` with the user's file, to verify that it is the same file. Only for owners of the instance. Not for bots. */
@@ -728,7 +730,7 @@ export interface Operations {
   "raid.kick": { in: KickRaiders; out: BannedRaiders };
   /** Ends the holds of new members, so that they can take part. That includes the holds of the verification level, and lasts until they join again. Needs the permission KICK_USER. */
   "raid.release": { in: ReleaseMembers; out: null };
-  /** Lists the users who have joined recently and aren't banned, the earliest first. Needs the permission KICK_USER. */
+  /** Lists the users who have joined recently and aren't banned, the earliest first. It includes older members whose flood AutoMod has removed in that time, as long as its alert is open. `raid.ban` and `raid.kick` accept those too. Needs the permission KICK_USER. */
   "raid.review": { in: ReviewNewcomers; out: NewcomerReview };
   /** Pauses invites or holds newcomers for a time from now on, at most 7 days. 0 ends the pause or the hold. Needs the permission KICK_USER. */
   "raid.setLockdown": { in: SetLockdown; out: RaidProtection };
@@ -1022,6 +1024,8 @@ export interface Operations {
   "upload.create": { in: CreateUpload; out: Upload };
   /** Cancels an unfinished upload. */
   "upload.discard": { in: UploadKey; out: null };
+  /** Returns those of up to 100 users who are no strangers to the caller, even without a friendship or a message: the members of a small community with the audience KNOWN that the caller has joined, and those whose single-use invite the caller has accepted. Not for bots. */
+  "user.acquaintances": { in: ListAcquaintances; out: string[] };
   /** Returns one account for administrators. Needs the permission READ_USER. Not for bots. */
   "user.adminGet": { in: GetAccount; out: AdminUser };
   /** Returns a page of all accounts for administrators, the newest first. Needs the permission READ_USER. Not for bots. */
@@ -1794,7 +1798,7 @@ export interface AuditEntry {
   userId: string | null;
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "application.approve" | "application.configure" | "application.decline" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.loseOwner" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "guard.add" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.setTerms" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "moderation.warn" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "quarantine.add" | "quarantine.delete" | "quarantine.release" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "sticker.create" | "sticker.delete" | "sticker.update" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.approve" | "user.ban" | "user.banMany" | "user.delete" | "user.erase" | "user.purge" | "user.removeImage" | "user.restore" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "application.approve" | "application.configure" | "application.decline" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.loseOwner" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "guard.add" | "guard.choose" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.setTerms" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "moderation.warn" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "quarantine.add" | "quarantine.delete" | "quarantine.release" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "sticker.create" | "sticker.delete" | "sticker.update" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.approve" | "user.ban" | "user.banMany" | "user.delete" | "user.erase" | "user.purge" | "user.removeImage" | "user.restore" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 /** A page of an audit log, the newest entries first. */
 export interface AuditLog {
@@ -1867,7 +1871,7 @@ export interface AutoModRule {
   explanation?: string;
   id: string;
   kind: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
-  /** the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows */
+  /** The most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS also allows three times as many copies anywhere, and messages that notify people who don't answer. */
   limit?: number;
   name: string;
   /** regular expressions in the syntax of RE2 */
@@ -1903,7 +1907,7 @@ export interface AutoModSettings {
   /** for the sender of a blocked message */
   explanation?: string;
   kind?: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
-  /** the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows */
+  /** The most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS also allows three times as many copies anywhere, and messages that notify people who don't answer. */
   limit?: number;
   name?: string;
   /** regular expressions in the syntax of RE2 */
@@ -2450,6 +2454,11 @@ export interface ChoiceInput {
   value?: string;
 }
 
+export interface ChooseAudience {
+  audience: "KNOWN" | "OPEN" | "APPROVAL";
+  communityId: string;
+}
+
 /** A channel or category that a user has chosen. The bot may be unable to see it otherwise. */
 export interface ChosenChannel {
   id: string;
@@ -2633,6 +2642,8 @@ export interface CommandsChanged {
 
 /** A group of members with its own channels and roles. */
 export interface Community {
+  /** see `guard.choose`; absent: not chosen */
+  audience?: "KNOWN" | "OPEN" | "APPROVAL";
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
@@ -2669,6 +2680,8 @@ export interface CommunityDeleted {
 
 /** CommunityStats plus the number of messages. Lists of communities leave that number out, because counting takes too long. */
 export interface CommunityDetail {
+  /** see `guard.choose`; absent: not chosen */
+  audience?: "KNOWN" | "OPEN" | "APPROVAL";
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
@@ -2753,6 +2766,8 @@ export interface CommunityRoles {
 
 /** A community with counts, for administrators. */
 export interface CommunityStats {
+  /** see `guard.choose`; absent: not chosen */
+  audience?: "KNOWN" | "OPEN" | "APPROVAL";
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
@@ -2823,6 +2838,7 @@ export interface CommunityTrashPage {
 }
 
 export interface CommunityUpdated {
+  audience?: "KNOWN" | "OPEN" | "APPROVAL";
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
@@ -5100,6 +5116,10 @@ export interface ListAccounts {
   search?: string;
 }
 
+export interface ListAcquaintances {
+  userIds: string[];
+}
+
 export interface ListAliases {
   communityId: string;
 }
@@ -7136,6 +7156,8 @@ export interface Raid {
   cause: "joins" | "messages";
   detectedAt: string;
   id: string;
+  /** Marks similar messages without links, files or mentions, which start no lockdown. */
+  onlyAlerts?: boolean;
   /** when the first of its accounts joined */
   since: string;
   /** when a moderator banned its accounts */
@@ -8917,6 +8939,8 @@ export interface StartChannel {
 
 /** A community of the user. `unread` and `mentions` are the sums for its channels that are not archived. */
 export interface StartCommunity {
+  /** see `guard.choose`; absent: not chosen */
+  audience?: "KNOWN" | "OPEN" | "APPROVAL";
   /** file ID of its icon */
   avatar: string | null;
   /** a file ID */
@@ -9086,7 +9110,7 @@ export interface StorageHealth {
   ownership: "OWN" | "PENDING" | "FOREIGN" | "COPY" | "UNKNOWN";
 }
 
-/** A user who is not the caller's friend, and has begun a DM that the caller hasn't answered. */
+/** A user who is not the caller's friend or acquaintance, and has begun a DM that the caller hasn't answered. */
 export interface Stranger {
   /** that both are in, and whose members the caller may see */
   communityIds: string[];

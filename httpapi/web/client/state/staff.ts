@@ -3,10 +3,12 @@ import type { Message, StaffUser } from "../sdk/types";
 import { text } from "../text";
 import { list } from "../text/format";
 import { on, read } from "../wire/connection";
+import { isAcquaintance } from "./acquaintance";
 import { inBatches } from "./batch";
 import { channelOf } from "./channel";
 import { communityOf } from "./community";
 import { type Conversation, conversationOf } from "./conversation";
+import { groupOf } from "./group";
 import { resource } from "./loader";
 import { me } from "./me";
 import { loadedRoleIds, memberRoleIds, onRolesChanged, roleSummaries } from "./member-role";
@@ -15,11 +17,7 @@ import { authorOf, type User } from "./user";
 
 /** What the mark beside the name of a staff member says. */
 export interface Staff {
-  /** It never has a community's name, which could be anything. */
-  label: string;
   description: string;
-  /** The communities, if the mark is shown outside of them. */
-  names?: string;
 }
 
 const outside = resource<StaffUser | null>({
@@ -44,31 +42,40 @@ export function staffOf(user: User | undefined, communityId?: string, roleIds?: 
   const isStaff =
     communityOf(communityId)?.ownerId === user.id ||
     roleSummaries(communityId).value?.some(({ id, staff }) => staff && ids?.includes(id));
-  return isStaff ? { label: text.staff.label, description: text.staff.ofThisCommunity } : undefined;
+  return isStaff ? { description: text.staff.ofThisCommunity } : undefined;
 }
 
-const ofServer = (): Staff => ({ label: text.staff.serverLabel, description: text.staff.ofServer });
+const ofServer = (): Staff => ({ description: text.staff.ofServer });
 
 function staffOutside(userId: string): Staff | undefined {
   const found = userId === me.value?.id ? undefined : outside.at(userId).value;
   if (found?.ofServer) return ofServer();
   const names = found?.communityIds.flatMap((id) => communityOf(id)?.name ?? []) ?? [];
   if (names.length === 0) return undefined;
-  const description = text.staff.ofCommunities({ count: names.length, names: list(names) });
-  return { label: text.staff.communityLabel, description, names: list(names) };
+  return { description: text.staff.ofCommunities({ count: names.length, names: list(names) }) };
+}
+
+/**
+ * The community of a channel, or "" for a group DM, if someone could pose as staff there. A DM has the mark in its
+ * header.
+ */
+function markedPlace({ kind, id }: Conversation) {
+  if (kind === "group") return groupOf(id)?.isGroup ? "" : undefined;
+  const community = communityOf(channelOf(id)?.communityId ?? "");
+  return community?.audience === "KNOWN" ? undefined : community?.id;
 }
 
 /** `staffOf` for someone who has written in a channel or DM. */
 export function staffAt(user: User | undefined, where: Conversation) {
-  if (where.kind === "group") return staffOf(user);
-  const communityId = channelOf(where.id)?.communityId;
-  return communityId ? staffOf(user, communityId) : undefined;
+  const place = markedPlace(where);
+  if (!user || place === undefined) return undefined;
+  const staff = staffOf(user, place);
+  return staff && !place && (user.id === me.value?.id || isAcquaintance(user.id)) ? undefined : staff;
 }
 
 /** The user's mark on a message that is being sent. It loads no roles, because the sent message brings them. */
 export function ownStaffAt(where: Conversation) {
-  if (where.kind === "group") return staffOf(me.value);
-  const communityId = channelOf(where.id)?.communityId;
+  const communityId = markedPlace(where);
   return communityId ? staffOf(me.value, communityId, loadedRoleIds(communityId, me.value?.id ?? "")) : undefined;
 }
 

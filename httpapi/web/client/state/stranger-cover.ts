@@ -1,5 +1,6 @@
 import type { Attachment, Message } from "../sdk/types";
 import { text } from "../text";
+import { isAcquaintance } from "./acquaintance";
 import { relationTo } from "./friend";
 import { groupOf, othersIn } from "./group";
 import { me } from "./me";
@@ -10,7 +11,7 @@ type Sent = Pick<Message, "directMessageGroupId" | "authorId" | "attachments" | 
 export const isMedia = ({ fileType }: Attachment) => fileType === "IMAGE" || fileType === "VIDEO";
 
 /**
- * Whether a message has images or previews, in a DM without friends that the user hasn't answered in the messages that
+ * Whether a message of a stranger has images or previews, in a DM without friends that the user hasn't answered in the messages that
  * are loaded. It doesn't ask `strangers`, because the images would show until that list has loaded.
  */
 export function needsCover(message: Sent, loaded: () => readonly Message[]) {
@@ -19,7 +20,8 @@ export function needsCover(message: Sent, loaded: () => readonly Message[]) {
   const group = groupOf(directMessageGroupId);
   const hasAnswered = [message, group?.lastMessage, ...loaded()].some((row) => row?.authorId === me.value?.id);
   if (hasAnswered || userOf(authorId ?? "")?.bot) return false;
-  return !group || !othersIn(group).some((id) => relationTo(id) === "friends");
+  if (group && othersIn(group).some((id) => relationTo(id) === "friends")) return false;
+  return !authorId || !isAcquaintance(authorId);
 }
 
 /** The message with its images and videos covered, and without link previews. */

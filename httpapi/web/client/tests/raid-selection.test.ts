@@ -9,13 +9,16 @@ const joined = (id: string, minute: number, isTrusted = false) =>
 
 test("the suspects of a raid end with its wave, and include no one who is trusted", () => {
   const list = [
+    joined("old member", -1),
     joined("early", 0),
     joined("released", 9, true),
     joined("next", 11),
     joined("last", 13),
     joined("later", 16),
   ];
-  assert.deepEqual([...suspectsOf({ detectedAt: at(10) }, list)], ["early", "next", "last"]);
+  const raid = { since: at(0), detectedAt: at(10) };
+  assert.deepEqual([...suspectsOf(raid, list)], ["early", "next", "last"]);
+  assert.deepEqual([...suspectsOf({ ...raid, onlyAlerts: true }, list)], []);
 });
 
 test("batches have each ID once", () => {

@@ -172,8 +172,6 @@ export type Texts = {
     "logOut": string;
     "toCommunity": (community: Value) => string;
     "expires": (date: Value) => string;
-    "require": string;
-    "requireHint": string;
     "question": (number: Value) => string;
     "removeQuestion": (number: Value) => string;
     "addQuestion": string;
@@ -401,6 +399,7 @@ export type Texts = {
       };
       "guard": {
         "add": string;
+        "choose": string;
       };
       "raid": {
         "updateSettings": string;
@@ -669,6 +668,7 @@ export type Texts = {
       "words": string;
       "trashKind": string;
       "itemCount": string;
+      "audience": string;
     };
     "values": {
       "TEXT": string;
@@ -2341,18 +2341,6 @@ export type Texts = {
     "older": string;
   };
   "guard": {
-    "title": string;
-    "titleFor": (name: Value) => string;
-    "note": string;
-    "guards": {
-      "MENTIONS": string;
-      "NEW_MENTIONS": string;
-      "REPEATS": string;
-      "RAIDS": string;
-      "REPORTS": string;
-    };
-    "add": string;
-    "added": string;
     "skipShort": string;
     "skipShortHint": string;
     "removeCopies": string;
@@ -2367,6 +2355,24 @@ export type Texts = {
     "heldNote": string;
     "release": string;
     "released": string;
+    "audience": string;
+    "audienceOf": (name: Value) => string;
+    "unchosen": string;
+    "audiences": {
+      "KNOWN": {
+        "name": string;
+        "hint": string;
+      };
+      "OPEN": {
+        "name": string;
+        "hint": string;
+      };
+      "APPROVAL": {
+        "name": string;
+        "hint": string;
+      };
+    };
+    "advanced": string;
   };
   "imports": {
     "moving": {
@@ -4655,9 +4661,6 @@ export type Texts = {
     "moreCommunities": string;
   };
   "staff": {
-    "label": string;
-    "serverLabel": string;
-    "communityLabel": string;
     "ofThisCommunity": string;
     "ofServer": string;
     "ofCommunities": (values: { count: number; names: Value }) => string;
