@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxNotifiedAtOnce keeps short the transactions that senders wait for.
-const maxNotifiedAtOnce = 20
+// MaxNotifiedAtOnce keeps short the transactions that senders wait for.
+const MaxNotifiedAtOnce = 20
 
 // NotifyRow makes the notifications of a message in the transaction that stores it. It finds the members of a group, the followers
 // of a thread and directly mentioned users; other mentions in a channel need a NoticeRow. If they are too many, it stores one.
@@ -21,6 +21,7 @@ type NotifyRow struct {
 	In        protocol.Place
 	Listeners *Listeners // of the channel; nil: unknown
 	IsRepeat  bool       // only read the notifications that exist
+	IsPlainDM bool       // in a small group, without mentions or a parent; the caller sets Result.Notice
 
 	Result Notified // set before the commit
 }
@@ -42,7 +43,7 @@ type storedNotification struct {
 // notifyAtOnce returns one row for each message. The first one has the notifications of all, including those that an earlier
 // attempt has stored.
 var notifyAtOnce = forChannelsAndGroups(func(column string) *Statement {
-	isGroup, limit := strconv.FormatBool(column != "channel_id"), strconv.Itoa(maxNotifiedAtOnce)
+	isGroup, limit := strconv.FormatBool(column != "channel_id"), strconv.Itoa(MaxNotifiedAtOnce)
 	decide := arguments{
 		"$1": "x.message_id", "$3": "x.direct_message_group_id", "$4": "x.parent_message_id", "$5": "x.author_id",
 		"$8": "x.mentioned", "$19": "x.mentioned", "$14": "x.sent_at", "$15": "x.seq",
@@ -83,6 +84,39 @@ var notifyAtOnce = forChannelsAndGroups(func(column string) *Statement {
 	})
 })
 
+// notifyPlainDM does what notifyAtOnce does if the Notice is known. Postgres takes longer to start that large plan than to run it.
+var notifyPlainDM = newStatement(Statement{
+	Name:  "notify of a plain DM",
+	Stage: 5,
+	SQL: `
+	WITH decided AS (
+		SELECT d.* FROM unnest($1::uuid[]) AS asked (id) JOIN ` + messageByID("asked.id") + `, LATERAL (` + arguments{
+		"$1": "m.id", "$2": "NULL", "$3": "m.direct_message_group_id", "$5": "m.author_id", "$6": "NULL", "$7": "NULL", "$14": "m.sent_at",
+		"$15": "m.seq", "$16": "NULL",
+	}.fill(decideTypes(`(SELECT user_id FROM direct_message_group_member WHERE group_id = $3) AS batch`, "true")) + `) AS d
+		WHERE m.deleted_at IS NULL
+	), ` + storeDecided(`SELECT NULL::uuid AS message_id WHERE false`) + `
+	SELECT *, ARRAY (SELECT DISTINCT queue FROM pushed) FROM (
+		SELECT message_id, id, user_id, type, NOT read FROM added
+		UNION ALL SELECT message_id, id, user_id, type, NOT (read OR dismissed) FROM notification WHERE message_id = ANY ($1)
+	) AS stored`,
+	Args: func(rows []Row) []any { return notifyArgs(rows)[:1] },
+	Scan: func(rows []Row, result pgx.Rows) error {
+		var n storedNotification
+		var queues []string
+		byMessage := map[protocol.MessageID][]storedNotification{}
+		_, err := pgx.ForEachRow(result, []any{&n.Message, &n.ID, &n.User, &n.Type, &n.IsUnread, &queues}, func() error {
+			byMessage[n.Message] = append(byMessage[n.Message], n)
+			return nil
+		})
+		for _, row := range rows {
+			r := row.(*NotifyRow)
+			r.Result.stored, r.Result.Queues, queues = byMessage[r.Message], queues, nil
+		}
+		return err
+	},
+})
+
 func notifyArgs(rows []Row) []any {
 	return []any{
 		Column(rows, func(r *NotifyRow) protocol.MessageID { return r.Message }),
@@ -118,7 +152,12 @@ func scanNotified(rows []Row, result pgx.Rows) error {
 }
 
 // Statement implements Row.
-func (r *NotifyRow) Statement() *Statement { return notifyAtOnce.forPlace(r.In) }
+func (r *NotifyRow) Statement() *Statement {
+	if r.IsPlainDM {
+		return notifyPlainDM
+	}
+	return notifyAtOnce.forPlace(r.In)
+}
 
 // Items returns the unread notifications, and an alert for each other listener. listeners may be nil.
 func (n *Notified) Items(listeners *Listeners) []protocol.AddedNotification {

@@ -41,12 +41,16 @@ func (s *State) notify(t turn.Turn, m *protocol.Message, out *turn.Outcome) {
 		s.notified.ofLevelAll = m.Seq
 	}
 	namesUsers := s.notified.addNamed(m)
+	isPlain := !namesUsers && m.Extra == nil && m.ParentMessageID == nil && t.Caller.Profile != nil
 	row := &persistence.NotifyRow{Message: m.ID, In: s.place, Listeners: known}
 	switch {
 	case !mayNotifyUnnamed && !namesUsers && len(known.Alerted) == 0:
 		return
-	case !mayNotifyUnnamed && !namesUsers && !known.MayPush && m.Extra == nil && t.Caller.Profile != nil:
-		row.Result.Notice = s.plainNotice(m, t.Caller.Profile.Author, known)
+	case isPlain && !mayNotifyUnnamed && !known.MayPush:
+		row.Result.Notice = s.plainNotice(m, t.Caller.Profile.Author, &known.ChannelName)
+	case isPlain && s.channel == nil && len(s.rules.Members()) <= persistence.MaxNotifiedAtOnce:
+		row.IsPlainDM, row.Result.Notice = true, s.plainNotice(m, t.Caller.Profile.Author, nil)
+		fallthrough
 	default:
 		out.Rows = append(out.Rows, row)
 	}
@@ -84,10 +88,10 @@ func (s *State) outdateListeners(turn.Turn, *protocol.ListenersChanged) (turn.Ou
 }
 
 // plainNotice returns what Postgres would say about a message without mentions or an Extra.
-func (s *State) plainNotice(m *protocol.Message, author protocol.Author, listeners *persistence.Listeners) persistence.Notice {
+func (s *State) plainNotice(m *protocol.Message, author protocol.Author, channelName *string) persistence.Notice {
 	n := persistence.Notice{
 		Message: m.ID, In: s.place, Author: m.AuthorID, SentAt: m.SentAt, Spans: protocol.AppendSpans(nil, m.Spans), Files: m.Attachments,
-		Community: s.rules.Community(), ChannelName: &listeners.ChannelName, AuthorProfile: author,
+		Community: s.rules.Community(), ChannelName: channelName, AuthorProfile: author,
 	}
 	if member := s.rules.MemberOf(author.ID); member != nil && member.Nickname != "" {
 		n.AuthorNickname = new(member.Nickname)

@@ -226,9 +226,9 @@ func TestWaitingMessagesSurviveAChangeOfRules(t *testing.T) {
 	a.setRule(`"kind":"REPEATS","limit":2,"block":true`)
 	for round := range 8 {
 		var sends sync.WaitGroup
-		for range 10 {
+		for i := range 10 {
 			sends.Go(func() {
-				if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(a.vars["general"], "Hello"), nil); err != nil {
+				if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(a.vars["general"], variedText(round, i)), nil); err != nil {
 					t.Error(err)
 				}
 			})
