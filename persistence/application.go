@@ -73,7 +73,7 @@ var (
 	selectApprovalSettings = query(`SELECT approval_required, application_questions FROM community WHERE id = $1`)
 	updateApprovalSettings = query(`
 		UPDATE community SET approval_required = $2, application_questions = $3,
-			audience = CASE WHEN $2 THEN replace(audience, 'KNOWN', 'OPEN') ELSE audience END WHERE id = $1`)
+			audience = CASE WHEN approval_required = $2 THEN audience END WHERE id = $1`)
 
 	// lockApprovalSettings makes the applications to a community wait for each other, so that they can't exceed its limit.
 	lockApprovalSettings = query(selectApprovalSettings + ` FOR NO KEY UPDATE`)

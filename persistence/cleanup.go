@@ -24,6 +24,10 @@ func isBannedFrom(user, community string) string {
 			AND b.active AND coalesce(b.expires_at > now(), true)`) + `)`
 }
 
+// isForCleaner is an SQL condition: the cleanup k is the server's, or its moderator reviews the report r.
+var isForCleaner = `(k.community_id IS NULL OR ` + seesInCommunity("k.moderator_id") + ` AND (` + isOwner("k.moderator_id") + `
+	OR r.community_id IN (` + permittedCommunities("k.moderator_id", protocol.ActionReviewReports) + `)))`
+
 var (
 	insertCleanup = query(`
 		INSERT INTO cleanup (act_id, user_id, community_id, channel_ids, moderator_id, reason, created_at, sent_since)
@@ -66,18 +70,20 @@ var (
 		WHERE ` + isCleanedUp("a.at") + ` LIMIT $3`)
 
 	// closeReportsOfCleanup dismisses the reports that the users of the cleanup $1 have filed, if only banned users have, and resolves
-	// the community's alerts about them. It leaves what accuses the moderator, or may be illegal.
+	// the community's alerts about them. It leaves what accuses staff, may be illegal, or the moderator couldn't close by hand.
 	closeReportsOfCleanup = query(`
 		WITH found AS (
 			SELECT r.id, k.moderator_id, 'dismissed' AS status FROM cleanup k
 			JOIN report_complaint own ON own.reporter_id = k.user_id AND own.created_at >= k.sent_since JOIN report r ON r.id = own.report_id
 			WHERE k.act_id = $1 AND r.status = 'open' AND r.kind IN ('message', 'user') AND r.user_id IS DISTINCT FROM k.moderator_id
 				AND (k.community_id IS NULL OR r.community_id = k.community_id AND NOT r.on_server)
+				AND r.user_id NOT IN (` + serverAdmins + `) AND NOT ` + isStaffOf("r.user_id", "r.community_id") + ` AND ` + isForCleaner + `
 				AND NOT EXISTS (SELECT FROM report_complaint c WHERE c.report_id = r.id
 					AND (c.category = 'illegal' OR NOT ` + isBannedFrom("c.reporter_id", "r.community_id") + `))
 			UNION SELECT r.id, k.moderator_id, 'resolved' FROM cleanup k JOIN report r ON r.user_id = k.user_id
 			WHERE k.act_id = $1 AND r.status = 'open' AND r.kind IN ('automod', 'contacts') AND NOT r.on_server
 				AND r.community_id = coalesce(k.community_id, r.community_id) AND ` + isBannedFrom("k.user_id", "r.community_id") + `
+				AND ` + isForCleaner + `
 		)
 		UPDATE report r SET status = found.status, closed_by = found.moderator_id, updated_at = now() FROM found
 		WHERE r.id = found.id RETURNING r.id`)

@@ -16,7 +16,7 @@ func friendIDsOf(user string) string {
 }
 
 // knows returns an SQL condition: the other user is no stranger to the user. It takes an act of the user, who can't be made an
-// acquaintance by being added, and whom a published invite or channel doesn't introduce to anyone.
+// acquaintance by being added, and whom a published channel or an invite to the server doesn't introduce to anyone.
 func knows(user, other string) string {
 	return `(` + RowExists(`FROM membership joined JOIN community circle ON circle.id = joined.community_id
 		JOIN membership fellow ON fellow.community_id = circle.id AND fellow.user_id = `+other+` AND NOT fellow.pending

@@ -49,8 +49,8 @@ var (
 	// postponeCounting marks the new DM $2 of the user $1. Empty DMs show in their recipients' lists, so they have a limit too.
 	postponeCounting = query(`
 		UPDATE direct_message_group SET is_uncounted = true WHERE id = $2 AND (SELECT first_contacts_per_day FROM instance_settings) > (
-			SELECT count(*) FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id
-			WHERE own.user_id = $1 AND g.is_uncounted AND g.created_at > now() - interval '24 hours')`)
+			SELECT count(*) FROM direct_message_group
+			WHERE is_uncounted AND created_at > now() - interval '24 hours' AND $1 IN (pair_low, pair_high))`)
 
 	markCounted = query(`
 		UPDATE direct_message_group SET is_uncounted = false WHERE id = $1 AND is_uncounted

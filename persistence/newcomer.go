@@ -61,11 +61,13 @@ var (
 
 	countNewcomers = query(`SELECT count(*) ` + unbannedNewcomers)
 
-	// selectNewcomerReview looks at the messages and thread names in the channels $4.
+	// selectNewcomerReview looks at the messages and thread names in the channels $4. The text of a removed flood comes first.
 	selectNewcomerReview = query(`
 		SELECT ` + publicUserColumns + `, u.created_at, n.joined_at,
 			NOT EXISTS (SELECT FROM membership WHERE community_id = $1 AND user_id = u.id), ` + isTrusted + `,
-			nullif(greatest(` + heldUntil + `, $2), $2), coalesce(latest.total, 0), left(latest.text, 200),
+			nullif(greatest(` + heldUntil + `, $2), $2), coalesce(latest.total, 0),
+			left(coalesce((SELECT automod ->> 'text' FROM (SELECT automod, channel_id, ` + flooders + `) AS flood
+				WHERE user_id = u.id AND channel_id = ANY ($4) LIMIT 1), latest.text), 200),
 			(SELECT ` + shortenedCode("j.invite_code") + ` FROM member_join j WHERE j.community_id = $1 AND j.user_id = u.id)
 		FROM (SELECT * ` + unbannedNewcomers + ` ORDER BY n.joined_at, n.user_id LIMIT $5 OFFSET $6) AS n
 		JOIN app_user u ON u.id = n.user_id

@@ -672,6 +672,7 @@ CREATE TABLE direct_message_group (
 );
 CREATE INDEX direct_message_group_avatar_file_id_idx ON direct_message_group USING btree (avatar_file_id) WHERE avatar_file_id IS NOT NULL;
 CREATE INDEX direct_message_group_deleted_at_idx ON direct_message_group USING btree (deleted_at) WHERE deleted_at IS NOT NULL;
+CREATE INDEX direct_message_group_uncounted_idx ON direct_message_group USING btree (created_at) WHERE is_uncounted;
 
 -- 00003_message.sql
 CREATE TABLE direct_message_group_member (

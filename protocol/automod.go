@@ -33,7 +33,7 @@ type AutoModSettings struct {
 	// also allows three times as many copies anywhere, and messages that notify people who don't answer.
 	Limit int `json:"limit,omitempty"`
 
-	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS ignores texts under MinSpamLetters letters without a link or file
+	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS is lenient with texts under MinSpamLetters letters without a link or file
 	RemoveCopies bool `json:"removeCopies,omitempty"` // REPEATS with Block moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE
 
 	Block          bool   `json:"block,omitempty"`

@@ -10,7 +10,7 @@ const (
 // MaxAcquaintedMembers is the size up to which the members of a community with AudienceKnown are no strangers to each other.
 const MaxAcquaintedMembers = 100
 
-// ChooseAudience says who a community is for, and sets its guards to match. KNOWN turns off raid detection, holds, approval and the
+// ChooseAudience says who a community is for, and sets its guards to match. KNOWN turns off raid detection, new holds, approval and the
 // rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each
 // choice turns off the verification level. The settings can still be changed one by one.
 type ChooseAudience struct {

@@ -24,10 +24,7 @@ func (s *State) configureApproval(t turn.Turn, req protocol.SetApprovalSettings)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		out := turn.Outcome{Reply: &settings}
 		if s.row.Audience != "" && req.Required != (s.row.Audience == protocol.AudienceApproval) {
-			s.row.Audience = protocol.AudienceOpen
-			if req.Required {
-				s.row.Audience = protocol.AudienceApproval
-			}
+			s.row.Audience = "" // the other guards no longer match any choice
 			out.Events = []protocol.Event{s.communityUpdatedEvent()}
 		}
 		return out, nil

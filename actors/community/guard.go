@@ -96,6 +96,16 @@ func (s *State) addGuards(t turn.Turn, _ protocol.AddGuards) (turn.Outcome, erro
 func (s *State) chooseAudience(t turn.Turn, req protocol.ChooseAudience) (turn.Outcome, error) {
 	g, row := guardsFor(req.Audience, locales.Match(s.row.Language).Template(), s.roles, s.autoMod.rules, s.protection), s.row
 	row.Audience = req.Audience
+	old, now := s.protection.Settings, g.protection.Settings
+	t.Audit.Add("joinThreshold", old.JoinThreshold, now.JoinThreshold)
+	t.Audit.Add("messageThreshold", old.MessageThreshold, now.MessageThreshold)
+	t.Audit.Add("windowSeconds", old.WindowSeconds, now.WindowSeconds)
+	t.Audit.Add("pauseInvites", old.PauseInvites, now.PauseInvites)
+	t.Audit.Add("holdNewcomers", old.HoldNewcomers, now.HoldNewcomers)
+	t.Audit.Add("lockdownSeconds", old.LockdownSeconds, now.LockdownSeconds)
+	t.Audit.Add("minAccountSeconds", old.MinAccountSeconds, now.MinAccountSeconds)
+	t.Audit.Add("minMemberSeconds", old.MinMemberSeconds, now.MinMemberSeconds)
+	t.Audit.Add("holdReported", old.HoldReported, now.HoldReported)
 	return s.changeGuards(t, g, req.Audience, turn.Outcome{Reply: &row})
 }
 

@@ -49,7 +49,13 @@ func (s *State) addAttachment(t turn.Turn, req protocol.AddAttachment) (turn.Out
 		fileIDs = append(fileIDs, *req.FileID)
 	}
 	return s.withMessageAndFiles(t, req.ID, fileIDs, protocol.AttachmentAdd.Permission, func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
-		return s.countThenAttach(t, e, req, files)
+		var withFile func(*automod.Content)
+		if len(files) > 0 { // some clients send the message before its files
+			withFile = func(c *automod.Content) { c.Files = append(slices.Clone(c.Files), files[0].Attachment) }
+		}
+		return s.countThenChange(t, e, &protocol.AttachmentAdd.Operation, withFile, func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
+			return s.attach(t, e, req, files, c)
+		})
 	})
 }
 

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"slices"
@@ -25,23 +26,23 @@ func (s *State) pingsOf(author protocol.UserID, d *draft) (p automod.Pings) {
 	if d.isSilent || !d.forwardOf.IsZero() {
 		return p
 	}
-	add := func(user protocol.UserID) {
+	add := func(user protocol.UserID, isReply bool) {
 		if user != author && len(p.List) < maxPings && !slices.ContainsFunc(p.List, func(old protocol.Ping) bool { return old.User == user }) {
-			p.List = append(p.List, protocol.Ping{User: user, WroteAt: s.recentSends.lastOf(user)})
+			p.List = append(p.List, protocol.Ping{User: user, WroteAt: s.recentSends.lastOf(user), IsReply: isReply})
+		}
+	}
+	for _, span := range d.spans {
+		if id := cmp.Or(span.UserID, span.RoleID, span.AliasID, span.SpecialKind); id != nil {
+			user, _ := protocol.ParseID[protocol.UserID](*id)
+			add(user, false)
+			p.HasMention = true
 		}
 	}
 	if original := s.byID[d.reply.original]; !d.reply.isSilent && !d.reply.original.IsZero() {
 		if original == nil {
-			add(protocol.UserID(d.reply.original)) // stands in for its author
+			add(protocol.UserID(d.reply.original), true) // stands in for its author
 		} else if original.msg.AuthorID != nil {
-			add(*original.msg.AuthorID)
-		}
-	}
-	for _, span := range d.spans {
-		if span.UserID != nil || span.RoleID != nil || span.AliasID != nil || span.SpecialKind != nil {
-			user, _ := protocol.ParseID[protocol.UserID](protocol.ValueOr(span.UserID, ""))
-			add(user)
-			p.HasMention = true
+			add(*original.msg.AuthorID, true)
 		}
 	}
 	return p
@@ -115,31 +116,32 @@ func (s *State) addRepeats(content *automod.Content, id protocol.MessageID, c re
 	}
 }
 
-// countThenAttach compares a message again with the file that it gets, because some clients send the message before its files.
-func (s *State) countThenAttach(t turn.Turn, e *entry, req protocol.AddAttachment, files loadedFiles) (turn.Outcome, error) {
+// countThenChange compares a message again with the content that an edit or a file gives it, and then calls change.
+func (s *State) countThenChange(t turn.Turn, e *entry, op *protocol.Operation, content func(*automod.Content),
+	change func(turn.Turn, *entry, repeatCheck) (turn.Outcome, error),
+) (turn.Outcome, error) {
 	check, author := s.newRepeatCheck(t), t.Caller.UserID
-	if !check.mustAsk() || len(files) == 0 || s.checkOwnMessage(t, &protocol.AttachmentAdd.Operation, e) != nil {
-		return s.attach(t, e, req, files, repeatCheck{})
+	if !check.mustAsk() || content == nil || s.checkOwnMessage(t, op, e) != nil {
+		return change(t, e, repeatCheck{})
 	}
-	content := automod.ContentOf(e.msg)
-	content.Files = append(slices.Clone(content.Files), files[0].Attachment)
+	changed, id := automod.ContentOf(e.msg), e.msg.ID
+	content(&changed)
 	return s.loadThenRun(loadJob{
-		queue: queueKey{message: req.ID}, caller: t.Caller, needs: protocol.AttachmentAdd.Permission,
+		queue: queueKey{message: id}, caller: t.Caller, needs: op.Permission,
 		load: func(ctx context.Context) error {
-			check.print = automod.Fingerprint(&content)
-			s.storage.askForRepeats(ctx, &check, author, req.ID)
+			check.print = automod.Fingerprint(&changed)
+			s.storage.askForRepeats(ctx, &check, author, id)
+			check.answer.Pings = 0 // it notifies no one
 			return nil
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) {
-			return s.withMessage(t, req.ID, protocol.AttachmentAdd.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-				return s.attach(t, e, req, files, check)
-			})
+			return s.withMessage(t, id, op.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) { return change(t, e, check) })
 		},
 	}), nil
 }
 
 // additionPrint makes all additions of followers to threads copies of each other.
-var additionPrint = automod.Print{Hash: 1, Letters: 1, HasPayload: true}
+var additionPrint = automod.Print{Hash: 1, Letters: 1, Links: []uint64{1}, HasPayload: true}
 
 // countThenAdd calls add unless the caller has added too many followers. That has no other consequence, because it may be honest.
 func (s *State) countThenAdd(t turn.Turn, add turn.Continuation) (turn.Outcome, error) {

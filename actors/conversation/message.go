@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -39,12 +40,18 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 	emoji := s.newEmojiCheck(emojiOfSpans(protocol.ValueOr(req.Spans, nil))...)
 	return s.withMessageAndEmoji(t, req.ID, fileIDs, &emoji, protocol.MessageEdit.Permission,
 		func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
-			return s.edit(t, e, req, files, &emoji)
+			var withText func(*automod.Content)
+			if req.Spans != nil {
+				withText = func(c *automod.Content) { c.Spans, _ = rules.NewSpans(req.ID, *req.Spans) } // edit reports the error
+			}
+			return s.countThenChange(t, e, &protocol.MessageEdit.Operation, withText, func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
+				return s.edit(t, e, req, files, &emoji, c)
+			})
 		})
 }
 
 // edit does the work of editMessage after the message and any new attachments are loaded.
-func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck) (turn.Outcome, error) {
+func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck, c repeatCheck) (turn.Outcome, error) {
 	err := s.checkOwnMessage(t, &protocol.MessageEdit.Operation, e)
 	if err == nil {
 		err = s.checkMaySendRich(t.Caller, req.Rich)
@@ -79,7 +86,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	actions, err := s.screenEdit(t, e.msg, &edited, &req)
+	actions, err := s.screenEdit(t, e.msg, &edited, &req, c)
 	if err != nil {
 		return turn.RefuseAfter(actions, err)
 	}

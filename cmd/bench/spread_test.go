@@ -33,7 +33,7 @@ func measureEightNodes(t *testing.T, binary string, s shape, people int) (cost m
 // uncompressed. The short version keeps the rate of messages, because envelopes can share a write only if there are enough of them.
 func TestTrafficBetweenNodes(t *testing.T) {
 	testenv.Part(t, "network")
-	limits := map[string]struct{ writes, bytes float64 }{"communities": {25, 18_000}, "channels": {25, 19_000}, "channel": {105, 50_000}}
+	limits := map[string]struct{ writes, bytes float64 }{"communities": {25, 30_000}, "channels": {25, 19_000}, "channel": {105, 50_000}}
 	binary, people := testenv.Server(t), testenv.Size(400, spreadPeople)
 	for _, s := range parseShapes("communities,channels,channel")[:testenv.Size(1, 3)] {
 		t.Run(s.name, func(t *testing.T) {

@@ -119,8 +119,9 @@ func exceedsLimit(rule *protocol.AutoModRule, c *Content) bool {
 	case protocol.AutoModMentions:
 		return c.mentionCount() > rule.Limit
 	case protocol.AutoModRepeats:
-		isRepeated := c.Repeats.Channels > rule.Limit || c.Repeats.Copies > messagesPerChannel*rule.Limit
-		return isRepeated && (!rule.SkipShort || !c.Print.IsShort) || c.Repeats.Pings > messagesPerChannel*rule.Limit
+		return c.Repeats.Channels > rule.Limit && (!rule.SkipShort || !c.Print.IsShort) ||
+			c.Repeats.Copies > messagesPerChannel*rule.Limit && (!rule.SkipShort || !c.Print.IsCommon) ||
+			c.Repeats.Pings > messagesPerChannel*rule.Limit
 	}
 	return rule.Kind == protocol.AutoModNewAccounts && c.saysSomething()
 }

@@ -15,23 +15,33 @@ type Print struct {
 	Letters int    // 0: Hash is that of the files
 	IsShort bool   // the message has only a few words or emoji, and no link or file
 
-	Links      []uint64 // hashes of the first few
-	HasPayload bool     // a link or a file
+	IsCommon bool // it's so short that honest members repeat it, like "thank you"
+
+	Links, Traits []uint64 // see protocol.MessageSeen
+	HasPayload    bool     // a link or a file
+	HasFiles      bool
 }
 
-const maxLinks = 8
+const (
+	maxLinks         = 8
+	maxCommonLetters = 9
+	lettersOfStart   = 28
+)
 
-// linkPattern captures an address without its scheme and fragment. Without a scheme, it needs www or a path, unlike a file name.
-var linkPattern = regexp.MustCompile(`(?:://(?:www\.)?|\bwww\.)([^\s<>()\[\]#|*]+)|([a-z0-9.-]+\.[a-z]{2,}/[^\s<>()\[\]#|*]+)`)
+// linkPattern captures an address without its scheme. Without a scheme, it needs www or a path, unlike a file name.
+var linkPattern = regexp.MustCompile(`(?:://(?:www\.)?|\bwww\.)([^\s<>()\[\]|*]+)|([a-z0-9.-]+\.[a-z]{2,}/[^\s<>()\[\]|*]+)`)
 
 // Seen describes a message for Repeats. It returns nil if there is nothing to compare.
 func (p Print) Seen(author protocol.UserID, in protocol.ChannelID, id protocol.MessageID, pings Pings) *protocol.MessageSeen {
 	if p.Hash == 0 && len(pings.List) == 0 {
 		return nil
 	}
+	if p.Hash == 0 {
+		p.Letters = 1 // or a node of revision 8 would take all of these for the same file
+	}
 	return &protocol.MessageSeen{
-		Author: author, Channel: in, Message: id, Fingerprint: p.Hash, Letters: p.Letters, Links: p.Links,
-		Pings: pings.List, IsPlain: !p.HasPayload && !pings.HasMention,
+		Author: author, Channel: in, Message: id, Fingerprint: p.Hash, Letters: p.Letters, Links: p.Links, Traits: p.Traits,
+		HasFiles: p.HasFiles, Pings: pings.List, IsPlain: !p.HasPayload && !pings.HasMention,
 	}
 }
 
@@ -65,17 +75,25 @@ func Fingerprint(c *Content) (p Print) {
 		for _, r := range word {
 			if unicode.IsLetter(r) {
 				p.Hash, p.Letters = (p.Hash^uint64(asLatin(r)))*prime, p.Letters+1
+				if p.Letters == lettersOfStart && len(c.Files) == 0 {
+					p.Traits = append(p.Traits, p.Hash)
+				}
 			} else if isLink && isDigit(r) {
 				p.Hash = (p.Hash ^ uint64(r)) * prime
 			}
 		}
 	}
-	p.IsShort = !hasLink && p.Letters-lettersOfEmoji(reading) < protocol.MinSpamLetters
-	if p.IsShort && len(c.Files) > 0 {
-		p = Print{}
+	letters := p.Letters - lettersOfEmoji(reading)
+	p.IsShort, p.IsCommon = !hasLink && letters < protocol.MinSpamLetters, !hasLink && letters <= maxCommonLetters
+	if len(c.Files) > 0 {
+		var sizes uint64
 		for _, f := range c.Files {
-			p.Hash += uint64(f.Size) * prime // in any order
+			sizes += uint64(f.Size) * prime // in any order
 		}
+		if p.IsShort {
+			p = Print{Hash: sizes}
+		}
+		p.Links, p.HasFiles = []uint64{sizes}, true
 	}
 	if p.Hash == 0 && c.Extra != nil && len(c.Extra.Stickers) > 0 {
 		for _, r := range c.Extra.Stickers[0].Name {
@@ -83,14 +101,24 @@ func Fingerprint(c *Content) (p Print) {
 		}
 		p.Letters = 1 // like an emoji, it is short whatever its name
 	}
-	if p.HasPayload = hasLink || len(c.Files) > 0; hasLink {
-		for _, match := range linkPattern.FindAllStringSubmatch(reading, maxLinks) {
-			hash := fnv.New64a()
-			hash.Write([]byte(strings.TrimRight(match[1]+match[2], `/.,;:!?"'_~`)))
-			p.Links = append(p.Links, hash.Sum64())
-		}
+	if p.HasPayload = hasLink || p.HasFiles; hasLink {
+		p.addLinks(reading)
 	}
 	return p
+}
+
+func (p *Print) addLinks(text string) {
+	hash := func(s string) uint64 {
+		h := fnv.New64a()
+		h.Write([]byte(s))
+		return h.Sum64()
+	}
+	for _, match := range linkPattern.FindAllStringSubmatch(text, maxLinks) {
+		link := strings.TrimRight(match[1]+match[2], `/.,;:!?"'_~`)
+		if site := link[:strings.IndexAny(link+"/", "/?#")]; strings.Contains(site, ".") { // not localhost
+			p.Links, p.Traits = append(p.Links, hash(link)), append(p.Traits, hash(site))
+		}
+	}
 }
 
 // lettersOfEmoji counts the letters in names such as :tada:.

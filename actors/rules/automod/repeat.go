@@ -1,6 +1,7 @@
 package automod
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hashicorp/golang-lru/v2/simplelru"
@@ -14,6 +15,8 @@ const (
 
 	// A rule allows this many copies or pings for each channel of its limit.
 	messagesPerChannel = 3
+	repliesPerPing     = 3 // a helper may answer one question in many steps
+	peoplePerPing      = 5
 
 	maxAuthors   = 4096 // of a community
 	maxSightings = messagesPerChannel*maxLimit + 1
@@ -30,18 +33,8 @@ type sighting struct {
 	act protocol.AnyID // that has removed it
 }
 
-// isCopyOf is also true of other words around the same link.
-func (s sighting) isCopyOf(m *protocol.MessageSeen) bool {
-	return s.Fingerprint == m.Fingerprint && m.Fingerprint != 0 ||
-		slices.ContainsFunc(s.Links, func(link uint64) bool { return slices.Contains(m.Links, link) })
-}
-
-func (s sighting) pings(p protocol.Ping) bool {
-	return s.at > p.WroteAt && slices.ContainsFunc(s.Pings, func(own protocol.Ping) bool { return own.User == p.User })
-}
-
-func (s sighting) pingsAbsent() bool {
-	return slices.ContainsFunc(s.Pings, func(p protocol.Ping) bool { return p.WroteAt == 0 })
+func haveAnyInCommon(a, b []uint64) bool {
+	return slices.ContainsFunc(a, func(hash uint64) bool { return slices.Contains(b, hash) })
 }
 
 // Add records a message, which may be recorded already, and counts what its author has repeated with it.
@@ -54,42 +47,78 @@ func (r *Repeats) Add(m *protocol.MessageSeen, now protocol.Instant) protocol.Re
 	}
 	seen, _ := r.byAuthor.Get(m.Author)
 	seen = slices.DeleteFunc(seen, func(s sighting) bool {
-		return now-s.at >= floodWindow || s.IsPlain && len(s.Pings) == 0 && now-s.at >= burstWindow || s.Message == m.Message
+		if s.Message == m.Message && len(m.Pings) == 0 { // an edit or a file
+			m.Pings = s.Pings
+		}
+		isSettled := s.IsPlain && len(s.Pings) == 0 || !s.act.IsZero() // a moderator may have pardoned the author
+		return now-s.at >= floodWindow || isSettled && now-s.at >= burstWindow || s.Message == m.Message
 	})
 	seen = append(seen[max(0, len(seen)+1-maxSightings):], sighting{MessageSeen: m, at: now})
 	r.byAuthor.Add(m.Author, seen)
 
-	var channels []protocol.ChannelID
-	copies, pings := related(seen, len(seen)-1)
-	for _, i := range copies {
-		if now-seen[i].at < burstWindow && !slices.Contains(channels, seen[i].Channel) {
-			channels = append(channels, seen[i].Channel)
-		}
-	}
-	return protocol.Repeats{Channels: len(channels), Copies: len(copies), Pings: len(pings)}
+	copies, channels, _ := copiesOf(seen, len(seen)-1)
+	pings, _ := pingsOf(seen, len(seen)-1)
+	return protocol.Repeats{Channels: channels, Copies: copies, Pings: pings}
 }
 
-// related returns the indexes of the copies of seen[last], and of the longest run of pings that it continues: to one user who hasn't
-// answered, or within a minute to any who aren't in the conversation.
-func related(seen []sighting, last int) (copies, pings []int) {
-	where := func(matches func(sighting) bool) (found []int) {
+// copiesOf counts the copies of seen[last] and their channels, and returns their indexes.
+func copiesOf(seen []sighting, last int) (copies, channelCount int, indexes []int) {
+	var channels []protocol.ChannelID
+	m := seen[last]
+	for i, s := range seen {
+		isRecent, sharesLink := m.at-s.at < burstWindow, haveAnyInCommon(s.Links, m.Links)
+		sharesText := isRecent && s.Fingerprint == m.Fingerprint && m.Fingerprint != 0
+		isCopy := sharesLink || sharesText && !m.HasFiles || isRecent && haveAnyInCommon(s.Traits, m.Traits) // an album may have one caption
+		if isCopy {
+			copies++
+		}
+		if (sharesText || isRecent && sharesLink) && !slices.Contains(channels, s.Channel) {
+			channels = append(channels, s.Channel)
+		}
+		if isCopy || sharesText {
+			indexes = append(indexes, i)
+		}
+	}
+	return copies, len(channels), indexes
+}
+
+// pingsOf weighs the heaviest run of pings that seen[last] continues, and returns the indexes of its messages. A run goes to one user
+// who hasn't answered, or to any who aren't in the conversation: in quick messages, or to very many.
+func pingsOf(seen []sighting, last int) (weight int, indexes []int) {
+	weigh := func(matches func(sighting, protocol.Ping) bool, fixedWeight int) {
+		var run []int
+		var mentions int
 		for i, s := range seen {
-			if matches(s) {
-				found = append(found, i)
+			if j := slices.IndexFunc(s.Pings, func(p protocol.Ping) bool { return matches(s, p) }); j >= 0 {
+				if run = append(run, i); !s.Pings[j].IsReply {
+					mentions++
+				}
 			}
 		}
-		return found
-	}
-	m := seen[last]
-	if m.pingsAbsent() {
-		pings = where(func(s sighting) bool { return m.at-s.at < burstWindow && s.pingsAbsent() })
-	}
-	for _, p := range m.Pings {
-		if run := where(func(s sighting) bool { return s.pings(p) }); len(run) > len(pings) {
-			pings = run
+		if w := cmp.Or(fixedWeight, mentions+(len(run)-mentions)/repliesPerPing); w > weight && slices.Contains(run, last) {
+			weight, indexes = w, run
 		}
 	}
-	return where(func(s sighting) bool { return s.isCopyOf(m.MessageSeen) }), pings
+	m, wroteAt, absent := seen[last], map[protocol.UserID]protocol.Instant{}, map[protocol.UserID]bool{}
+	if len(m.Pings) == 0 {
+		return 0, nil
+	}
+	for _, s := range seen {
+		for _, p := range s.Pings {
+			wroteAt[p.User] = max(wroteAt[p.User], p.WroteAt) // in any channel
+			if p.WroteAt == 0 && !p.IsReply {
+				absent[p.User] = true
+			}
+		}
+	}
+	for _, latest := range m.Pings {
+		weigh(func(s sighting, p protocol.Ping) bool { return p.User == latest.User && s.at > wroteAt[p.User] }, 0)
+	}
+	weigh(func(s sighting, p protocol.Ping) bool { return wroteAt[p.User] == 0 && m.at-s.at < burstWindow }, 0)
+	if len(absent) >= peoplePerPing {
+		weigh(func(_ sighting, p protocol.Ping) bool { return absent[p.User] }, len(absent)/peoplePerPing)
+	}
+	return weight, indexes
 }
 
 // TakeCopies returns the IDs of what has led up to the author's latest message with this fingerprint, including those of refused
@@ -107,8 +136,8 @@ func (r *Repeats) TakeCopies(author protocol.UserID, fingerprint uint64) (map[pr
 	if last < 0 {
 		return taken, act
 	}
-	flood, pings := related(seen, last)
-	if len(pings) > len(flood) {
+	_, _, flood := copiesOf(seen, last)
+	if weight, pings := pingsOf(seen, last); weight > len(flood) {
 		flood = pings
 	}
 	if i := slices.IndexFunc(flood, func(i int) bool { return !seen[i].act.IsZero() }); i >= 0 {

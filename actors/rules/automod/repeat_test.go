@@ -11,12 +11,23 @@ import (
 func TestFloods(t *testing.T) {
 	t.Parallel()
 	rule := protocol.AutoModRule{AutoModSettings: protocol.AutoModSettings{Kind: protocol.AutoModRepeats, Limit: 3, SkipShort: true}}
-	varied := func(n int) string { return "let me tell you about " + strings.Repeat("x", n) }
+	varied := func(n int) string {
+		return strings.Repeat("x", n%20) + string(rune('a'+n/20)) + " is what it is really about"
+	}
 	same := func(text string) func(int) string { return func(int) string { return text } }
 	one := func(int, protocol.Instant) protocol.Ping { return protocol.Ping{User: protocol.UserID{1}} }
 	many := func(n int, _ protocol.Instant) protocol.Ping { return protocol.Ping{User: protocol.UserID{byte(n)}} }
 	answering := func(_ int, now protocol.Instant) protocol.Ping {
 		return protocol.Ping{User: protocol.UserID{1}, WroteAt: now - 1}
+	}
+	moving := func(n int, now protocol.Instant) protocol.Ping {
+		if n%12 == 0 {
+			return one(n, now)
+		}
+		return answering(n, now)
+	}
+	replying := func(int, protocol.Instant) protocol.Ping {
+		return protocol.Ping{User: protocol.UserID{1}, IsReply: true}
 	}
 	const never = 0
 	for _, c := range []struct {
@@ -33,12 +44,19 @@ func TestFloods(t *testing.T) {
 		{"one link, slowly", same("https://a.example"), nil, 3, 50, 10},
 		{"varied texts around a link", func(n int) string { return fmt.Sprintf("[%s](<https://www.A.example/b#%d>).", varied(n), n) }, nil, 1, 1, 10},
 		{"a link without a scheme", func(n int) string { return varied(n) + " a.example/b!" }, nil, 1, 1, 10},
-		{"different videos", func(n int) string { return fmt.Sprint("https://a.example/watch?v=", n) }, nil, 1, 1, never},
+		{"different videos", func(n int) string { return fmt.Sprint("https://a.example/watch?v=", n) }, nil, 1, 10, never},
+		{"lines of one file", func(n int) string { return fmt.Sprint("https://a.example/main.go#L", n) }, nil, 1, 10, never},
+		{"a varied link", func(n int) string { return fmt.Sprint(varied(n), " https://a.example/?r=", n) }, nil, 1, 1, 10},
+		{"a varied ending", func(n int) string { return "Get your free crypto, write me a DM now " + varied(n) }, nil, 1, 1, 10},
+		{"a slogan", same("JOIN MY SERVER"), nil, 1, 1, 10},
+		{"a local address", func(n int) string { return varied(n) + " http://localhost:3000" }, nil, 1, 1, never},
 		{"a file name", func(n int) string { return varied(n) + " main.go" }, nil, 1, 1, never},
 		{"bare mentions of one member", same(""), one, 1, 50, 10},
 		{"mentions of one after the other", varied, many, 1, 1, 10},
 		{"welcoming newcomers", same("welcome"), many, 1, 15, never},
 		{"an argument", varied, answering, 1, 1, never},
+		{"an argument that moves to another channel", varied, moving, 1, 20, never},
+		{"replies to someone who is away", varied, replying, 1, 10, 30},
 	} {
 		var repeats Repeats
 		caught, author := never, protocol.UserID{9}

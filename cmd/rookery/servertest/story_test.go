@@ -182,6 +182,10 @@ func TestFloodAtNight(t *testing.T) {
 		func(a account, who, _ int) {
 			s.try(a, "post.create", `{"channelId":%q,"name":"Help","spans":[{"type":"PLAINTEXT","text":%q}]}`, s.channels["help"], variedText(who))
 		},
+		func(a account, who, _ int) {
+			id := thread(a, "hi")
+			s.try(a, "message.edit", `{"id":%q,"spans":[{"type":"PLAINTEXT","text":"gifts at https://gifts.example/%d"}]}`, id, who)
+		},
 		func(a account, who, n int) { s.say(a, "general", variedText(who, n), lurkers[0]) },
 		func(a account, who, n int) { s.say(a, "general", variedText(who, n), lurkers[n]) },
 	}
@@ -218,7 +222,7 @@ func TestFloodAtNight(t *testing.T) {
 		}
 		return most, all
 	}
-	if most, _ := count(spammers, "true"); most > 10 {
+	if most, _ := count(spammers, `spans::text ~ 'gifts|really'`); most > 10 {
 		t.Errorf("a spammer has sent %d messages", most)
 	}
 

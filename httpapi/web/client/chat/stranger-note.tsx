@@ -30,7 +30,8 @@ export function StrangerNote({ messages }: { messages: MessageWindow }) {
       <p>
         <b>{text.people.stranger({ name: nameOf(user), username: user.username })}</b>{" "}
         {places.length > 0 ? text.people.sharedCommunities(some(places)) : text.people.noSharedCommunity}{" "}
-        {friends.length > 0 && text.people.mutualFriends(some(friends))}
+        {friends.length > 0 && text.people.mutualFriends(some(friends))}{" "}
+        {relationTo(user.id) === "sent" && text.people.requestSent(nameOf(user))}
       </p>
       {relationTo(user.id) !== "sent" && (
         <Button size="small" onClick={() => befriend(user.id).catch(toastFailure)}>

@@ -378,7 +378,7 @@ export interface Operations {
   "gif.search": { in: SearchGIFs; out: GIFPage };
   /** Adds the guards against spam and raids that a community lacks, and returns them. They are the AutoMod rules and raid settings of the template PUBLIC. It leaves out those for which the community has a rule or a setting of its own, even one that is turned off. Needs the permission UPDATE_COMMUNITY. */
   "guard.add": { in: AddGuards; out: GuardList };
-  /** Says who a community is for, and sets its guards to match. KNOWN turns off raid detection, holds, approval and the rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each choice turns off the verification level. The settings can still be changed one by one. Needs the permission UPDATE_COMMUNITY. */
+  /** Says who a community is for, and sets its guards to match. KNOWN turns off raid detection, new holds, approval and the rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each choice turns off the verification level. The settings can still be changed one by one. Needs the permission UPDATE_COMMUNITY. */
   "guard.choose": { in: ChooseAudience; out: Community };
   /** Returns the guards against spam and raids that `guard.add` would add to a community. Needs the permission UPDATE_COMMUNITY. */
   "guard.listMissing": { in: ListMissingGuards; out: GuardList };
@@ -1882,7 +1882,7 @@ export interface AutoModRule {
   sites?: string[];
   /** otherwise rules on text also check the names of members */
   skipNames?: boolean;
-  /** REPEATS ignores texts under 16 letters without a link or file */
+  /** REPEATS is lenient with texts under 16 letters without a link or file */
   skipShort?: boolean;
   /** needs TIMEOUT_USER */
   timeoutSeconds?: number;
@@ -1918,7 +1918,7 @@ export interface AutoModSettings {
   sites?: string[];
   /** otherwise rules on text also check the names of members */
   skipNames?: boolean;
-  /** REPEATS ignores texts under 16 letters without a link or file */
+  /** REPEATS is lenient with texts under 16 letters without a link or file */
   skipShort?: boolean;
   /** needs TIMEOUT_USER */
   timeoutSeconds?: number;

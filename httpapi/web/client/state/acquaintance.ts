@@ -13,5 +13,8 @@ const acquaintances = resource<true | null>({
   }),
 });
 
-/** Whether a community or an invite has introduced someone to the user. It's false until the server has answered. */
-export const isAcquaintance = (userId: string) => !!acquaintances.at(userId).value;
+/** Whether a community or an invite has introduced someone to the user. It's undefined until the server has answered. */
+export function isAcquaintance(userId: string) {
+  const { value } = acquaintances.at(userId);
+  return value === undefined ? undefined : !!value;
+}

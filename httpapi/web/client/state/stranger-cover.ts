@@ -25,8 +25,12 @@ export function needsCover(message: Sent, loaded: () => readonly Message[]) {
 }
 
 /** The message with its images and videos covered, and without link previews. */
-export const withCover = <T extends Sent>(message: T): T => ({
-  ...message,
-  attachments: message.attachments.map((file) => (isMedia(file) ? { ...file, cover: text.firstContact.cover } : file)),
-  extra: message.extra && { ...message.extra, embeds: message.extra.embeds?.filter(({ link }) => !link) },
-});
+export function withCover<T extends Sent>(message: T): T {
+  const isUnknown = !!message.authorId && isAcquaintance(message.authorId) === undefined;
+  const cover = isUnknown ? text.common.loading : text.firstContact.cover;
+  return {
+    ...message,
+    attachments: message.attachments.map((file) => (isMedia(file) ? { ...file, cover } : file)),
+    extra: message.extra && { ...message.extra, embeds: message.extra.embeds?.filter(({ link }) => !link) },
+  };
+}
