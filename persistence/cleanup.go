@@ -74,10 +74,12 @@ var (
 	closeReportsOfCleanup = query(`
 		WITH found AS (
 			SELECT r.id, k.moderator_id, 'dismissed' AS status FROM cleanup k
-			JOIN report_complaint own ON own.reporter_id = k.user_id AND own.created_at >= k.sent_since JOIN report r ON r.id = own.report_id
+			JOIN report_complaint own ON own.reporter_id = k.user_id AND own.created_at >= k.sent_since
+				JOIN report r ON r.id = own.report_id
 			WHERE k.act_id = $1 AND r.status = 'open' AND r.kind IN ('message', 'user') AND r.user_id IS DISTINCT FROM k.moderator_id
 				AND (k.community_id IS NULL OR r.community_id = k.community_id AND NOT r.on_server)
-				AND r.user_id NOT IN (` + serverAdmins + `) AND NOT ` + isStaffOf("r.user_id", "r.community_id") + ` AND ` + isForCleaner + `
+				AND r.user_id NOT IN (` + serverAdmins + `) AND NOT ` + isStaffOf("r.user_id", "r.community_id") + `
+					AND ` + isForCleaner + `
 				AND NOT EXISTS (SELECT FROM report_complaint c WHERE c.report_id = r.id
 					AND (c.category = 'illegal' OR NOT ` + isBannedFrom("c.reporter_id", "r.community_id") + `))
 			UNION SELECT r.id, k.moderator_id, 'resolved' FROM cleanup k JOIN report r ON r.user_id = k.user_id

@@ -42,7 +42,8 @@ var (
 			EXCEPT ` + suspendingCommunities("sender.id") + `) AND ` + isChosen("theirs"))
 
 	// isSendersStaff needs that too.
-	isSendersStaff = `(recipient.id IN (` + serverAdmins + `) OR ` + RowExists(`FROM membership own JOIN membership theirs USING (community_id)
+	isSendersStaff = `(recipient.id IN (` + serverAdmins + `)
+		OR ` + RowExists(`FROM membership own JOIN membership theirs USING (community_id)
 		WHERE own.user_id = sender.id AND theirs.user_id = recipient.id AND `+isLiveCommunity("own.community_id")+`
 			AND `+isStaffOf("recipient.id", "own.community_id")+` AND `+isChosen("theirs")) + `)`
 

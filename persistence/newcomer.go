@@ -27,7 +27,8 @@ const (
 )
 
 // flooders ends a query for the users whose flood AutoMod has removed from the community $1, and whose alert is open.
-const flooders = `user_id FROM report WHERE community_id = $1 AND status = 'open' AND kind = 'automod' AND automod ->> 'removedCopies' = 'true'`
+const flooders = `user_id FROM report WHERE community_id = $1 AND status = 'open' AND kind = 'automod'
+	AND automod ->> 'removedCopies' = 'true'`
 
 // unbannedNewcomers are those of the community $1 at the time $2 who have joined since $3, or flooded the channels $4. (SELECT $1)
 // hides the community from the planner, which would read all bans for each newcomer if its statistics have none.
@@ -35,7 +36,8 @@ const unbannedNewcomers = `FROM (
 		SELECT community_id, user_id, joined_at, released FROM newcomer WHERE community_id = $1 AND joined_at >= $3
 		UNION ALL SELECT community_id, user_id, joined_at, false FROM membership WHERE community_id = $1 AND joined_at < $3
 			AND user_id = ANY (ARRAY (SELECT ` + flooders + ` AND updated_at >= $3 AND channel_id = ANY ($4)))
-	) AS n WHERE NOT EXISTS (SELECT FROM community_ban b WHERE b.community_id = (SELECT $1) AND b.user_id = n.user_id AND ` + isCurrentBan + `)`
+	) AS n WHERE NOT EXISTS (SELECT FROM community_ban b WHERE b.community_id = (SELECT $1) AND b.user_id = n.user_id
+		AND ` + isCurrentBan + `)`
 
 var (
 	// putNewcomer records that the user $1 has joined the community $2, or all of their communities if that is null.

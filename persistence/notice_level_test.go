@@ -187,7 +187,8 @@ func testDefaultLevelOfCommunity(t *testing.T, s statistics) {
 		listeners := &persistence.ListenersRow{Channel: r.channel}
 		r.mustStore(listeners)
 		isListener := slices.ContainsFunc(listeners.Result().Alerted, func(l persistence.Listener) bool { return l.User == r.me })
-		if rows := r.count(`SELECT count(*) FROM notification`); isListener != step.want || listeners.Result().MayPush != step.want || rows > 0 {
+		if rows := r.count(`SELECT count(*) FROM notification`); isListener != step.want || listeners.Result().MayPush != step.want ||
+			rows > 0 {
 			t.Errorf("%s: %d rows, and the listeners %+v", step.name, rows, listeners.Result())
 		}
 	}

@@ -42,6 +42,33 @@ func TestNotificationOfUnreadableMessage(t *testing.T) {
 	}
 }
 
+func TestWaitingPushGivesWay(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	older, newer, browser := protocol.AnyID{1}, protocol.AnyID{2}, protocol.AnyID{3}
+	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES ($1, $2, 'x', '{"p256dh": "", "auth": ""}')`, browser, r.me)
+	for i, id := range []protocol.AnyID{newer, older} {
+		m := r.message(int64(2-i), "hello")
+		r.mustStore(&persistence.MessageRow{Message: m})
+		r.exec(`INSERT INTO notification (id, user_id, type, message_id, channel_id, author_id, created_at)
+			VALUES ($1, $2, 'USER_MENTION', $3, $4, $5, now() - make_interval(mins => $6))`, id, r.me, m.ID, r.channel, r.user, i)
+	}
+	for _, c := range []struct {
+		when, change string
+		wantPush     bool
+	}{
+		{"before a newer mention", ``, false},
+		{"before small talk", `UPDATE notification SET type = 'CHANNEL_MESSAGE' WHERE id = '` + newer.String() + `'`, true},
+		{"after a block", `INSERT INTO user_block (id, blocker_id, blocked_id) SELECT id, user_id, author_id FROM notification LIMIT 1`,
+			false},
+	} {
+		r.exec(c.change)
+		if d, err := r.db.PushDelivery(t.Context(), older, browser); err != nil || (d != nil) != c.wantPush {
+			t.Errorf("%s: %+v, %v", c.when, d, err)
+		}
+	}
+}
+
 // When a notification is read, dismissed or deleted, the devices receive one event: it does not count as unread any more.
 // Further changes of this notification cause no event.
 func TestNotificationCountsOnce(t *testing.T) {

@@ -139,7 +139,8 @@ func scanNotified(rows []Row, result pgx.Rows) error {
 		var all []storedNotification
 		var i int
 		var n Notified
-		if err := result.Scan(append([]any{&all, &n.Queues, &i, &n.IsDeferred, nil, nil, nil}, fieldPointers(&n.Notice)...)...); err != nil {
+		if err := result.Scan(append([]any{&all, &n.Queues, &i, &n.IsDeferred, nil, nil, nil},
+			fieldPointers(&n.Notice)...)...); err != nil {
 			return err
 		}
 		for _, stored := range all {

@@ -38,11 +38,13 @@ var (
 			FROM notification n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
-			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL AND ` + conversationReadable + `))
+			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL
+				AND ` + conversationReadable + `))
 				AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = n.user_id AND b.blocked_id = n.author_id`) + `
 				AND (n.created_at > now() - interval '10 seconds' OR NOT ` + RowExists(`FROM notification later
 					WHERE later.user_id = n.user_id AND later.created_at > n.created_at AND later.type = n.type AND NOT later.read
-						AND NOT later.dismissed AND (later.channel_id = n.channel_id OR later.direct_message_group_id = n.direct_message_group_id)`) + `)
+						AND NOT later.dismissed AND (later.channel_id = n.channel_id
+							OR later.direct_message_group_id = n.direct_message_group_id)`) + `)
 		)
 		SELECT n.*, ` + recipientColumns + `
 		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id

@@ -70,7 +70,8 @@ var (
 	// releaseFormerMembers applies to those of the nodes $1 that are out, unless their process has come back under another ID.
 	releaseFormerMembers = releaseLocksOf(`
 		SELECT process_tag FROM cluster_node n WHERE id = ANY ($1) AND member_since IS NULL AND process_tag <> $2
-			AND NOT EXISTS (SELECT FROM cluster_node later WHERE later.process_tag = n.process_tag AND later.heartbeat_at > n.heartbeat_at)`)
+			AND NOT EXISTS (SELECT FROM cluster_node later WHERE later.process_tag = n.process_tag
+				AND later.heartbeat_at > n.heartbeat_at)`)
 
 	// deleteNode locks the version first, as changeMembers does.
 	deleteNode = query(`

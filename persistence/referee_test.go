@@ -109,7 +109,8 @@ func TestNoLockOutlastsMembership(t *testing.T) {
 	_, err = db.Pool().Exec(ctx, `SET LOCAL lock_timeout = '1min'; SELECT pg_advisory_xact_lock(2)`)
 	check(err)
 	var held []int
-	check(db.Pool().QueryRow(ctx, `SELECT array_agg(key) FROM generate_series(0, 3) AS key WHERE NOT pg_try_advisory_xact_lock(key)`).Scan(&held))
+	check(db.Pool().QueryRow(ctx, `SELECT array_agg(key) FROM generate_series(0, 3) AS key
+		WHERE NOT pg_try_advisory_xact_lock(key)`).Scan(&held))
 	if !slices.Equal(held, []int{0, 1, 3}) {
 		t.Errorf("the locks %v are held, want all but that of the frozen node", held)
 	}

@@ -128,7 +128,8 @@ func TestRemoveLongThread(t *testing.T) {
 	if n := r.count(`SELECT count(*) FROM notice`); n != 1 {
 		t.Errorf("%d notices, want the one of the oldest reply", n)
 	}
-	if n, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}); err != nil || !found || !n.Notice.Deleted || len(n.Items) != 0 {
+	if n, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}); err != nil || !found || !n.Notice.Deleted ||
+		len(n.Items) != 0 {
 		t.Errorf("notice of the oldest reply: found %v, %+v, %v", found, n, err)
 	}
 	for more := true; more; {

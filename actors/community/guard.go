@@ -22,7 +22,8 @@ type guards struct {
 }
 
 // guardsFor returns what protocol.ChooseAudience changes.
-func guardsFor(audience string, words locales.Template, roles []protocol.Role, own []protocol.AutoModRule, p persistence.RaidProtection) guards {
+func guardsFor(audience string, words locales.Template, roles []protocol.Role, own []protocol.AutoModRule,
+	p persistence.RaidProtection) guards {
 	p.Settings, p.IsDetectionChosen, p.IsHoldReportedChosen = protocol.DefaultRaidSettings, audience == protocol.AudienceApproval, false
 	g, isGuarded := guards{protection: p}, audience != protocol.AudienceKnown
 	if isGuarded {
@@ -129,13 +130,15 @@ func (s *State) changeGuards(t turn.Turn, g guards, audience string, success tur
 		t.Audit.Add("autoModRules", nil, added)
 	}
 	return turn.AwaitResult(func(ctx context.Context) (autoMod, error) {
-		return newAutoMod(list), s.db.StoreGuards(ctx, t.Lease, s.id, persistence.Guards{Audience: audience, Protection: &g.protection, Rules: g.rules})
+		return newAutoMod(list), s.db.StoreGuards(ctx, t.Lease, s.id,
+			persistence.Guards{Audience: audience, Protection: &g.protection, Rules: g.rules})
 	}, func(t turn.Turn, changed autoMod) (turn.Outcome, error) {
 		s.autoMod, s.protection = changed, g.protection
 		var events []protocol.Event
 		if audience != "" {
 			s.row.Audience = audience
-			events = append(events, s.communityUpdatedEvent(), s.toMembers(protocol.EventHoldChanged.With(protocol.HoldChanged{CommunityID: s.id})))
+			events = append(events, s.communityUpdatedEvent(),
+				s.toMembers(protocol.EventHoldChanged.With(protocol.HoldChanged{CommunityID: s.id})))
 		}
 		return s.invalidateAccess(t, allUsers, replyIfAcknowledged(success), events...)
 	})

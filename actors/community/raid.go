@@ -126,5 +126,6 @@ func (s *State) lockdown(now protocol.Instant) protocol.Lockdown {
 
 // areInvitesPaused includes a raid whose lockdown is still queued behind its joins.
 func (s *State) areInvitesPaused(now protocol.Instant) bool {
-	return s.protection.InvitesPausedUntil > now || s.detector.unstored != nil && !s.detector.unstored.OnlyAlerts && s.protection.Settings.PauseInvites
+	return s.protection.InvitesPausedUntil > now ||
+		s.detector.unstored != nil && !s.detector.unstored.OnlyAlerts && s.protection.Settings.PauseInvites
 }

@@ -27,7 +27,8 @@ func (s *State) pingsOf(author protocol.UserID, d *draft) (p automod.Pings) {
 		return p
 	}
 	add := func(user protocol.UserID, isReply bool) {
-		if user != author && len(p.List) < maxPings && !slices.ContainsFunc(p.List, func(old protocol.Ping) bool { return old.User == user }) {
+		if user != author && len(p.List) < maxPings &&
+			!slices.ContainsFunc(p.List, func(old protocol.Ping) bool { return old.User == user }) {
 			p.List = append(p.List, protocol.Ping{User: user, WroteAt: s.recentSends.lastOf(user), IsReply: isReply})
 		}
 	}
@@ -156,7 +157,8 @@ func (s *State) countThenAdd(t turn.Turn, add turn.Continuation) (turn.Outcome, 
 			return nil
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) {
-			if _, refusal := s.screen(t, protocol.MessageID{}, &automod.Content{Repeats: protocol.Repeats{Copies: check.answer.Copies}}); refusal != nil {
+			additions := automod.Content{Repeats: protocol.Repeats{Copies: check.answer.Copies}}
+			if _, refusal := s.screen(t, protocol.MessageID{}, &additions); refusal != nil {
 				return turn.Outcome{}, refusal
 			}
 			return add(t)

@@ -44,14 +44,16 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 			if req.Spans != nil {
 				withText = func(c *automod.Content) { c.Spans, _ = rules.NewSpans(req.ID, *req.Spans) } // edit reports the error
 			}
-			return s.countThenChange(t, e, &protocol.MessageEdit.Operation, withText, func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
-				return s.edit(t, e, req, files, &emoji, c)
-			})
+			return s.countThenChange(t, e, &protocol.MessageEdit.Operation, withText,
+				func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
+					return s.edit(t, e, req, files, &emoji, c)
+				})
 		})
 }
 
 // edit does the work of editMessage after the message and any new attachments are loaded.
-func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck, c repeatCheck) (turn.Outcome, error) {
+func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck,
+	c repeatCheck) (turn.Outcome, error) {
 	err := s.checkOwnMessage(t, &protocol.MessageEdit.Operation, e)
 	if err == nil {
 		err = s.checkMaySendRich(t.Caller, req.Rich)

@@ -126,7 +126,8 @@ func (s *State) repeatNotifications(t turn.Turn) (out turn.Outcome) {
 			continue
 		}
 		var listeners *persistence.ListenersRow
-		if e := s.byID[sent.id]; e != nil && !mentionsCrowd(e.msg) && !isAnnouncement(e.msg) && (e.msg.Extra == nil || !e.msg.Extra.Silent) {
+		if e := s.byID[sent.id]; e != nil && !mentionsCrowd(e.msg) && !isAnnouncement(e.msg) &&
+			(e.msg.Extra == nil || !e.msg.Extra.Silent) {
 			if listeners = s.listeners; listeners == nil {
 				listeners = s.listenersFor(t, e.msg, &out)
 			}

@@ -54,7 +54,8 @@ func (s *State) storeReceipts(t turn.Turn, _ *receiptTimer) (turn.Outcome, error
 	out := turn.Outcome{Rows: rows, RowsCanWait: true} // if they are refused, these users see some messages as unread
 	if len(notified) > 0 {
 		// The actor sends this message to itself, because markNotificationsRead needs a turn of its own.
-		out.MessagesWhenStored = []turn.Message{{Kind: t.Self.Kind, ID: t.Self.ID, Msg: &protocol.SendersHaveRead{Users: rules.Distinct(notified)}}}
+		out.MessagesWhenStored = []turn.Message{{Kind: t.Self.Kind, ID: t.Self.ID,
+			Msg: &protocol.SendersHaveRead{Users: rules.Distinct(notified)}}}
 	}
 	return out, nil
 }

@@ -182,7 +182,8 @@ func TestMentionedSeq(t *testing.T) {
 		s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{LastSeq: 5}, st)
 		m := &protocol.Message{ChannelID: s.channel, Seq: 6, Spans: tt.spans}
 		s.notify(turn.Turn{}, m, &turn.Outcome{})
-		if got := s.addRead(turn.Turn{Caller: by(bob)}, m, &turn.Outcome{}); got.MentionedSeq != tt.want || max(got.MentionedSeq, got.NoticeSeq) != 6 {
+		if got := s.addRead(turn.Turn{Caller: by(bob)}, m, &turn.Outcome{}); got.MentionedSeq != tt.want ||
+			max(got.MentionedSeq, got.NoticeSeq) != 6 {
 			t.Errorf("%s: %+v, want the mention %d", name, got, tt.want)
 		}
 	}

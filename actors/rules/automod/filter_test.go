@@ -190,7 +190,8 @@ func TestRepeats(t *testing.T) {
 		{3, 1, "https://a.example/pull/101", 0, 1}, {3, 2, "https://a.example/pull/202", 0, 1}, {3, 3, "https://a.example/pull/101 7", 0, 2},
 		{4, 1, "a.example/?id=1", 0, 1}, {4, 2, "a.example/?id=2", 0, 1},
 	} {
-		seen := &protocol.MessageSeen{Author: protocol.UserID{c.author}, Channel: protocol.ChannelID{c.channel}, Message: protocol.MessageID{byte(i)}}
+		seen := &protocol.MessageSeen{Author: protocol.UserID{c.author}, Channel: protocol.ChannelID{c.channel},
+			Message: protocol.MessageID{byte(i)}}
 		seen.Fingerprint = Fingerprint(message(c.text)).Hash
 		if got := repeats.Add(seen, c.at).Channels; got != c.want {
 			t.Errorf("message %d is in %d channels, want %d", i, got, c.want)
@@ -229,7 +230,8 @@ func TestFingerprints(t *testing.T) {
 		return Fingerprint(c)
 	}
 	const longName = "Congratulations to everyone"
-	if p := withSticker("", longName); p.Hash == 0 || !p.IsShort || p.Hash != withSticker("", longName).Hash || p.Hash == withSticker("", "Wave").Hash {
+	if p := withSticker("", longName); p.Hash == 0 || !p.IsShort || p.Hash != withSticker("", longName).Hash ||
+		p.Hash == withSticker("", "Wave").Hash {
 		t.Error("a sticker alone must count as a short message")
 	}
 	if withSticker("Claim your free prize", "Wave").Hash != withSticker("Claim your free prize", "Hug").Hash {

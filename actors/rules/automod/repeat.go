@@ -68,7 +68,8 @@ func copiesOf(seen []sighting, last int) (copies, channelCount int, indexes []in
 	for i, s := range seen {
 		isRecent, sharesLink := m.at-s.at < burstWindow, haveAnyInCommon(s.Links, m.Links)
 		sharesText := isRecent && s.Fingerprint == m.Fingerprint && m.Fingerprint != 0
-		isCopy := sharesLink || sharesText && !m.HasFiles || isRecent && haveAnyInCommon(s.Traits, m.Traits) // an album may have one caption
+		// An album may have one caption.
+		isCopy := sharesLink || sharesText && !m.HasFiles || isRecent && haveAnyInCommon(s.Traits, m.Traits)
 		if isCopy {
 			copies++
 		}

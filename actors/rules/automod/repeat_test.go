@@ -42,7 +42,8 @@ func TestFloods(t *testing.T) {
 		{"a bot command now and then", same("!roll initiative for the party"), nil, 1, 20, never},
 		{"small talk", same("lol"), nil, 8, 1, never},
 		{"one link, slowly", same("https://a.example"), nil, 3, 50, 10},
-		{"varied texts around a link", func(n int) string { return fmt.Sprintf("[%s](<https://www.A.example/b#%d>).", varied(n), n) }, nil, 1, 1, 10},
+		{"varied texts around a link", func(n int) string { return fmt.Sprintf("[%s](<https://www.A.example/b#%d>).", varied(n), n) }, nil,
+			1, 1, 10},
 		{"a link without a scheme", func(n int) string { return varied(n) + " a.example/b!" }, nil, 1, 1, 10},
 		{"different videos", func(n int) string { return fmt.Sprint("https://a.example/watch?v=", n) }, nil, 1, 10, never},
 		{"lines of one file", func(n int) string { return fmt.Sprint("https://a.example/main.go#L", n) }, nil, 1, 10, never},
@@ -68,7 +69,8 @@ func TestFloods(t *testing.T) {
 				pings = Pings{List: []protocol.Ping{c.ping(n, now)}, HasMention: true}
 			}
 			content.Print = Fingerprint(&content)
-			content.Repeats = repeats.Add(content.Print.Seen(author, protocol.ChannelID{byte(n % c.channels)}, protocol.MessageID{byte(n)}, pings), now)
+			content.Repeats = repeats.Add(content.Print.Seen(author, protocol.ChannelID{byte(n % c.channels)}, protocol.MessageID{byte(n)},
+				pings), now)
 			if Compile(rule).All().Check(&content, now) == nil {
 				continue
 			}

@@ -81,7 +81,8 @@ func (s *Service) poll() {
 func (s *Service) findWork() (more bool) {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
-	if work, _ := s.cfg.DB.FindNotificationWork(persistence.InBackground(ctx)); work != (persistence.NotificationWork{}) { // the server reports an outage
+	work, _ := s.cfg.DB.FindNotificationWork(persistence.InBackground(ctx)) // the server reports an outage
+	if work != (persistence.NotificationWork{}) {
 		s.assign(work)
 	}
 	return false

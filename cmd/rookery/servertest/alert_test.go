@@ -55,7 +55,8 @@ func TestSmallTalkIsNotCounted(t *testing.T) {
 	s.bob.awaitEvent("notificationRead", n.NotificationID)
 	var page struct{ Notifications []struct{ MessageID string } }
 	s.bob.call("GET", "/api/notifications", nil, &page)
-	if n.Type != "CHANNEL_MESSAGE" || s.bob.unreadNotifications() != 1 || len(page.Notifications) != 1 || s.carol.unreadNotifications() != 0 {
+	if n.Type != "CHANNEL_MESSAGE" || s.bob.unreadNotifications() != 1 || len(page.Notifications) != 1 ||
+		s.carol.unreadNotifications() != 0 {
 		t.Errorf("bob has got %+v and the list %+v, want only the mention there", n, page)
 	}
 	for _, request := range []string{"POST /read", "POST /dismiss", "DELETE "} {
@@ -115,7 +116,8 @@ func TestAlertsFollowChanges(t *testing.T) {
 			s.alice.awaitNotification("marker")
 			events, rows := len(s.bob.notificationsAbout(message)), s.bob.unreadNotifications()-before
 			if (events == 1) != (step.want != nothing) || events > 1 || (rows > 0) != (step.want == row) {
-				t.Errorf("after %s %v, with %s listeners: %d events and %d rows, want %s", step.request, step.body, listeners, events, rows, step.want)
+				t.Errorf("after %s %v, with %s listeners: %d events and %d rows, want %s", step.request, step.body, listeners, events, rows,
+					step.want)
 			}
 		}
 	}
@@ -128,7 +130,8 @@ func TestAlertsArePushedToReadersOnly(t *testing.T) {
 	browser, certificate := startPushBrowser(t)
 	s := newFriendsTest(t, "--push-private", variablePrefix+"SSL_CERT_FILE="+certificate)
 	var secret struct{ ID string }
-	s.owner.call("POST", "/api/channels", map[string]any{"name": "secret", "communityId": s.community, "type": "TEXT", "isPrivate": true}, &secret)
+	s.owner.call("POST", "/api/channels", map[string]any{"name": "secret", "communityId": s.community, "type": "TEXT", "isPrivate": true},
+		&secret)
 	s.owner.call("POST", "/api/channel-membership", map[string]string{"channelId": secret.ID, "userId": s.alice.id}, nil)
 	s.owner.sendText(s.general, "before the subscription")
 	id, token, err := s.nodes[0].api().Register(within(t), "dora", s.invite)
@@ -151,7 +154,8 @@ func TestAlertsArePushedToReadersOnly(t *testing.T) {
 		t.Errorf("small talk must replace itself, but no mention:\n%v\n%v\n%v", first, second, mention)
 	}
 	token = second["data"].(map[string]any)["markReadToken"].(string)
-	if err := s.nodes[0].api().Call(within(t), "POST", "/api/notifications/push/mark-read", map[string]string{"token": token}, nil); err != nil {
+	if err := s.nodes[0].api().Call(within(t), "POST", "/api/notifications/push/mark-read", map[string]string{"token": token},
+		nil); err != nil {
 		t.Errorf("mark an alert as read: %v", err)
 	}
 
@@ -204,7 +208,8 @@ func TestKilledBeforePublishingNotifications(t *testing.T) {
 	body := mentionBody(s.general, "are you there", bob.mention())
 	body["spans"] = append(body["spans"].([]map[string]any), s.alice.mention())
 	go victim.api().WithToken(s.owner.api.Token).Call(ctx, "POST", "/api/messages", body, nil)
-	await(t, "the commit waits", holds(`SELECT count(*) > 0 FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'`))
+	await(t, "the commit waits", holds(`SELECT count(*) > 0 FROM pg_stat_activity WHERE datname = current_database()
+		AND wait_event = 'PgSleep'`))
 	victim.crash()
 	exec(`INSERT INTO gate DEFAULT VALUES`)
 	await(t, "the commit ends", holds(`SELECT count(*) = 3 FROM notification`))
@@ -224,7 +229,7 @@ func TestKilledBeforePublishingNotifications(t *testing.T) {
 		return fmt.Sprint(bob.notificationsAbout(earlier), bob.notificationsAbout(message), carol.notificationsAbout(message),
 			alice.notificationsAbout(message))
 	}
-	await(t, "bob and carol are notified", func() bool { return len(bob.notificationsAbout(message))*len(carol.notificationsAbout(message)) > 0 })
+	await(t, "carol is alerted", func() bool { return len(carol.notificationsAbout(message)) > 0 })
 	if want := "[USER_MENTION] [USER_MENTION] [CHANNEL_MESSAGE] []"; got() != want || alice.unreadNotifications() != 2 {
 		t.Errorf("the events are %s, want %s: alice has connected later, and counts %d", got(), want, alice.unreadNotifications())
 	}

@@ -228,7 +228,8 @@ func TestWaitingMessagesSurviveAChangeOfRules(t *testing.T) {
 		var sends sync.WaitGroup
 		for i := range 10 {
 			sends.Go(func() {
-				if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(a.vars["general"], variedText(round, i)), nil); err != nil {
+				if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(a.vars["general"], variedText(round, i)),
+					nil); err != nil {
 					t.Error(err)
 				}
 			})

@@ -250,7 +250,8 @@ func TestWhoIsNoStranger(t *testing.T) {
 	t.Parallel()
 	s := newOpenServer(t, 1)
 	sender := s.newAccounts(1, "1 year")[0]
-	s.exec(t, `INSERT INTO role_assignment (id, user_id, role_id) VALUES ($1, $2, $3)`, newID(), sender.id, s.instanceRoles["Community Creator"])
+	s.exec(t, `INSERT INTO role_assignment (id, user_id, role_id) VALUES ($1, $2, $3)`, newID(), sender.id,
+		s.instanceRoles["Community Creator"])
 	s.exec(t, `UPDATE instance_settings SET first_contacts_per_day = 6`)
 	create := func(template string) string {
 		return s.must(sender, "community.create", `{"name":%q,"template":%q}`, newID().String(), template).Get("id").Str
@@ -289,16 +290,20 @@ func TestWhoIsNoStranger(t *testing.T) {
 		s.exec(t, `INSERT INTO membership (id, user_id, community_id) VALUES ($1, $1, $2)`, a.id, crowded)
 	}
 	// Moderators may contact their members anyway.
-	s.exec(t, `DELETE FROM role_assignment WHERE user_id = $1 AND role_id IN (SELECT id FROM role WHERE kind IS DISTINCT FROM 'MEMBER')`, sender.id)
+	s.exec(t, `DELETE FROM role_assignment WHERE user_id = $1 AND role_id IN (SELECT id FROM role WHERE kind IS DISTINCT FROM 'MEMBER')`,
+		sender.id)
 	s.exec(t, `UPDATE community SET owner_id = NULL WHERE owner_id = $1`, sender.id)
 
 	strangers := s.newAccounts(12, "1 year")
-	for _, a := range strangers[:6] {
-		s.must(sender, "dm.create", `{"userIds":[%q]}`, a.id)
+	for i, a := range strangers[:6] {
+		if id := s.must(sender, "dm.create", `{"userIds":[%q]}`, a.id).Get("id").Str; i > 0 {
+			s.must(sender, "dm.leave", `{"id":%q}`, id)
+		}
 	}
 	for _, a := range strangers[6:] {
 		s.expect("a DM after empty ones", s.dm(sender, a, "hi"), allowed)
 	}
+	s.expect("another empty DM", s.try(sender, "dm.create", `{"userIds":[%q]}`, s.newAccounts(1, "1 year")[0].id), overLimit)
 	silent := s.must(sender, "dm.create", `{"userIds":[%q]}`, strangers[0].id).Get("id").Str
 	s.expect("a first message", s.dm(sender, strangers[0], "hi"), overLimit)
 	s.expect("a first call", s.try(sender, "voice.tokenGroup", `{"roomId":%q,"identity":"x"}`, silent), overLimit)

@@ -39,7 +39,8 @@ func TestIdleJobsReadLittle(t *testing.T) {
 	db := connectPool(t, g.postgres.URL())
 	var kinds []string
 	await(t, "the jobs of the start are done", func() bool {
-		const done = `SELECT array_agg(DISTINCT kind) FROM river.river_job HAVING bool_and(state = 'completed') AND count(DISTINCT kind) > 30`
+		const done = `SELECT array_agg(DISTINCT kind) FROM river.river_job HAVING bool_and(state = 'completed')
+			AND count(DISTINCT kind) > 30`
 		return db.QueryRow(within(t), done).Scan(&kinds) == nil
 	})
 	for _, kind := range kinds {

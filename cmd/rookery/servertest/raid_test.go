@@ -115,7 +115,8 @@ func (c *raidedCommunity) flood(tokens []string) int {
 			if err := c.join(api); err != nil {
 				return err
 			}
-			err := c.send(api, []string{"general", "second"}[i%2], fmt.Sprintf("Claim your FREE prize at https://gifts.example today! %d", i))
+			err := c.send(api, []string{"general", "second"}[i%2],
+				fmt.Sprintf("Claim your FREE prize at https://gifts.example today! %d", i))
 			if err == nil {
 				sent.Add(1)
 			} else if !isRefusedFor(err, protocol.ReasonMemberHeld) {

@@ -64,7 +64,8 @@ func (s *story) say(a account, channel, text string, mentioned ...account) answe
 
 func (s *story) sendPhoto(a account, group string) {
 	file := uploader{s.t, s.nodes[0], a.token}.mustUpload("a.png", "image/png", pixel, map[string]any{"resourceType": "MESSAGE_ATTACHMENT"})
-	s.must(a, "message.send", `{"directMessageGroupId":%q,"spans":[{"type":"PLAINTEXT","text":"look"}],"attachments":[%q]}`, group, file.ID.String())
+	s.must(a, "message.send", `{"directMessageGroupId":%q,"spans":[{"type":"PLAINTEXT","text":"look"}],"attachments":[%q]}`, group,
+		file.ID.String())
 }
 
 // openReports returns the kinds of the entries in both queues.
@@ -180,7 +181,8 @@ func TestFloodAtNight(t *testing.T) {
 			s.say(a, "general", variedText(who, n)+fmt.Sprintf(" [here](https://gifts.example/%d#%d)", who, n))
 		},
 		func(a account, who, _ int) {
-			s.try(a, "post.create", `{"channelId":%q,"name":"Help","spans":[{"type":"PLAINTEXT","text":%q}]}`, s.channels["help"], variedText(who))
+			s.try(a, "post.create", `{"channelId":%q,"name":"Help","spans":[{"type":"PLAINTEXT","text":%q}]}`, s.channels["help"],
+				variedText(who))
 		},
 		func(a account, who, _ int) {
 			id := thread(a, "hi")
@@ -215,7 +217,8 @@ func TestFloodAtNight(t *testing.T) {
 	count := func(people []account, condition string) (most, all int) {
 		for _, a := range people {
 			var n int
-			if err := s.db.QueryRow(within(t), `SELECT count(*) FROM message WHERE author_id = $1 AND `+condition, a.id).Scan(&n); err != nil {
+			if err := s.db.QueryRow(within(t), `SELECT count(*) FROM message WHERE author_id = $1 AND `+condition,
+				a.id).Scan(&n); err != nil {
 				t.Fatal(err)
 			}
 			most, all = max(most, n), all+n
@@ -267,11 +270,17 @@ func TestServerBanCleansUpWhole(t *testing.T) {
 		s.must(a, "report.user", report, inviter.id, s.community)
 	}
 	s.must(witness, "report.user", report, inviter.id, s.community)
+	s.exec(t, `INSERT INTO role_assignment (id, user_id, community_id, role_id)
+		SELECT gen_random_uuid(), $1, $2, id FROM role WHERE community_id = $2 AND name = 'Moderator'`, witness.id, s.community)
+	s.must(spammers[0], "report.user", report, witness.id, s.community)
 
 	s.must(s.owner, "user.banMany", `{"userIds":[%q,%q],"deleteMessageSeconds":3600}`, spammers[0].id, spammers[1].id)
-	await(t, "only the report with a witness is open", func() bool { return s.openReports() == `[]["user"]` })
+	await(t, "only the reports with a witness or about staff are open", func() bool {
+		return strings.HasSuffix(s.openReports(), `]["user","user"]`)
+	})
 	for _, list := range []string{"member.roster", "member.browse", "member.search"} {
-		if got := s.must(s.owner, list, `{"communityId":%q}`, s.community).Raw; strings.Contains(got, spammers[0].id) || !strings.Contains(got, victim.id) {
+		if got := s.must(s.owner, list, `{"communityId":%q}`, s.community).Raw; strings.Contains(got, spammers[0].id) ||
+			!strings.Contains(got, victim.id) {
 			t.Errorf("%s returns %s", list, got)
 		}
 	}

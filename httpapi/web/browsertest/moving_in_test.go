@@ -14,10 +14,15 @@ func TestFriendsMoveIn(t *testing.T) {
 	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
-	bea.SetUp("bea", "Heron & Hull")
-	community, invite := webtest.Eval[string](bea, `localStorage.getItem("community")`), bea.Invite()
-	oskar := server.Join(t, webtest.Phone, "oskar", invite)
 	type identified struct{ ID string }
+	bea.SetUpInstance("bea", "Without a template")
+	webtest.Ask[any](bea, "DELETE", "/api/community/"+webtest.Ask[[]identified](bea, "GET", "/api/community/mine", nil)[0].ID, nil)
+	community := webtest.Ask[identified](bea, "POST", "/api/community",
+		map[string]any{"name": "Ours", "template": "FRIENDS", "owned": true}).ID
+	bea.Open("/")
+	bea.See("general")
+	invite := webtest.Ask[struct{ Code string }](bea, "POST", "/api/invite/community/"+community, map[string]any{}).Code
+	oskar := server.Join(t, webtest.Phone, "oskar", invite)
 	friends := []string{webtest.Ask[identified](oskar, "GET", "/api/users/username/bea", nil).ID}
 	for i := range 6 {
 		account := map[string]string{"username": fmt.Sprint("friend", i), "password": webtest.Password, "code": invite}
@@ -26,7 +31,7 @@ func TestFriendsMoveIn(t *testing.T) {
 	open := func(p *webtest.Person, users ...string) string {
 		return "/dm/" + webtest.Ask[identified](p, "POST", "/api/direct-messages", map[string]any{"userIds": users}).ID
 	}
-	const marks = `document.querySelectorAll("main [role=log] [aria-label^='Staff of']").length`
+	const marks = `document.querySelectorAll("main > :not(header) [aria-label^='Staff of']").length`
 
 	dm := open(bea, webtest.Ask[identified](bea, "GET", "/api/users/username/oskar", nil).ID)
 	group := open(oskar, friends...)

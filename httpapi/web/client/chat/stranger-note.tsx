@@ -1,49 +1,14 @@
-import { ReportDialog } from "../moderation/report-dialog";
-import { Button } from "../parts/button";
-import { openDialog } from "../parts/open";
-import { toastFailure } from "../parts/toast";
-import { BlockDialog } from "../people/block-dialog";
-import { communityOf } from "../state/community";
-import { befriend, relationTo } from "../state/friend";
+import { onDemand } from "../parts/on-demand";
 import { me } from "../state/me";
 import { strangerIn } from "../state/stranger";
-import { nameOf, userOf } from "../state/user";
 import type { MessageWindow } from "../state/window";
-import { text } from "../text";
-import { list } from "../text/format";
-import * as css from "./dock.module.css";
 
-/** In a DM from a stranger: what the two have in common, and the ways out. */
+const StrangerFacts = onDemand(async () => (await import("./stranger-facts")).StrangerFacts);
+
+/** Shows in a DM from a stranger until the user answers. */
 export function StrangerNote({ messages }: { messages: MessageWindow }) {
   const rows = messages.rows.value;
   const last = rows.at(-1);
   if (!last || rows.some(({ authorId }) => authorId === me.value?.id)) return null;
-  const stranger = strangerIn(messages.conversation.id);
-  const user = stranger && userOf(stranger.userId);
-  if (!user) return null;
-  const places = stranger.communityIds.flatMap((id) => communityOf(id)?.name ?? []);
-  const friends = stranger.friendIds.map((id) => nameOf(userOf(id)));
-  const some = (names: string[]) =>
-    list(names.length > 3 ? [...names.slice(0, 3), text.people.moreNames(names.length - 3)] : names);
-  return (
-    <section class={css.stranger}>
-      <p>
-        <b>{text.people.stranger({ name: nameOf(user), username: user.username })}</b>{" "}
-        {places.length > 0 ? text.people.sharedCommunities(some(places)) : text.people.noSharedCommunity}{" "}
-        {friends.length > 0 && text.people.mutualFriends(some(friends))}{" "}
-        {relationTo(user.id) === "sent" && text.people.requestSent(nameOf(user))}
-      </p>
-      {relationTo(user.id) !== "sent" && (
-        <Button size="small" onClick={() => befriend(user.id).catch(toastFailure)}>
-          {text.people.addFriend}
-        </Button>
-      )}
-      <Button size="small" onClick={() => openDialog(BlockDialog, { user })}>
-        {text.people.block}
-      </Button>
-      <Button size="small" onClick={() => openDialog(ReportDialog, { about: { message: last } })}>
-        {text.people.reportStranger}
-      </Button>
-    </section>
-  );
+  return strangerIn(messages.conversation.id) ? <StrangerFacts last={last} /> : null;
 }

@@ -9,7 +9,7 @@ const highlightMs = 2000;
 export function revealSetting(selector: string, label: string) {
   const attempt = () => {
     const place = document.querySelector(selector);
-    const labels = [...(place?.querySelectorAll<HTMLElement>("label, b, h2, button") ?? [])];
+    const labels = [...(place?.querySelectorAll<HTMLElement>("label, b, h2, button, summary") ?? [])];
     const found = labels.find(({ textContent }) => textContent?.trim() === label);
     if (!found) return;
     changes.disconnect();
@@ -17,7 +17,7 @@ export function revealSetting(selector: string, label: string) {
     const control =
       (found as HTMLLabelElement).control ??
       place?.querySelector<HTMLElement>(`:is(select, input)[aria-label="${CSS.escape(label)}"]`);
-    if (found.matches("button")) found.focus({ preventScroll: true });
+    if (found.matches("button, summary")) found.focus({ preventScroll: true });
     else if (control?.matches(":enabled") && control.checkVisibility()) control.focus({ preventScroll: true });
     else focusLandmark(found);
     const color = getComputedStyle(found).getPropertyValue("--accent-soft");
