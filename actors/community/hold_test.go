@@ -15,7 +15,7 @@ func TestHoldAfterReports(t *testing.T) {
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{})
 	mia, recent := w.newMember(admin, "mia"), w.newMember(admin, "recent")
-	var old [5]protocol.Caller
+	var old [9]protocol.Caller
 	for i := range old {
 		old[i] = w.newMember(admin, fmt.Sprint("old", i))
 		const age = `UPDATE membership SET joined_at = now() - interval '32 days' WHERE user_id = $1`
@@ -52,6 +52,14 @@ func TestHoldAfterReports(t *testing.T) {
 	turnOn := func(isOn bool) {
 		w.mustSucceed(w.run(w.s.updateRaidSettings(w.turn(admin), protocol.UpdateRaidSettings{HoldReported: &isOn})))
 	}
+	timeOut := func(member protocol.Caller) {
+		const insert = `INSERT INTO community_timeout (id, user_id, community_id, expires_at)
+			VALUES ($1, $1, $2, now() + interval '1 week')`
+		if _, err := w.db.Pool().Exec(t.Context(), insert, member.UserID, w.s.id); err != nil {
+			t.Fatal(err)
+		}
+		w.activate(w.s.id)
+	}
 	release := protocol.ReleaseMembers{UserIDs: []protocol.UserID{mia.UserID}}
 	for _, step := range []struct {
 		name   string
@@ -68,13 +76,15 @@ func TestHoldAfterReports(t *testing.T) {
 		{"turning it on", true, func() { turnOn(true) }},
 		{"closing some entries", true, func() { dismiss(0); dismiss(1) }},
 		{"closing the last", false, func() { dismiss(2) }},
-		{"three new reports", true, func() { report(3, old[:3]...) }},
+		{"members whose reports were dismissed", false, func() { report(3, old[:3]...) }},
+		{"a member who is timed out", false, func() { timeOut(old[8]); report(3, old[8], old[4], old[5]) }},
+		{"three others", true, func() { report(3, old[6]) }},
 		{"the maximum", false, func() { w.now += milliseconds(protocol.ReportedHoldHours * time.Hour) }},
-		{"used reports don't count again", false, func() { report(3, old[3]) }},
-		{"two more", true, func() { report(4, old[:2]...) }},
+		{"used reports don't count again", false, func() { report(3, old[7]) }},
+		{"two more", true, func() { report(4, old[4:6]...) }},
 		{"a release", false, func() { w.mustSucceed(w.run(w.s.releaseMembers(w.turn(admin), release))) }},
 		{"rejoining after it", false, func() { w.rejoin(admin, mia) }},
-		{"staff", false, func() { w.promote(mia, "Moderator"); report(5, old[:3]...) }},
+		{"staff", false, func() { w.promote(mia, "Moderator"); report(5, old[4:7]...) }},
 	} {
 		step.do()
 		hold := w.s.access(w.now, &protocol.AskAccess{Channel: w.s.channels[0].ID, User: mia.UserID}).Hold
