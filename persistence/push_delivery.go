@@ -12,8 +12,10 @@ import (
 
 // The jobs of package jobs that SQL enqueues. Their arguments are a Push and an AlertPush.
 const (
-	PushQueue, PushKind   = "push", "push.deliver"
-	AlertQueue, AlertKind = "alert", "alert.deliver"
+	PushQueue  = "push"
+	PushKind   = "push.deliver"
+	AlertQueue = "alert"
+	AlertKind  = "alert.deliver"
 )
 
 // enqueuePushes returns a query that enqueues a Push for each subscription of the users of some notifications.
