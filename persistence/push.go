@@ -66,7 +66,8 @@ var (
 		WHERE u.id = s.user_id AND s.session_id IS NOT NULL AND greatest(u.last_seen, s.updated_at) < $1::timestamptz - interval '30 days'
 			AND NOT EXISTS (SELECT FROM refresh_token WHERE user_id = u.id)`)
 
-	selectSubscriptions = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
+	selectSubscriptions = query(`SELECT ` + subscriptionColumns + `
+		FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
 
 	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
 	// message from the user $2.
