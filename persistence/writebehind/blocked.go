@@ -8,7 +8,6 @@ import (
 const (
 	maxBlockedBackoff = time.Second
 	blockedLogDelay   = 10 * time.Second
-	writesPerRetry    = 100
 )
 
 // blockedActor has the writes of an actor that needs a row which someone else has locked. The lane serves others meanwhile.
@@ -61,8 +60,10 @@ func (l *lane) retryBlocked() {
 	}
 	lease := b.writes[0].Lease
 	delete(l.blocked, actorOf(lease))
-	for writes := range slices.Chunk(b.writes, writesPerRetry) {
-		l.store(writes)
+	for writes := b.writes; len(writes) > 0; {
+		batch, _ := l.firstBatch(writes)
+		l.store(batch)
+		writes = writes[len(batch):]
 	}
 	again := l.blocked[actorOf(lease)]
 	if again == nil {

@@ -164,19 +164,23 @@ func (l *lane) await(isReady func() bool, timeout <-chan time.Time) {
 	l.isReady = nil
 }
 
-// takeBatch removes the next batch from the queue: at least one write, and as many more as the limits of a batch allow.
-// The caller holds mu.
-func (l *lane) takeBatch() []queuedWrite {
-	writes, rows, size := 0, 0, 0
-	for _, q := range l.queue {
-		exceedsLimit := rows+q.countedRows() > l.writer.cfg.MaxBatchRows || size+q.size > maxBatchBytes
-		if writes > 0 && exceedsLimit {
-			break
+// firstBatch returns at least one of the writes, and as many more as the limits of a batch allow.
+func (l *lane) firstBatch(writes []queuedWrite) (_ []queuedWrite, rows int) {
+	size := 0
+	for i, q := range writes {
+		if i > 0 && (rows+q.countedRows() > l.writer.cfg.MaxBatchRows || size+q.size > maxBatchBytes) {
+			return writes[:i], rows
 		}
-		writes, rows, size = writes+1, rows+q.countedRows(), size+q.size
+		rows += q.countedRows()
+		size += q.size
 	}
-	batch := l.queue[:writes]
-	l.queue = l.queue[writes:]
+	return writes, rows
+}
+
+// takeBatch removes the next batch from the queue. The caller holds mu.
+func (l *lane) takeBatch() []queuedWrite {
+	batch, rows := l.firstBatch(l.queue)
+	l.queue = l.queue[len(batch):]
 	if len(l.queue) == 0 {
 		l.queue = nil // lets the array be freed once the batch is stored
 	}
