@@ -107,6 +107,10 @@ schema: go programs-run ## write persistence/schema.sql after adding a migration
 texts: go ## write protocol/locales/texts.go after changing the server's English texts
 	go test -count=1 -vet=off ./protocol/locales -run TestTextsAreCurrent -update-texts
 
+.PHONY: translated
+translated: programs-web ## record that all translations match their English texts
+	node $(WEB)/text/check/translations.mjs --record
+
 .PHONY: notices
 notices: go $(WEB)/node_modules ## collect the license texts of the dependencies in httpapi/license/notices.txt
 	go run ./httpapi/license/generate

@@ -8,6 +8,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// EmailApproved tells an applicant that they are a member. Its detail is the community's ID, a space, and its name.
+const EmailApproved EmailKind = "APPROVED"
+
 var (
 	// lockApplications returns the open applications among the entries $2 of the community $1, the oldest first. Of two decisions,
 	// the second finds none.
@@ -38,6 +41,7 @@ var (
 // ApplicationDecision is a reviewer's decision about applications to a community.
 type ApplicationDecision struct {
 	Community protocol.CommunityID
+	Name      string // of the community
 	Reports   []protocol.AnyID
 	By        protocol.UserID
 	At        protocol.Instant
@@ -85,6 +89,11 @@ func (db *DB) DecideApplications(ctx context.Context, lease Lease, d Application
 		}
 		return auditEachUser(ctx, tx, result.Users)
 	})
+	if err == nil && d.Member != nil {
+		for _, user := range result.Users {
+			db.QueueSecurityNotice(ctx, user, EmailApproved, d.Community.String()+" "+d.Name)
+		}
+	}
 	return result, err
 }
 

@@ -27,7 +27,7 @@ type Notice struct {
 	SentAt  protocol.Instant
 	Spans   []byte // JSON
 	Files   []protocol.Attachment
-	Extra   *protocol.MessageExtra // only for a message with stickers, and only what shows them
+	Extra   *protocol.MessageExtra // only if the spans describe it
 	Deleted bool                   // nobody is notified, because the message, its thread, its author or its channel was deleted
 
 	Community      protocol.CommunityID
@@ -58,7 +58,7 @@ func (n *Notice) notifiesOnlyLevelAll() bool {
 func selectNotice(from, hasLevelAll string) string {
 	return `
 		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id,
-			m.author_id, m.seq, m.sent_at, m.spans, ` + attachmentList + `, ` + stickersOnly + `,
+			m.author_id, m.seq, m.sent_at, m.spans, ` + attachmentList + `, ` + describedExtra + `,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
 				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
 			c.community_id, c.name, ` + nameOfThread + `, coalesce(` + isGated + `, false) AS is_gated,

@@ -40,17 +40,14 @@ func readNotificationsWhere(condition string) string {
 // nameOfThread is an SQL expression: the name of the thread or post that the message m is in or begins, or null.
 const nameOfThread = `(SELECT nullif(head.extra #>> '{thread,name}', '') FROM message head WHERE head.id = coalesce(m.parent_message_id, m.id))`
 
-// stickersOnly is an SQL expression: the part of the extra of the message m that shows its stickers, or null.
-const stickersOnly = `CASE WHEN m.extra -> 'stickers' IS NOT NULL
-	THEN json_build_object('stickers', m.extra -> 'stickers', 'fallbackSpans', m.extra -> 'fallbackSpans',
-		'forwarded', CASE WHEN m.extra -> 'forwarded' IS NOT NULL
-			THEN json_build_object('channelId', m.extra #> '{forwarded,channelId}') END) END`
+// describedExtra is an SQL expression: the extra of the message m if its text describes that in English, or null.
+const describedExtra = `CASE WHEN coalesce(m.extra -> 'fallbackSpans', m.extra -> 'announces') IS NOT NULL THEN m.extra END`
 
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
 // clients get them, with the text of the message if the user may still read it (conversationReadable).
 var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
-		m.id, m.spans, ` + attachmentList + `, ` + stickersOnly + `, m.channel_id, m.direct_message_group_id,
+		m.id, m.spans, ` + attachmentList + `, ` + describedExtra + `, m.channel_id, m.direct_message_group_id,
 		c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END, ` + nameOfThread + `
 	FROM listed n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 	LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL

@@ -79,6 +79,10 @@ var (
 		WHERE g.group_id = $1 AND g.user_id <> $2 AND coalesce(t.dm_notifications, true)
 			AND ` + acceptsPushes("g.user_id", "NULL::uuid", "NULL::uuid", "g.group_id") + `
 			AND NOT EXISTS (SELECT FROM user_block b WHERE b.blocker_id = g.user_id AND b.blocked_id = $2)`)
+
+	selectRecipients = query(`
+		SELECT ` + recipientColumns + ` FROM push_subscription s LEFT JOIN user_notification_settings t ON t.user_id = s.user_id
+		WHERE s.user_id = ANY ($1) AND ` + acceptsPushes("s.user_id", "NULL::uuid", "NULL::uuid", "NULL::uuid"))
 )
 
 // VAPID has the key pair by which the push services of browsers identify this instance (RFC 8292).
@@ -145,4 +149,9 @@ type Recipient struct {
 // CallRecipients lists the browsers that may be notified when a user starts a call in a direct message group.
 func (db *DB) CallRecipients(ctx context.Context, group protocol.GroupID, caller protocol.UserID) ([]Recipient, error) {
 	return listRows(ctx, db, "list recipients of a call", scanStruct[Recipient], selectCallRecipients, group, caller)
+}
+
+// Recipients lists the browsers of users, unless their availability is "do not disturb".
+func (db *DB) Recipients(ctx context.Context, users []protocol.UserID) ([]Recipient, error) {
+	return listRows(ctx, db, "list recipients of pushes", scanStruct[Recipient], selectRecipients, users)
 }

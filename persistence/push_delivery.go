@@ -36,7 +36,7 @@ var (
 		WITH readable AS (
 			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
 				a.username, coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name) AS display_name,
-				m.spans, n.created_at, m.id AS message_id
+				m.spans, ` + describedExtra + ` AS extra, ` + attachmentList + ` AS files, n.created_at, m.id AS message_id
 			FROM notification n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
@@ -57,8 +57,8 @@ var (
 	// subscriptions $2, and gives way to a later message.
 	selectAlertDeliveries = query(`
 		SELECT NULL::uuid, d.user_id, 'CHANNEL_MESSAGE', x.channel_id, NULL::uuid, x.community_id, x.name,
-			a.username, coalesce(` + nicknameOf("a.id", "x.community_id") + `, a.display_name), m.spans, m.sent_at, m.id,
-			` + recipientColumns + `
+			a.username, coalesce(` + nicknameOf("a.id", "x.community_id") + `, a.display_name), m.spans,
+			` + describedExtra + `, ` + attachmentList + `, m.sent_at, m.id, ` + recipientColumns + `
 		FROM message m
 		CROSS JOIN LATERAL (SELECT ` + channelTerms + ` FROM channel c WHERE c.id = m.channel_id AND c.deleted_at IS NULL
 			AND ` + isLiveCommunity("c.community_id") + ` AND ` + defaultLevelIn("c.community_id") + ` = 'all' OFFSET 0) AS x
@@ -101,6 +101,8 @@ type Delivery struct {
 	AuthorName        string  // username
 	AuthorDisplayName *string // or the nickname in the community
 	Spans             []byte  // JSON; nil if Message is nil
+	Extra             *protocol.MessageExtra
+	Files             []protocol.Attachment
 	At                protocol.Instant
 	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
 	Recipient

@@ -18,7 +18,7 @@ func savedContent(user, message string) string {
 				SELECT json_build_object('id', a.id, 'username', a.username, 'avatarUrl', a.avatar_file_id,
 					'displayName', coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name))
 				FROM ` + senderOf("m.author_id", "m.id") + ` AS a),
-			'sentAt', ` + iso("m.sent_at") + `, 'spans', m.spans, 'attachments', ` + attachmentList + `, 'extra', ` + stickersOnly + `,
+			'sentAt', ` + iso("m.sent_at") + `, 'spans', m.spans, 'attachments', ` + attachmentList + `, 'extra', ` + describedExtra + `,
 			'attachmentCount', (SELECT count(*) FROM message_attachment WHERE message_id = m.id))
 		FROM message m LEFT JOIN channel c ON c.id = m.channel_id
 		WHERE m.id = ` + message + ` AND m.deleted_at IS NULL AND ` + threadVisible + ` AND CASE

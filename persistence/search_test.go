@@ -331,7 +331,9 @@ func TestRebuildSegments(t *testing.T) {
 func TestSegmentsOfEarlierVersions(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
-	for version, fold := range []func(string) string{fulltext.FoldVersion0, fulltext.FoldVersion2, fulltext.FoldVersion2} {
+	for version, fold := range []func(string) string{
+		fulltext.FoldVersion0, fulltext.FoldVersion2, fulltext.FoldVersion2, fulltext.FoldVersion3,
+	} {
 		t.Run(fmt.Sprint(version), func(t *testing.T) {
 			t.Parallel()
 			checkSegmentsOfVersion(t, version, fold)

@@ -190,7 +190,7 @@ var openToApplicants = func() map[string]bool {
 		session.logout session.list session.revoke session.revokeOthers session.authorizeDesktop
 		session.reauthChallenge session.reauthenticate sso.startOwn sso.finishOwn sso.identities
 		account.factors account.password account.export account.delete account.erase
-		start.get user.profile appearance.get language.set`) {
+		start.get user.profile appearance.get language.set push.key push.subscribe push.unsubscribe`) {
 		names[name] = true
 	}
 	return names

@@ -60,6 +60,17 @@ type ExplainPermissions struct {
 	UserID UserID    `path:"userId" json:"userId" rule:"pathUUID"`
 }
 
+// ListOutsiders returns those of some members who can't read a channel, so that a mention there doesn't notify them.
+type ListOutsiders struct {
+	ID      ChannelID `path:"id" json:"id" rule:"pathUUID"`
+	UserIDs string    `query:"userIds" json:"userIds" rule:"string"` // up to 100, separated by commas
+}
+
+// Outsiders are members who can't read a channel.
+type Outsiders struct {
+	UserIDs []UserID `json:"userIds"`
+}
+
 // PermissionRule names a step of the rule that decides what a member may do in a channel.
 type PermissionRule string
 
@@ -111,5 +122,9 @@ var (
 	PermissionExplain = Define[ExplainPermissions, PermissionExplanation](Operation{
 		Name: "permission.explain", Method: "GET", Path: "/api/channels/{id}/permissions/member/{userId}",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+	})
+	PermissionOutsiders = Define[ListOutsiders, Outsiders](Operation{
+		Name: "permission.outsiders", Method: "GET", Path: "/api/channels/{id}/permissions/outsiders", Revision: 9,
+		Rate: RateBurst, Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionReadMember,
 	})
 )

@@ -308,6 +308,7 @@ type UserTyping struct {
 	UserID               UserID     `json:"userId"`
 	ChannelID            *ChannelID `json:"channelId,omitempty"`
 	DirectMessageGroupID *GroupID   `json:"directMessageGroupId,omitempty"`
+	ParentMessageID      *MessageID `json:"parentMessageId,omitempty"` // only in a thread: its first message
 	IsTyping             bool       `json:"isTyping"`
 	Sender               *Sender    `json:"sender,omitempty"` // only with IsTyping
 }

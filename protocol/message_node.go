@@ -29,6 +29,7 @@ type Typing struct {
 
 	Sent    bool           `json:"s,omitempty"` // the user has stopped by sending a message
 	Profile *SenderProfile `json:"p,omitempty"`
+	Thread  *MessageID     `json:"t,omitempty"`
 }
 
 // SeqGrant lets the edge read messages of a conversation from Postgres.

@@ -53,7 +53,7 @@ type NoticeMessage struct {
 	ChannelID            *ChannelID      `json:"channelId"`
 	DirectMessageGroupID *GroupID        `json:"directMessageGroupId"`
 	Attachments          []Attachment    `json:"attachments,omitempty"`
-	Extra                *MessageExtra   `json:"extra,omitempty"` // only for a message with stickers, and only what shows them
+	Extra                *MessageExtra   `json:"extra,omitempty"` // only if the spans describe it
 }
 
 // NoticeChannel says which community the channel of a notification belongs to.

@@ -28,7 +28,7 @@ type SavedContent struct {
 	Spans                []Span        `json:"spans"`
 	AttachmentCount      int           `json:"attachmentCount"`
 	Attachments          []Attachment  `json:"attachments,omitempty"`
-	Extra                *MessageExtra `json:"extra,omitempty"` // only for a message with stickers, and only what shows them
+	Extra                *MessageExtra `json:"extra,omitempty"` // only if the spans describe it
 }
 
 // Requests about the caller's saved messages. Saving and removing also dismiss the message's reminder from the inbox.

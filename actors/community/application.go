@@ -47,6 +47,7 @@ func (s *State) decideApplications(t turn.Turn, d persistence.ApplicationDecisio
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
 	d.Community, d.By, d.At = s.id, t.Caller.UserID, t.Now
+	d.Name = s.row.Name
 	d.Reason = protocol.CleanAuditReason(d.Reason)
 	return turn.AwaitResult(func(ctx context.Context) (persistence.DecidedApplications, error) {
 		return s.db.DecideApplications(ctx, t.Lease, d)

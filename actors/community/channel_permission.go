@@ -97,6 +97,20 @@ func (s *State) explainPermissions(t turn.Turn, req protocol.ExplainPermissions)
 	return turn.Outcome{Reply: &protocol.PermissionExplanation{ChannelID: c.ID, UserID: req.UserID, Decisions: decisions}}, nil
 }
 
+func (s *State) listOutsiders(t turn.Turn, req protocol.ListOutsiders) (turn.Outcome, error) {
+	c, exists := s.channelByID(req.ID)
+	if !exists || !t.Caller.Owner && !s.canRead(c, t.Caller.UserID) {
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	reply := &protocol.Outsiders{UserIDs: []protocol.UserID{}}
+	for _, user := range askedUsers(req.UserIDs) {
+		if s.roster.has(user) && !s.canRead(c, user) {
+			reply.UserIDs = append(reply.UserIDs, user)
+		}
+	}
+	return turn.Outcome{Reply: reply}, nil
+}
+
 func (s *State) communityPermissions(v viewer) *protocol.CommunityPermissions {
 	reply := &protocol.CommunityPermissions{
 		CommunityID: s.id, Actions: rules.CommunityActions(v.Member).Names(), Channels: []protocol.ChannelPermissions{},

@@ -96,6 +96,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.PermissionMineInChannel, (*State).getMyPermissions)
 	turn.On(k, protocol.PermissionOfRole, (*State).viewAsRole)
 	turn.On(k, protocol.PermissionExplain, (*State).explainPermissions)
+	turn.On(k, protocol.PermissionOutsiders, (*State).listOutsiders)
 
 	turn.On(k, protocol.MemberAdd, (*State).addMember, turn.Structural)
 	turn.On(k, protocol.MemberList, authorizeMemberRead[protocol.ListMembers])

@@ -24,13 +24,21 @@ func (s *State) listNicknames(_ turn.Turn, req protocol.ListNicknames) (turn.Out
 		}
 		return turn.Outcome{Reply: reply}, nil
 	}
-	asked := strings.SplitN(req.UserIDs, ",", protocol.MaxAskedNicknames+1)
-	for _, text := range asked[:min(len(asked), protocol.MaxAskedNicknames)] {
-		if user, err := protocol.ParseID[protocol.UserID](text); err == nil {
-			add(user)
-		}
+	for _, user := range askedUsers(req.UserIDs) {
+		add(user)
 	}
 	return turn.Outcome{Reply: reply}, nil
+}
+
+// askedUsers parses the first IDs of a comma-separated list, and skips invalid ones.
+func askedUsers(list string) (users []protocol.UserID) {
+	asked := strings.SplitN(list, ",", protocol.MaxAskedNicknames+1)
+	for _, text := range asked[:min(len(asked), protocol.MaxAskedNicknames)] {
+		if user, err := protocol.ParseID[protocol.UserID](text); err == nil {
+			users = append(users, user)
+		}
+	}
+	return users
 }
 
 func (s *State) setOwnNickname(t turn.Turn, req protocol.SetOwnNickname) (turn.Outcome, error) {

@@ -14,6 +14,7 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 	var m struct {
 		Channel *string `json:"channelId"`
 		Group   *string `json:"directMessageGroupId"`
+		Thread  string  `json:"parentMessageId"`
 		Sent    any     `json:"sent"`
 	}
 	if active { // clients stop by a timer
@@ -31,6 +32,9 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 	}
 	if id, err := protocol.ParseID[protocol.AnyID](*idText); err == nil {
 		typing := protocol.Typing{Active: active, Sent: !active && m.Sent == true}
+		if thread, err := protocol.ParseID[protocol.MessageID](m.Thread); err == nil {
+			typing.Thread = &thread
+		}
 		if active && c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision { // otherwise the name may be old
 			typing.Profile = c.caller.Profile
 		}

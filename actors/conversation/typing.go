@@ -58,7 +58,8 @@ func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, er
 	}
 	s.typing[m.User] = typingState{m.Active, t.Now}
 	event := protocol.EventUserTyping.With(protocol.UserTyping{
-		UserID: m.User, ChannelID: s.channel, DirectMessageGroupID: s.group, IsTyping: m.Active, Sender: s.describeSender(t.Caller),
+		UserID: m.User, ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: m.Thread,
+		IsTyping: m.Active, Sender: s.describeSender(t.Caller),
 	}).To(s.topic())
 	event.Except, event.Implied = m.Conn, m.Sent
 	return turn.Outcome{Events: []protocol.Event{event}}, nil

@@ -220,7 +220,7 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	s.noticeService.Store(notice.Start(notice.Config{Node: s.node, DB: s.db, Log: s.log}))
+	s.noticeService.Store(notice.Start(notice.Config{Node: s.node, DB: s.db, Log: s.log, OnEvents: s.push.Decisions}))
 	return s.followEmailSettings(ctx)
 }
 

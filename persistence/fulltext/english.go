@@ -1,6 +1,10 @@
 package fulltext
 
-import "strings"
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
 
 // stopWords are frequent English words, and the letters after the apostrophe of words such as "it's" and "don't". A
 // query ignores them if it has other words.
@@ -67,6 +71,53 @@ func (s stem) isIn(text string) bool {
 	for r := range runsOf(text) {
 		rest, ok := strings.CutPrefix(r.text, s.text)
 		if ok && (!s.endsWithY || strings.HasPrefix(rest, "y") || strings.HasPrefix(rest, "ie")) {
+			return true
+		}
+	}
+	return false
+}
+
+// shortForms are the forms of an English word whose stem has three letters. Too many other words begin with those, so only
+// whole words count.
+type shortForms struct {
+	root    string
+	endings []string
+}
+
+var (
+	shortWord = regexp.MustCompile(`^([a-z]{3})([bdgmnprt]?)(s|d|e|es|ed|ing)$`)
+	// closedSyllable matches a root that doubles its last letter before an ending, unless a silent e follows: hopping, hoping.
+	closedSyllable = regexp.MustCompile(`[^aeiou][aeiou][^aeiouwxy]$`)
+	onlyLooksShort = setOf(`news this thus does lens seed feed heed weed teed hers ours`)
+)
+
+func shortFormsOf(word string) shortForms {
+	parts := shortWord.FindStringSubmatch(word)
+	if parts == nil || onlyLooksShort[word] || !strings.ContainsAny(parts[1], "aeiouy") {
+		return shortForms{}
+	}
+	root, last, doubled, ending := parts[1], parts[1][2:], parts[2], parts[3]
+	switch isClosed := closedSyllable.MatchString(root); {
+	case isClosed && (doubled == "" && ending == "s" || doubled == last && (ending == "ed" || ending == "ing")):
+		return shortForms{root, []string{"", "s", last + "ed", last + "ing"}} // bugs, running
+	case doubled != "", ending == "d" && last != "e":
+		return shortForms{}
+	case isClosed:
+		return shortForms{root, []string{"e", "es", "ed", "ing"}} // vote, saved
+	case last == "e":
+		return shortForms{root, []string{"", "s", "d", "ing"}} // used, sees
+	case ending == "e":
+		return shortForms{root, []string{"es", "ed", "ing"}} // edge
+	}
+	return shortForms{root, []string{"", "e", "s", "es", "ed", "ing"}} // asked, fixes
+}
+
+func (f shortForms) isIn(text string) bool {
+	if f.root == "" || !strings.Contains(text, f.root) {
+		return false
+	}
+	for r := range runsOf(text) {
+		if ending, ok := strings.CutPrefix(r.text, f.root); ok && slices.Contains(f.endings, ending) {
 			return true
 		}
 	}

@@ -13,13 +13,23 @@ import (
 
 // Fold normalises a text for searching. It removes differences that users do not type or do not see: case, accents,
 // strokes such as that of ł, full-width forms such as Ａ, vowel signs of Arabic and Hebrew, invisible characters, and
-// variants of a letter such as katakana and hiragana.
+// variants of a letter such as katakana and hiragana, or of a digit.
 func Fold(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
 	}
-	return withoutVariants(FoldVersion2(s))
+	return strings.Map(asciiDigit, FoldVersion3(s))
 }
+
+func asciiDigit(r rune) rune {
+	if r >= '٠' && r <= '٩' || r >= '۰' && r <= '۹' { // Arabic, Persian
+		return '0' + r%16
+	}
+	return r
+}
+
+// FoldVersion3 is what Fold was in version 3 of the index: it keeps digits.
+func FoldVersion3(s string) string { return withoutVariants(FoldVersion2(s)) }
 
 func withoutVariants(s string) string {
 	return strings.Map(func(r rune) rune {

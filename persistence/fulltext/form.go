@@ -10,6 +10,7 @@ import (
 const (
 	minRoot         = 3 // a shorter root has no term
 	minLatinRoot    = 4 // five languages share the script, so three letters would fit too many words
+	maxShortWord    = 5 // but a word this short can have a root of three
 	minDistinctStem = 5 // a shorter Latin stem needs a sign of its language
 	maxStemmedWord  = 40
 )
@@ -71,6 +72,9 @@ func (l *language) rootOf(word, stem string) string {
 		if rest, found := strings.CutSuffix(word, ending); found {
 			return word[:min(shared, len(rest))]
 		}
+	}
+	if len(word) <= maxShortWord { // Tage, meses
+		return word[:max(shared, minRoot)]
 	}
 	return word[:max(shared, minLatinRoot)]
 }

@@ -32,12 +32,17 @@ func TestFormsFindEachOther(t *testing.T) {
 			"configuração configurações configuracao configurar", "mensagem mensagens", "Nachricht Nachrichten",
 			"الإعدادات إعدادات", "البطولة بطولة", "الوظيفة وظيفة", "الكرة كرة", "سيارة سيارات السيارات", "والكتاب كتاب",
 			"فاطمه فاطمة", "علی علي على", "کتاب كتاب", "محمد محـــمد", "げーむ ゲーム ｹﾞｰﾑ",
+			"bug bugs bugged", "save saved saves saving", "vote votes voted voting", "run runs running", "fix fixes fixed fixing",
+			"use uses used", "ask asks asked", "12345 ١٢٣٤٥ ۱۲۳۴۵ １２３４５", "дом дома домом",
 		},
 		"tô vendo as": {"configuração configurações", "imagem imagens"},
-		"und":         {"Haus Häuser Häusern", "spielen spiele Spiel", "Einstellung Einstellungen", "schnell schnellen schnelles"},
-		"les":         {"journal journaux", "installer installé installées installez", "premier première", "heureux heureuse"},
-		"uma":         {"botão botões", "opção opções", "canal canais", "jogador jogadores", "falar falando falamos"},
-		"los":         {"canción canciones", "configuración configuraciones", "hablar hablamos hablando", "bonito bonitas"},
+		"und":         {"Haus Häuser Häusern", "spielen spiele Spiel", "Einstellung Einstellungen", "schnell schnellen schnelles", "Tag Tage Tagen"},
+		"les": {
+			"journal journaux", "installer installé installées installez", "premier première", "heureux heureuse",
+			"jeu jeux", "ami amis l'ami d’amis", "eau l'eau", "installation l'installation",
+		},
+		"uma": {"botão botões", "opção opções", "canal canais", "jogador jogadores", "falar falando falamos"},
+		"los": {"canción canciones", "configuración configuraciones", "hablar hablamos hablando", "bonito bonitas", "mes meses", "día días"},
 	} {
 		for _, row := range rows {
 			for query := range strings.FieldsSeq(row) {
@@ -58,6 +63,7 @@ func TestOtherWordsAreNoForms(t *testing.T) {
 		`"ошибка"`: "ошибку", `"configuração"`: "configurações", `"الكتاب"`: "كتاب",
 		"столы": "столица", "карта": "картина", "المدرسة": "مدريد", "パン": "ハン", "canciones": "la cancha",
 		"corner": "corn", "former": "nice form", "container": "it may contain the key", "poster": "I post a lot", "pasta": "in the past",
+		"note": "not now", "cars": "I care", "caring": "my car", "hoping": "hopping", "news": "new", "seed": "see", "bugs": "bugle",
 	} {
 		if isFound(query, text) {
 			t.Errorf("%q finds %q", query, text)

@@ -55,7 +55,7 @@ var languages = []language{
 	},
 	{
 		script: unicode.Latin, stemmer: french.Stem, changingEnds: []string{"l", "x"},
-		respellings: []respelling{respell("ee(s?)", "ée$1"), respell("iere(s?)", "ière$1")},
+		respellings: []respelling{respell("ee(s?)", "ée$1"), respell("iere(s?)", "ière$1"), respell("^(.eu)x", "$1")},
 		frequentWords: setOf(`le la les l un une des de du et ou est sont pas ne je j tu il elle nous vous ils que qui dans avec sur ce
 			cette ces mon mes au aux en`),
 	},

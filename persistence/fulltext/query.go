@@ -2,6 +2,7 @@ package fulltext
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -35,8 +36,12 @@ type word struct {
 	kind charKind
 	stem stem // the beginning that all forms of an English word share, such as "walk" for "walking"; may be zero
 
+	short shortForms  // in English, if the stem has only three letters
 	forms []wordForms // in other languages
 }
+
+// elision matches a French article or pronoun that is attached to a word, as in "l'ami", between what stands around it.
+var elision = regexp.MustCompile(`(^|[^\pL'’])(?:[cdjlmnst]|(?:jus|lors|puis)?qu)['’](\pL)`)
 
 // Parse parses a query. Text between quotation marks is a phrase.
 func Parse(text string) Query { return ParseForVersion(text, Version) }
@@ -49,13 +54,17 @@ func ParseForVersion(text string, version int) Query {
 		fold = FoldVersion0
 	case 1, 2:
 		fold = FoldVersion2
+	case 3:
+		fold = FoldVersion3
 	}
 	var q Query
 	hasAccents := strings.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(unicode.Latin, r) })
 	outsidePhrases := q.takePhrases(fold(text)) // fills q.phrases
-	for _, r := range runsWithDots(outsidePhrases) {
+	for _, r := range runsWithDots(elision.ReplaceAllString(outsidePhrases, "$1$2")) {
 		if len(q.words) < maxWords && !slices.ContainsFunc(q.words, func(w word) bool { return w.text == r.text }) {
-			q.words = append(q.words, word{text: r.text, kind: r.kind, stem: stemOf(r.text), forms: formsOf(Fold(r.text), hasAccents)})
+			q.words = append(q.words, word{
+				text: r.text, kind: r.kind, stem: stemOf(r.text), short: shortFormsOf(r.text), forms: formsOf(Fold(r.text), hasAccents),
+			})
 		}
 	}
 	withoutStopWords := slices.DeleteFunc(slices.Clone(q.words), func(w word) bool { return stopWords[w.text] })
@@ -125,7 +134,7 @@ func (w word) terms() (required, ifWhole []Term) {
 
 // root returns the part of the word that its forms in all languages have. If there are several roots, they all begin the word.
 func (w word) root() string {
-	shortest := cmp.Or(w.stem.text, w.text)
+	shortest := cmp.Or(w.short.root, w.stem.text, w.text)
 	for _, f := range w.forms {
 		if len(f.root) < len(shortest) {
 			shortest = f.root
@@ -202,7 +211,8 @@ func (q Query) Match(folded string) Match {
 
 func (w word) match(text string) Match {
 	match := w.find(text)
-	if match == NoMatch && (w.stem.isIn(text) || slices.ContainsFunc(w.forms, func(f wordForms) bool { return f.isIn(text) })) {
+	hasForm := func(f wordForms) bool { return f.isIn(text) }
+	if match == NoMatch && (w.stem.isIn(text) || w.short.isIn(text) || slices.ContainsFunc(w.forms, hasForm)) {
 		return PartMatch
 	}
 	return match

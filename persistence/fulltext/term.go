@@ -55,5 +55,6 @@ func AppendTerms(list []Term, folded string) []Term {
 }
 
 // Version is the version of the index. Raise it when a message gets other terms: segments of lower versions are then
-// built again. Segments of version 1 lack the names of files, and those of version 2 tell variants of letters apart.
-const Version = 3
+// built again. Segments of version 1 lack the names of files, those of version 2 tell variants of letters apart, and those of
+// version 3 variants of digits.
+const Version = 4

@@ -22,6 +22,18 @@ func (w Email) AddressRemovedSubject() string {
 	return w.l.text("email.addressRemoved.subject")
 }
 
+func (w Email) ApprovedAdvice(user string) string {
+	return w.l.text("email.approved.advice", "user", user)
+}
+
+func (w Email) ApprovedBody(community string, server string) string {
+	return w.l.text("email.approved.body", "community", community, "server", server)
+}
+
+func (w Email) ApprovedSubject() string {
+	return w.l.text("email.approved.subject")
+}
+
 func (w Email) AuthenticatorAddedBody(user string) string {
 	return w.l.text("email.authenticatorAdded.body", "user", user)
 }
@@ -714,12 +726,52 @@ type Push struct{ l *Language }
 
 func (l *Language) Push() Push { return Push{l} }
 
+func (w Push) ApplicationApproved() string {
+	return w.l.text("push.application.approved")
+}
+
+func (w Push) ApplicationDeclined() string {
+	return w.l.text("push.application.declined")
+}
+
 func (w Push) CallBody() string {
 	return w.l.text("push.call.body")
 }
 
 func (w Push) CallTitle(name string) string {
 	return w.l.text("push.call.title", "name", name)
+}
+
+func (w Push) ContentFile() string {
+	return w.l.text("push.content.file")
+}
+
+func (w Push) ContentForwarded() string {
+	return w.l.text("push.content.forwarded")
+}
+
+func (w Push) ContentImage() string {
+	return w.l.text("push.content.image")
+}
+
+func (w Push) ContentMemo() string {
+	return w.l.text("push.content.memo")
+}
+
+func (w Push) ContentPoll() string {
+	return w.l.text("push.content.poll")
+}
+
+func (w Push) ContentPollEnded() string {
+	return w.l.text("push.content.pollEnded")
+}
+
+func (w Push) ContentSticker(name string) string {
+	return w.l.text("push.content.sticker", "name", name)
+}
+
+func (w Push) ContentVideo() string {
+	return w.l.text("push.content.video")
 }
 
 func (w Push) EventCanceled() string {

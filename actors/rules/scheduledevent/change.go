@@ -2,6 +2,7 @@ package scheduledevent
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -146,7 +147,7 @@ func actual(e *protocol.ScheduledEvent, originalStart protocol.Instant) (protoco
 	return planned(e.Schedule, originalStart)
 }
 
-// SetOccurrence moves, cancels or restores one date of an open event.
+// SetOccurrence moves, cancels or restores one date of an open event. Canceling its only remaining date cancels the event.
 func SetOccurrence(e protocol.ScheduledEvent, req protocol.SetOccurrence, now protocol.Instant) (protocol.ScheduledEvent, error) {
 	old, ok := actual(&e, req.OriginalStart)
 	if !ok || e.Schedule.Repeat == nil || old.StartsAt <= now && old.OriginalStart != e.Current.OriginalStart {
@@ -160,6 +161,7 @@ func SetOccurrence(e protocol.ScheduledEvent, req protocol.SetOccurrence, now pr
 	if o.StartsAt <= now && o.StartsAt != old.StartsAt {
 		return e, errInPast
 	}
+	before := e
 	e.Exceptions = otherExceptions(&e, req.OriginalStart)
 	if !reflect.DeepEqual(o, original) {
 		if len(e.Exceptions) >= protocol.MaxEventExceptions {
@@ -168,7 +170,10 @@ func SetOccurrence(e protocol.ScheduledEvent, req protocol.SetOccurrence, now pr
 		e.Exceptions = append(e.Exceptions, o)
 		slices.SortFunc(e.Exceptions, func(a, b protocol.Occurrence) int { return cmp.Compare(a.OriginalStart, b.OriginalStart) })
 	}
-	err = updateCurrent(&e, now)
+	if err = updateCurrent(&e, now); req.IsCanceled && errors.Is(err, errInPast) { // no date remains
+		before.Status = protocol.StatusCanceled
+		return before, nil
+	}
 	return e, err
 }
 

@@ -243,3 +243,14 @@ func TestExceptionsAreLimitedAndExpire(t *testing.T) {
 		t.Errorf("%d past exceptions are left", len(e.Exceptions))
 	}
 }
+
+func TestSkippingTheOnlyDateCancels(t *testing.T) {
+	e := newEvent(t, nil, &protocol.Repeat{Frequency: "daily", LastDate: "2030-03-30"})
+	for _, want := range []string{protocol.StatusScheduled, protocol.StatusCanceled} {
+		var err error
+		req := protocol.SetOccurrence{OriginalStart: e.Current.OriginalStart, IsCanceled: true}
+		if e, err = scheduledevent.SetOccurrence(e, req, at("03-01T12:00")); err != nil || e.Status != want {
+			t.Fatalf("got %s, %v; want %s", e.Status, err, want)
+		}
+	}
+}

@@ -52,6 +52,9 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = e.Detail
 	case persistence.EmailSummary, persistence.EmailDataLoss:
 		path = "/inbox"
+	case persistence.EmailApproved:
+		community, _, _ := strings.Cut(e.Detail, " ")
+		path = "/c/" + community
 	case persistence.EmailOwnerLost:
 		path = "/instance/communities"
 	case persistence.EmailLowDisk:

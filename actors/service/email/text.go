@@ -34,6 +34,9 @@ func wordingOf(e *persistence.Email, language *locales.Language, server string) 
 			words.CommunityDeletedSubject(), words.CommunityDeletedBody(detail, server),
 			words.CommunityDeletedButton(), words.CommunityDeletedAdvice(user),
 		}
+	case persistence.EmailApproved:
+		_, community, _ := strings.Cut(detail, " ")
+		return &wording{words.ApprovedSubject(), words.ApprovedBody(community, server), words.CommunityDeletedButton(), words.ApprovedAdvice(user)}
 	case persistence.EmailOwnerLost:
 		return &wording{
 			words.OwnerLostSubject(), words.OwnerLostBody(detail, server),

@@ -28,6 +28,8 @@ type Config struct {
 	Node *cluster.Node
 	DB   *persistence.DB
 	Log  *slog.Logger // nil: no logs
+
+	OnEvents func([]persistence.NotificationEvent) // gets the events that the node sends, and must not block; may be nil
 }
 
 // Service creates notifications, and sends their events. Use Start to create one.

@@ -75,6 +75,9 @@ func (s *Service) dropEventsIfAlone() {
 // sendEvents sends events to the relays of their users and waits until they have arrived, so that the next sender cannot
 // overtake them. It returns about how many notifications they concern.
 func (s *Service) sendEvents(ctx context.Context, list []persistence.NotificationEvent) int {
+	if s.cfg.OnEvents != nil {
+		s.cfg.OnEvents(list)
+	}
 	var allUsers []cluster.Key
 	publish := func(users []cluster.Key, msg any) {
 		s.cfg.Node.Publish(users, relayName, msg)

@@ -22,18 +22,7 @@ const (
 // Ring notifies the members of a direct message group that a call has started. It returns immediately and sends in the
 // background. It stores nothing and does not retry, because a call rings only briefly.
 func (s *Sender) Ring(call protocol.CallStarted) {
-	started := s.ringing.TryGo(func() error {
-		defer panics.Log(s.cfg.Log, "find the recipients of a call")
-		ctx, cancel := context.WithTimeout(context.Background(), protocol.RingTime)
-		defer cancel()
-		if err := s.ring(ctx, call); err != nil {
-			s.cfg.Log.Info("some users did not get a push notification about a call", "error", err)
-		}
-		return nil
-	})
-	if !started {
-		s.cfg.Log.Warn("too many calls are starting at once; one of them gets no push notifications")
-	}
+	s.sendInBackground(&s.ringing, "a call", protocol.RingTime, func(ctx context.Context) error { return s.ring(ctx, call) })
 }
 
 // ring sends the pushes for a call, and returns the first error. It skips active users, whose clients ring anyway.

@@ -13,7 +13,6 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/locales"
-	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
 // Limits in characters. With them a payload fits into one push message, even if JSON escapes every character as six bytes.
@@ -52,7 +51,7 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	author := nameOf(words, delivery.AuthorName, delivery.AuthorDisplayName)
 	var spans []protocol.Span
 	_ = json.Unmarshal(delivery.Spans, &spans) // fails if the notification has no message; then it has no text
-	text := textOf(spans)
+	text := describe(words, spans, delivery.Extra, delivery.Files)
 	var body string
 	title := words.NotificationTitle()
 	if delivery.ChannelName != nil {
@@ -109,13 +108,4 @@ func bodyWithoutText(words locales.Push, noticeType, author string) string {
 		return words.Replied(author)
 	}
 	return ""
-}
-
-// textOf returns the text of a message in one line, without marks and spoilers, cut after maxText characters.
-func textOf(spans []protocol.Span) string {
-	text := markdown.Line(protocol.ParseSpans(spans))
-	if start := protocol.Truncate(text, maxText); start != text {
-		return start + "..." // as Semaphore Chat does
-	}
-	return text
 }

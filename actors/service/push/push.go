@@ -67,7 +67,7 @@ type Sender struct {
 	limits  *deliveryLimits
 	ringing errgroup.Group // the goroutines of Ring
 
-	reporting errgroup.Group                   // the goroutines of Report
+	reporting errgroup.Group                   // the goroutines of Report and Decisions
 	reported  *expirable.LRU[string, struct{}] // see reportPause
 
 	// The refusals that were logged in the last hour. A key is the host of the push service and the HTTP status.
@@ -208,6 +208,22 @@ func (s *Sender) deliver(ctx context.Context, delivery *persistence.Delivery) er
 	defer release()
 	_, err = s.send(ctx, &delivery.Subscription, payloadOf(delivery))
 	return err
+}
+
+// sendInBackground runs send in a group of goroutines, unless that is full.
+func (s *Sender) sendInBackground(group *errgroup.Group, about string, timeout time.Duration, send func(context.Context) error) {
+	started := group.TryGo(func() error {
+		defer panics.Log(s.cfg.Log, "send the pushes about "+about)
+		ctx, cancel := context.WithTimeout(context.Background(), timeout)
+		defer cancel()
+		if err := send(ctx); err != nil {
+			s.cfg.Log.Info("some users did not get a push notification", "about", about, "error", err)
+		}
+		return nil
+	})
+	if !started {
+		s.cfg.Log.Warn("too many push notifications are due at once, so some are not sent", "about", about)
+	}
 }
 
 // doNotDisturb reports whether the user's do-not-disturb setting applies now. Its hours are in the user's time zone, or

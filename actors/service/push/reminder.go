@@ -84,6 +84,7 @@ func reminderPayload(words locales.Push, r protocol.Reminder) payload {
 	data["messageId"], data["directMessageGroupId"] = r.ID, m.DirectMessageGroupID
 	author := protocol.ValueOr(m.Author, protocol.Author{})
 	p.Title = words.ReminderTitle()
-	p.Body = words.Message(nameOf(words, author.Username, author.DisplayName), cmp.Or(textOf(m.Spans), words.ReminderSavedMessage()))
+	text := cmp.Or(describe(words, m.Spans, m.Extra, m.Attachments), words.ReminderSavedMessage())
+	p.Body = words.Message(nameOf(words, author.Username, author.DisplayName), text)
 	return p
 }

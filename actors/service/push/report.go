@@ -23,18 +23,7 @@ const (
 
 // Report notifies the reviewers of a queue that it has a new entry. Like Ring, it returns immediately and does not retry.
 func (s *Sender) Report(a persistence.ReportAudience) {
-	started := s.reporting.TryGo(func() error {
-		defer panics.Log(s.cfg.Log, "find the recipients of a report")
-		ctx, cancel := context.WithTimeout(context.Background(), reportTimeout)
-		defer cancel()
-		if err := s.report(ctx, a); err != nil {
-			s.cfg.Log.Info("some moderators did not get a push notification about a report", "error", err)
-		}
-		return nil
-	})
-	if !started {
-		s.cfg.Log.Warn("too many reports are arriving at once; one of them gets no push notifications")
-	}
+	s.sendInBackground(&s.reporting, "a report", reportTimeout, func(ctx context.Context) error { return s.report(ctx, a) })
 }
 
 func (s *Sender) report(ctx context.Context, a persistence.ReportAudience) error {

@@ -183,6 +183,7 @@ async function request<T>(method: string, path: string, accessToken?: string, bo
 /** The path of what a notification is about. */
 function pathOf({ type, communityId, channelId, directMessageGroupId, messageId, eventId }: Push["data"]): string {
   if (type === "REPORT") return communityId ? `/c/${communityId}/settings/reports` : "/instance/reports";
+  if (type === "APPLICATION" && communityId) return `/c/${communityId}`;
   if (eventId) return `/c/${communityId}/events/${eventId}`;
   const message = messageId ? `/${messageId}` : "";
   if (communityId && channelId) return `/c/${communityId}/${channelId}${message}`;

@@ -134,3 +134,9 @@ func (p *BasicPerson) perform(device string, actions []object) {
 	p.t.Helper()
 	p.driver.perform(object{"type": device, "id": device, "actions": actions})
 }
+
+// Leave goes to an empty page, so that no page of the server is open.
+func (p *BasicPerson) Leave() {
+	p.t.Helper()
+	p.driver.navigate("about:blank")
+}

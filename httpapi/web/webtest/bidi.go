@@ -20,7 +20,7 @@ type bidi struct {
 // NewFirefoxVisitor starts Firefox for a new user. The test fails if the browser reports an error.
 func (s *Server) NewFirefoxVisitor(t testing.TB) *BasicPerson {
 	t.Helper()
-	socket, response, err := new(websocket.Dialer).DialContext(t.Context(), startFirefox(t)+"/session", nil)
+	socket, response, err := new(websocket.Dialer).DialContext(t.Context(), startFirefox(t, s.pushPreferences)+"/session", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

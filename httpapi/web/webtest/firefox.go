@@ -24,11 +24,11 @@ import (
 var firefoxPreferences string
 
 // startFirefox starts Firefox with a new profile, and returns the URL of its WebDriver BiDi server.
-func startFirefox(t testing.TB) string {
+func startFirefox(t testing.TB, morePreferences string) string {
 	t.Helper()
 	program := testenv.Program(t, "firefox-esr", "firefox")
 	home := t.TempDir()
-	if err := os.WriteFile(filepath.Join(home, "user.js"), []byte(firefoxPreferences+refusingProxy(t)), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(home, "user.js"), []byte(firefoxPreferences+refusingProxy(t)+morePreferences), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	cmd := exec.CommandContext(context.Background(), program,

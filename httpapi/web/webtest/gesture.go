@@ -28,6 +28,13 @@ func (p *Person) RightClick(control string) {
 	callDevTools(p, input.DispatchMouseEvent, event)
 }
 
+// PointAt moves the mouse to a control.
+func (p *Person) PointAt(control string) {
+	p.t.Helper()
+	at := p.centerOf(control)
+	callDevTools(p, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: "mouseMoved", X: at.X, Y: at.Y})
+}
+
 // PressMenuKey focuses a control and presses the keyboard's menu key.
 func (p *Person) PressMenuKey(control string) {
 	p.t.Helper()

@@ -35,6 +35,9 @@ type Server struct {
 	browser  func(testing.TB) context.Context // returns the shared browser in which each Person gets a window
 	log      serverLog
 
+	env             []string // besides that of the test
+	pushPreferences string   // with which Firefox uses the test's push service
+
 	process     *os.Process   // nil while the server is down
 	ended       chan struct{} // closed when the process has ended and its log is complete
 	setupTokens chan string   // receives the token of the setup link that the process prints
@@ -65,9 +68,16 @@ var callSlots = make(chan struct{}, runtime.NumCPU())
 // Call it only once in a test.
 func StartWithCalls(t testing.TB, args ...string) *Server {
 	t.Helper()
+	s := newServerWithCalls(t, args)
+	s.Launch(t)
+	return s
+}
+
+func newServerWithCalls(t testing.TB, args []string) *Server {
+	t.Helper()
 	callSlots <- struct{}{}
 	t.Cleanup(func() { <-callSlots })
-	s := Start(t, append([]string{"--voice", "on", "--media-address", "127.0.0.1"}, args...)...)
+	s := newServer(t, pgtest.URL(t), append([]string{"--voice", "on", "--media-address", "127.0.0.1"}, args...))
 	s.browser = fullBrowser // calls need the full Chromium; the default is its lighter variant, the headless shell
 	return s
 }
@@ -128,6 +138,7 @@ func (s *Server) Launch(t testing.TB) {
 	t.Helper()
 	cmd := exec.CommandContext(context.Background(), s.binary, s.args...)
 	cmd.Env = append(os.Environ(), "LIVEKIT_URL=") // ignore an external media server that the environment names
+	cmd.Env = append(cmd.Env, s.env...)
 	output, err := cmd.StderrPipe()
 	if err != nil {
 		t.Fatal(err)

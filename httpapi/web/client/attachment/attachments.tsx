@@ -48,8 +48,10 @@ export const retryDelay = 3000;
 function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (error: Event) => void }) {
   const [only] = files.length === 1 ? files : [];
   const shown = files.filter((file) => !isCovered(file));
+  const upright = files.filter(({ width, height }) => (height ?? 0) > (width ?? 0));
+  const cells = { "--cell": 2 * upright.length > files.length ? (files.length === 2 ? 3 / 4 : 1) : 3 / 2 };
   return (
-    <div class={only ? css.single : css.grid} style={only && sizeStyles(only, 3 / 2)}>
+    <div class={only ? css.single : css.grid} style={only ? sizeStyles(only, 3 / 2) : cells}>
       {files.map((file) =>
         isCovered(file) ? (
           <Cover key={file.id} file={file} />

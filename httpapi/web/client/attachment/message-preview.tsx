@@ -41,22 +41,11 @@ export function shownFilesOf(message: Previewed): ShownFile[] {
   return (needsCover(sent, () => loadedRows(conversationOf(message))) ? withCover(sent) : sent).attachments;
 }
 
-/** Removes the lines in which the server names the stickers for older clients. The rest of its description stays. */
-function withoutStickerNames(spans: Message["spans"], extra: Message["extra"]) {
-  if (!extra?.stickers) return spans;
-  const lines = extra.stickers.map(({ name }) => (name ? `Sticker: ${name}` : "Sticker"));
-  return spans.flatMap((span, i) => {
-    if (i < spans.length - (extra.fallbackSpans ?? 0)) return span;
-    const rest = (span.text ?? "").split("\n").filter((line) => !lines.includes(line));
-    return rest.some(Boolean) ? { ...span, text: rest.join("\n") } : [];
-  });
-}
-
 /** The text and the files of a message in a list. It hides what the conversation hides. */
 export function MessagePreview({ message, communityId, words = [], isWhole }: Props) {
   if (isFolded(message)) return <i class={css.excerpt}>{text.reply.originalBlocked}</i>;
   const stickers = message.extra?.stickers;
-  const spans = withoutStickerNames(shownSpans({ editedAt: null, ...message }), message.extra);
+  const spans = shownSpans({ ...message, extra: { ...message.extra, stickers: [] } });
   const files = shownFilesOf(message).filter((file) => !stickers?.some(({ fileId }) => fileId === file.id));
   const media = files.filter(isMedia);
   const found = files.find((file) => placesOf(shownNameOf(file), words).length > 0);

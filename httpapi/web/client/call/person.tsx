@@ -1,6 +1,5 @@
 import { ArrowRightLeft, EyeOff, Hand, HeadphoneOff, Mic, MicOff, PhoneOff, UserRound, Users, Volume2 } from "lucide";
-import { useState } from "preact/hooks";
-import { Menu, MenuItem } from "../parts/menu";
+import { Menu, MenuItem, Submenu } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { setStreamVolume, setVolume, streamVolumeOf, volumeOf } from "../state/call-preference";
@@ -31,29 +30,12 @@ interface Props {
 
 /** The menu for a person in a call: their volume, their profile, and moderation. */
 export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }: Props) {
-  const [isMoving, setMoving] = useState(false);
   const name = nameIn(channel?.communityId, user);
   const isHeard = user.id !== me.value?.id && (!channel || channel.id === call.value?.where.id);
   const finish = (request: Promise<unknown>) => {
     request.catch(toastFailure);
     onClose();
   };
-  if (channel && isMoving)
-    return (
-      <Menu key="move" anchor={anchor} label={text.call.moveTo} titled onClose={onClose}>
-        {destinationsFrom(channel).map((to) => (
-          <MenuItem
-            key={to.id}
-            icon={Volume2}
-            onClick={() =>
-              finish(command("voice.move", { communityId: to.communityId, userId: user.id, channelId: to.id }))
-            }
-          >
-            {distinctName(to)}
-          </MenuItem>
-        ))}
-      </Menu>
-    );
   return (
     <Menu anchor={anchor} label={name} titled onClose={onClose}>
       {isHeard && <Volumes userId={user.id} name={name} />}
@@ -79,9 +61,7 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
         {text.call.profile}
       </MenuItem>
       <hr />
-      {channel && (
-        <ModerationItems channel={channel} userId={user.id} onRequest={finish} onMove={() => setMoving(true)} />
-      )}
+      {channel && <ModerationItems channel={channel} userId={user.id} onRequest={finish} />}
     </Menu>
   );
 }
@@ -118,10 +98,9 @@ interface ItemsProps {
   channel: ChannelRef;
   userId: string;
   onRequest: (request: Promise<unknown>) => void;
-  onMove: () => void;
 }
 
-function ModerationItems({ channel, userId, onRequest, onMove }: ItemsProps) {
+function ModerationItems({ channel, userId, onRequest }: ItemsProps) {
   const { id: channelId, communityId } = channel;
   const person = peopleInCall({ kind: "channel", id: channelId }).find(({ id }) => id === userId);
   if (!person) return null;
@@ -153,9 +132,17 @@ function ModerationItems({ channel, userId, onRequest, onMove }: ItemsProps) {
         </MenuItem>
       )}
       {mayMove && destinationsFrom(channel).length > 0 && (
-        <MenuItem icon={ArrowRightLeft} opensMenu onClick={onMove}>
-          {text.call.moveTo}
-        </MenuItem>
+        <Submenu icon={ArrowRightLeft} label={text.call.moveTo}>
+          {destinationsFrom(channel).map((to) => (
+            <MenuItem
+              key={to.id}
+              icon={Volume2}
+              onClick={() => onRequest(command("voice.move", { ...member, channelId: to.id }))}
+            >
+              {distinctName(to)}
+            </MenuItem>
+          ))}
+        </Submenu>
       )}
       {isHost && isAbove && (
         <MenuItem icon={MicOff} danger={!isServerMuted} onClick={toggleMuted}>

@@ -1,12 +1,10 @@
 import { Bell, BellOff, CheckCheck } from "lucide";
-import { MenuItem } from "../parts/menu";
-import { openMenu } from "../parts/open";
+import { MenuItem, Submenu } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
-import { type MuteTarget, muteOf, unmute } from "../state/mute";
+import { type MuteTarget, mute, muteOf, unmute } from "../state/mute";
 import { unreadOf } from "../state/unread";
 import { text } from "../text";
 import { clock } from "../text/format";
-import { MuteMenu } from "./mute-menu";
 
 interface MarkReadProps {
   conversations: readonly { id: string }[];
@@ -25,16 +23,23 @@ export function MarkReadItem({ conversations, hasUnreadEvents, mark }: MarkReadP
   );
 }
 
+const muteMinutes = [15, 60, 3 * 60, 8 * 60, 24 * 60];
+
 /** The menu entry that mutes something, or ends the mute. */
-export function MuteItem({ target, anchor }: { target: MuteTarget; anchor: Element }) {
+export function MuteItem({ target }: { target: MuteTarget }) {
   return muteOf(target.id) ? (
     <MenuItem icon={Bell} onClick={() => unmute(target).catch(toastFailure)}>
       {unmuteLabel(target.id)}
     </MenuItem>
   ) : (
-    <MenuItem icon={BellOff} opensMenu onClick={() => openMenu(MuteMenu, anchor, { target })}>
-      {text.notice.mute}
-    </MenuItem>
+    <Submenu icon={BellOff} label={text.notice.mute}>
+      {muteMinutes.map((minutes) => (
+        <MenuItem key={minutes} onClick={() => mute(target, minutes).catch(toastFailure)}>
+          {minutes < 60 ? text.notice.muteForMinutes(minutes) : text.notice.muteForHours(minutes / 60)}
+        </MenuItem>
+      ))}
+      <MenuItem onClick={() => mute(target).catch(toastFailure)}>{text.notice.muteForever}</MenuItem>
+    </Submenu>
   );
 }
 

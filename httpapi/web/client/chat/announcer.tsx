@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { describeMessage } from "../attachment/describe";
 import { ExcerptBoundary } from "../parts/boundary";
 import type { Message } from "../sdk/types";
 import { nameHere } from "../state/nickname";
 import { userOf } from "../state/user";
 import { beforeAll, type MessageWindow, type Place, rowsAfter } from "../state/window";
 import { text } from "../text";
-import { describeMessage } from "./announcement";
 import { needsNoReading } from "./use-reading";
 
 /** At most one announcement in this time, in ms. */
@@ -44,5 +44,5 @@ export function Announcer({ messages }: { messages: MessageWindow }) {
 function Announcement({ last, count }: { last: Message; count: number }) {
   const author = last.extra?.name || nameHere(userOf(last.authorId ?? ""));
   if (count > 1) return text.chat.newBelow(count);
-  return text.chat.arrived({ name: author, message: describeMessage(last) });
+  return text.chat.arrived({ name: author, message: describeMessage(last) || text.chat.newBelow(1) });
 }

@@ -141,7 +141,7 @@ export function Chat({ where, communityId, messageId }: Props) {
             <div class={css.dock}>
               {threadMention && <ThreadMention parentId={threadMention} />}
               <Dock messages={messages} communityId={communityId} name={communityId ? `#${name}` : name} />
-              <Typing where={where} />
+              <Typing id={where.id} />
             </div>
           )}
         </div>

@@ -4,6 +4,7 @@ import { Composer } from "../composer/composer";
 import { TimeoutNotice } from "../moderation/timeout-notice";
 import { Boundary } from "../parts/boundary";
 import { openDialogOnDemand } from "../parts/open";
+import { toast } from "../parts/toast";
 import { HoldNotice } from "../safety/hold-notice";
 import { isBlocked } from "../state/block";
 import { hasBots } from "../state/bot-answer";
@@ -11,12 +12,16 @@ import { channelOf } from "../state/channel";
 import { holdIn } from "../state/community-permission";
 import { groupOf, nameOfGroup, othersIn } from "../state/group";
 import { isPendingIn } from "../state/joining";
+import { outsiders } from "../state/mention-lookup";
+import { nameHere } from "../state/nickname";
 import { lacks, may } from "../state/permission";
 import { replyTargetOf } from "../state/reply";
 import { slowModeIn } from "../state/slow-mode";
 import { timeoutIn } from "../state/timeout";
+import { userOf } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
+import { list } from "../text/format";
 import * as css from "./dock.module.css";
 import { PrivacyNote } from "./privacy-note";
 import { PublicNote } from "./public-note";
@@ -25,6 +30,10 @@ import { ReplyBar } from "./reply";
 import { SlowModeNote } from "./slow-mode";
 import { StrangerNote } from "./stranger-note";
 import { reactToNewest } from "./typed-reaction";
+
+outsiders.subscribe((ids) => {
+  if (ids.length > 0) toast(text.chat.notNotified(list(ids.map((id) => nameHere(userOf(id))))));
+});
 
 interface Props {
   messages: MessageWindow;

@@ -2,6 +2,7 @@ import { useRef, useState } from "preact/hooks";
 import { Editor, type EditorControl } from "../composer/editor";
 import { explainOversize } from "../composer/message-limit";
 import { asMarkdown } from "../grammar/as-markdown";
+import { shownMention } from "../markdown/excerpt";
 import { Button } from "../parts/button";
 import { toastFailure } from "../parts/toast";
 import type { Message } from "../sdk/types";
@@ -10,7 +11,6 @@ import { draftOf, keepDraft, plainText } from "../state/draft";
 import { type DraftSpan, draftFrom } from "../state/draft-span";
 import { editDraftId, stopEdit, takesFocus } from "../state/editing";
 import { ownSpans } from "../state/extra";
-import { mentionText } from "../state/mention";
 import { resolveMentions } from "../state/mention-lookup";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -20,7 +20,7 @@ import * as css from "./message.module.css";
 /** A message that its author changes where it stands. Without any text left it is deleted, after a question. */
 export function EditMessage({ message }: { message: Message }) {
   const editor = useRef<EditorControl>(null);
-  const own = draftFrom(asMarkdown(ownSpans(message)), mentionText); // the server keeps the rest
+  const own = draftFrom(asMarkdown(ownSpans(message)), shownMention); // the server keeps the rest
   const save = (draft: DraftSpan[]) => {
     const attachments = message.attachments.map(({ id }) => id);
     const written = plainText(draft);

@@ -1,6 +1,6 @@
 import type { Channel } from "../sdk/types";
 import { panel } from "../state/panel";
-import { go, historyEntry, pathOf } from "../state/route";
+import { go, historyEntry, leaveView, pathOf } from "../state/route";
 
 // A post or the form for a new one gets an entry in the browser's history, so that Back returns to the forum's list.
 // There is at most one such entry after that of the list, and one for each jump in it. Its state says what it shows.
@@ -27,8 +27,5 @@ export const isAtForm = () => historyEntry().view === "form";
 
 /** Returns to the entry of the list, if the post or form that closes has its own. */
 export function leaveEntry() {
-  if (!hasEntry()) return;
-  const { jumps = 0 } = historyEntry();
-  history.replaceState(null, ""); // going back takes a moment, in which a second call must do nothing
-  history.go(-1 - jumps);
+  if (hasEntry() && historyEntry().view !== "panel") leaveView();
 }

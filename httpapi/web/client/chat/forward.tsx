@@ -1,11 +1,10 @@
+import { describeMessage } from "../attachment/describe";
 import type { Candidate } from "../find/candidate";
 import { DestinationDialog } from "../find/destination";
-import { excerpt } from "../markdown/excerpt";
 import { toast } from "../parts/toast";
 import type { Message } from "../sdk/types";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { sendOnce } from "../state/send-once";
-import { shownNameOf } from "../state/spoiler";
 import { text } from "../text";
 import { command } from "../wire/connection";
 
@@ -20,7 +19,7 @@ export function Forward({ message, onClose }: { message: Message; onClose: () =>
   return (
     <DestinationDialog
       title={text.reply.forwardMessage}
-      preview={excerpt(message.spans) || message.attachments.map(shownNameOf).join(" · ")}
+      preview={describeMessage(message)}
       action={text.chat.forward}
       onChoose={forward}
       onClose={onClose}

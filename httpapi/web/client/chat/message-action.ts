@@ -29,7 +29,8 @@ import { openDialog, openDialogOnDemand } from "../parts/open";
 import { toast, toastFailure } from "../parts/toast";
 import type { Action, Message } from "../sdk/types";
 import { conversationOf } from "../state/conversation";
-import { startEdit } from "../state/editing";
+import { isEditable, startEdit } from "../state/editing";
+import { ownSpans, shownSpans } from "../state/extra";
 import { me } from "../state/me";
 import { panel } from "../state/panel";
 import { may } from "../state/permission";
@@ -111,24 +112,20 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       key: "F",
       run: () => openDialogOnDemand(async () => (await import("./forward")).Forward, { message }),
     },
-    own &&
-      !message.extra?.forwarded &&
-      !message.extra?.announces &&
-      !message.extra?.poll &&
-      !message.extra?.thread?.emptied &&
+    isEditable(message) &&
       allowed(message.parentMessageId ? "REPLY_IN_THREADS" : "CREATE_MESSAGE") && {
         icon: Pencil,
         label: text.chat.edit,
         group: "respond",
         inToolbar: true,
-        run: () => startEdit(message.id),
+        run: () => startEdit(message.id, isInThread),
       },
     {
       icon: Copy,
       label: text.chat.copyText,
       group: "keep",
       key: "C",
-      run: () => copyAndConfirm(sourceText(message.spans)),
+      run: () => copyAndConfirm(sourceText(ownSpans(message)) || sourceText(shownSpans(message))),
     },
     {
       icon: Link,
@@ -137,14 +134,13 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       key: "L",
       run: () => copyAndConfirm(linkTo(message, communityId)),
     },
-    message.parentMessageId === null &&
-      allowed(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE") && {
-        icon: message.pinned ? PinOff : Pin,
-        label: message.pinned ? text.chat.unpin : text.chat.pin,
-        group: "keep",
-        key: "P",
-        run: () => setPinned(message, !message.pinned).catch(toastFailure),
-      },
+    allowed(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE") && {
+      icon: message.pinned ? PinOff : Pin,
+      label: message.pinned ? text.chat.unpin : text.chat.pin,
+      group: "keep",
+      key: "P",
+      run: () => setPinned(message, !message.pinned).catch(toastFailure),
+    },
     saveAction(message),
     {
       icon: AlarmClock,

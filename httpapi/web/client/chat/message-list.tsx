@@ -10,7 +10,7 @@ import { isFolded } from "../state/block";
 import { commandRuns, hasBots, newestAnswer, privateAnswersIn, withAnswers } from "../state/bot-answer";
 import { prepareJumpToEnd } from "../state/jump";
 import { me } from "../state/me";
-import { outbox } from "../state/outbox";
+import { outgoingIn } from "../state/outbox";
 import { keepReadingPosition, shownLists } from "../state/reading-position";
 import { selectingIn } from "../state/selection";
 import { isAttentive, unreadOf } from "../state/unread";
@@ -105,7 +105,7 @@ export function MessageList({ messages, communityId, head }: Props) {
   };
   useScrollToOwn(
     useComputed(() =>
-      outgoingIn(messages)
+      outgoingIn(messages.conversation, messages.parent)
         .map(({ nonce }) => nonce)
         .join(),
     ).value,
@@ -192,13 +192,9 @@ function highlight(row: HTMLElement) {
   row.focus({ preventScroll: true });
 }
 
-/** The outgoing messages of a conversation or thread. */
-const outgoingIn = (messages: MessageWindow) =>
-  outbox.value.filter((m) => m.where.id === messages.conversation.id && m.parent === messages.parent && !m.arrived);
-
 /** The outgoing messages, below all others. */
 function OutgoingRows({ messages }: { messages: MessageWindow }) {
-  const waiting = useComputed(() => outgoingIn(messages)).value;
+  const waiting = useComputed(() => outgoingIn(messages.conversation, messages.parent)).value;
   let before: { authorId: string | null; sentAt: string } | undefined = messages.rows.value.at(-1);
   return waiting.map((message) => {
     const current = { authorId: me.value?.id ?? "", sentAt: message.at };

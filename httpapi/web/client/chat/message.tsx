@@ -14,17 +14,18 @@ import { TimeoutMark } from "../parts/timeout-mark";
 import type { Message } from "../sdk/types";
 import { isPrivate } from "../state/bot-answer";
 import { channelOf } from "../state/channel";
-import { editing } from "../state/editing";
+import { editing, editsBesideThread } from "../state/editing";
 import { announcement, authorKey, componentRows, faceOf, ownAttachments, ownSpans, pollIn } from "../state/extra";
 import { me } from "../state/me";
 import { hasRole, nameStyle } from "../state/member-role";
 import { nameHere } from "../state/nickname";
+import { isChatCovered } from "../state/panel";
 import { showProfile } from "../state/profile";
 import { isReply } from "../state/reply";
 import { listOf, selectingIn } from "../state/selection";
 import { staffAuthorOf } from "../state/staff";
 import { needsCover, withCover } from "../state/stranger-cover";
-import { answerId } from "../state/thread";
+import { answerId, thread } from "../state/thread";
 import { authorOf, isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
@@ -135,7 +136,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
         {!follows && !isLine && <Head message={message} />}
         {message.extra?.forwarded && <Extra message={message} above />}
         <div class={css.content} data-anchor>
-          <Text message={message} mayEdit={!open || !!channelOf(message.channelId ?? "")?.forum} />
+          <Text message={message} isFirstInThread={open} />
           {message.editedAt && (
             <small class={css.edited} title={moment(message.editedAt)}>
               {text.chat.edited}
@@ -168,9 +169,11 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
 
 const repliesToMe = ({ authorId, replyTo }: Message) => replyTo?.authorId === me.value?.id && authorId !== me.value?.id;
 
-/** The list of messages beside an open thread has the first message, too. Only there it becomes an editor, except in a forum. */
-function Text({ message, mayEdit }: { message: Message; mayEdit: boolean }) {
-  const isEdited = useComputed(() => mayEdit && editing.value === message.id).value;
+function Text({ message, isFirstInThread }: { message: Message; isFirstInThread: boolean }) {
+  const isEdited = useComputed(() => {
+    if (editing.value !== message.id) return false;
+    return thread.value?.parent.id !== message.id || isFirstInThread !== (editsBesideThread.value && !isChatCovered());
+  }).value;
   if (announcement(message)) return <Line message={message} />;
   if (pollIn(message))
     return (

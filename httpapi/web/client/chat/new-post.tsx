@@ -18,7 +18,7 @@ import { draftOf, keepDraft, plainText } from "../state/draft";
 import type { DraftSpan } from "../state/draft-span";
 import { isCustomReaction } from "../state/emoji";
 import { onKeys } from "../state/key";
-import { resolveMentions } from "../state/mention-lookup";
+import { findOutsiders, resolveMentions } from "../state/mention-lookup";
 import { lacks, may } from "../state/permission";
 import { sendOnce } from "../state/send-once";
 import { addFiles, forgetFile, retryFiles, uploadsOf } from "../state/upload";
@@ -75,6 +75,7 @@ export function NewPost({ channel, forum, onEnd }: Props) {
       const spans = await resolveMentions(where, draft.length > 0 ? draft : [{ type: "PLAINTEXT", text: "" }]);
       const post = { channelId: channel.id, name, tagIds, spans, attachments, silent };
       const { id } = await sendOnce(`post:${channel.id}`, post, (all) => command("post.create", all));
+      if (!silent) void findOutsiders(where, spans);
       for (const file of files) forgetFile(file.id);
       keepDraft(where, []);
       keepDraft(titleDraft, []);

@@ -1,7 +1,8 @@
 import { Bell, Ellipsis, Images, MessagesSquare, Pin, Search, Users } from "lucide";
-import { NotificationLevel, openLevelMenu } from "../notice/level";
+import { MuteItem } from "../channel/mark-items";
+import { LevelItems, NotificationLevel } from "../notice/level";
 import { IconButton } from "../parts/button";
-import { Menu, MenuItem } from "../parts/menu";
+import { Menu, MenuItem, Submenu } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { openMenu } from "../parts/open";
 import type { Channel } from "../sdk/types";
@@ -21,7 +22,7 @@ interface Props {
 export function PanelButtons({ channel, isDirect, showsMembers }: Props) {
   const offered = {
     threads: !isDirect && !channel?.forum,
-    pins: !channel?.forum,
+    pins: true,
     gallery: true,
     members: showsMembers,
     search: true,
@@ -60,9 +61,10 @@ const PanelMenu = ({ names, channel, ...menu }: MenuProps & { names: Name[]; cha
       </MenuItem>
     ))}
     {channel && (
-      <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel)}>
-        {text.notice.level}
-      </MenuItem>
+      <Submenu icon={Bell} label={text.notice.level}>
+        <LevelItems channel={channel} />
+        <MuteItem target={{ kind: "channel", ...channel }} />
+      </Submenu>
     )}
   </Menu>
 );

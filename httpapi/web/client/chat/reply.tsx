@@ -11,6 +11,7 @@ import type { Message, Span } from "../sdk/types";
 import { isBlocked } from "../state/block";
 import { channelOf } from "../state/channel";
 import { type Conversation, conversationOf } from "../state/conversation";
+import { shownSpans } from "../state/extra";
 import { onKeys } from "../state/key";
 import { me } from "../state/me";
 import { nameStyle } from "../state/member-role";
@@ -37,7 +38,7 @@ export function Quote({ message }: { message: Message }) {
     <QuoteLink
       where={conversationOf(message)}
       original={{ ...replyTo, silent: !replyNotifies }}
-      spans={replyTo.spans}
+      spans={(replyTo.spans.at(-1)?.fallback && loadedSpans(conversationOf(message), replyTo.id)) || replyTo.spans}
       isInThread={
         message.parentMessageId !== null && (replyTo.parentMessageId ?? replyTo.id) === message.parentMessageId
       }
@@ -45,11 +46,18 @@ export function Quote({ message }: { message: Message }) {
   );
 }
 
+/** A quote describes polls and stickers in English. The original has what it takes to do that in the user's language. */
+function loadedSpans(where: Conversation, id: string | undefined) {
+  const open = thread.peek();
+  const original = [...loadedRows(where), ...(open ? [open.parent, ...open.replies.rows.peek()] : [])].find(
+    (row) => row.id === id,
+  );
+  return original && shownSpans(original);
+}
+
 /** The quote of a reply that is not sent yet. It has the original's text only if that message is loaded. */
 export function OutgoingQuote({ message: { where, parent, reply } }: { message: Outgoing }) {
-  const open = thread.value;
-  const loaded = parent && open ? [open.parent, ...open.replies.rows.peek()] : loadedRows(where);
-  const spans = loaded.find(({ id }) => id === reply?.id)?.spans;
+  const spans = loadedSpans(where, reply?.id);
   return reply ? <QuoteLink where={where} original={reply} spans={spans} isInThread={parent !== undefined} /> : null;
 }
 

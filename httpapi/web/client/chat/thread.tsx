@@ -30,6 +30,7 @@ import { EditThread } from "./thread-edit";
 import { ThreadMenu } from "./thread-menu";
 import { useThreadStart } from "./thread-reading";
 import { ConnectionBar } from "./trouble";
+import { Typing } from "./typing";
 
 const close = () => {
   panel.value = undefined;
@@ -125,6 +126,7 @@ export function Thread({ parentId, replyId, communityId }: Props) {
             ) : (
               <Dock messages={open.replies} communityId={communityId} />
             )}
+            <Typing id={parentId} />
           </div>
         </>
       )}

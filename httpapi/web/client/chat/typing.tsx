@@ -1,4 +1,3 @@
-import type { Conversation } from "../state/conversation";
 import { me } from "../state/me";
 import { knownNameHere } from "../state/nickname";
 import { typingIn } from "../state/typing";
@@ -9,10 +8,10 @@ import * as css from "./typing.module.css";
 
 const maxNames = 3;
 
-/** The line that says who is typing. */
-export function Typing({ where }: { where: Conversation }) {
-  const users = typingIn(where).filter((id) => id !== me.value?.id);
-  const names = users.slice(0, maxNames).map((id) => knownNameHere(userOf(id)));
+/** The line that says who is typing in a conversation, or in the thread below a message. */
+export function Typing({ id }: { id: string }) {
+  const users = typingIn(id).filter((user) => user !== me.value?.id);
+  const names = users.slice(0, maxNames).map((user) => knownNameHere(userOf(user)));
   return (
     <p class={css.typing}>
       {users.length > 0 && (

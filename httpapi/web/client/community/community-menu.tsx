@@ -39,14 +39,14 @@ export function CommunityMenu({
       <MarkReadItem
         conversations={channels}
         hasUnreadEvents={unreadEventsIn(communityId).length > 0}
-        mark={() => Promise.all([markCommunityRead(communityId, channels), markEventsSeen(communityId)])}
+        mark={() => markEverythingRead(communityId)}
       />
       {mayInvite(communityId) && (
         <MenuItem icon={UserPlus} onClick={() => openInvite(communityId)}>
           {text.invite.invite}
         </MenuItem>
       )}
-      <MuteItem target={{ kind: "community", id: communityId }} anchor={menu.anchor} />
+      <MuteItem target={{ kind: "community", id: communityId }} />
       <MenuItem
         icon={Bell}
         onClick={() =>
@@ -118,3 +118,6 @@ const confirmLeaving = (communityId: string, name: string) =>
     button: text.community.leave,
     action: () => command("member.leave", { communityId }),
   });
+
+export const markEverythingRead = (communityId: string) =>
+  Promise.all([markCommunityRead(communityId, channelsIn(communityId).peek()), markEventsSeen(communityId)]);

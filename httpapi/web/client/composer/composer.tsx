@@ -87,8 +87,8 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
     draft.value = spans;
     setSubmitted(false);
     keepDraft(draftId, spans);
-    if (isBlank(spans) || (CommandInput && mayBeCommand(spans))) stopTyping(where);
-    else showTyping(where);
+    if (isBlank(spans) || (CommandInput && mayBeCommand(spans))) stopTyping(where, parentId);
+    else showTyping(where, parentId);
   };
   const send = (typed: readonly DraftSpan[]) => {
     const hasFailedFile = uploadsOf(draftId).some(({ state }) => state === "refused" || state === "lost");
@@ -97,13 +97,13 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
     if (problem) toast(problem, "error");
     else {
       setShowsTools(false);
-      stopTyping(where, true);
+      stopTyping(where, parentId, true);
       sendMessage(where, spans, parentId, silent);
     }
     return !problem;
   };
   const react = async (emoji: string, spans: DraftSpan[]) => {
-    stopTyping(where);
+    stopTyping(where, parentId);
     if (!(await onReact(emoji).catch(toastFailure))) returnDraft(draftId, spans);
   };
   const submit = (spans: DraftSpan[], typed: readonly DraftSpan[]) => {
@@ -168,7 +168,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
         onInput={handleInput}
         onSend={isCommand ? submitCommand : submit}
         onFiles={(pasted) => attach(pasted.map(withPastedName))}
-        onUp={() => editLast(where, parentId !== undefined)}
+        onUp={() => editLast(where, parentId)}
       />
       {oversize && (
         <p class={css.oversize} role="status">

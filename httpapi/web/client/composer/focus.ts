@@ -1,10 +1,12 @@
 import { onNextFrame } from "../parts/settled";
 import { combinationOf, overlays, textFields } from "../state/key";
+import { isChatCovered } from "../state/panel";
 
-/** The text box that belongs to an element: the one in its panel, or else the one of the conversation. */
+/** The text box that belongs to an element: the one in its panel, or else the one that is in view. */
 export const textBoxFor = (element?: Element) =>
-  element?.closest("aside")?.querySelector<HTMLElement>("form textarea") ??
-  document.querySelector<HTMLElement>("main form textarea");
+  (isChatCovered() ? document.querySelector("main aside") : element?.closest("aside"))?.querySelector<HTMLElement>(
+    "form textarea",
+  ) ?? document.querySelector<HTMLElement>("main form textarea");
 
 /** Focuses the text box that belongs to an element. Not on touch screens, where this would open the keyboard. */
 export function focusTextBoxNow(element?: Element) {

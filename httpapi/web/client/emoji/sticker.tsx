@@ -1,18 +1,17 @@
 import { fileUrl } from "../parts/avatar";
 import { freezeForLessMotion } from "../parts/freeze";
+import { loadInTurn } from "../parts/load-in-turn";
 import { retryOnce } from "../parts/retry-image";
 import type { Message } from "../sdk/types";
 import { channelOf } from "../state/channel";
+import { stickerLabel } from "../state/extra";
 import { openCommunity } from "../state/nickname";
 import { stickersIn } from "../state/sticker";
-import { text } from "../text";
 import { retryDelay } from "./image";
 import * as css from "./image.module.css";
 
 /** The side of a sticker in a message, in CSS pixels. */
 const stickerSize = 160;
-
-const labelOf = (name?: string) => (name ? text.account.namedSticker(name) : text.account.sticker);
 
 /** The picture of a sticker, in a square as wide as its parent. The server doesn't scale animations, so they still move. */
 export const StickerImage = ({
@@ -27,10 +26,10 @@ export const StickerImage = ({
   <img
     key={fileId}
     class={css.stickerImage}
-    src={fileUrl(fileId, stickerSize)}
-    alt={labelOf(name) + (description ? `. ${description}` : "")}
+    ref={loadInTurn}
+    data-src={fileUrl(fileId, stickerSize)}
+    alt={stickerLabel(name) + (description ? `. ${description}` : "")}
     title={name}
-    loading="lazy"
     draggable={false}
     onLoad={({ currentTarget }) => freezeForLessMotion(currentTarget, 2 * stickerSize)}
     onError={({ currentTarget }) => retryOnce(currentTarget, retryDelay)}
@@ -60,7 +59,7 @@ export function SentStickers({ message, communityId }: Props) {
           </span>
         ) : (
           <span key={i} class={css.stickerName}>
-            {labelOf(name)}
+            {stickerLabel(name)}
           </span>
         );
       })}

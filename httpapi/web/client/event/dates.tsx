@@ -1,6 +1,7 @@
 import { CalendarClock, CalendarX, Ellipsis, Undo2 } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
+import { openConfirm } from "../parts/confirm";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form } from "../parts/form";
 import { Menu, MenuItem } from "../parts/menu";
@@ -57,18 +58,17 @@ const setDate = ({ event, date }: Props, change: Partial<SetOccurrence>) =>
 
 function DateMenu({ anchor, onClose, ...props }: Props & MenuProps) {
   const { event, date } = props;
-  // Without its last remaining date, the event would have none. It can be canceled instead.
+  const skip = () => setDate(props, { isCanceled: true });
   const isOnlyDate =
-    event.schedule.repeat?.lastDate &&
-    date.originalStart === event.current.originalStart &&
-    event.upcoming?.every((other) => other === date || other.isCanceled);
+    event.status === "scheduled" && event.upcoming?.every((other) => other === date || other.isCanceled);
+  const confirmCancel = () => openConfirm({ ...text.event.cancel, cancelLabel: text.event.keep, action: skip });
   return (
     <Menu label={formatOccurrence(date)} titled anchor={anchor} onClose={onClose}>
       <MenuItem icon={CalendarClock} onClick={() => openDialog(MoveDate, props)}>
         {text.event.moveDate}
       </MenuItem>
-      {!date.isCanceled && !isOnlyDate && (
-        <MenuItem icon={CalendarX} onClick={() => setDate(props, { isCanceled: true }).catch(toastFailure)}>
+      {!date.isCanceled && (
+        <MenuItem icon={CalendarX} onClick={isOnlyDate ? confirmCancel : () => skip().catch(toastFailure)}>
           {text.event.skipDate}
         </MenuItem>
       )}

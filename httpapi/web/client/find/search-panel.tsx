@@ -11,7 +11,7 @@ import { useId } from "../parts/use-id";
 import { maxSearchQuery } from "../sdk/limits";
 import type { Conversation } from "../state/conversation";
 import { onKeys } from "../state/key";
-import { fold } from "../state/match";
+import { wordsOf } from "../state/match";
 import { narrow, panel } from "../state/panel";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -49,9 +49,7 @@ const loadDistance = 400;
 export function SearchPanel({ where, communityId }: { where: Conversation; communityId?: string }) {
   const input = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLUListElement>(null);
-  const markedWords = fold(words.value)
-    .split(/[^\p{L}\p{N}]+/u)
-    .filter(Boolean);
+  const markedWords = wordsOf(words.value);
   useEffect(() => searchIn({ where, communityId }), [where.id, communityId]);
   useEffect(
     () => pendingWork.after(typed.value === "" ? 0 : typingPause, search),

@@ -1,9 +1,12 @@
 import { signal } from "@preact/signals";
-import { Bookmark, Calendar, Images, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
+import { Bookmark, Calendar, CheckCheck, Images, Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
+import { markEverythingRead } from "../community/community-menu";
 import { OverlayBoundary } from "../parts/boundary";
+import { toastFailure } from "../parts/toast";
 import { requestLogout } from "../settings/logout";
 import { communities, communityOf } from "../state/community";
+import { openCommunity } from "../state/nickname";
 import { panel, togglePanel } from "../state/panel";
 import { go, lastCommunity, pathOf, route } from "../state/route";
 import { actions, addAction, addShortcut } from "../state/shortcut";
@@ -81,6 +84,12 @@ addShortcut(
   "Alt+Shift+ArrowDown",
   () => text.find.nextUnread,
   () => openNextUnread(1),
+);
+addShortcut(
+  "Shift+Escape",
+  () => text.find.markCommunityRead,
+  () => openCommunity.value && markEverythingRead(openCommunity.value).catch(toastFailure),
+  CheckCheck,
 );
 addAction(
   () => text.notice.inbox,

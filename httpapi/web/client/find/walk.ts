@@ -1,26 +1,30 @@
 import { focusTextBox } from "../composer/focus";
-import { channelsIn } from "../state/channel";
+import { channelGroupsIn } from "../state/category";
 import { communityHere } from "../state/community";
 import { communityOrder } from "../state/community-order";
 import { preferencesIn } from "../state/community-preference";
 import { groups, isClosed } from "../state/group";
 import { badgeOfGroup, marksOfChannel } from "../state/marks";
+import { me } from "../state/me";
 import { isMuted, muteOf } from "../state/mute";
 import { isLookedAt } from "../state/notification";
 import { isShown } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
+import { recall } from "../wire/memory";
 
 interface ConversationLink {
   id: string;
   path: string;
   /** Whether the lists mark it as unread. */
   isMarked: boolean;
+  /** Whether its category is collapsed. */
+  isCollapsed?: boolean;
 }
 
 const channelLinksIn = (communityId: string): ConversationLink[] =>
-  (channelsIn(communityId).value ?? [])
+  channelGroupsIn(communityId)
+    .flatMap(({ channels }) => channels)
     .filter(isShown)
-    .filter(({ archivedAt }) => !archivedAt)
     .filter(
       (one) =>
         !preferencesIn(communityId)?.hideMuted || !isMuted(one) || marksOfChannel(one).mentions > 0 || isLookedAt(one),
@@ -31,6 +35,7 @@ const channelLinksIn = (communityId: string): ConversationLink[] =>
         id: channel.id,
         path: pathOf.channel(communityId, channel.id),
         isMarked: mentions > 0 || (isUnread && !muteOf(communityId)),
+        isCollapsed: !!recall(`folded:${channel.categoryId}:${me.peek()?.id}`),
       };
     });
 
@@ -42,7 +47,11 @@ const directMessages = (): ConversationLink[] =>
 /** Opens the conversation above (-1) or below (1) the open one in the sidebar. */
 export function openNext(step: 1 | -1) {
   const communityId = communityHere.peek();
-  openNextWanted(communityId ? channelLinksIn(communityId) : directMessages(), step, () => true);
+  openNextWanted(
+    communityId ? channelLinksIn(communityId) : directMessages(),
+    step,
+    (next) => !next.isCollapsed || next.isMarked,
+  );
 }
 
 /** Opens the next conversation with unread messages above (-1) or below (1) the open one, in all communities. */

@@ -1,9 +1,11 @@
 import { useEffect } from "preact/hooks";
+import { PushSwitch } from "../notice/push-switch";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { TextArea } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import * as page from "../parts/page.module.css";
+import { Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
 import { maxApplicationAnswer } from "../sdk/limits";
 import type { ApplicationForm, OwnApplication } from "../sdk/types";
@@ -37,7 +39,12 @@ export function Application({ application, form, reload }: Props) {
       )}
       {form && (!mustWait || !form.required) && <Questions form={form} reload={reload} />}
       {application && !outcome && (
-        <Button onClick={() => confirmWithdrawal(application, reload)}>{text.application.withdraw}</Button>
+        <>
+          <Rows>
+            <PushSwitch />
+          </Rows>
+          <Button onClick={() => confirmWithdrawal(application, reload)}>{text.application.withdraw}</Button>
+        </>
       )}
     </>
   );

@@ -4,8 +4,9 @@ import { Avatar } from "../parts/avatar";
 import { Tile } from "../parts/tile";
 import type { Failure } from "../sdk/failure";
 import type { Invite } from "../sdk/types";
-import { instance } from "../state/me";
-import { go } from "../state/route";
+import { communityOf } from "../state/community";
+import { instance, me } from "../state/me";
+import { go, pathOf } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -31,7 +32,12 @@ export function InviteCard({ code, children }: Props) {
     setFailure(undefined);
     rest<Invite>("GET", `/api/invite/public/${encodeURIComponent(code)}`).then(setInvite, setFailure);
   }, [code]);
-  if (!invite && !failure) return null;
+  const ownCommunity = invite?.defaultCommunities.find(({ communityId }) => me.value && communityOf(communityId));
+  const destination = invite && !isUsable(invite) && ownCommunity && pathOf.community(ownCommunity.communityId);
+  useEffect(() => {
+    if (destination) go(destination, { replace: true });
+  }, [destination]);
+  if (destination || (!invite && !failure)) return null;
   if (!invite || !isUsable(invite)) return <InvalidInvite failure={failure} />;
   const { createdBy, defaultCommunities } = invite;
   const open = defaultCommunities.find(({ community }) => community && !community.invitesPaused);
@@ -78,7 +84,15 @@ export function InvalidInvite({ failure }: { failure?: Failure }) {
         <h1>{isInvalid ? text.login.inviteInvalid : text.login.inviteUnread}</h1>
         <p class={css.about}>{isInvalid ? text.login.inviteInvalidHint : explain(failure)}</p>
       </header>
-      <Alternative question={text.login.toLogin} answer={text.login.login} onClick={() => go("/login")} />
+      {me.value ? (
+        <Alternative
+          question={text.login.loggedInAs(nameOf(me.value))}
+          answer={text.login.openApp}
+          onClick={() => go("/")}
+        />
+      ) : (
+        <Alternative question={text.login.toLogin} answer={text.login.login} onClick={() => go("/login")} />
+      )}
     </Card>
   );
 }

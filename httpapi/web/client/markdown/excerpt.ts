@@ -18,21 +18,22 @@ const withEmbedMentions = (spans: Spans): Spans =>
       : span,
   );
 
-function nameOf(mention: Spans[number], communityId: string | null = openCommunity.value ?? null) {
+/** How a mention is shown now, with its sign. */
+export function shownMention(mention: Spans[number], communityId: string | null = openCommunity.value ?? null) {
   const role =
     mention.roleId && communityId && roleSummaries(communityId).value?.find(({ id }) => id === mention.roleId);
   return role ? `@${roleName(role)}` : mentionText(mention, communityId);
 }
 
-/** The text of a message as it was written, with names in place of IDs. */
+/** The text of a message as it was written, with the names that are shown now. */
 export const sourceText = (spans: Spans) =>
   withEmbedMentions(spans)
-    .map((span) => (spans.includes(span) || span.type === "PLAINTEXT" ? span.text : nameOf(span)))
+    .map((span) => (span.type === "PLAINTEXT" || span.type === "CODE_BLOCK" ? span.text : shownMention(span)))
     .join("");
 
 function textOf(node: Node, spans: Spans, communityId?: string | null) {
   const mention = spans[node.span ?? -1];
-  if (mention) return nameOf(mention, communityId);
+  if (mention) return shownMention(mention, communityId);
   if (node.type === "emoji") return emojiText(node.text);
   return node.type === "time" ? timeText(node) : node.text;
 }

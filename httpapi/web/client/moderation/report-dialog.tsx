@@ -10,7 +10,7 @@ import { toast } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { maxReportComment } from "../sdk/limits";
 import type { Complaint, Message } from "../sdk/types";
-import { ownSpans } from "../state/extra";
+import { ownSpans, shownSpans } from "../state/extra";
 import { nameIn } from "../state/nickname";
 import { threadNamer } from "../state/thread-name";
 import { userOf } from "../state/user";
@@ -61,7 +61,7 @@ export function ReportDialog({ about, communityId, onClose }: Props) {
     : text.report.reportUser(nameIn(communityId, userOf(about.userId)));
   const quote =
     isMessage &&
-    (threadName ? name : excerpt(hasTwoAuthors ? ownSpans(about.message) : about.message.spans, communityId));
+    (threadName ? name : excerpt(hasTwoAuthors ? ownSpans(about.message) : shownSpans(about.message), communityId));
   return (
     <Dialog title={title} onClose={onClose}>
       <Form submit={submit}>

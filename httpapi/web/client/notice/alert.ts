@@ -1,4 +1,4 @@
-import { excerpt } from "../markdown/excerpt";
+import { describeMessage } from "../attachment/describe";
 import type { NewNotification } from "../sdk/types";
 import { newUuid } from "../sdk/uuid";
 import { channelOf } from "../state/channel";
@@ -28,7 +28,7 @@ export async function alertUser(notice: NewNotification) {
   if (!(await soundAlert(notice.notificationId, id, channelOf(id)?.categoryId ?? null, notice.communityId))) return;
   const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
   const title = `${notificationTitle(notice.type, author)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
-  const body = excerpt(notice.message?.spans ?? [], notice.communityId);
+  const body = notice.message ? describeMessage(notice.message, notice.communityId) : "";
   // A push notification for the same conversation has the same tag, and replaces this one.
   await showOnDesktop(title, body, id || notice.notificationId, pathOfNotification(notice), id);
 }

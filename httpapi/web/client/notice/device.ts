@@ -6,9 +6,9 @@ import { desktopNotifications, serviceWorker } from "../wire/secure";
 /**
  * Whether this browser receives push notifications, which it shows while the client is closed. "blocked": the user has
  * forbidden notifications in the browser; "insecure": the page is not from HTTPS; "impossible": the browser does not
- * support them.
+ * support them; "refused": the browser's push service has refused, or is turned off.
  */
-export type PushState = "on" | "off" | "blocked" | "insecure" | "impossible" | "unknown";
+export type PushState = "on" | "off" | "blocked" | "insecure" | "impossible" | "refused" | "unknown";
 
 export const pushState = signal<PushState>("unknown");
 
@@ -38,8 +38,13 @@ export async function updatePushState() {
 
 /** Turns push notifications on for this browser, if the user allows them. Call it after a click. */
 export async function enablePush() {
-  if (await askPermission()) await subscribe();
-  await updatePushState();
+  try {
+    if (await askPermission()) await subscribe();
+    await updatePushState();
+  } catch (error) {
+    if (!(error instanceof DOMException)) throw error;
+    pushState.value = "refused";
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
 import { effect, untracked } from "@preact/signals";
-import { excerpt } from "../markdown/excerpt";
+import { describeMessage } from "../attachment/describe";
 import type { FollowedThread, Message } from "../sdk/types";
 import { channelOf } from "../state/channel";
 import { crowdDelay } from "../state/community-permission";
@@ -37,7 +37,7 @@ function put(first: Message) {
   const next = {
     id: first.id,
     channelId: first.channelId ?? "",
-    title: first.extra?.thread?.name || excerpt(first.spans).slice(0, 100),
+    title: first.extra?.thread?.name || describeMessage(first).slice(0, 100),
   };
   followed.change((all) =>
     all.some(({ id }) => id === next.id) ? all.map((one) => (one.id === next.id ? next : one)) : [next, ...all],

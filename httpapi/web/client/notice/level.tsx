@@ -14,8 +14,6 @@ import { preference } from "./preference";
 
 const icons = { all: BellRing, mentions: Bell, none: BellOff };
 
-export const openLevelMenu = (anchor: Element, channel: Channel) => openMenu(LevelMenu, anchor, { channel });
-
 /** The button in the header of a channel that mutes it, or sets which messages notify the user. */
 export function NotificationLevel({ channel }: { channel: Channel }) {
   const level = levelOf(channel.id);
@@ -24,7 +22,7 @@ export function NotificationLevel({ channel }: { channel: Channel }) {
       icon={isMuted(channel) ? BellOff : icons[level ?? levelIn(channel.communityId)]}
       label={level ? text.notice.currentLevel(text.notice.levels[level]) : text.notice.level}
       aria-haspopup="menu"
-      onClick={(event) => openLevelMenu(event.currentTarget, channel)}
+      onClick={(event) => openMenu(LevelMenu, event.currentTarget, { channel })}
     />
   );
 }
@@ -33,16 +31,18 @@ export function NotificationLevel({ channel }: { channel: Channel }) {
 const levelIn = (communityId: string) =>
   preferencesIn(communityId)?.level ?? defaultLevelIn(communityId, preference.value);
 
-function LevelMenu({ channel: { id, communityId }, ...menu }: MenuProps & { channel: Channel }) {
+const LevelMenu = ({ channel, ...menu }: MenuProps & { channel: Channel }) => (
+  <Menu label={text.notice.level} titled {...menu}>
+    <LevelItems channel={channel} />
+    <MuteItem target={{ kind: "channel", ...channel }} />
+  </Menu>
+);
+
+export function LevelItems({ channel: { id, communityId } }: { channel: Channel }) {
   const level = levelOf(id) ?? null;
-  return (
-    <Menu label={text.notice.level} titled {...menu}>
-      {[null, ...allLevels].map((option) => (
-        <MenuItem key={option} checked={option === level} onClick={() => setLevel(id, option).catch(toastFailure)}>
-          {option ? text.notice.levels[option] : text.notice.defaultLevels[levelIn(communityId)]}
-        </MenuItem>
-      ))}
-      <MuteItem target={{ kind: "channel", id, communityId }} anchor={menu.anchor} />
-    </Menu>
-  );
+  return [null, ...allLevels].map((option) => (
+    <MenuItem key={option} checked={option === level} onClick={() => setLevel(id, option).catch(toastFailure)}>
+      {option ? text.notice.levels[option] : text.notice.defaultLevels[levelIn(communityId)]}
+    </MenuItem>
+  ));
 }

@@ -13,7 +13,7 @@ import { text } from "../text";
 import { on } from "../wire/connection";
 import { recall, remember } from "../wire/memory";
 import { desktopNotifications } from "../wire/secure";
-import { askPermission, enablePush, notificationsAllowed } from "./device";
+import { askPermission, enablePush, notificationsAllowed, pushState } from "./device";
 import { canInstall, install, isTouchDevice, mustInstallByHand } from "./install";
 import { changePreference, preference } from "./preference";
 
@@ -51,7 +51,7 @@ async function turnOn() {
   if (!(await askPermission())) return toast(text.notice.notAllowed);
   await changePreference({ desktopEnabled: true });
   await enablePush();
-  toast(text.notice.turnedOn);
+  toast(pushState.peek() === "on" ? text.notice.turnedOn : text.notice.turnedOnWhileOpen);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { excerpt } from "../markdown/excerpt";
+import { describeMessage } from "../attachment/describe";
 import { toastUntilSeen } from "../parts/toast";
 import type { Reminder } from "../sdk/types";
 import { pathOf } from "../state/route";
@@ -14,7 +14,8 @@ export const pathOfReminder = ({ id, event, message }: Reminder) =>
 export async function alertOfReminder(reminder: Reminder) {
   const { id, kind, firedAt, event, message } = reminder;
   const title = text.saved.kinds[kind];
-  const body = event?.name ?? [...excerpt(message?.spans ?? [], message?.communityId)].slice(0, 100).join("");
+  const body =
+    event?.name ?? [...(message ? describeMessage(message, message.communityId) : "")].slice(0, 100).join("");
   const tag = `reminder-${id}-${Date.parse(firedAt)}`; // as in its push notification, so that only one of them stays
   const path = event || message ? pathOfReminder(reminder) : "/inbox";
   if (!isSilenced()) toastUntilSeen(body ? `${title}: ${body}` : title, "reminder", path);

@@ -1,5 +1,4 @@
 import { Play } from "lucide";
-import { useEffect } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
@@ -15,9 +14,10 @@ import { text } from "../text";
 import { wallClock } from "../text/format";
 import { command } from "../wire/connection";
 import { desktopNotifications } from "../wire/secure";
-import { askPermission, disablePush, enablePush, notificationsAllowed, pushState, updatePushState } from "./device";
+import { askPermission, notificationsAllowed, pushState } from "./device";
 import { isTouchDevice } from "./install";
 import { changePreference, defaultQuietHours, preference } from "./preference";
+import { PushSwitch } from "./push-switch";
 import * as css from "./settings.module.css";
 import { playSound } from "./sound";
 
@@ -30,9 +30,6 @@ function changeLevel(level: Level | "") {
 
 /** The settings page for notifications. Every change applies at once. */
 export function NotificationSettings() {
-  useEffect(() => {
-    updatePushState().catch(toastFailure);
-  }, []);
   const settings = preference.value;
   if (!settings) return <LoadError of={preference} />;
   return (
@@ -59,6 +56,16 @@ export function NotificationSettings() {
       <Heading>{text.notice.how}</Heading>
       <Rows>
         <PushSwitch />
+        {pushState.value === "on" && (
+          <Row title={text.notice.test}>
+            <Button
+              size="small"
+              onClick={() => command("push.test", {}).then(() => toast(text.notice.tested), toastFailure)}
+            >
+              {text.notice.test}
+            </Button>
+          </Row>
+        )}
         {instance.value?.passwordResetEnabled && <SummarySwitch />}
         <SwitchRow
           label={isTouchDevice ? text.notice.background : text.notice.desktop}
@@ -105,32 +112,6 @@ export function NotificationSettings() {
           </Row>
         )}
       </Rows>
-    </>
-  );
-}
-/** The switch for push notifications in this browser, and a button that sends a test. */
-function PushSwitch() {
-  const state = pushState.value;
-  const on = state === "on";
-  return (
-    <>
-      <SwitchRow
-        label={text.notice.device}
-        hint={state === "unknown" ? undefined : text.notice.deviceHint[state]}
-        checked={on}
-        disabled={state !== "on" && state !== "off"}
-        onChange={(isOn) => (isOn ? enablePush() : disablePush()).catch(toastFailure)}
-      />
-      {on && (
-        <Row title={text.notice.test}>
-          <Button
-            size="small"
-            onClick={() => command("push.test", {}).then(() => toast(text.notice.tested), toastFailure)}
-          >
-            {text.notice.test}
-          </Button>
-        </Row>
-      )}
     </>
   );
 }

@@ -7,8 +7,10 @@ import { text } from "../text";
 import { alignedLeft, direction } from "./direction";
 import { Icon } from "./icon";
 import * as css from "./menu.module.css";
+import { useId } from "./use-id";
 
 interface Props {
+  id?: string;
   /** The menu opens beside this element. */
   anchor: Element;
   label: string;
@@ -22,7 +24,7 @@ interface Props {
  * A menu; on phones, a sheet at the bottom. Arrow keys move in it, Escape and a click elsewhere close it. An `<hr>` divides
  * groups of entries, and hides itself beside an empty group.
  */
-export function Menu({ anchor, label, titled, onClose, children }: Props) {
+export function Menu({ id, anchor, label, titled, onClose, children }: Props) {
   const menu = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = menu.current;
@@ -59,6 +61,7 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
   return (
     <div
       ref={menu}
+      id={id}
       popover="auto"
       role="menu"
       tabIndex={-1}
@@ -67,6 +70,9 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
       onToggle={handleToggle}
       onKeyDown={handleKey}
       onClick={closeIfAbove}
+      onPointerMove={followPointer}
+      onPointerDown={stopFollowing}
+      onPointerLeave={stopFollowing}
     >
       {titled && (
         <b class={css.title} aria-hidden="true" dir="auto">
@@ -76,6 +82,23 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
       {children}
     </div>
   );
+}
+
+/** In ms. A pointer on its way to a submenu crosses other entries, but doesn't rest on them. */
+const restTime = 150;
+let restTimer = 0;
+const stopFollowing = () => clearTimeout(restTimer);
+
+/** Opens the submenu of the entry on which the mouse rests, and closes any other. */
+function followPointer({ target, currentTarget, pointerType }: PointerEvent) {
+  const item = (target as Element).closest<HTMLElement>("[role^=menuitem]");
+  const menu = currentTarget as HTMLElement;
+  if (pointerType !== "mouse" || narrow.peek() || item?.closest("[role=menu]") !== menu) return;
+  stopFollowing();
+  restTimer = setTimeout(() => {
+    if (item.ariaExpanded === "false") item.click();
+    else if (!item.ariaExpanded) menu.querySelector<HTMLElement>(":popover-open")?.hidePopover();
+  }, restTime);
 }
 
 const items = (menu: Element) => [
@@ -138,8 +161,8 @@ interface ItemProps {
   disabled?: boolean;
   /** Whether this entry is the chosen one. Undefined for entries that do something instead. */
   checked?: boolean;
-  /** Whether the entry leads to another menu. */
-  opensMenu?: boolean;
+  /** The id of the entry's submenu. The browser leaves that open at a click on the entry. */
+  popoverTarget?: string;
   /** Whether the entry's submenu is open. `openMenu` keeps a menu open after a click on such an entry. */
   "aria-expanded"?: boolean;
   "aria-keyshortcuts"?: string;
@@ -147,7 +170,8 @@ interface ItemProps {
   children: ComponentChildren;
 }
 
-export function MenuItem({ icon, danger, checked, opensMenu, children, ...rest }: ItemProps) {
+export function MenuItem({ icon, danger, checked, children, ...rest }: ItemProps) {
+  const opensMenu = !!rest.popoverTarget || undefined;
   const role =
     checked === undefined
       ? ({ role: "menuitem" } as const)
@@ -157,6 +181,7 @@ export function MenuItem({ icon, danger, checked, opensMenu, children, ...rest }
       type="button"
       class={danger ? css.danger : css.item}
       aria-haspopup={opensMenu && "menu"}
+      popoverTargetAction={opensMenu && "show"}
       {...role}
       {...rest}
     >
@@ -171,19 +196,20 @@ export function MenuItem({ icon, danger, checked, opensMenu, children, ...rest }
 /** An entry that opens more entries beside its menu; on phones, in a sheet over it. */
 export function Submenu({ icon, label, children }: { icon: IconNode; label: string; children: ComponentChildren }) {
   const [anchor, setAnchor] = useState<Element>();
+  const id = useId();
   const close = () => setAnchor(undefined);
   return (
     <>
       <MenuItem
         icon={icon}
-        opensMenu
+        popoverTarget={id}
         aria-expanded={!!anchor}
         onClick={(event) => setAnchor(event.currentTarget as Element)}
       >
         {label}
       </MenuItem>
       {anchor && (
-        <Menu anchor={anchor} label={label} titled onClose={close}>
+        <Menu id={id} anchor={anchor} label={label} titled onClose={close}>
           {children}
           <hr />
           {/* Last, so that a double tap on the last entry of the menu hits nothing destructive. */}

@@ -13,7 +13,7 @@ export function GroupMenu({ groupId, ...menu }: MenuProps & { groupId: string })
   return (
     <Menu label={nameOfGroup(groupId)} titled {...menu}>
       <MarkReadItem conversations={[group]} mark={() => markConversationRead(group)} />
-      <MuteItem target={group} anchor={menu.anchor} />
+      <MuteItem target={group} />
       <MenuItem icon={X} onClick={() => closeGroup(groupId).catch(toastFailure)}>
         {text.notice.closeGroup}
       </MenuItem>

@@ -124,6 +124,7 @@ export const reads: ReadonlySet<string> = new Set([
   "permission.mine",
   "permission.mineInChannel",
   "permission.ofRole",
+  "permission.outsiders",
   "pin.list",
   "poll.list",
   "poll.voters",

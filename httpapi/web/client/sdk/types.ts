@@ -626,6 +626,8 @@ export interface Operations {
   "permission.mineInChannel": { in: GetMyPermissions; out: ChannelPermissions };
   /** Returns what a member with a given role could do in a community and its channels. It assumes a member who has only this role and the role Member, and is in no private channel. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "permission.ofRole": { in: ViewAsRole; out: CommunityPermissions };
+  /** Returns those of some members who can't read a channel, so that a mention there doesn't notify them. Needs the permission READ_MEMBER. */
+  "permission.outsiders": { in: ListOutsiders; out: Outsiders };
   /** Returns the pinned messages of a channel, in the order in which they were pinned. Needs the permission READ_MESSAGE. */
   "pin.list": { in: ListPins; out: PinnedMessage[] };
   /** Gives everything that a placeholder wrote to the caller's account. The memberships move at once. The messages get their new author within minutes. Not for bots. */
@@ -5399,6 +5401,12 @@ export interface ListNotifications {
   unreadOnly?: string;
 }
 
+export interface ListOutsiders {
+  id: string;
+  /** up to 100, separated by commas */
+  userIds: string;
+}
+
 export interface ListOverrides {
   communityId: string;
 }
@@ -6303,7 +6311,7 @@ export interface NoticeMessage {
   attachments?: Attachment[];
   channelId: string | null;
   directMessageGroupId: string | null;
-  /** only for a message with stickers, and only what shows them */
+  /** only if the spans describe it */
   extra?: MessageExtra;
   id: string;
   /** a list of spans, as in a message */
@@ -6489,6 +6497,11 @@ export interface OutlineChannel {
   type: "TEXT" | "VOICE";
   /** of a voice channel's call; absent: none */
   userLimit?: number;
+}
+
+/** Members who can't read a channel. */
+export interface Outsiders {
+  userIds: string[];
 }
 
 /** Allows and denies actions in a channel, whatever the roles say. READ_CHANNEL stands for seeing the channel and reading its messages. The API calls overrides "overwrites", as Semaphore Chat does. */
@@ -8114,7 +8127,7 @@ export interface SavedContent {
   channelName: string | null;
   communityId: string | null;
   directMessageGroupId: string | null;
-  /** only for a message with stickers, and only what shows them */
+  /** only if the spans describe it */
   extra?: MessageExtra;
   /** only for a reply in a thread */
   parentMessageId: string | null;
@@ -9905,6 +9918,8 @@ export interface UserTyping {
   channelId?: string;
   directMessageGroupId?: string;
   isTyping: boolean;
+  /** only in a thread: its first message */
+  parentMessageId?: string;
   /** only with `isTyping` */
   sender?: Sender;
   userId: string;

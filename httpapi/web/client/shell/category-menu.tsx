@@ -27,7 +27,7 @@ export function CategoryMenu({ category, ...menu }: MenuProps & { category: Cate
       <MenuItem icon={CheckCheck} onClick={() => markRead().catch(toastFailure)}>
         {text.notice.markAsRead}
       </MenuItem>
-      {channels.length > 0 && <MuteItem target={{ kind: "channel", ...category }} anchor={menu.anchor} />}
+      {channels.length > 0 && <MuteItem target={{ kind: "channel", ...category }} />}
       <CopyId kind="category" id={category.id} communityId={communityId} />
       <hr />
       {mayInCommunity("CREATE_CHANNEL", communityId) && (

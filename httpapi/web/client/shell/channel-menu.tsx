@@ -1,10 +1,10 @@
 import { Bell, Link } from "lucide";
 import { ManageChannelItems } from "../channel/channel-menu";
 import { MarkReadItem, MuteItem } from "../channel/mark-items";
-import { openLevelMenu } from "../notice/level";
+import { LevelItems } from "../notice/level";
 import { copyAndConfirm } from "../parts/clipboard";
 import { CopyId } from "../parts/copy-id";
-import { Menu, MenuItem } from "../parts/menu";
+import { Menu, MenuItem, Submenu } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import type { Channel } from "../sdk/types";
 import { pathOf } from "../state/route";
@@ -17,10 +17,10 @@ export function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel
   return (
     <Menu label={channel.name} titled {...menu}>
       <MarkReadItem conversations={[channel]} mark={() => markConversationRead({ kind: "channel", id: channel.id })} />
-      <MuteItem target={{ kind: "channel", ...channel }} anchor={menu.anchor} />
-      <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel)}>
-        {text.notice.settings}
-      </MenuItem>
+      <MuteItem target={{ kind: "channel", ...channel }} />
+      <Submenu icon={Bell} label={text.notice.settings}>
+        <LevelItems channel={channel} />
+      </Submenu>
       <hr />
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}

@@ -29,7 +29,7 @@ export function mergeSpans(spans: readonly DraftSpan[]): DraftSpan[] {
   return merged;
 }
 
-/** The draft for editing a message. `labelOf` gives a text to mentions that have none. */
+/** The draft for editing a message. `labelOf` gives mentions their text. */
 export const draftFrom = (spans: readonly Span[], labelOf: (mention: Span) => string): DraftSpan[] =>
   mergeSpans(
     spans.flatMap((span) => {
@@ -37,7 +37,7 @@ export const draftFrom = (spans: readonly Span[], labelOf: (mention: Span) => st
       if (type !== "PLAINTEXT")
         return {
           type,
-          text: text || labelOf(span),
+          text: (type === "EMOJI" && text) || labelOf(span),
           userId,
           specialKind,
           communityId,

@@ -1,8 +1,10 @@
 import { signal } from "@preact/signals";
+import type { Message } from "../sdk/types";
 import { recall, remember } from "../wire/memory";
 import type { Conversation } from "./conversation";
-import { keepDraft } from "./draft";
+import { draftOf, keepDraft, plainText } from "./draft";
 import { me } from "./me";
+import { answerTo, editAgain, outgoingIn } from "./outbox";
 import { thread } from "./thread";
 import { loadedRows } from "./timeline";
 
@@ -23,7 +25,11 @@ export function takesFocus(): boolean {
   return result;
 }
 
-export function startEdit(messageId: string) {
+/** The first message of an open thread is shown twice. Its editor is in the thread, unless the user chose the other one. */
+export const editsBesideThread = signal(false);
+
+export function startEdit(messageId: string, isInThread: boolean) {
+  editsBesideThread.value = !isInThread;
   isJustStarted = true;
   editing.value = messageId;
   remember(storageKey, messageId);
@@ -35,16 +41,17 @@ export function stopEdit() {
   editing.value = undefined;
 }
 
-/** Starts to edit the user's last message that is loaded, in a conversation or in its open thread. */
-export function editLast(where: Conversation, inThread: boolean) {
-  const rows = inThread ? (thread.peek()?.replies.rows.peek() ?? []) : loadedRows(where);
-  const own = rows.findLast(
-    (message) =>
-      message.authorId === me.peek()?.id &&
-      !message.deletedAt &&
-      !message.extra?.announces &&
-      !message.extra?.poll &&
-      !message.extra?.forwarded,
-  );
-  if (own) startEdit(own.id);
+export const isEditable = ({ authorId, deletedAt, extra }: Message) =>
+  authorId === me.value?.id &&
+  !(deletedAt || extra?.announces || extra?.poll || extra?.forwarded || extra?.thread?.emptied);
+
+/** Starts to edit the user's last message, in a conversation or in its open thread. One that isn't sent returns to the text box. */
+export async function editLast(where: Conversation, parent?: string) {
+  const unsent = outgoingIn(where, parent).at(-1);
+  const open = parent ? thread.peek() : undefined;
+  const rows = open ? [open.parent, ...open.replies.rows.peek()] : loadedRows(where);
+  const id = unsent ? await answerTo(unsent.nonce) : rows.findLast(isEditable)?.id;
+  if (unsent && plainText(draftOf(parent ?? where.id))) return; // the user has typed in the meantime
+  if (id) startEdit(id, !!parent);
+  else if (unsent && !unsent.sticker) editAgain(unsent.nonce);
 }

@@ -1,10 +1,10 @@
-import type { Message } from "../sdk/types";
+import type { Message, Span } from "../sdk/types";
 import { text } from "../text";
 import type { User } from "./user";
 
 // Messages of programs, announcements and imported messages have a field "extra" besides their text.
 
-type Written = Pick<Message, "spans" | "extra" | "editedAt">;
+export type Written = Pick<Message, "spans" | "extra"> & Partial<Pick<Message, "editedAt">>;
 
 /** The sentence that the server has written, if any. Members could edit it in an earlier release. */
 export function announcement({ extra, editedAt }: Written) {
@@ -14,11 +14,35 @@ export function announcement({ extra, editedAt }: Written) {
   return extra.announces === "JOIN" ? text.chat.joined : text.chat.pollDeleted;
 }
 
-/** The text of a message. What the server has written is in the user's language. */
-export function shownSpans(message: Written) {
-  const translated = announcement(message) ?? pollText(message);
-  return translated ? message.spans.map((span) => ({ ...span, text: translated })) : message.spans;
+/** The text of a message, followed by a description of its other content in the user's language. */
+export function shownSpans(message: Written): Span[] {
+  const { spans, extra } = message;
+  const [own, last] = [ownSpans(message), spans.at(-1)];
+  if (!extra?.fallbackSpans || !last) return own;
+  const description = descriptionOf(message).filter(Boolean).join("\n");
+  return description
+    ? [...own, { ...last, text: own.some((span) => span.text) ? `\n${description}` : description }]
+    : own;
 }
+
+function descriptionOf(message: Written) {
+  const { embeds = [], components = [], stickers = [], forwarded, thread, interaction } = message.extra ?? {};
+  return [
+    announcement(message) ?? pollText(message),
+    ...embeds.flatMap(({ link, author, title, description, fields = [], footer }) =>
+      link ? [] : [author, title, description, ...fields.flatMap(({ name, value }) => [name, value]), footer],
+    ),
+    ...components.flatMap((row) => row.components.map(({ label, placeholder }) => label ?? placeholder)),
+    interaction?.thinking && "…",
+    ...stickers.map(({ name }) => stickerLabel(name)),
+    forwarded?.title,
+    forwarded && text.account.forwarded,
+    thread?.emptied && text.chat.firstMessageDeleted,
+    !thread?.automatic && thread?.name && `${text.chat.thread}: ${thread.name}`,
+  ];
+}
+
+export const stickerLabel = (name?: string) => (name ? text.account.namedSticker(name) : text.account.sticker);
 
 /** The poll of a message, or the one whose results it announces. */
 export const pollIn = ({ extra }: Written) => extra?.poll ?? extra?.endedPoll?.poll;
@@ -30,11 +54,15 @@ function pollText(message: Written) {
 }
 
 /** The text of a message without its end, which describes in words what this client shows as cards and pictures. */
-export const ownSpans = (message: Written) =>
-  message.extra?.fallbackSpans ? message.spans.slice(0, -message.extra.fallbackSpans) : shownSpans(message);
+export function ownSpans(message: Written) {
+  const { spans, extra } = message;
+  if (extra?.fallbackSpans) return spans.slice(0, -extra.fallbackSpans);
+  const translated = announcement(message) ?? pollText(message);
+  return translated ? spans.map((span) => ({ ...span, text: translated })) : spans;
+}
 
 /** The attachments that embeds and stickers do not show. */
-export function ownAttachments({ attachments, extra }: Message) {
+export function ownAttachments({ attachments = [], extra }: Partial<Pick<Message, "attachments" | "extra">>) {
   if (!extra) return attachments;
   const shown = new Set<string | null | undefined>(extra.stickers?.map(({ fileId }) => fileId));
   for (const { image, thumbnail, videoId } of extra.embeds ?? [])

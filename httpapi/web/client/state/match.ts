@@ -1,4 +1,5 @@
 import letters from "equal-letters";
+import { asciiDigits } from "../text/digits";
 
 /** A text without accents and capitals. `originalIndexes` says where each character comes from. */
 interface Folded {
@@ -18,7 +19,7 @@ const ignored = /(?![\u3099\u309a])[\p{M}\p{Cf}]|\u0640/gu;
 
 function foldCharacter(character: string) {
   const plain = character.normalize("NFKD").replace(ignored, "").toLowerCase();
-  const folded = plain.replace(/[^ -~]/g, (letter) => equalLetters.get(letter) ?? letter);
+  const folded = asciiDigits(plain).replace(/[^ -~]/g, (letter) => equalLetters.get(letter) ?? letter);
   // Korean stays in parts, so that a half-typed syllable matches.
   return /[\u3099\u309a]/.test(folded) ? folded.normalize() : folded;
 }
@@ -103,14 +104,21 @@ const minLengthInside = 3;
 
 const withoutArabicArticle = (word: string) => word.replace(/^(?:[وفبك]?ال|لل)(?=...)/, "");
 
+/** A root of three Latin letters with an ending. Many other words begin with the same letters. */
+const shortForm = /^..(.)(e?[nsx]?|\1?(ed|ing)|d)$/;
+
 /** Guesses which form of a word the server has found in a folded text: the one that shares the longest beginning. */
 function formIn(text: string, word: string) {
   if (text.includes(word) || startsAnywhere(word)) return word;
   const bare = withoutArabicArticle(word);
   const wordsOfText = text.match(/[\p{L}\p{N}]+/gu) ?? [];
-  const minLength = Math.max(/^[a-z]/.test(bare) ? 4 : 3, bare.length / 2);
+  const minLength = Math.max(3, Math.floor(bare.length / 2));
   for (let length = bare.length; length >= minLength; length--) {
-    const form = wordsOfText.find((other) => withoutArabicArticle(other).startsWith(bare.slice(0, length)));
+    const forms = wordsOfText.filter((other) => withoutArabicArticle(other).startsWith(bare.slice(0, length)));
+    const form =
+      length > 3 || !/^[a-z]/.test(bare)
+        ? forms[0]
+        : shortForm.test(bare) && forms.find((other) => shortForm.test(other));
     if (form) return form;
   }
   return word;
@@ -133,3 +141,9 @@ export function placesOf(original: string, searched: string[]): [from: number, t
   }
   return places;
 }
+
+/** The words of a search. Like the server, it drops elided ones, as in "l'ami". */
+export const wordsOf = (query: string): string[] =>
+  fold(query)
+    .replace(/(?<![\p{L}'’])([cdjlmnst]|(jus|lors|puis)?qu)['’](?=\p{L})/gu, "")
+    .match(/[\p{L}\p{N}]+/gu) ?? [];

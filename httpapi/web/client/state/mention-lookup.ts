@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import { offline } from "../sdk/failure";
 import type { SpanInput } from "../sdk/types";
 import { on, read } from "../wire/connection";
@@ -103,4 +104,14 @@ async function loaded<T>(source: Loadable<T>) {
   if ((await source.settled()) !== undefined) return;
   const failure = source.failure ?? offline();
   if (failure.temporary) throw failure;
+}
+
+/** The members whom the user's last message has mentioned in vain, because they can't read its channel. */
+export const outsiders = signal<readonly string[]>([]);
+
+export async function findOutsiders({ kind, id }: Conversation, spans: readonly SpanInput[]) {
+  const userIds = [...new Set(spans.flatMap(({ userId }) => userId ?? []))].join();
+  if (kind !== "channel" || !userIds) return;
+  const found = await read("permission.outsiders", { id, userIds }).catch(() => undefined); // it's only a hint
+  if (found?.userIds.length) outsiders.value = found.userIds;
 }

@@ -10,7 +10,7 @@ import { type Conversation, conversationFields, conversationOf } from "./convers
 import { plainText, returnDraft } from "./draft";
 import { type DraftSpan, plainSpan } from "./draft-span";
 import { me } from "./me";
-import { resolveMentions } from "./mention-lookup";
+import { findOutsiders, resolveMentions } from "./mention-lookup";
 import { type ReplyTarget, replyTargetOf, setReplyTarget } from "./reply";
 import { SharedList } from "./shared-list";
 import { canSend, canSendNow } from "./storage-owner";
@@ -78,6 +78,15 @@ export const outbox = computed<readonly Outgoing[]>(() =>
     })),
 );
 
+/** The outgoing messages of a conversation or thread. */
+export const outgoingIn = (where: Conversation, parent?: string) =>
+  outbox.value.filter((m) => m.where.id === where.id && m.parent === parent && !m.arrived);
+
+/** The ID that the server has given to each of this tab's requests in progress; undefined if the request fails. */
+const answers = new Map<string, Promise<string | undefined>>();
+
+export const answerTo = (nonce: string) => answers.get(nonce);
+
 /** Sends a message with the files and the reply target of its draft, as soon as there is a connection. */
 export function sendMessage(where: Conversation, spans: DraftSpan[], parent?: string, silent?: boolean) {
   const nonce = newUuid();
@@ -137,7 +146,16 @@ async function sendNext(conversationId: string): Promise<void> {
   if (!next) return;
   if (delayOf(next)) return sendLater(conversationId, delayOf(next) + 50); // the clock of the server may differ
   busy.add(conversationId);
-  const failure = await (next.state === "withdrawn" ? withdraw(next) : send(next)).catch((error: Failure) => error);
+  const attempt = next.state === "withdrawn" ? withdraw(next) : send(next);
+  answers.set(
+    next.nonce,
+    attempt.catch(() => undefined),
+  );
+  const failure = await attempt.then(
+    () => undefined,
+    (error: Failure) => error,
+  );
+  answers.delete(next.nonce);
   busy.delete(conversationId);
   if (failure) return sendLater(conversationId, Math.max(1000, refusals.waitAfter(failure)));
   return sendNext(conversationId);
@@ -169,8 +187,9 @@ type Content = Pick<
   "spans" | "attachments" | "stickerIds" | "delayed" | "silent" | "replyToId" | "silentReply"
 >;
 
-/** Makes one attempt. It throws only failures that may pass. */
-async function send(message: Outgoing) {
+/** Makes one attempt, and returns the ID of the message if it's stored. It throws only failures that may pass. */
+async function send(message: Outgoing): Promise<string | undefined> {
+  let id: string | undefined;
   const { nonce, reply, silent, sticker } = message;
   // The user may discard it at any time, also in another tab.
   const isWanted = () => (list.get(nonce)?.state ?? "withdrawn") !== "withdrawn";
@@ -182,17 +201,25 @@ async function send(message: Outgoing) {
     if (!canSendNow()) throw offline();
     const delayed = message.isDelayed || elapsed(Date.parse(message.at)) > longestPromptSend || undefined;
     const content = { spans, attachments, stickerIds: sticker && [sticker.id] };
-    await request(message, { ...content, delayed, silent, replyToId: reply?.id, silentReply: reply?.silent });
+    ({ id } = await request(message, {
+      ...content,
+      delayed,
+      silent,
+      replyToId: reply?.id,
+      silentReply: reply?.silent,
+    }));
+    if (!silent) void findOutsiders(message.where, spans);
   } catch (error) {
     const failure = error as Failure;
     if (failure.code !== "gone" && isWanted()) return handleFailure(message, failure); // gone: sent, and deleted since
   }
   if (!isWanted()) return;
   list.remove(nonce);
-  for (const { id } of filesOf(nonce)) forgetFile(id);
+  for (const file of filesOf(nonce)) forgetFile(file.id);
+  return id;
 }
 
-function handleFailure({ nonce, mayBeStored, hasNewFiles }: Outgoing, failure: Failure) {
+function handleFailure({ nonce, mayBeStored, hasNewFiles }: Outgoing, failure: Failure): undefined {
   if (failure.code === "slow_mode" && failure.retryAfterMs <= longestSlowMode) {
     list.update(nonce, { state: "waiting", mayBeStored, after: Date.now() + failure.retryAfterMs });
   } else if (failure.errorCode === "ATTACHMENT_NOT_FOUND" && !hasNewFiles) {
@@ -207,7 +234,7 @@ function handleFailure({ nonce, mayBeStored, hasNewFiles }: Outgoing, failure: F
 const mayPass = (failure: Failure) => failure.temporary || failure.status === 401;
 
 /** Deletes the server's copy, if it has one. A retry without content returns that copy, and is refused otherwise. */
-async function withdraw(message: Outgoing) {
+async function withdraw(message: Outgoing): Promise<undefined> {
   try {
     const { id } = await request(message, { spans: [plainSpan("")], attachments: [], delayed: true });
     const { replyCount } = await read("message.get", { id });
@@ -222,16 +249,17 @@ async function withdraw(message: Outgoing) {
 /** Hides the outgoing message whose event has arrived before its reply. Otherwise the list would show it twice. */
 function handleMessage({ message }: { message: Message }) {
   if (message.authorId !== me.peek()?.id) return;
-  const { id } = conversationOf(message);
+  const id = message.parentMessageId ?? conversationOf(message).id;
   const text = plainText(message.spans);
   const isSame = ({ sticker, spans }: Outgoing) =>
     sticker ? sticker.id === message.extra?.stickers?.[0]?.id : plainText(spans) === text;
   const all = outbox.peek();
-  const own = all.find((m) => m.where.id === id && m.mayBeStored && !m.arrived && isSame(m));
+  const own = all.find((m) => (m.parent ?? m.where.id) === id && m.mayBeStored && !m.arrived && isSame(m));
   if (own) arrivedNonces.value = all.filter((m) => m.arrived || m === own).map(({ nonce }) => nonce);
 }
 on("newMessage", handleMessage);
 on("newDirectMessage", handleMessage);
+on("newThreadReply", ({ reply }) => handleMessage({ message: reply }));
 
 function sendAll() {
   for (const id of new Set(list.read().map(({ where }) => where.id))) void sendNext(id);

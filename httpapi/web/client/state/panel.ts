@@ -1,6 +1,6 @@
 import { effect, signal } from "@preact/signals";
 import { recall, remember } from "../wire/memory";
-import { historyEntry, isFromHistory, route } from "./route";
+import { historyEntry, isFromHistory, keepPositions, leaveView, onTraversal, route } from "./route";
 
 /** The panel beside a conversation. A thread is named by its first message, and may open at a reply. */
 export type Panel =
@@ -48,24 +48,14 @@ export function isChatCovered(): boolean {
 /** Whether the drawer with communities and channels is open. */
 export const drawer = signal(false);
 
-/** Lets the "back" button of a phone close something instead of leaving the page. Only some browsers have it. */
-interface CloseWatcher {
-  onclose: (() => void) | null;
-  destroy(): void;
-}
-const { CloseWatcher: Watcher } = window as { CloseWatcher?: new () => CloseWatcher };
-
-effect(() => {
-  if (!panel.value || !narrow.value || !Watcher) return;
-  if (panel.value.show === "thread" && historyEntry().view) return; // a post with its own entry: chat/forum-history.ts
-  const watcher = new Watcher();
-  watcher.onclose = () => {
-    panel.value = undefined;
-  };
-  return () => watcher.destroy();
-});
-
 let conversation: string | undefined;
+
+// A panel that fills the screen has its own entry in the browser's history, so that Back closes it.
+const needsEntry = () => !!conversation && !!panel.peek() && narrow.peek();
+/** The path of the current entry, if that belongs to a panel. */
+let entryPath: string | undefined;
+let isLeavingEntry = false;
+
 // Another conversation has other threads, and on a phone a panel would cover it. So the panel closes when the user goes
 // to another conversation. Code that shows a panel there must open it after `go`.
 route.subscribe((currentRoute) => {
@@ -78,12 +68,39 @@ route.subscribe((currentRoute) => {
         : undefined;
   const parentId = next && new URLSearchParams(location.search).get("thread");
   const hasLeft = next !== conversation;
-  if (panel.peek()?.show === "thread" ? hasLeft || isFromHistory : hasLeft && narrow.peek()) panel.value = undefined;
+  if ((hasLeft || isFromHistory) && (panel.peek()?.show === "thread" || narrow.peek())) panel.value = undefined;
   conversation = next;
   if (parentId) panel.value = { show: "thread", parentId };
-  else showThreadInUrl();
+  else updateHistory();
 });
-panel.subscribe(showThreadInUrl);
+
+function updateHistory() {
+  if (isLeavingEntry) return;
+  if (needsEntry() && !historyEntry().view) {
+    keepPositions();
+    history.replaceState(history.state, "", location.pathname);
+    history.pushState({ view: "panel" }, "");
+  }
+  entryPath = historyEntry().view === "panel" ? location.pathname : undefined;
+  showThreadInUrl();
+  // Code that closes a panel often goes elsewhere next.
+  queueMicrotask(() => {
+    if (historyEntry().view !== "panel" || needsEntry()) return;
+    isLeavingEntry = true;
+    leaveView();
+  });
+}
+panel.subscribe(updateHistory);
+narrow.subscribe(updateHistory);
+
+onTraversal(() => {
+  const hasLeftEntry = entryPath === location.pathname && !historyEntry().view;
+  const closesPanel = hasLeftEntry && !isLeavingEntry;
+  isLeavingEntry = false;
+  if (closesPanel) panel.value = undefined;
+  else if (hasLeftEntry) updateHistory();
+  return hasLeftEntry;
+});
 
 /** The URL names the open thread, so that it opens again after a reload. */
 function showThreadInUrl() {

@@ -119,15 +119,15 @@ export let isFromHistory = false;
 interface Entry {
   /** Where the lists stood when the user left the entry. */
   positions?: Record<string, ReadingPosition | undefined>;
-  /** What a forum shows in place of its list: chat/forum-history.ts. */
-  view?: "post" | "form";
+  /** What a forum shows in place of its list (chat/forum-history.ts), or a panel that fills a phone's screen. */
+  view?: "post" | "form" | "panel";
   /** How many entries before this one have the same URL and view. */
   jumps?: number;
 }
 
 export const historyEntry = (): Entry => (typeof history.state === "object" && history.state) || {};
 
-function keepPositions() {
+export function keepPositions() {
   if (shownLists.size === 0 || isSettings(route.peek())) return;
   const positions = Object.fromEntries([...shownLists].map(([id, measure]) => [id, measure()]));
   history.replaceState({ ...historyEntry(), positions }, "");
@@ -151,16 +151,34 @@ function isOpen(path: string): boolean {
 }
 
 /**
- * Goes to another path of the client. A path that is open already gets no new entry in the browser's history. The
+ * Goes to another path of the client. A path that is open already gets no new entry in the browser's history, and
+ * that of a panel other than a thread is replaced. The
  * entries of settings pages contain the path from which the user opened the settings.
  */
-export function go(path: string, { replace = isOpen(path) } = {}) {
+export function go(
+  path: string,
+  { replace = isOpen(path) || (historyEntry().view === "panel" && !location.search) } = {},
+) {
   if (!replace) keepPositions();
   const next = parse(path);
   const origin = isSettings(route.peek()) ? history.state : location.pathname;
   history[replace ? "replaceState" : "pushState"](isSettings(next) ? origin : null, "", path);
   isFromHistory = false;
   route.value = next;
+}
+
+/** Returns to the entry before the current one's view. */
+export function leaveView() {
+  const { jumps = 0 } = historyEntry();
+  history.replaceState(null, ""); // going back takes a moment, in which a second call must do nothing
+  history.go(-1 - jumps);
+}
+
+let isHandledByPanel = () => false;
+
+/** `handle` sees the browser's Back and Forward first. If it returns true, the route stays. */
+export function onTraversal(handle: () => boolean) {
+  isHandledByPanel = handle;
 }
 
 const holds = new Set<{ address: string; state: unknown; onHeld: () => void }>();
@@ -178,6 +196,7 @@ addEventListener("popstate", () => {
     history.pushState(hold.state, "", hold.address);
     return hold.onHeld();
   }
+  if (isHandledByPanel()) return;
   isFromHistory = true;
   route.value = parse(location.pathname + location.hash);
 });

@@ -90,6 +90,9 @@ const afterName = [
 
 /** Whether the letter at an index belongs to the name before it, in a script without spaces. */
 function continuesUnspacedName(text: string, at: number): boolean {
+  // Any words can follow a Chinese name. But one more character may belong to a name, and @张伟公司.中国 is a domain.
+  if (/\p{sc=Han}{2}$/u.test(text.slice(0, at)) && /^\p{sc=Han}{2}(?!\p{L}*\.\p{L})/u.test(text.slice(at)))
+    return false;
   const pair = text.slice(at - 1, at + 1);
   if (isWord(pair[0]) || !/^[\p{L}\p{M}]\p{L}|\p{L}\p{M}/u.test(pair)) return false;
   const beginsParticle = /[\p{sc=Han}\p{sc=Katakana}ー]\p{sc=Hiragana}/u.test(pair);

@@ -4,7 +4,7 @@ import type { Message } from "../sdk/types";
 import { notify, on } from "../wire/connection";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 
-/** Who is typing, by conversation, and until when the client believes it if the event of the end is lost. */
+/** Who is typing, by conversation or thread, and until when the client believes it if the event of the end is lost. */
 const typing = new Map<string, Map<string, number>>();
 /** The first people who are typing, by conversation. Components read these. */
 const firstTyping = new Map<string, Signal<readonly string[]>>();
@@ -24,8 +24,8 @@ function typingSignal(id: string): Signal<readonly string[]> {
   return users;
 }
 
-/** The first people who are typing in a conversation. */
-export const typingIn = (where: Conversation): readonly string[] => typingSignal(where.id).value;
+/** The first people who are typing in a conversation, or in the thread below a message. */
+export const typingIn = (id: string): readonly string[] => typingSignal(id).value;
 
 /** Updates the signal of a conversation, if its first people have changed. */
 function updateFirst(id: string) {
@@ -33,8 +33,8 @@ function updateFirst(id: string) {
   if (users.join() !== typingSignal(id).peek().join()) typingSignal(id).value = users;
 }
 
-on("userTyping", ({ userId, isTyping, ...conversation }) => {
-  const { id } = conversationOf(conversation);
+on("userTyping", ({ userId, isTyping, parentMessageId, ...conversation }) => {
+  const id = parentMessageId ?? conversationOf(conversation).id;
   if (isTyping) typing.set(id, (typing.get(id) ?? new Map()).set(userId, Date.now() + expiry));
   else typing.get(id)?.delete(userId);
   updateFirst(id);
@@ -43,7 +43,7 @@ on("userTyping", ({ userId, isTyping, ...conversation }) => {
 
 // Somebody whose message arrives is no longer typing.
 const handleMessage = ({ message }: { message: Message }) => {
-  const { id } = conversationOf(message);
+  const id = message.parentMessageId ?? conversationOf(message).id;
   if (typing.get(id)?.delete(message.authorId ?? "")) updateFirst(id);
 };
 on("newMessage", handleMessage);
@@ -67,17 +67,20 @@ function expireSoon() {
 }
 
 let lastSent = 0;
+let lastPlace = "";
 
 /** Informs the others that the user is typing, at most every 5 seconds. Call it after every key. */
-export function showTyping(where: Conversation) {
-  if (elapsed(lastSent) < 5000) return;
+export function showTyping(where: Conversation, parentMessageId?: string) {
+  const place = parentMessageId ?? where.id;
+  if (place === lastPlace && elapsed(lastSent) < 5000) return;
   lastSent = Date.now();
-  notify("typing.start", conversationFields(where));
+  lastPlace = place;
+  notify("typing.start", { ...conversationFields(where), parentMessageId });
 }
 
 /** `sent` says that a message follows, which most clients take as the end. */
-export function stopTyping(where: Conversation, sent = false) {
+export function stopTyping(where: Conversation, parentMessageId?: string, sent = false) {
   if (lastSent === 0) return;
   lastSent = 0;
-  notify("typing.stop", { ...conversationFields(where), sent });
+  notify("typing.stop", { ...conversationFields(where), parentMessageId, sent });
 }

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
-import { describeMessage } from "../chat/announcement";
+import { describeMessage } from "../attachment/describe";
 import type { Message } from "../sdk/types";
 
 const photo = { filename: "boat.png", fileType: "IMAGE" };
+const fallback = { type: "PLAINTEXT", text: "What the server has written", fallback: true };
 const cases: Record<string, object> = {
   "Image boat.png": { attachments: [photo] },
   "Look, Image A red boat": {
@@ -16,8 +17,11 @@ const cases: Record<string, object> = {
     attachments: [{ filename: "launch.mp4", fileType: "VIDEO" }, { filename: "plan.pdf" }],
   },
   "Voice message": { attachments: [{ filename: "memo.mp3", memo: {} }] },
-  "Forwarded, Image boat.png": { extra: { forwarded: {} }, attachments: [photo] },
-  "1 new message": { extra: { components: [] } },
+  "Forwarded, Image boat.png": { spans: [fallback], extra: { fallbackSpans: 1, forwarded: {} }, attachments: [photo] },
+  "Sticker: Rook Thread: Launch": {
+    spans: [fallback],
+    extra: { fallbackSpans: 1, stickers: [{ name: "Rook" }], thread: { name: "Launch" } },
+  },
 };
 
 for (const [wanted, content] of Object.entries(cases))

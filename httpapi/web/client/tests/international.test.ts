@@ -7,7 +7,7 @@ import { emoji, findEmoji } from "../emoji/data";
 import { initials } from "../parts/tile";
 import { isNamed } from "../people/named";
 import { loader } from "../state/loader";
-import { fold, placesOf, rankByName } from "../state/match";
+import { fold, placesOf, rankByName, wordsOf } from "../state/match";
 import { loadTexts } from "../text";
 
 async function setBrowserLanguage(tag: string) {
@@ -68,10 +68,15 @@ test("a search result marks the form that it has", () => {
     ["الكتاب", "هذا كتاب", "كتاب"],
     ["げーむ", "新しいｹﾞｰﾑだ", "ｹﾞｰﾑ"],
     ["planning", "planning a planet", "planning"],
+    ["bugs", "a bus and a bug", "bug"],
+    ["vote", "voting ends", "voting"],
+    ["saved", "save it", "save"],
+    ["l’eau", "les eaux", "eau"],
+    ["12345", "رقم ١٢٣٤٥", "١٢٣٤٥"],
     ["there", "the end"],
   ];
   for (const [query, text, marked] of rows) {
-    const found = placesOf(text, [fold(query)]).map(([from, to]) => text.slice(from, to));
+    const found = placesOf(text, wordsOf(query)).map(([from, to]) => text.slice(from, to));
     assert.deepEqual(found, marked ? [marked] : [], query);
   }
 });

@@ -21,7 +21,14 @@ const user = (username: string, displayName: string | null = null) => ({
 const users = [
   ...[user("ben"), user("fake", "ben"), user("jo1", "Jo"), user("jo2", "Jo Marie"), user("li", "李")],
   ...[user("sam1", "Sam"), user("sam2", "Sam"), user("a_b_")],
-  ...[user("tanaka", "田中"), user("minsu", "민수"), user("sakura", "さくら"), user("mara"), user("mara.lopez")],
+  ...[
+    user("tanaka", "田中"),
+    user("minsu", "민수"),
+    user("sakura", "さくら"),
+    user("mara"),
+    user("wei", "张伟"),
+    user("mara.lopez"),
+  ],
 ];
 const quay = { kind: "channel", id: "quay" } as const;
 const known = mentionablesWith(quay, users);
@@ -46,6 +53,8 @@ test("typed names become mentions", () => {
     ["＠田中　お願いします", "{＠田中=tanaka}　お願いします"],
     ["@田中さん、明日は＠田中が（＠ｂｅｎ）", "{@田中=tanaka}さん、明日は{＠田中=tanaka}が（{＠ｂｅｎ=ben}）"],
     ["@さくらちゃん @田中様 请@李老师看", "{@さくら=sakura}ちゃん {@田中=tanaka}様 请{@李=li}老师看"],
+    ["请@张伟看一下", "请{@张伟=wei}看一下"],
+    ["@张伟明 销售@张伟公司.中国 张伟@ben.example"],
     ["@민수님이 @민수야!", "{@민수=minsu}님이 {@민수=minsu}야!"],
     ["@田中村 @さくらこ @민수진 @민수아빠 ＠ｂｅｎｎｙ ｍｅ＠ｂｅｎ"],
     ["@mara.lopez. @mara. @mara.other", "{@mara.lopez=mara.lopez}. {@mara=mara}. @mara.other"],

@@ -1294,6 +1294,7 @@ export type Texts = {
     "unknownMessage": string;
     "conversationMenu": string;
     "deleteOthers": string;
+    "notNotified": (names: Value) => string;
   };
   "command": {
     "commands": string;
@@ -2204,6 +2205,7 @@ export type Texts = {
     "fromWhom": string;
     "personName": string;
     "suggestions": string;
+    "markCommunityRead": string;
   };
   "firstContact": {
     "setting": string;
@@ -3236,6 +3238,7 @@ export type Texts = {
       "blocked": string;
       "insecure": string;
       "impossible": string;
+      "refused": string;
     };
     "test": string;
     "markAsRead": string;
@@ -3265,6 +3268,7 @@ export type Texts = {
     "install": string;
     "installOffer": string;
     "installOnIPhone": string;
+    "turnedOnWhileOpen": string;
   };
   "override": {
     "isReadOnly": string;
