@@ -63,61 +63,10 @@ var (
 const fileNotShown = `f.user_id IS NULL AND f.community_id IS NULL AND f.message_id IS NULL
 	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isSharedFile
 
-// detachStatements are the statements of DetachDeletedUser. Each removes the user $1 from at most $2 rows of a table.
-// Foreign keys would do the same when the row of the user is deleted, but in a single transaction, which could take
-// hours. So only tables with few rows per user are left to the foreign keys.
-// The statements skip rows that other transactions have locked, to avoid deadlocks. Foreign keys handle those rows later.
-var detachStatements = []string{
-	detachColumn("message", "author_id"),
-	detachColumn("message", "pinned_by"),
-	detachColumn("message", "deleted_by"),
-	removeUserMentions,
-	detachRows("message_reaction", "user_id"),
-	keepingRows("poll_vote", deleteVotesOfUser),
-	detachRows("thread_subscriber", "user_id"),
-	detachRows("post_read", "user_id"),
-	keepingLinks("thread.creatorId", removeThreadCreator),
-	keepingLinks("thread.namedBy", removeThreadNamer),
-	detachRows("read_receipt", "user_id"),
-	deleteRows("notification", "user_id"), // not withdrawn, because the user has no device to inform any more
-	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // caused by the user
-	keepingLinks("file.uploaded_by", `
-		UPDATE file SET uploaded_by = NULL, deleted_at = now(), trash_id = `+accountItem+` WHERE id = ANY (ARRAY (
-			SELECT id FROM file f WHERE uploaded_by = $1 AND deleted_at IS NULL AND `+fileNotShown+`
-			LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))`),
-	detachColumn("file", "uploaded_by"),
-	detachRows("friendship", "user_a_id"),
-	detachRows("friendship", "user_b_id"),
-	detachRows("user_block", "blocker_id"),
-	detachRows("user_block", "blocked_id"),
-	detachColumn("channel_membership", "added_by"),
-	detachColumn("custom_emoji", "created_by"),
-	detachColumn("sticker", "created_by"),
-	detachColumn("sound", "created_by"),
-	deleteTrashedEvents,
-	detachColumn("scheduled_event", "creator_id"),
-	detachColumn("webhook", "created_by"),
-	deleteReportsOfUser,
-	detachColumn("report", "closed_by"),
-	detachColumn("report_complaint", "reporter_id"),
-	detachColumn("member_join", "inviter_id"),
-	detachColumn("member_note", "author_id"),
-	detachColumn("community_ban", "moderator_id"),
-	detachColumn("community_timeout", "moderator_id"),
-	detachColumn("community_voice_mute", "moderator_id"),
-	detachColumn("community_voice_deafen", "moderator_id"),
-	detachColumn("moderation_log", "moderator_id"),
-	detachColumn("moderation_log", "target_user_id"),
-	detachColumn("audit_entry", "actor_id"),
-	detachColumn("audit_entry", "user_id"), // for both columns, a trigger removes the user's texts: see audit_forget_authors
-	detachColumn("app_user", "banned_by"),
-}
-
-func detachColumn(table, column string) string {
-	return keepingLinks(table+"."+column, setNull(table, column))
-}
-
-func detachRows(table, column string) string { return keepingRows(table, deleteRows(table, column)) }
+var deleteUnusedUploads = keepingLinks("file.uploaded_by", `
+	UPDATE file SET uploaded_by = NULL, deleted_at = now(), trash_id = `+accountItem+` WHERE id = ANY (ARRAY (
+		SELECT id FROM file f WHERE uploaded_by = $1 AND deleted_at IS NULL AND `+fileNotShown+`
+		LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))`)
 
 // setNull returns a statement that sets a column to null in up to $2 rows that have $1 there.
 func setNull(table, column string) string {

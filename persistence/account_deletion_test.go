@@ -49,22 +49,24 @@ func busyUser(t *testing.T, m *messages) protocol.UserID {
 	return mia
 }
 
+// referencesToUsers lists the foreign keys to users, as table.column.
+func referencesToUsers(t *testing.T, db *persistence.DB) []string {
+	t.Helper()
+	keys, err := persistence.Collect(t.Context(), db.Pool(), pgx.RowTo[string], `
+		SELECT c.conrelid::regclass || '.' || a.attname FROM pg_constraint c
+		JOIN pg_attribute a ON a.attrelid = c.conrelid AND a.attnum = c.conkey[1]
+		WHERE c.contype = 'f' AND c.confrelid = 'app_user'::regclass ORDER BY 1`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return keys
+}
+
 // referringRows counts the rows that refer to a user, by the table and column of each foreign key.
 func referringRows(t *testing.T, db *persistence.DB, user protocol.UserID) map[string]int {
 	t.Helper()
-	rows, err := db.Pool().Query(t.Context(), `
-		SELECT c.conrelid::regclass || '.' || a.attname FROM pg_constraint c
-		JOIN pg_attribute a ON a.attrelid = c.conrelid AND a.attnum = c.conkey[1]
-		WHERE c.contype = 'f' AND c.confrelid = 'app_user'::regclass`)
-	if err != nil {
-		t.Fatal(err)
-	}
-	keys, err := pgx.CollectRows(rows, pgx.RowTo[string])
-	if err != nil {
-		t.Fatal(err)
-	}
 	found := map[string]int{}
-	for _, key := range keys {
+	for _, key := range referencesToUsers(t, db) {
 		table, column, _ := strings.Cut(key, ".")
 		var n int
 		if err := db.Pool().QueryRow(t.Context(), `SELECT count(*) FROM `+table+` WHERE `+column+` = $1`, user).Scan(&n); err != nil {

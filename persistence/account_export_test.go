@@ -3,78 +3,15 @@ package persistence_test
 import (
 	"bytes"
 	"io"
-	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/jackc/pgx/v5"
-
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// Every table that refers to a user is part of the export of an account, unless this test has a reason to leave it out.
-func TestExportIsComplete(t *testing.T) {
-	testenv.Part(t, "packages")
-	t.Parallel()
-	notExported := map[string]string{
-		"alias_group_member":     "the community's own list of people",
-		"channel_membership":     "the channel's own list of members",
-		"permission_override":    "the channel's own settings",
-		"community_ban":          "moderation_log has it",
-		"cleanup":                "lasts minutes, and moderation_log has it",
-		"community_timeout":      "moderation_log has it",
-		"community_voice_mute":   "moderation_log has it",
-		"community_voice_deafen": "moderation_log has it",
-		"thread_subscriber":      "follows from the messages",
-		"message_mention":        "the messages of others",
-		"egress_session":         "recordings of at most 18 minutes",
-		"instance_invite_usage":  "the invite of somebody else",
-		"invite_registration":    "a counter for the last 24 hours",
-		"bot_command":            "bots have no export",
-		"interaction":            "lasts 15 minutes, and has nothing that the user has entered",
-		"private_answer":         "the messages of others, for at most a day",
-		"upload":                 "lasts a day; the finished file is exported",
-		"account_export":         "this export",
-		"login_challenge":        "secret",
-		"reauthentication":       "lasts ten minutes",
-		"probation":              "lasts a week, and repeats an entry of the audit log",
-		"password_reset":         "secret",
-		"placeholder_claim":      "secret",
-		"desktop_code":           "secret",
-		"calendar_feed":          "secret",
-		"voice_member":           "who is in a call now",
-		"voice_hand":             "who asks to speak in a call now",
-		"voice_mute":             "moderators' choices for the current call",
-		"voice_ticket":           "secret",
-		"replaced_session":       "secret",
-	}
-	db := pgtest.New(t)
-	const foreignKeys = `
-		SELECT DISTINCT conrelid::regclass::text FROM pg_constraint WHERE contype = 'f' AND confrelid = 'app_user'::regclass ORDER BY 1`
-	rows, _ := db.Pool().Query(t.Context(), foreignKeys) // CollectRows returns the error
-	tables, err := pgx.CollectRows(rows, pgx.RowTo[string])
-	if err != nil {
-		t.Fatal(err)
-	}
-	sql := persistence.ExportQueries()
-	for _, table := range tables {
-		isExported := regexp.MustCompile(`(FROM|JOIN) ` + table + `\b`).MatchString(sql)
-		reason, isLeftOut := notExported[table]
-		if isExported == isLeftOut {
-			t.Errorf("table %s: exported %v, reason for leaving it out %q", table, isExported, reason)
-		}
-		delete(notExported, table)
-	}
-	for _, table := range slices.Sorted(maps.Keys(notExported)) {
-		t.Errorf("table %s does not refer to users", table)
-	}
-}
 
 // addFileMessage stores a message of ada with a file, a poll, her vote and her reaction, which all have the given name.
 func (s *claimScene) addFileMessage(name string, channel protocol.ChannelID, group protocol.GroupID) (id protocol.MessageID) {

@@ -35,11 +35,15 @@ func seesApplication(user string) string {
 // closeApplications returns a statement that closes the open applications that match a condition, and returns their IDs. Its
 // arguments begin with those of applicationEnd.
 func closeApplications(condition string) string {
+	return endApplications(isOpenApplication + ` AND ` + condition)
+}
+
+func endApplications(condition string) string {
 	return query(`
 		WITH closed AS (
 			UPDATE report r SET status = $1, closed_by = $2, updated_at = $3,
-				details = jsonb_set(details, '{application}', (details -> 'application') || $4::jsonb)
-			WHERE ` + isOpenApplication + ` AND ` + condition + ` RETURNING r.id, r.user_id
+				details = jsonb_set(details, '{application}', (details -> 'application') - 'retryAt' || $4::jsonb)
+			WHERE ` + condition + ` RETURNING r.id, r.user_id
 		), kept AS (
 			UPDATE app_user SET applicant_until = $5 WHERE id = ANY (ARRAY (SELECT user_id FROM closed)) AND applicant_until IS NOT NULL
 		)

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"errors"
 
 	"github.com/jackc/pgx/v5"
 
@@ -13,10 +14,14 @@ const EmailApproved EmailKind = "APPROVED"
 
 var (
 	// lockApplications returns the open applications among the entries $2 of the community $1, the oldest first. Of two decisions,
-	// the second finds none.
+	// the second finds none. With $3 it returns declined ones, unless their users have applied again or joined.
 	lockApplications = query(`
 		SELECT r.id, r.user_id, (r.details ->> 'inviteId')::uuid FROM report r
-		WHERE r.community_id = $1 AND r.id = ANY ($2) AND ` + isOpenApplication + ` AND r.user_id IS NOT NULL
+		WHERE r.community_id = $1 AND r.id = ANY ($2) AND r.user_id IS NOT NULL AND CASE WHEN NOT $3 THEN ` + isOpenApplication + `
+			ELSE r.details #>> '{application,outcome}' = '` + protocol.ApplicationDeclined + `'
+				AND NOT EXISTS (SELECT FROM membership m WHERE m.community_id = $1 AND m.user_id = r.user_id)
+				AND NOT EXISTS (SELECT FROM report later
+					WHERE later.user_id = r.user_id AND later.community_id = $1 AND later.kind = 'application' AND later.id > r.id) END
 		ORDER BY r.id FOR NO KEY UPDATE`)
 
 	// selectAdmissionByApproval says whether the user $2 is banned from the server or the community $1, and whether it has paused
@@ -35,7 +40,7 @@ var (
 		JOIN instance_invite_default_community d ON d.invite_id = i.id JOIN community c ON c.id = d.community_id
 		WHERE i.id = $1 AND c.id = $3 AND ` + mayInviteInto + ` FOR UPDATE OF i`)
 
-	decideApplication = closeApplications(`r.id = $6`)
+	decideApplication = endApplications(`r.id = $6`)
 )
 
 // ApplicationDecision is a reviewer's decision about applications to a community.
@@ -47,8 +52,8 @@ type ApplicationDecision struct {
 	At        protocol.Instant
 	Reason    string
 
-	Member *NewMember // what the applicants become, without the user and the invite; nil: they are declined
-	Force  bool       // see protocol.ApproveApplications
+	Member          *NewMember // what the applicants become, without the user and the invite; nil: they are declined
+	Force, AfterAll bool       // see protocol.ApproveApplications
 }
 
 // DecidedApplications is the result of an ApplicationDecision.
@@ -75,7 +80,7 @@ func (db *DB) DecideApplications(ctx context.Context, lease Lease, d Application
 	err = db.fencedTx(ctx, lease, "decide applications", func(tx pgx.Tx) error {
 		result = DecidedApplications{}
 		result.Decided, result.Skipped = []protocol.AnyID{}, []protocol.SkippedApplication{}
-		open, err := Collect(ctx, tx, scanStruct[openApplication], lockApplications, d.Community, d.Reports)
+		open, err := Collect(ctx, tx, scanStruct[openApplication], lockApplications, d.Community, d.Reports, d.AfterAll)
 		if err != nil {
 			return err
 		}
@@ -89,11 +94,6 @@ func (db *DB) DecideApplications(ctx context.Context, lease Lease, d Application
 		}
 		return auditEachUser(ctx, tx, result.Users)
 	})
-	if err == nil && d.Member != nil {
-		for _, user := range result.Users {
-			db.QueueSecurityNotice(ctx, user, EmailApproved, d.Community.String()+" "+d.Name)
-		}
-	}
 	return result, err
 }
 
@@ -127,6 +127,16 @@ func (db *DB) decideApplication(ctx context.Context, tx pgx.Tx, d *ApplicationDe
 	n.CreateRole = n.CreateRole && len(result.Members) == 0
 	added, err := db.addMember(ctx, tx, n)
 	result.Members = append(result.Members, added)
+	if err != nil || !db.hasEmail() {
+		return err
+	}
+	to, err := firstRowOrNil(ctx, tx, scanStruct[EmailRecipient], selectEmailRecipient, a.User)
+	if to != nil {
+		err = db.queueEmail(ctx, tx, *to, EmailApproved, d.Community.String()+" "+d.Name)
+	}
+	if errors.Is(err, errTooManyEmails) {
+		return nil
+	}
 	return err
 }
 

@@ -199,13 +199,12 @@ func (db *DB) UpdateCommunity(ctx context.Context, lease Lease, old, updated pro
 	now protocol.Instant) error {
 	avatarChanged, bannerChanged := !sameFile(old.Avatar, updated.Avatar), !sameFile(old.Banner, updated.Banner)
 	return db.fencedTx(ctx, lease, "update community", func(tx pgx.Tx) error {
-		if avatarChanged {
-			if err := checkAvatarOrBanner(ctx, tx, updated.Avatar, user, protocol.FileCommunityAvatar, updated.ID); err != nil {
-				return err
-			}
+		pictures := []pictureChange{
+			{old.ID, protocol.AnyID(old.ID), protocol.FileCommunityAvatar, old.Avatar, updated.Avatar},
+			{old.ID, protocol.AnyID(old.ID), protocol.FileCommunityBanner, old.Banner, updated.Banner},
 		}
-		if bannerChanged {
-			if err := checkAvatarOrBanner(ctx, tx, updated.Banner, user, protocol.FileCommunityBanner, updated.ID); err != nil {
+		for _, p := range pictures {
+			if err := p.check(ctx, tx, func() error { return checkAvatarOrBanner(ctx, tx, p.new, user, p.purpose, old.ID) }); err != nil {
 				return err
 			}
 		}
@@ -214,7 +213,9 @@ func (db *DB) UpdateCommunity(ctx context.Context, lease Lease, old, updated pro
 			avatarChanged, updated.Avatar, bannerChanged, updated.Banner,
 			updated.MessageRetentionDays, updated.LogRetentionDays, updated.FileRetentionDays, updated.Language,
 			cmp.Or(updated.DefaultNotificationLevel, protocol.LevelMentions))
-		b.Queue(markUnsharedFilesDeleted, []*protocol.FileID{old.Avatar, old.Banner}, now)
+		for _, p := range pictures {
+			p.queueTrash(b, now)
+		}
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

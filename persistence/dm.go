@@ -72,9 +72,9 @@ var groupsAsShown = `
 				'id', u.id, 'username', u.username, 'displayName', u.display_name, 'avatarUrl', u.avatar_file_id, 'bot', u.bot))
 			ORDER BY m.joined_at, m.id), '[]')
 			FROM direct_message_group_member m JOIN app_user u ON u.id = m.user_id WHERE m.group_id = g.id),
-		last.id, last.author_id, last.spans, last.sent_at, last.extra -> 'call'
+		last.id, last.author_id, last.spans, last.sent_at, last.extra -> 'call', last.described
 	FROM direct_message_group g LEFT JOIN LATERAL (
-		SELECT m.id, m.author_id, m.spans, m.sent_at, m.extra FROM message m
+		SELECT m.id, m.author_id, m.spans, m.sent_at, m.extra, ` + describedExtra + ` AS described FROM message m
 		WHERE m.direct_message_group_id = g.id AND m.deleted_at IS NULL AND ` + threadVisible + `
 			AND m.position_at IS NULL /* not backdated */ ORDER BY m.seq DESC LIMIT 1
 	) AS last ON true`
@@ -310,7 +310,7 @@ func scanDirectGroup(row pgx.CollectableRow) (protocol.DirectGroup, error) {
 	var last protocol.LastDirectMessage
 	var sentAt *protocol.Instant
 	err := row.Scan(&g.ID, &g.Name, &g.Avatar, &g.IsGroup, &g.CreatedAt, &g.OtherUserDeleted, &g.Members,
-		&last.ID, &last.AuthorID, &last.Spans, &sentAt, &last.Call)
+		&last.ID, &last.AuthorID, &last.Spans, &sentAt, &last.Call, &last.Extra)
 	if sentAt != nil {
 		last.SentAt = *sentAt
 		g.LastMessage = &last

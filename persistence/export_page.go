@@ -31,7 +31,7 @@ var selectReadableConversations = query(withReadable + ` SELECT ARRAY (SELECT id
 
 const inReadableConversation = `(m.channel_id IN (SELECT unnest($2::uuid[])) OR m.direct_message_group_id IN (SELECT unnest($3::uuid[])))`
 
-var pagedExportParts = []pagedExportPart{exportedVotes, {
+var exportedReactions = pagedExportPart{
 	file: "reactions.jsonl",
 	list: query(`
 		SELECT DISTINCT m.id FROM message_reaction r JOIN message m ON m.id = r.message_id
@@ -40,7 +40,9 @@ var pagedExportParts = []pagedExportPart{exportedVotes, {
 		SELECT json_build_object('messageId', r.message_id, 'emoji', r.emoji, 'createdAt', ` + iso("r.created_at") + `)
 		FROM message_reaction r JOIN message m ON m.id = r.message_id
 		WHERE r.message_id = ANY ($2::uuid[]) AND r.user_id = $1 AND m.deleted_at IS NULL AND ` + threadVisible),
-}, {
+}
+
+var exportedMessages = pagedExportPart{
 	file: "messages.jsonl",
 	list: query(`SELECT m.id FROM message m WHERE m.author_id = $1 AND ` + inReadableConversation),
 	// With "=", Postgres could go through all messages of the author for each page.
@@ -54,7 +56,7 @@ var pagedExportParts = []pagedExportPart{exportedVotes, {
 				AND f.deleted_at IS NULL ORDER BY a.position))
 		FROM message m LEFT JOIN channel ch ON ch.id = m.channel_id LEFT JOIN community o ON o.id = ch.community_id
 		WHERE m.id = ANY ($2::uuid[]) AND m.author_id IS NOT DISTINCT FROM $1 AND m.deleted_at IS NULL AND ` + threadVisible),
-}}
+}
 
 // exportPages writes the lines of a part. The primary decides which conversations the user may read.
 func (db *DB) exportPages(ctx context.Context, part pagedExportPart, user protocol.UserID, w io.Writer) error {

@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -84,13 +83,19 @@ func (db *DB) CheckReplicasNow(ctx context.Context) {
 // ReadPreferringReplica is readPreferringReplica.
 var ReadPreferringReplica = (*DB).readPreferringReplica
 
-// KeptReferences lists the references to a user that come back from the trash, as table.column.
-func KeptReferences() []string {
-	references := slices.Concat(accountRows, activityRows)
-	for _, l := range slices.Concat(ownerLinks, authorLinks, otherLinks) {
-		references = append(references, l.source)
+// UserReference is what tests see of a line of userReferences.
+type UserReference struct {
+	Table, Column, WhyNotExported string
+	IsMerged                      bool
+}
+
+// UserReferences returns the lines by table.column.
+func UserReferences() map[string]UserReference {
+	all := map[string]UserReference{}
+	for _, r := range userReferences {
+		all[r.name] = UserReference{r.table, r.column, r.whyNotExported, r.merge != "" || r.isMergedOnClaim}
 	}
-	return references
+	return all
 }
 
 // RenewStamp is the Pulse of a process that has used the database.

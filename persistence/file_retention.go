@@ -35,6 +35,8 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 // isUnusedAvatar is like isUnused, for the avatar of a webhook or its messages. An import would not copy its own again.
 var isUnusedAvatar = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_AVATAR' AND f.uploaded_at < $2::timestamptz - interval '26 hours'
 	AND NOT EXISTS (SELECT FROM webhook w WHERE w.avatar_file_id = f.id) AND NOT ` + IsImported("file", "f.id") + `
+	AND NOT EXISTS (SELECT FROM trash_item i JOIN trash_row t ON t.item_id = i.id
+		WHERE i.community_id = f.community_id AND i.kind = 'WEBHOOK' AND t.content ->> 'avatar_file_id' = f.id::text)
 	AND NOT EXISTS (SELECT FROM message m WHERE m.extra ->> 'avatarId' IS NOT NULL AND (m.extra ->> 'avatarId')::uuid = f.id))`
 
 // filePeriod is the shortest file retention period of a message's instance, community and channel; NULL if none is set.

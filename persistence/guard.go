@@ -21,8 +21,11 @@ type Guards struct {
 // StoreGuards is one transaction.
 func (db *DB) StoreGuards(ctx context.Context, lease Lease, community protocol.CommunityID, g Guards) error {
 	return db.fencedTx(ctx, lease, "store guards", func(tx pgx.Tx) error {
+		if err := auditRules(ctx, tx, community, g.Rules); err != nil {
+			return err
+		}
 		b := &pgx.Batch{}
-		queueGuards(b, community, g)
+		queueGuards(b, community, Guards{Audience: g.Audience, Protection: g.Protection})
 		return tx.SendBatch(ctx, b).Close()
 	})
 }
@@ -37,4 +40,29 @@ func queueGuards(b *pgx.Batch, community protocol.CommunityID, g Guards) {
 	for _, rule := range g.Rules {
 		b.Queue(putAutoModRule, rule.ID, community, rule.AutoModSettings)
 	}
+}
+
+var selectHasRule = query(`SELECT EXISTS (SELECT FROM automod_rule WHERE id = $1)`)
+
+// auditRules stores rules, each with an entry of its own in the audit log, so that it can be undone.
+func auditRules(ctx context.Context, tx pgx.Tx, community protocol.CommunityID, rules []protocol.AutoModRule) error {
+	for _, rule := range rules {
+		var exists bool
+		if err := tx.QueryRow(ctx, selectHasRule, rule.ID).Scan(&exists); err != nil {
+			return err
+		}
+		r := &protocol.AuditRecord{Kind: protocol.AutoModCreate.Name, Subject: protocol.AuditAutoModRule, Community: community, Target: rule.ID}
+		if exists {
+			r.Kind = protocol.AutoModUpdate.Name
+		}
+		r.Actor = protocol.ValueOr(AuditOf(ctx), protocol.AuditRecord{}).Actor
+		err := audited(ctx, tx, r, func(tx pgx.Tx) error {
+			_, err := tx.Exec(ctx, putAutoModRule, rule.ID, community, rule.AutoModSettings)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }

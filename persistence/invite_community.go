@@ -65,9 +65,11 @@ type InviteDeletion struct {
 	Code      string
 	By        protocol.UserID
 	IsManager bool
+	At        protocol.Instant
 }
 
 // DeleteCommunityInvite deletes an invite for its creator or a manager, who has no say over its other communities.
+// The trash keeps what a manager deletes, unless it leads to other communities too.
 func (db *DB) DeleteCommunityInvite(ctx context.Context, lease Lease, d InviteDeletion) error {
 	return db.fencedTx(ctx, lease, "delete invite", func(tx pgx.Tx) error {
 		var creator protocol.UserID
@@ -80,8 +82,13 @@ func (db *DB) DeleteCommunityInvite(ctx context.Context, lease Lease, d InviteDe
 			return errInviteNotOwned
 		case creator != d.By && isShared:
 			_, err = tx.Exec(ctx, deleteInviteCommunity, d.Community, d.ID)
-		default:
+		case isShared || !d.IsManager:
 			_, err = tx.Exec(ctx, deleteInvite, d.Code)
+		default:
+			b, item := &pgx.Batch{}, NewTrashItem(AuditOf(ctx), protocol.TrashedInvite, d.Community, d.At)
+			item.Target, item.By = protocol.AnyID(d.ID), d.By
+			queueTrashObject(b, item)
+			err = tx.SendBatch(ctx, b).Close()
 		}
 		return err
 	})

@@ -47,7 +47,8 @@ var (
 
 	selectWarnings = query(`
 		SELECT id, actor_id, coalesce(reason, ''), created_at FROM audit_entry
-		WHERE community_id = $1 AND user_id = $2 AND kind = 'moderation.warn' ORDER BY created_at DESC, id DESC LIMIT $3`)
+		WHERE community_id = $1 AND user_id = $2 AND kind = 'moderation.warn' AND NOT undone
+		ORDER BY created_at DESC, id DESC LIMIT $3`)
 
 	selectMemberNotes = query(`
 		SELECT id, author_id, text, created_at FROM member_note WHERE community_id = $1 AND user_id = $2 AND user_id <> $3 ORDER BY id DESC`)

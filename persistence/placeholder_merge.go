@@ -104,13 +104,11 @@ var (
 		FROM decided d WHERE g.id = d.id`)
 )
 
-// moveStatements are the statements of MoveTraces. Each moves at most $2 rows from the placeholder $1 to the user $3, and
-// affects no row once there is nothing to move. Rows that other transactions have locked are skipped until a later batch,
-// because waiting for them could cause a deadlock.
-var moveStatements = []string{
+// These move up to $2 rows from the placeholder $1 to the user $3.
+var (
 	// The search index has the author of each message, so search_changed lists the messages to be indexed again. DO UPDATE
 	// only locks an existing entry. Without that lock, an indexing job could read the old author and delete the entry.
-	query(`
+	moveAuthor = query(`
 		WITH moved AS (
 			UPDATE message SET author_id = $3
 			WHERE id = ANY (ARRAY (SELECT id FROM message WHERE author_id = $1 LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))
@@ -119,24 +117,14 @@ var moveStatements = []string{
 			INSERT INTO search_changed (context_id, seq) SELECT context_id, seq FROM moved m WHERE ` + mayBeIndexed + `
 			ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at
 		)
-		SELECT seq FROM moved`),
-	moveRows("message", "pinned_by"),
-	moveRows("trash_message", "user_id"),
-	moveRows("file", "uploaded_by"),
-	moveThreadCreator,
-	moveRows("custom_emoji", "created_by"),
-	moveRows("sticker", "created_by"),
-	moveRows("sound", "created_by"),
-	moveRows("scheduled_event", "creator_id"),
-	moveRows("audit_entry", "user_id"),
-	moveRows("webhook", "created_by"),
-	query(`
+		SELECT seq FROM moved`)
+	moveVotes = query(`
 		UPDATE poll_vote SET user_id = $3 WHERE user_id = $1 AND message_id = ANY (ARRAY (
 			SELECT message_id FROM poll_vote v WHERE v.user_id = $1
 				AND NOT EXISTS (SELECT FROM poll_vote own WHERE own.message_id = v.message_id AND own.user_id = $3)
-			LIMIT $2 FOR UPDATE SKIP LOCKED))`),
+			LIMIT $2 FOR UPDATE SKIP LOCKED))`)
 	// A mention is stored twice: in the JSON of the message's spans, and in message_mention.
-	query(`
+	moveMentions = query(`
 		WITH mentioning AS (
 			SELECT id FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM message_mention WHERE user_id = $1 LIMIT $2))
 			FOR NO KEY UPDATE SKIP LOCKED
@@ -144,9 +132,9 @@ var moveStatements = []string{
 			UPDATE message m SET spans = replace(m.spans::text, '"userId":"' || $1::uuid || '"', '"userId":"' || $3::uuid || '"')::json
 			FROM mentioning WHERE m.id = mentioning.id RETURNING m.id
 		)
-		UPDATE message_mention x SET user_id = $3 FROM changed WHERE x.message_id = changed.id AND x.user_id = $1`),
+		UPDATE message_mention x SET user_id = $3 FROM changed WHERE x.message_id = changed.id AND x.user_id = $1`)
 	// If the user $3 has made the same reaction, the placeholder's reaction is deleted instead of moved.
-	query(`
+	moveReactions = query(`
 		WITH found AS (
 			SELECT r.id, EXISTS (SELECT FROM message_reaction o WHERE o.message_id = r.message_id AND o.emoji = r.emoji AND o.user_id = $3) AS doubled
 			FROM message_reaction r WHERE r.id = ANY (ARRAY (SELECT id FROM message_reaction WHERE user_id = $1 LIMIT $2)) FOR UPDATE SKIP LOCKED
@@ -155,10 +143,10 @@ var moveStatements = []string{
 		), moved AS (
 			UPDATE message_reaction r SET user_id = $3 FROM found WHERE r.id = found.id AND NOT found.doubled
 		)
-		SELECT id FROM found`),
-}
+		SELECT id FROM found`)
+)
 
-// moveRows returns a statement of moveStatements that replaces the user in a column.
+// moveRows returns a statement that replaces the user in a column.
 func moveRows(table, column string) string {
 	return query(`UPDATE ` + table + ` SET ` + column + ` = $3
 		WHERE id = ANY (ARRAY (SELECT id FROM ` + table + ` WHERE ` + column + ` = $1 LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))`)

@@ -110,13 +110,12 @@ var (
 		SELECT m.id, m.channel_id, m.direct_message_group_id FROM poll p JOIN message m ON m.id = p.message_id
 		WHERE p.ended_at IS NULL AND p.ends_at <= $1 ORDER BY p.ends_at LIMIT $2`)
 
-	// deleteVotesOfUser is one of detachStatements.
+	// deleteVotesOfUser deletes up to $2 votes.
 	deleteVotesOfUser = query(`
 		DELETE FROM poll_vote WHERE user_id = $1
 			AND message_id = ANY (ARRAY (SELECT message_id FROM poll_vote WHERE user_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED))`)
 )
 
-// exportedVotes is one of pagedExportParts.
 var exportedVotes = pagedExportPart{
 	file: "votes.jsonl",
 	list: query(`SELECT m.id FROM poll_vote v JOIN message m ON m.id = v.message_id WHERE v.user_id = $1 AND ` + inReadableConversation),

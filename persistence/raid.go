@@ -110,10 +110,10 @@ func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned 
 		b.Queue(logRaidBans, act.Community, banned.Users, act.Moderator, act.Action, act.Reason, act.Metadata, act.At)
 		if act.Action != protocol.LogKick {
 			b.Queue(putBans, act.Community, act.At, banned.Users, act.Moderator, act.Reason, nil /* forever */, act.Cleanup.Since != 0)
-			queueCleanup(ctx, b, act, banned.Users...)
 			b.Queue(markRaidUndone, act.Community, ban.Raid)
 		}
 		queueRemoval(b, act.Community, &banned.Lost, banned.Users...)
+		queueCleanup(ctx, b, act, banned.Users...)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return banned, err

@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/jackc/pgx/v5"
@@ -17,10 +18,11 @@ type ReportQueue struct {
 // queueStatements are the two forms of a statement about the entries r of a ReportQueue, whose fields are $1 and $2.
 type queueStatements struct{ community, server string }
 
-func forQueues(sql func(isInQueue string) string) queueStatements {
+func forQueues(sql func(isInQueue, isLeftToOthers string) string) queueStatements {
 	return queueStatements{
-		community: query(sql(`r.community_id = $2 AND ` + seesInCommunity("$1"))),
-		server:    query(sql(`$2::uuid IS NULL AND ` + seesOnServer("$1"))),
+		community: query(sql(`r.community_id = $2 AND `+seesInCommunity("$1"),
+			`$1 IS DISTINCT FROM (SELECT owner_id FROM community WHERE id = $2) AND `+isLeftToOthers(moderatorsOfReport))),
+		server: query(sql(`$2::uuid IS NULL AND `+seesOnServer("$1"), isLeftToOthers(adminsOfReport))),
 	}
 }
 
@@ -34,11 +36,24 @@ func (s queueStatements) forQueue(q ReportQueue) string {
 // isEvidence is an SQL condition: the row of the table file must keep its bytes, even if it is marked as deleted.
 const isEvidence = `EXISTS (SELECT FROM report_file kept WHERE kept.file_id = file.id)`
 
+// isActedOn is an SQL condition: a removal or a sanction has followed the entry r, or the appealed sanction has been lifted.
+var isActedOn = `CASE r.kind
+	WHEN 'appeal' THEN EXISTS (SELECT FROM staff_message s WHERE s.id = ` + appealedID + ` AND s.lifted_at IS NOT NULL)
+	WHEN 'inquiry' THEN false
+	ELSE r.message_id IS NOT NULL AND NOT EXISTS (SELECT FROM message m WHERE m.id = r.message_id AND m.deleted_at IS NULL
+			AND CASE WHEN ` + isOfThreadName + ` THEN ` + hasThreadName + ` ELSE NOT ` + isEmptiedMessage + ` END)
+		OR EXISTS (SELECT FROM staff_message s WHERE s.user_id = r.user_id AND s.created_at >= r.created_at AND s.lifted_at IS NULL
+			AND s.kind IN ('warning', 'timeout', 'kick', 'ban', 'removal') AND (r.on_server OR s.community_id = r.community_id))
+		OR EXISTS (SELECT FROM app_user u WHERE u.id = r.user_id AND u.banned)
+		OR EXISTS (SELECT FROM community_ban b WHERE b.user_id = r.user_id AND b.community_id = r.community_id AND b.active) END`
+
+var errLeftToOthers = protocol.Forbidden(protocol.ReasonLeftToOthers, "This is about you, so someone else must decide")
+
 // isOfThreadName is protocol.Report.OfThreadName for the entry r.
 const isOfThreadName = `starts_with(r.subject, '` + threadNameSubject + `')`
 
 var (
-	selectReports = forQueues(func(isInQueue string) string {
+	selectReports = forQueues(func(isInQueue, isLeftToOthers string) string {
 		return `
 		SELECT r.id, r.kind, r.status, coalesce(r.community_id, (SELECT community_id FROM channel WHERE id = r.channel_id)),
 			CASE WHEN $2::uuid IS NOT NULL THEN r.channel_id END,
@@ -52,24 +67,31 @@ var (
 			` + reportedHoldOfEntry + `,
 			r.automod, r.raid, r.created_at, r.updated_at, r.closed_by,
 			CASE WHEN r.status <> 'open' THEN r.details ->> 'reply' END, ` + isOfThreadName + `, r.removals,
-			r.details -> 'contacts', ` + appealOfReport + `, r.details -> 'application'
+			r.details -> 'contacts', ` + appealOfReport + `, r.details -> 'application', ` + isLeftToOthers + `
 		FROM report r WHERE ` + isInQueue + ` AND ($3 = '' OR r.status = $3) AND ($4::uuid IS NULL OR r.user_id = $4)
-			AND ($5::uuid IS NULL OR r.id < $5) ORDER BY r.id DESC LIMIT $6`
+			AND ($5::uuid IS NULL OR r.id < $5) AND ($8 = '' OR (r.kind = 'application') = ($8 = 'applications'))
+		ORDER BY r.id DESC LIMIT $6`
 	})
 
 	// closeReports skips applications, which have their own operation.
-	closeReports = forQueues(func(isInQueue string) string {
-		return `UPDATE report r SET status = $4, closed_by = $1, updated_at = $5,
+	closeReports = forQueues(func(isInQueue, isLeftToOthers string) string {
+		return `UPDATE report r SET closed_by = $1, updated_at = $5,
+				status = coalesce(nullif($4, ''), CASE WHEN ` + isActedOn + ` THEN 'resolved' ELSE 'dismissed' END),
 				details = jsonb_set_lax(coalesce(r.details, '{}'), '{reply}', to_jsonb(nullif($6::text, '')), true, 'delete_key')
-			WHERE ` + isInQueue + ` AND r.id = ANY ($3) AND r.status = 'open' AND r.kind <> 'application' RETURNING r.id`
+			WHERE ` + isInQueue + ` AND r.id = ANY ($3) AND r.status = 'open' AND r.kind <> 'application'
+				AND NOT (` + isLeftToOthers + `) RETURNING r.id`
+	})
+	selectIsLeftToOthers = forQueues(func(isInQueue, isLeftToOthers string) string {
+		return `SELECT EXISTS (SELECT FROM report r WHERE ` + isInQueue + ` AND r.id = ANY ($3) AND ` + isLeftToOthers + `)`
 	})
 
 	countReports = query(`
 		SELECT * FROM (
-			SELECT queue.community_id, (SELECT count(*) FROM (SELECT FROM report r
-				WHERE r.community_id = queue.community_id AND r.status = 'open' AND ` + seesInCommunity("$1") + ` LIMIT $2) AS entry) AS open
-			FROM (` + reviewedCommunities("$1") + `) AS queue
-			UNION ALL SELECT NULL, count(*) FROM (SELECT FROM report r
+			SELECT queue.community_id, entries.* FROM (` + reviewedCommunities("$1") + `) AS queue CROSS JOIN LATERAL (
+				SELECT count(*) AS open, count(*) FILTER (WHERE kind = 'application') FROM (SELECT kind FROM report r
+					WHERE r.community_id = queue.community_id AND r.status = 'open' AND ` + seesInCommunity("$1") + ` LIMIT $2) AS entry
+			) AS entries
+			UNION ALL SELECT NULL, count(*), 0 FROM (SELECT FROM report r
 				WHERE r.status = 'open' AND ` + seesOnServer("$1") + ` AND $1 IN (` + serverAdmins + `) LIMIT $2) AS entry
 			OFFSET 0
 		) AS counted WHERE open > 0`)
@@ -110,16 +132,16 @@ var errNoOpenReport = protocol.NotFound(protocol.ReasonReportNotFound, "Report n
 
 // ReportFilter selects entries of a queue. The zero value selects the newest of all.
 type ReportFilter struct {
-	Status  string
-	Accused *protocol.UserID
-	Before  protocol.AnyID
+	Status, Part string
+	Accused      *protocol.UserID
+	Before       protocol.AnyID
 }
 
 // Reports returns a page of a queue.
 func (db *DB) Reports(ctx context.Context, q ReportQueue, f ReportFilter) (protocol.ReportPage, error) {
 	const size = protocol.ReportPageSize
 	list, err := listRows(ctx, db, "list reports", scanStruct[protocol.Report], selectReports.forQueue(q),
-		q.Viewer, q.Community, f.Status, f.Accused, f.Before, size+1, protocol.MaxShownComplaints)
+		q.Viewer, q.Community, f.Status, f.Accused, f.Before, size+1, protocol.MaxShownComplaints, f.Part)
 	if len(list) > size {
 		return protocol.ReportPage{Reports: list[:size], ContinuationToken: list[size-1].ID.String()}, err
 	}
@@ -145,9 +167,10 @@ func (db *DB) CloseReports(ctx context.Context, lease Lease, q ReportQueue, ids 
 		changes.Changed, err = Collect(ctx, tx, pgx.RowTo[protocol.AnyID], closeReports.forQueue(q),
 			q.Viewer, q.Community, ids, d.Status, d.At, d.Reply)
 		if err == nil && len(changes.Changed) == 0 {
-			return errNoOpenReport
+			err = refuseIf(ctx, tx, errLeftToOthers, selectIsLeftToOthers.forQueue(q), q.Viewer, q.Community, ids)
+			return cmp.Or(err, error(errNoOpenReport))
 		}
-		if err == nil && d.Reply != "" {
+		if err == nil {
 			_, err = tx.Exec(ctx, replyToComplaints, changes.Changed, q.Community, d.Reply, d.At)
 		}
 		return err

@@ -16,7 +16,7 @@ const removalWindow = `$1::timestamptz - interval '1 hour'`
 
 // removalThresholds has how many removals of one unit raise an alert. Fractions of them add up.
 const removalThresholds = `(VALUES ('messages', 300), ('members', 20), ('roles', 5), ('channels', 5), ('expressions', 20),
-	('accounts', 5), ('communities', 3)) AS threshold (unit, count)`
+	('timeouts', 20), ('warnings', 20), ('accounts', 5), ('communities', 3)) AS threshold (unit, count)`
 
 // removals leaves out the temporary channels and roles of bots.
 const removals = `(
@@ -30,6 +30,9 @@ const removals = `(
 	UNION ALL SELECT NULL, deleter_id, deleted_at, 'communities', 1 FROM community WHERE deleter_id IS DISTINCT FROM owner_id
 	UNION ALL SELECT NULL, actor_id, date_trunc('milliseconds', created_at), 'accounts', 1 FROM audit_entry
 		WHERE community_id IS NULL AND kind IN ('user.delete', 'user.erase') AND created_at > ` + removalWindow + `
+	UNION ALL SELECT community_id, actor_id, date_trunc('milliseconds', created_at),
+			CASE kind WHEN 'moderation.warn' THEN 'warnings' ELSE 'timeouts' END, 1 FROM audit_entry
+		WHERE kind IN ('moderation.timeout', 'moderation.warn') AND created_at > ` + removalWindow + `
 	UNION ALL SELECT NULL, banned_by, banned_at, 'members', 1 FROM app_user WHERE banned
 	UNION ALL SELECT NULL, id, deleted_at, 'accounts', 1 FROM trash_account WHERE id = deleter_id
 ) AS removal (community_id, remover_id, at, unit, count)`

@@ -47,6 +47,30 @@ func reviewedCommunities(user string) string {
 			AND joined.community_id IN (` + permittedCommunities(user, protocol.ActionReviewReports) + `)`
 }
 
+// isInvolved is the condition that the appeal or inquiry r is about a user: it has their username, or they have sanctioned its
+// writer, since the appealed sanction or else in the last 30 days.
+func isInvolved(user string) string {
+	return `(` + RowExists(`FROM report_complaint c, app_user u WHERE c.report_id = r.id AND u.id = `+user+`
+			AND lower(u.username) = ANY (ARRAY (SELECT rtrim(word, '.') FROM regexp_split_to_table(lower(c.comment), '[^\w.-]+') AS word))`) + `
+		OR ` + RowExists(`FROM (SELECT) AS one LEFT JOIN staff_message s ON s.id = `+appealedID+`,
+			coalesce(s.created_at - interval '1 minute', r.created_at - interval '30 days') AS since
+			WHERE EXISTS (SELECT FROM moderation_log l WHERE l.target_user_id = r.user_id AND l.moderator_id = `+user+`
+					AND l.community_id = r.community_id AND l.created_at >= since AND l.action IN ('BAN_USER', 'KICK_USER', 'TIMEOUT_USER'))
+				OR EXISTS (SELECT FROM audit_entry e WHERE e.actor_id = `+user+` AND e.id = ANY (s.act_ids))
+				OR EXISTS (SELECT FROM audit_entry e WHERE e.user_id = r.user_id AND e.actor_id = `+user+`
+					AND e.community_id = r.community_id AND e.created_at >= since
+					AND e.kind IN ('moderation.warn', 'message.delete', 'message.remove', 'message.removeMany', 'thread.remove'))`) + `)`
+}
+
+// isLeftToOthers is protocol.Report.IsLeftToOthers for the user $1. reviewers is a query about the entry r.
+func isLeftToOthers(reviewers string) string {
+	return `CASE WHEN r.kind IN ('appeal', 'inquiry') AND r.status = 'open' AND NOT ` + isOwner("$1") + `
+			AND NOT EXISTS (SELECT FROM staff_message s WHERE s.id = ` + appealedID + ` AND s.lifted_at IS NOT NULL)
+		THEN ` + isInvolved("$1") + ` AND EXISTS (SELECT FROM (` + reviewers + `) AS other WHERE other.id <> $1 AND (` + isOwner("other.id") + `
+			OR other.id = (SELECT owner_id FROM community WHERE id = r.community_id) OR NOT ` + isInvolved("other.id") + `))
+		ELSE false END`
+}
+
 var (
 	serverAdmins = reviewers(protocol.ActionReviewServerReports, "IS NULL")
 

@@ -91,27 +91,35 @@ func (c *EventChange) args(further ...any) []any {
 // StoreEvent stores a change. It leaves a replaced cover to SweepUploads.
 func (db *DB) StoreEvent(ctx context.Context, lease Lease, c *EventChange) error {
 	return db.fencedTx(ctx, lease, "store event", func(tx pgx.Tx) error {
-		if err := lockNewCover(ctx, tx, c); err != nil {
-			return err
-		}
-		if !c.IsNew() {
-			return execExpectingChange(ctx, tx, protocol.ErrEventNotFound, updateScheduledEvent, c.args(c.IsRescheduled)...)
-		}
 		community := c.After.CommunityID
-		if err := refuseIf(ctx, tx, protocol.ErrTooManyEvents, selectHasTooManyEvents, community, protocol.MaxOpenEvents); err != nil {
+		cover := pictureChange{community, c.After.ID, protocol.FileEventCover, c.Before.CoverID, c.After.CoverID}
+		if err := cover.check(ctx, tx, func() error { return lockNewCover(ctx, tx, c) }); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, insertScheduledEvent, c.args(community, c.By, c.Nonce)...)
-		return err
+		if !c.Before.IsOpen() {
+			if err := refuseIf(ctx, tx, protocol.ErrTooManyEvents, selectHasTooManyEvents, community, protocol.MaxOpenEvents); err != nil {
+				return err
+			}
+		}
+		if c.IsNew() {
+			_, err := tx.Exec(ctx, insertScheduledEvent, c.args(community, c.By, c.Nonce)...)
+			return err
+		}
+		if err := execExpectingChange(ctx, tx, protocol.ErrEventNotFound, updateScheduledEvent, c.args(c.IsRescheduled)...); err != nil {
+			return err
+		}
+		if c.By == protocol.ValueOr(c.Before.CreatorID, protocol.UserID{}) { // SweepUploads takes what people have replaced of their own
+			return nil
+		}
+		b := &pgx.Batch{}
+		cover.queueTrash(b, c.After.UpdatedAt)
+		return tx.SendBatch(ctx, b).Close()
 	})
 }
 
 // lockNewCover accepts only the user's own uploads, so that no one gets the cover of a hidden event by reusing it.
 func lockNewCover(ctx context.Context, tx pgx.Tx, c *EventChange) error {
 	cover := c.After.CoverID
-	if cover == nil || c.Before.CoverID != nil && *c.Before.CoverID == *cover {
-		return nil
-	}
 	if err := refuseIf(ctx, tx, protocol.ErrFileNotFound, selectIsForeignFile, cover, c.By); err != nil {
 		return err
 	}

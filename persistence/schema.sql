@@ -166,6 +166,7 @@ CREATE TABLE audit_entry (
 CREATE INDEX audit_entry_actor_id_idx ON audit_entry USING btree (actor_id, created_at) WHERE actor_id IS NOT NULL;
 CREATE INDEX audit_entry_community_id_idx ON audit_entry USING btree (community_id, created_at, id);
 CREATE INDEX audit_entry_kind_idx ON audit_entry USING btree (community_id, kind, created_at);
+CREATE INDEX audit_entry_sanction_idx ON audit_entry USING btree (created_at) WHERE kind = ANY (ARRAY['moderation.timeout'::text, 'moderation.warn'::text]);
 CREATE INDEX audit_entry_server_idx ON audit_entry USING btree (created_at, id) WHERE community_id IS NULL;
 CREATE INDEX audit_entry_target_id_idx ON audit_entry USING btree (target_id, created_at) WHERE target_name IS NOT NULL;
 CREATE INDEX audit_entry_user_id_idx ON audit_entry USING btree (user_id, created_at) WHERE user_id IS NOT NULL;

@@ -15,6 +15,16 @@ import (
 // isCurrentBanMessage is an SQL condition on the staff message s.
 const isCurrentBanMessage = `(s.kind = 'ban' AND s.lifted_at IS NULL AND coalesce(s.ends_at > now(), true))`
 
+// offersRejoining is an SQL condition on the staff message s: its lifted kick or ban is what has ended the user's last membership.
+// The minute allows for the clocks of two machines.
+const offersRejoining = `(s.kind IN ('kick', 'ban') AND s.lifted_at IS NOT NULL
+	AND EXISTS (SELECT FROM member_join j WHERE j.community_id = s.community_id AND j.user_id = s.user_id
+		AND j.joined_at <= s.created_at AND j.left_at > s.created_at - interval '1 minute')
+	AND NOT EXISTS (SELECT FROM staff_message o WHERE o.user_id = s.user_id AND o.community_id = s.community_id
+		AND o.kind IN ('kick', 'ban') AND o.lifted_at IS NULL AND coalesce(o.ends_at > now(), true)
+		AND o.created_at > s.created_at - interval '1 minute' AND o.created_at >= (
+			SELECT joined_at FROM member_join j WHERE j.community_id = s.community_id AND j.user_id = s.user_id)))`
+
 var (
 	// isShownStaffMessage hides the message s while its community is in the trash.
 	isShownStaffMessage = `(s.community_id IS NULL OR ` + isLiveCommunity("s.community_id") + `)`
@@ -24,7 +34,8 @@ var (
 		'communityName', (SELECT name FROM community WHERE id = s.community_id),
 		'channelId', CASE WHEN s.channel_id IS NOT NULL AND ` + readsChannel("s.user_id", "s.channel_id") + ` THEN s.channel_id END,
 		'text', s.text, 'createdAt', ` + iso("s.created_at") + `, 'endsAt', ` + iso("s.ends_at") + `,
-		'liftedAt', ` + iso("s.lifted_at") + `, 'appealedAt', ` + iso("s.appealed_at") + `, 'isRead', s.read)`
+		'liftedAt', ` + iso("s.lifted_at") + `, 'appealedAt', ` + iso("s.appealed_at") + `, 'isRead', s.read,
+		'mayRejoin', ` + offersRejoining + `)`
 
 	listedStaffMessages = `FROM staff_message s WHERE s.user_id = $1 AND ` + isShownStaffMessage + `
 		ORDER BY ` + isCurrentBanMessage + ` DESC, s.read, s.created_at DESC, s.id LIMIT ` + strconv.Itoa(protocol.MaxListedStaffMessages)
@@ -39,6 +50,20 @@ var (
 	insertStaffMessage = query(`
 		INSERT INTO staff_message (user_id, community_id, kind, text, created_at)
 		SELECT id, $2, $3, $4, $5 FROM app_user WHERE id = $1 AND NOT bot AND NOT placeholder FOR KEY SHARE`)
+
+	selectOfferToRejoin = query(`
+		SELECT id FROM staff_message s WHERE s.user_id = $1 AND s.community_id = $2 AND ` + offersRejoining + ` LIMIT 1`)
+
+	// withdrawWarning finds the staff message of the entry $3 by its time.
+	withdrawWarning = query(`
+		WITH entry AS (
+			UPDATE audit_entry SET undone = true
+			WHERE id = $3 AND community_id = $1 AND user_id = $2 AND kind = 'moderation.warn' AND NOT undone RETURNING created_at
+		), lifted AS (` + liftStaffMessage(`(
+			SELECT s.id FROM staff_message s, entry e WHERE s.user_id = $2 AND s.community_id = $1 AND s.kind = 'warning'
+				AND s.lifted_at IS NULL AND `+isAtTimeOf("e.created_at")+`
+			ORDER BY abs(extract(epoch FROM s.created_at - e.created_at)) LIMIT 1)`) + `)
+		TABLE entry`)
 
 	readStaffMessage     = query(`UPDATE staff_message SET read = true WHERE user_id = $1 AND id = $2 AND NOT read`)
 	readAllStaffMessages = query(`UPDATE staff_message SET read = true WHERE user_id = $1 AND NOT read`)
@@ -60,6 +85,16 @@ var (
 			'endsAt', ` + iso("ends_at") + `, 'liftedAt', ` + iso("lifted_at") + `, 'appealedAt', ` + iso("appealed_at") + `, 'read', read)
 		FROM staff_message WHERE user_id = $1 ORDER BY created_at, id`)
 )
+
+// isAtTimeOf returns an SQL condition: the staff message s is from a time, as far as the clocks of two machines agree.
+func isAtTimeOf(at string) string {
+	return at + ` BETWEEN s.created_at - interval '1 minute' AND s.created_at + interval '1 minute'`
+}
+
+// liftStaffMessage returns a statement that marks a sanction as lifted. It alerts only a user who has appealed.
+func liftStaffMessage(id string) string {
+	return `UPDATE staff_message SET lifted_at = now(), read = read AND appealed_at IS NULL WHERE lifted_at IS NULL AND id = ` + id
+}
 
 // NewStaffMessage is a staff message that no trigger adds.
 type NewStaffMessage struct {
@@ -86,6 +121,20 @@ func (db *DB) WarnMember(ctx context.Context, lease Lease, warning NewStaffMessa
 		queueStaffMessage(b, warning)
 		return tx.SendBatch(ctx, b).Close()
 	})
+}
+
+// WithdrawWarning takes a warning out of the member's record. The audit log keeps it.
+func (db *DB) WithdrawWarning(ctx context.Context, lease Lease, w protocol.WithdrawWarning) error {
+	return db.fencedTx(ctx, lease, "withdraw warning", func(tx pgx.Tx) error {
+		return execExpectingChange(ctx, tx, errNoSanction, withdrawWarning, w.CommunityID, w.UserID, w.WarningID)
+	})
+}
+
+// CheckMayRejoin returns protocol.ErrForbidden unless a staff message offers a user to rejoin.
+func (db *DB) CheckMayRejoin(ctx context.Context, community protocol.CommunityID, user protocol.UserID) error {
+	_, err := readRowOrError(ctx, db, "check who may rejoin", protocol.ErrForbidden, pgx.RowTo[protocol.AnyID], selectOfferToRejoin,
+		user, community)
+	return err
 }
 
 // StaffRemovalRow tells a member that staff have removed messages of theirs.

@@ -2,8 +2,6 @@ package persistence
 
 import (
 	"context"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -143,7 +141,7 @@ func (a unsettledAccount) bringBack(ctx context.Context, tx pgx.Tx) error {
 	}
 	var tables []string
 	b := batchOf(prepareRestoration, a.User)
-	queueList(b, &tables, pgx.RowTo[string], selectTraceSources, a.User, append([]string{"app_user", "bot"}, tablesOf(accountRows)...))
+	queueList(b, &tables, pgx.RowTo[string], selectTraceSources, a.User, append([]string{"app_user", "bot"}, tablesOf(accountRow)...))
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return err
 	}
@@ -152,7 +150,7 @@ func (a unsettledAccount) bringBack(ctx context.Context, tx pgx.Tx) error {
 			return err
 		}
 	}
-	for _, l := range ownerLinks {
+	for _, l := range linksOf(ownerLink) {
 		if _, err := tx.Exec(ctx, l.restore, a.User, nil /* no limit */); err != nil {
 			return err
 		}
@@ -165,9 +163,9 @@ func (a unsettledAccount) bringBack(ctx context.Context, tx pgx.Tx) error {
 
 // restoreTraces restores at least one batch.
 func (db *DB) restoreTraces(ctx context.Context, a unsettledAccount, deadline time.Time) (isComplete bool, err error) {
-	links, sources := authorLinks, []string{}
+	links, sources := linksOf(authorLink), []string{}
 	if a.Restores {
-		links, sources = slices.Concat(ownerLinks, authorLinks, otherLinks), tablesOf(activityRows)
+		links, sources = linksOf(ownerLink, authorLink, otherLink), tablesOf(activityRow)
 	}
 	statements := map[string]string{}
 	for _, l := range links {
@@ -212,14 +210,6 @@ func (db *DB) ForgetTrashedAccounts(ctx context.Context, users []protocol.UserID
 		}
 		return err
 	}), "take accounts out of the trash")
-}
-
-func tablesOf(references []string) (tables []string) {
-	for _, reference := range references {
-		table, _, _ := strings.Cut(reference, ".")
-		tables = append(tables, table)
-	}
-	return slices.Compact(tables)
 }
 
 func batchOf(statements []string, args ...any) *pgx.Batch {

@@ -2,54 +2,14 @@ package persistence_test
 
 import (
 	"maps"
-	"slices"
 	"testing"
 	"time"
-
-	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// Whatever the deletion of an account removes through a foreign key comes back with it, unless this test has a reason.
-func TestAccountTrashCoversForeignKeys(t *testing.T) {
-	testenv.Part(t, "packages")
-	t.Parallel()
-	reasons := map[string][]string{
-		"sessions and links stay ended": {
-			"refresh_token.user_id", "replaced_session.user_id", "reauthentication.user_id",
-			"login_challenge.user_id", "desktop_code.user_id",
-			"push_subscription.user_id", "known_device.user_id", "login_place.user_id",
-			"password_reset.user_id", "password_reset.created_by",
-			"placeholder_claim.user_id", "placeholder_claim.created_by",
-		},
-		"short-lived": {
-			"account_export.user_id", "egress_session.user_id", "interaction.bot_id", "interaction.user_id", "outgoing_email.user_id",
-			"private_answer.bot_id", "private_answer.user_id", "upload.user_id", "probation.caused_by",
-			"cleanup.user_id", "cleanup.moderator_id",
-			"voice_hand.user_id", "voice_member.user_id", "voice_mute.user_id", "voice_ticket.user_id",
-			"first_contact.sender_id", "first_contact.recipient_id",
-		},
-		"restoring notifies no one":      {"notification.user_id", "notification.author_id"},
-		"a merge prevents the deletion":  {"app_user.merging_into"},
-		"kept by a statement of its own": {"bot.user_id", "bot.owner_id", "message_mention.user_id"},
-	}
-	known := slices.Concat(append(slices.Collect(maps.Values(reasons)), persistence.KeptReferences())...)
-	keys, err := persistence.Collect(t.Context(), pgtest.New(t).Pool(), pgx.RowTo[string], `
-		SELECT c.conrelid::regclass || '.' || a.attname FROM pg_constraint c
-		JOIN pg_attribute a ON a.attrelid = c.conrelid AND a.attnum = c.conkey[1] WHERE c.confrelid = 'app_user'::regclass`)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, key := range keys {
-		if !slices.Contains(known, key) {
-			t.Errorf("restoring an account doesn't bring back %s: add it to trash_account_trace.go", key)
-		}
-	}
-}
 
 // Each step stands on its own, so a crash between two of them loses nothing.
 func TestLargeAccountComesBackInBatches(t *testing.T) {

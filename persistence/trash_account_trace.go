@@ -1,32 +1,11 @@
 package persistence
 
 import (
-	"slices"
 	"strings"
 )
 
 // The deletion of an account copies its traces to trash_row if the account is in the trash. A trace is a deleted row, whose
 // source is the table, or a link: the ID of a row that has lost its reference to the user. In all statements, $1 is the user.
-// TestAccountTrashCoversForeignKeys says why the remaining references aren't kept.
-
-// accountRows has the rows that come back before the user can log in, in an order that suits their foreign keys.
-var accountRows = []string{
-	"two_factor.user_id", "passkey.user_id", "sso_identity.user_id", "confirmed_email.user_id", "probation.user_id", "link_event.user_id",
-	"account_language.user_id", "user_appearance_settings.user_id", "user_notification_settings.user_id", "email_summary.user_id",
-	"calendar_feed.user_id", "instance_invite_usage.user_id", "bot_command.bot_id", "role.bot_id",
-	"membership.user_id", "role_assignment.user_id", "permission_override.user_id", "channel_membership.user_id",
-	"alias_group_member.user_id", "channel_notification_override.user_id", "member_join.user_id", "newcomer.user_id",
-	"community_ban.user_id", "community_timeout.user_id", "community_voice_mute.user_id", "community_voice_deafen.user_id",
-	"member_note.user_id", "ended_name.user_id", "event_interest.user_id", "reminder.user_id", "saved_message.user_id",
-	"staff_message.user_id", "former_username.user_id",
-	"direct_message_group_member.user_id", "read_receipt.user_id", "replay_clip.user_id",
-	"friendship.user_a_id", "friendship.user_b_id", "user_block.blocker_id", "user_block.blocked_id",
-}
-
-// activityRows has the rows that come back in batches.
-var activityRows = []string{
-	"message_reaction.user_id", "poll_vote.user_id", "thread_subscriber.user_id", "post_read.user_id", "trash_row.user_id",
-}
 
 // link is one way in which rows refer to a user.
 type link struct {
@@ -35,40 +14,18 @@ type link struct {
 	restore string // restores up to $2
 }
 
-// authorLinks has what an erasure needs in order to find the user's texts and files.
-var authorLinks = []link{
-	columnLink("message.author_id", "true", `,
-		indexed AS (
-			INSERT INTO search_changed (context_id, seq) SELECT coalesce(channel_id, direct_message_group_id), seq FROM changed m
-			WHERE `+mayBeIndexed+` ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at),
-		removed_meanwhile AS (
-			UPDATE trash_message SET user_id = $1 WHERE message_id = ANY (ARRAY (SELECT target FROM taken)) AND part = 'content'),
-		adopted AS (
-			DELETE FROM orphaned_post WHERE message_id = ANY (ARRAY (SELECT id FROM changed))
-				AND (SELECT erasing_at IS NULL FROM app_user WHERE id = $1))`),
-	threadLink("namer_id", "namedBy"),
-	threadLink("creator_id", "creatorId"),
-	plainLink("trash_message.user_id"),
-	plainLink("trash_item.user_id"),
-	plainLink("file.uploaded_by"),
-}
+var restoredAuthor = columnLink("message.author_id", "true", `,
+	indexed AS (
+		INSERT INTO search_changed (context_id, seq) SELECT coalesce(channel_id, direct_message_group_id), seq FROM changed m
+		WHERE `+mayBeIndexed+` ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at),
+	removed_meanwhile AS (
+		UPDATE trash_message SET user_id = $1 WHERE message_id = ANY (ARRAY (SELECT target FROM taken)) AND part = 'content'),
+	adopted AS (
+		DELETE FROM orphaned_post WHERE message_id = ANY (ARRAY (SELECT id FROM changed))
+			AND (SELECT erasing_at IS NULL FROM app_user WHERE id = $1))`)
 
-// ownerLinks come back together with accountRows.
-var ownerLinks = []link{plainLink("file.user_id"), plainLink("community.owner_id")}
-
-var otherLinks = []link{
-	{source: "mention", restore: restoreMentions, keep: query(keepMentions(`SELECT message_id FROM message_mention WHERE user_id = $1`))},
-	columnLink("message.pinned_by", `m.pinned`, ""),
-	columnLink("message.deleted_by", `m.deleted_at IS NOT NULL`, ""),
-	plainLink("app_user.banned_by"), plainLink("audit_entry.actor_id"), plainLink("audit_entry.user_id"),
-	plainLink("channel_membership.added_by"), plainLink("community_ban.moderator_id"), plainLink("community_timeout.moderator_id"),
-	plainLink("community_voice_deafen.moderator_id"), plainLink("community_voice_mute.moderator_id"),
-	plainLink("custom_emoji.created_by"), plainLink("instance_invite.created_by"), plainLink("invite_registration.inviter_id"),
-	plainLink("sticker.created_by"),
-	plainLink("link_event.creator_id"), plainLink("member_join.inviter_id"), plainLink("member_note.author_id"),
-	plainLink("moderation_log.moderator_id"), plainLink("moderation_log.target_user_id"), plainLink("report.closed_by"),
-	plainLink("report.user_id"), plainLink("report_complaint.reporter_id"), plainLink("scheduled_event.creator_id"),
-	plainLink("sound.created_by"), plainLink("webhook.created_by"),
+var restoredMentions = link{
+	source: "mention", restore: restoreMentions, keep: query(keepMentions(`SELECT message_id FROM message_mention WHERE user_id = $1`)),
 }
 
 const (
@@ -110,12 +67,12 @@ var keepRemainingTraces = func() []string {
 			SELECT id FROM import_row WHERE kind = '`+ClaimedPlaceholder+`' AND foreign_id = $1::uuid::text))`),
 		query(`UPDATE trash_account SET groups = groups || ARRAY (` + selectGroupIDs + `) WHERE id = $1`),
 	}
-	for _, reference := range slices.Concat(accountRows, activityRows) {
-		table, column, _ := strings.Cut(reference, ".")
-		statements = append(statements, keepRows(table, column+` = $1`))
-	}
-	for _, l := range slices.Concat(ownerLinks, authorLinks, otherLinks) {
-		statements = append(statements, l.keep)
+	for i := range userReferences {
+		if r := &userReferences[i]; r.isLink() {
+			statements = append(statements, r.restore.keep)
+		} else if r.role != notRestored {
+			statements = append(statements, keepRows(r.table, r.column+` = $1`))
+		}
 	}
 	return statements
 }()
@@ -135,8 +92,6 @@ func restoreLinks(source, table, assignments, condition, moreCTEs string) string
 		)` + moreCTEs + `
 		SELECT FROM taken`)
 }
-
-func plainLink(reference string) link { return columnLink(reference, "true", "") }
 
 // columnLink doesn't replace a user whom the column has got meanwhile.
 func columnLink(reference, condition, moreCTEs string) link {

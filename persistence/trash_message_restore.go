@@ -13,7 +13,8 @@ var errByServerStaff = protocol.Forbidden(protocol.ReasonRemovedByServerStaff,
 	"The server's staff removed this, so only they can restore it")
 
 var (
-	markRestoring = query(`UPDATE trash_item SET restoring = true WHERE id = $1 AND kept_until IS NOT NULL RETURNING by_server_staff`)
+	markRestoring = query(`UPDATE trash_item SET restoring = true WHERE id = $1 AND kept_until IS NOT NULL
+		RETURNING by_server_staff, user_id IS NOT DISTINCT FROM $2 OR ` + RowExists(`FROM `+messagesOfUserInItem+` AS own`))
 
 	// stopRemoving ends the job of the act $1, in all channels.
 	stopRemoving = query(`WITH threads AS (DELETE FROM cleared_thread WHERE ` + clearedThreadAct + ` = $1) ` + deleteCleanup)
@@ -25,6 +26,10 @@ var (
 
 	selectMessagesToRestore = query(`SELECT DISTINCT message_id FROM trash_message WHERE item_id = $1 ORDER BY 1 DESC LIMIT $2`)
 )
+
+// messagesOfUserInItem is a subquery: the messages in the item $1 that the user $2 has written, or whose thread they have named.
+const messagesOfUserInItem = `(SELECT t.message_id FROM trash_message t JOIN message m ON m.id = t.message_id
+	WHERE t.item_id = $1 AND (t.part IN ('content', 'name') AND t.user_id = $2 OR t.part = 'message' AND m.author_id = $2))`
 
 // inBatch is an SQL condition: the row t belongs to the item $1 and one of the messages $2.
 const inBatch = `t.item_id = $1 AND t.message_id = ANY ($2::uuid[])`
@@ -118,15 +123,27 @@ var (
 		)` + recordDeletedForSearch)
 )
 
+var errOwnMessages = protocol.Forbidden(protocol.ReasonOwnMessages, "Someone else must restore your own messages")
+
+// Restorer is who asks for removed messages to come back.
+type Restorer struct {
+	User          protocol.UserID
+	IsServerStaff bool
+	MayRestoreOwn bool
+}
+
 // BeginRestoringMessages leaves an item of a channel to RestoreMessages, and stops the job that may still be adding to it.
-func (db *DB) BeginRestoringMessages(ctx context.Context, lease Lease, item TrashItemRow, isServerStaff bool) error {
+func (db *DB) BeginRestoringMessages(ctx context.Context, lease Lease, item TrashItemRow, by Restorer) error {
 	return db.fencedTx(ctx, lease, "begin to restore messages", func(tx pgx.Tx) error {
-		var byServerStaff bool
-		if err := tx.QueryRow(ctx, markRestoring, item.ID).Scan(&byServerStaff); err != nil {
+		var byServerStaff, hasOwn bool
+		if err := tx.QueryRow(ctx, markRestoring, item.ID, by.User).Scan(&byServerStaff, &hasOwn); err != nil {
 			return replaceNoRows(err, protocol.ErrNotInTrash)
 		}
-		if byServerStaff && !isServerStaff {
+		if byServerStaff && !by.IsServerStaff {
 			return errByServerStaff
+		}
+		if hasOwn && !by.MayRestoreOwn {
+			return errOwnMessages
 		}
 		_, err := tx.Exec(ctx, stopRemoving, item.Act)
 		return err

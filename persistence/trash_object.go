@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strconv"
 
 	"github.com/jackc/pgx/v5"
 
@@ -16,6 +17,7 @@ type trashObject struct {
 	owned       []string // tables whose rows come back with it, unless they are about former members
 	copies      []string // statements that copy the other rows of the object $2 to the item $1
 	rename      string   // see numberTakenName; empty: names need not be unique
+	newLink     string   // gives the object in the item $1 the secret $2, unless $3 asks for the old one
 	isOverLimit string   // see exceedsLimit; empty: the actor counts
 	errFull     error
 	read        func(*pgx.Batch, TrashItemRow, *Restored)
@@ -80,12 +82,32 @@ var trashObjects = map[protocol.TrashKind]trashObject{
 	protocol.TrashedNote: newTrashObject("member_note", trashObject{
 		isOverLimit: exceedsLimit("member_note", `e.user_id = restored.user_id`, protocol.MaxMemberNotes), errFull: errTooManyNotes,
 	}),
+	protocol.TrashedInvite: newTrashObject("instance_invite", trashObject{
+		owned: []string{"instance_invite_default_community", "instance_invite_usage"},
+		copies: []string{
+			trashRows("instance_invite_default_community", `r.invite_id = $2`), trashRows("instance_invite_usage", `r.invite_id = $2`),
+		},
+		newLink: changeTrashed("instance_invite", `'code', $2::text`, `NOT $3`),
+	}),
+	// The token of a bot's webhook follows from a key that may have been replaced since. No one knows the new token.
+	protocol.TrashedWebhook: newTrashObject("webhook", trashObject{
+		newLink: changeTrashed("webhook", `'token_hash', sha256($2::text::bytea), 'token_salt', NULL`,
+			`NOT $3 OR content ->> 'token_salt' IS NOT NULL`),
+		isOverLimit: query(`SELECT count(*) > ` + strconv.Itoa(protocol.MaxWebhooks) + ` FROM webhook restored
+			JOIN webhook USING (channel_id) WHERE restored.id = $1`), errFull: errTooManyWebhooks,
+	}),
 }
 
 // trashed returns a subquery: the rows of a table that the item $1 holds.
 func trashed(table string) string {
 	return `(SELECT kept.* FROM trash_row t, jsonb_populate_record(NULL::` + table + `, t.content) AS kept
 		WHERE t.item_id = $1 AND t.source = '` + table + `')`
+}
+
+// changeTrashed returns a statement that sets columns, given as for jsonb_build_object, of the object in the item $1.
+func changeTrashed(table, columns, condition string) string {
+	return query(`UPDATE trash_row SET content = content || jsonb_build_object(` + columns + `)
+		WHERE item_id = $1 AND source = '` + table + `' AND (` + condition + `)`)
 }
 
 // numberTakenName returns a statement that gives the object in the item $1 a name that is free in the community $2.
@@ -111,7 +133,8 @@ const fileOfObject = `(SELECT coalesce(content ->> 'file_id', content ->> 'cover
 
 var (
 	nameTrashItem = query(`
-		UPDATE trash_item i SET name = coalesce(t.content ->> 'name', t.content #>> '{settings,name}', '')
+		UPDATE trash_item i SET name = coalesce(t.content ->> 'name', t.content #>> '{settings,name}',
+			` + shortenedCode(`t.content ->> 'code'`) + `, '')
 		FROM trash_row t WHERE i.id = $1 AND t.item_id = $1 AND t.source = $2`)
 	countTrashedUsers = query(`
 		UPDATE trash_item SET count = (SELECT count(user_id) FROM trash_row WHERE item_id = $1) WHERE id = $1 AND target_id = $2`)
@@ -130,7 +153,7 @@ var (
 
 	selectTrashedRule = query(`SELECT id, settings FROM ` + trashed("automod_rule") + ` AS r`)
 
-	// deleteTrashedEvents is among the detachStatements, because the texts are the creator's. It spares an account in the trash.
+	// deleteTrashedEvents runs when an account is deleted, because the texts are the creator's. It spares an account in the trash.
 	deleteTrashedEvents = query(`
 		DELETE FROM trash_item WHERE id = ANY (ARRAY (SELECT id FROM trash_item WHERE user_id = $1 AND kind = 'EVENT' LIMIT $2))
 			AND ` + accountItem + ` IS NULL`)
@@ -180,6 +203,17 @@ func (db *DB) RestoreObject(ctx context.Context, lease Lease, item TrashItemRow)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return r, err
+}
+
+// RestoreLink is RestoreObject for an invite or webhook, which gets a new secret unless it keeps the old one.
+func (db *DB) RestoreLink(ctx context.Context, lease Lease, item TrashItemRow, secret string, keepsOld bool) error {
+	o := trashObjects[item.Kind]
+	return db.restoreTrashItem(ctx, lease, item.ID, func(tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, o.newLink, item.ID, secret, keepsOld); err != nil {
+			return err
+		}
+		return o.restore(ctx, tx, item)
+	})
 }
 
 func (o *trashObject) restore(ctx context.Context, tx pgx.Tx, item TrashItemRow) error {

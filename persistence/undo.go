@@ -24,29 +24,46 @@ type LoggedAction struct {
 type ActionItem struct {
 	ID               protocol.AnyID
 	Kind             protocol.TrashKind
+	Name             string
 	Channel          *protocol.ChannelID
 	Count            int
 	InDeletedChannel bool
 }
 
+// TokenBefore continues a list with the action.
+func (a *LoggedAction) TokenBefore() string {
+	later := a.Entry
+	later.Microseconds++
+	return later.token()
+}
+
 // Token continues a list after the action.
 func (a *LoggedAction) Token() string { return a.Entry.token() }
 
+// isByActor is an SQL condition: the user $7 has made the entry e of the audit log.
+func isByActor(e string) string {
+	return `(` + e + `.actor_id = $7 OR $7 IS NULL AND ` + e + `.actor_id IS NULL AND ` + e + `.source = 'USER')`
+}
+
 var (
+	// selectLoggedActions includes the timeouts by the AutoMod rules that the actor has added or changed before.
 	selectLoggedActions = query(`
 		SELECT ` + auditColumns + `, e.undone, coalesce((SELECT username FROM app_user WHERE id = e.user_id), ''), (
 			SELECT json_agg(item ORDER BY channel NULLS FIRST) FROM (
-				SELECT i.id, i.kind, i.channel_id AS channel, i.count, c.deleted_at IS NOT NULL AS "inDeletedChannel"
+				SELECT i.id, i.kind, i.name, i.channel_id AS channel, i.count, c.deleted_at IS NOT NULL AS "inDeletedChannel"
 				FROM trash_item i LEFT JOIN channel c ON c.id = i.channel_id
 				WHERE i.act_id = e.id AND i.kept_until IS NOT NULL AND NOT i.restoring
-				UNION ALL SELECT c.id, 'CHANNEL', NULL, 1, false FROM channel c
+				UNION ALL SELECT c.id, 'CHANNEL', '', NULL, 1, false FROM channel c
 				WHERE e.kind = 'channel.delete' AND c.id = e.target_id AND isfinite(c.kept_until)
 					AND (SELECT id FROM app_user WHERE id = c.deleter_id) IS NOT DISTINCT FROM e.actor_id) AS item),
-			split_part(e.kind, '.', 1) IN ('channel', 'override') AND ` + RowExists(`FROM channel c
+			split_part(e.kind, '.', 1) IN ('channel', 'override', 'publication') AND ` + RowExists(`FROM channel c
 				WHERE c.community_id = $6 AND e.target_id IN (c.id, c.category_id) AND date_trunc('milliseconds', e.created_at) <
 					greatest(c.created_at, (SELECT sent_at FROM message WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1))`) + `
 		FROM audit_entry e
-		WHERE e.community_id = $6 AND (e.actor_id = $7 OR $7 IS NULL AND e.actor_id IS NULL AND e.source = 'USER') AND e.created_at >= $8
+		WHERE e.community_id = $6 AND e.created_at >= $8 AND (` + isByActor("e") + `
+				OR e.kind = 'moderation.timeout' AND e.source = 'AUTOMOD' AND ` + RowExists(`FROM audit_entry rule
+					WHERE rule.community_id = $6 AND rule.kind IN ('automod.create', 'automod.update') AND rule.target_id = e.target_id
+						AND rule.created_at BETWEEN $8 AND e.created_at AND `+isByActor("rule")) + `)
 			AND ($10::uuid IS NULL OR (e.created_at, e.id) < ($9::timestamptz, $10))
 		ORDER BY e.created_at DESC, e.id DESC LIMIT $11`)
 
@@ -55,8 +72,36 @@ var (
 		WHERE i.id = t.item_id AND i.kind = 'WAITING' AND i.community_id = $1 AND t.user_id = ANY ($3::text[]::uuid[])
 			AND coalesce(t.content ->> 'role_id', t.content ->> 'channel_id') = ANY ($2)`)
 
-	selectRoleIDsOfCommunity = query(`SELECT id FROM role WHERE community_id = $1`)
-	markUndone               = query(`UPDATE audit_entry SET undone = true WHERE id = $1`)
+	// selectSurroundings is an undo.Present without fields, for an entry in the community $1 with the target $2 in the channel $3.
+	selectSurroundings = query(`
+		SELECT json_build_object('now', now(), 'roles', ARRAY (SELECT id FROM role WHERE community_id = $1),
+			'memberRole', (SELECT id FROM role r WHERE community_id = $1 AND ` + hasKind(protocol.RoleMember) + ` LIMIT 1),
+			'places', (SELECT json_agg(p ORDER BY position) FROM (
+				SELECT id, NULL AS category, position FROM category WHERE community_id = $1 AND $3::uuid IS NULL
+				UNION ALL SELECT id, category_id, position FROM channel
+				WHERE community_id = $1 AND deleted_at IS NULL AND type = (SELECT type FROM channel WHERE id = $2)) AS p),
+			'forumTags', (SELECT forum -> 'tags' FROM channel WHERE id = $3),
+			'urlHolder', (SELECT created_by FROM webhook WHERE id = $2))`)
+
+	// selectWebhookPosts lists what a webhook has posted after the entry $1, until someone else has reset its URL.
+	selectWebhookPosts = query(`
+		WITH e AS (SELECT * FROM audit_entry WHERE id = $1), later AS (
+			SELECT o.* FROM e JOIN audit_entry o ON o.target_id = e.target_id AND o.target_name IS NOT NULL AND o.created_at >= e.created_at)
+		SELECT m.id, m.channel_id, NULL::uuid FROM e, (
+			SELECT channel_id FROM later UNION SELECT w.channel_id FROM e JOIN webhook w ON w.id = e.target_id) AS c
+		CROSS JOIN LATERAL (SELECT * FROM message m WHERE m.channel_id = c.channel_id AND m.seq > coalesce((
+			SELECT seq FROM message WHERE channel_id = c.channel_id AND position_at IS NULL AND sent_at < e.created_at - interval '1 second'
+			ORDER BY seq DESC LIMIT 1), 0) OFFSET 0) AS m
+		WHERE m.author_id IS NULL AND m.extra ->> 'webhookId' = e.target_id::text AND m.deleted_at IS NULL AND ` + threadVisible + `
+			AND (e.kind = 'webhook.create' OR m.sent_at >= date_trunc('milliseconds', e.created_at)) AND NOT EXISTS (SELECT FROM later
+				WHERE kind = 'webhook.renew' AND actor_id IS DISTINCT FROM e.actor_id AND created_at < m.sent_at)
+		LIMIT $2`)
+
+	selectActorsAmong = query(`
+		SELECT id FROM unnest($2::text[]::uuid[]) AS u (id) WHERE ` + RowExists(`FROM audit_entry
+			WHERE actor_id = u.id AND created_at >= $3 AND community_id = $1 AND NOT undone`))
+
+	markUndone = query(`UPDATE audit_entry SET undone = true WHERE id = $1`)
 )
 
 // LoggedActions lists what q.Actor has done since a time, the newest first. The zero ID stands for all deleted accounts.
@@ -72,14 +117,27 @@ func (db *DB) LoggedActions(ctx context.Context, q AuditQuery, since time.Time) 
 	return actions, TranslateError(err, "list the actions to undo")
 }
 
-// PresentSubject reads the fields that an entry has compared, which are nil if the subject is gone, and the community's roles.
-func (db *DB) PresentSubject(ctx context.Context, subject protocol.AuditSubject, community protocol.CommunityID,
-	e protocol.AuditEntry) (fields json.RawMessage, roles []protocol.AnyID, err error) {
+// PresentSubjects reads the fields of an entry's subjects, which are nil if one is gone, and the JSON of an undo.Present.
+func (db *DB) PresentSubjects(ctx context.Context, subjects []protocol.AuditSubject, community protocol.CommunityID,
+	e protocol.AuditEntry) (fields []map[string]any, surroundings json.RawMessage, err error) {
 	b := &pgx.Batch{}
-	queueRowOrZero(b, &fields, auditSubjects[subject], e.TargetID, community, e.UserID, "" /* code */)
-	queueList(b, &roles, pgx.RowTo[protocol.AnyID], selectRoleIDsOfCommunity, community)
+	fields = make([]map[string]any, len(subjects))
+	for i, subject := range subjects {
+		queueRowOrZero(b, &fields[i], auditSubjects[subject], e.TargetID, community, e.UserID, "" /* code */)
+	}
+	queueRowOrZero(b, &surroundings, selectSurroundings, community, e.TargetID, e.ChannelID)
 	err = db.pool.SendBatch(ctx, b).Close()
-	return fields, roles, TranslateError(err, "read what to undo")
+	return fields, surroundings, TranslateError(err, "read what to undo")
+}
+
+// WebhookPosts lists the messages that were sent with the URL which an entry has made.
+func (db *DB) WebhookPosts(ctx context.Context, entry protocol.AnyID, limit int) ([]PlacedMessage, error) {
+	return listRows(ctx, db, "list the posts of a webhook", scanStruct[PlacedMessage], selectWebhookPosts, entry, limit)
+}
+
+// ActorsAmong returns the users who have entries in a community's audit log since a time.
+func (db *DB) ActorsAmong(ctx context.Context, community protocol.CommunityID, users []string, since time.Time) ([]protocol.UserID, error) {
+	return listRows(ctx, db, "list who has acted", pgx.RowTo[protocol.UserID], selectActorsAmong, community, users, since)
 }
 
 // MarkUndone keeps an entry from being undone twice.

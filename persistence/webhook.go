@@ -39,7 +39,8 @@ var (
 	renewWebhook = query(`
 		UPDATE webhook SET token_hash = $3, token_salt = $4, created_by = $5, mentions_everyone = mentions_everyone AND $6
 		WHERE id = $1 AND channel_id = $2`)
-	deleteWebhook = query(`DELETE FROM webhook WHERE id = $1 AND channel_id = $2`)
+	lockIsBotsOwnWebhook = query(`
+		SELECT EXISTS (SELECT FROM bot WHERE user_id = $3 AND user_id = w.created_by) FROM webhook w WHERE id = $1 AND channel_id = $2 FOR UPDATE`)
 )
 
 var (
@@ -116,9 +117,22 @@ func (db *DB) RenewWebhook(ctx context.Context, lease Lease, r protocol.RenewWeb
 	})
 }
 
-// DeleteWebhook deletes a webhook of a channel with its deliveries. Its avatar stays, because its messages show it.
-func (db *DB) DeleteWebhook(ctx context.Context, lease Lease, channel protocol.ChannelID, id protocol.WebhookID) error {
-	return db.fencedTx(ctx, lease, "delete webhook", func(tx pgx.Tx) error { return execOnWebhook(ctx, tx, deleteWebhook, id, channel) })
+// DeleteWebhook moves the target of an item to the trash, without its deliveries. Its avatar stays, because its messages show it.
+// What a bot deletes of its own is final.
+func (db *DB) DeleteWebhook(ctx context.Context, lease Lease, item *TrashItemRow) error {
+	return db.fencedTx(ctx, lease, "delete webhook", func(tx pgx.Tx) error {
+		var isFinal bool
+		if err := tx.QueryRow(ctx, lockIsBotsOwnWebhook, item.Target, item.Channel, item.By).Scan(&isFinal); err != nil {
+			return replaceNoRows(err, protocol.ErrWebhookNotFound)
+		}
+		b := &pgx.Batch{}
+		if isFinal {
+			b.Queue(trashObjects[item.Kind].remove, item.Target)
+		} else {
+			queueTrashObject(b, item)
+		}
+		return tx.SendBatch(ctx, b).Close()
+	})
 }
 
 // changeWebhook runs change in a transaction, and returns the webhook as it is then.

@@ -134,6 +134,8 @@ type (
 		ReportIDs []AnyID `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
 		Reason    string  `json:"reason" rule:"optional,trim,atMost=512,string"` // the applicants see it
 		Force     bool    `json:"force" rule:"optional,bool"`                    // skips only those who are banned
+
+		AfterAll bool `json:"afterAll,omitempty" rule:"optional,bool"` // approves declined applications instead of open ones
 	}
 	// DeclineApplications declines applications to join a community. It fails if none of them is open.
 	DeclineApplications struct {

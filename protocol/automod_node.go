@@ -27,6 +27,7 @@ type AutoModTimeout struct {
 	User     UserID `json:"u"`
 	Seconds  int    `json:"s"`
 	RuleName string `json:"r"`
+	Rule     AnyID  `json:"i"`
 }
 
 // AutoModCleanup asks a community to remove the copies of a message that a rule on repeats has blocked. The answer is *Done.

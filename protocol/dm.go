@@ -116,6 +116,8 @@ type LastDirectMessage struct {
 	DirectMessageGroupID *GroupID  `json:"directMessageGroupId,omitempty"` // only in lists of groups
 
 	Call *CallSummary `json:"call,omitempty"` // only if the message stands for a call
+
+	Extra *MessageExtra `json:"extra,omitempty"` // only if Spans describe it in English
 }
 
 // GroupMembers reports that the members, name or icon of a group DM have changed. Its members get it, and so does a user who has just

@@ -152,7 +152,12 @@ type KickRaiders struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
 	Reason      *string     `json:"reason" rule:"optional,string"`
+
+	DeleteMessageSeconds *int `json:"deleteMessageSeconds,omitempty" rule:"optional,max=604800,min=0,int"` // as for KickMember
 }
+
+// NeededRevision implements RevisionDependent.
+func (k KickRaiders) NeededRevision() Revision { return revisionIf(k.DeleteMessageSeconds != nil, 9) }
 
 // BanRaiders permanently bans up to MaxRaidAccounts newcomers at once. A newcomer has joined in the last NewcomerDays days.
 //
@@ -218,7 +223,7 @@ var (
 	})
 	RaidKick = Define[KickRaiders, BannedRaiders](Operation{
 		Name: "raid.kick", Method: "POST", Path: "/api/raid-protection/{communityId}/kick", Status: 200,
-		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged(),
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged("deleteMessageSeconds"),
 	})
 )
 

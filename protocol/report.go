@@ -42,6 +42,7 @@ const (
 var (
 	ReasonReportNotFound = defineReason("REPORT_NOT_FOUND")
 	ReasonTooManyReports = defineReason("TOO_MANY_REPORTS")
+	ReasonLeftToOthers   = defineReason("LEFT_TO_OTHERS")
 	ReasonNoReviewer     = defineReason("NO_REVIEWER")
 )
 
@@ -77,6 +78,9 @@ type Report struct {
 	Contacts    *ContactAlert `json:"contacts,omitempty"`
 	Appeal      *Appeal       `json:"appeal,omitempty"`
 	Application *Application  `json:"application,omitempty"`
+
+	// IsLeftToOthers means that the caller can't close the entry, because they have sanctioned its writer or it names them.
+	IsLeftToOthers bool `json:"isLeftToOthers,omitempty"`
 }
 
 // Complaint is what one user says about a message or user.
@@ -116,7 +120,7 @@ type RaidAlert struct {
 // RemovalAlert says that the accused has removed unusually much.
 type RemovalAlert struct {
 	Since  Instant        `json:"since"`  // the first removal
-	Counts map[string]int `json:"counts"` // of messages, members, roles, channels, expressions, accounts and communities
+	Counts map[string]int `json:"counts"` // of messages, members, timeouts, warnings, roles, channels, expressions, accounts and communities
 }
 
 // ReportPage has entries of a queue, the newest first.
@@ -129,6 +133,8 @@ type ReportPage struct {
 type ReportCount struct {
 	CommunityID *CommunityID `json:"communityId"` // null: the server's queue
 	Open        int          `json:"open"`
+
+	Applications int `json:"applications,omitempty"` // among the open entries
 }
 
 // Requests about reports.
@@ -160,7 +166,8 @@ type (
 	ListReports struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Status            string      `query:"status" json:"status" rule:"optionalBlank,enum=open;resolved;dismissed"`
-		UserID            *UserID     `query:"userId" json:"userId" rule:"optionalBlank,uuid"` // the accused
+		UserID            *UserID     `query:"userId" json:"userId" rule:"optionalBlank,uuid"`                            // the accused
+		Part              string      `query:"part" json:"part,omitempty" rule:"optionalBlank,enum=reports;applications"` // absent: both
 		ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
 	}
 	// ListServerReports returns a page of the server's report queue, the newest first. It has the reports about DMs and about users
@@ -170,18 +177,19 @@ type (
 		UserID            *UserID `query:"userId" json:"userId" rule:"optionalBlank,uuid"`
 		ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
 	}
-	// CloseReports resolves or dismisses entries of a community's report queue. It skips applications and closed entries, and fails
-	// if none is left. Those who have reported, appealed or inquired get the Reply as a StaffMessage.
+	// CloseReports closes entries of a community's report queue. It skips applications, closed entries and those that are left to
+	// others, and fails if none is left. Without a Status, an entry is resolved if a sanction or removal has followed it, and
+	// otherwise dismissed. Those who have reported get the Reply as a StaffMessage. Those who have appealed or inquired always get one.
 	CloseReports struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		ReportIDs   []AnyID     `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
-		Status      string      `json:"status" rule:"enum=resolved;dismissed"`
+		Status      string      `json:"status,omitempty" rule:"optional,enum=resolved;dismissed"`
 		Reply       string      `json:"reply,omitempty" rule:"optional,trim,atMost=1000,string"`
 	}
-	// CloseServerReports resolves or dismisses entries of the server's report queue. It works like CloseReports.
+	// CloseServerReports closes entries of the server's report queue. It works like CloseReports.
 	CloseServerReports struct {
 		ReportIDs []AnyID `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
-		Status    string  `json:"status" rule:"enum=resolved;dismissed"`
+		Status    string  `json:"status,omitempty" rule:"optional,enum=resolved;dismissed"`
 		Reply     string  `json:"reply,omitempty" rule:"optional,trim,atMost=1000,string"`
 	}
 	// DeleteReportedMessage deletes the message or the thread name of an open entry in the server's queue.
@@ -189,6 +197,12 @@ type (
 		ReportID AnyID `path:"reportId" json:"reportId" rule:"pathUUID"`
 	}
 )
+
+// NeededRevision implements RevisionDependent.
+func (r CloseReports) NeededRevision() Revision { return revisionIf(r.Status == "", 9) }
+
+// NeededRevision implements RevisionDependent.
+func (r CloseServerReports) NeededRevision() Revision { return revisionIf(r.Status == "", 9) }
 
 // Operations on reports.
 var (

@@ -113,7 +113,8 @@ var (
 	})
 	ScheduledEventSetOccurrence = Define[SetOccurrence, ScheduledEvent](Operation{
 		Name: "scheduledEvent.setOccurrence", Method: "PUT", Path: "/api/events/community/{communityId}/{eventId}/occurrence",
-		Home: KindCommunity, Key: "communityId", Audit: LoggedChange(AuditScheduledEvent), Rate: RateEventChange,
+		Home: KindCommunity, Key: "communityId", Rate: RateEventChange,
+		Audit: &Audit{Subject: AuditScheduledEvent, Fields: []string{"originalStart"}},
 	})
 	ScheduledEventSetInterest = Define[SetInterest, Interest](Operation{
 		Name: "scheduledEvent.setInterest", Method: "PUT", Path: "/api/events/community/{communityId}/{eventId}/interest",

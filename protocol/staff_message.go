@@ -38,6 +38,8 @@ type StaffMessage struct {
 	LiftedAt      *Instant     `json:"liftedAt"` // when staff lifted or undid the sanction
 	AppealedAt    *Instant     `json:"appealedAt"`
 	IsRead        bool         `json:"isRead"`
+
+	MayRejoin bool `json:"mayRejoin,omitempty"` // see Rejoin
 }
 
 // ServerBan explains a ban from the server to its user, who can't open the inbox.
@@ -58,6 +60,18 @@ type (
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 		Reason      string      `json:"reason" rule:"trim,atMost=512,nonempty,string"`
 	}
+	// WithdrawWarning takes a warning out of a member's record, and marks its staff message as lifted.
+	WithdrawWarning struct {
+		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
+		WarningID   AnyID       `path:"warningId" json:"warningId" rule:"pathUUID"`
+	}
+	// Rejoin makes the caller a member again, without an invite, after staff have lifted the kick or ban that removed them.
+	Rejoin struct {
+		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+
+		ID AnyID `json:"-" cbor:"id"` // of the membership, chosen by the edge and the same for every retry
+	}
 )
 
 // Operations on staff messages.
@@ -77,6 +91,14 @@ var (
 	ModerationWarn = Define[WarnMember, Done](Operation{
 		Name: "moderation.warn", Method: "POST", Path: "/api/moderation/warn/{communityId}/{userId}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser, Audit: Logged(),
+	})
+	ModerationWithdrawWarning = Define[WithdrawWarning, Done](Operation{
+		Name: "moderation.withdrawWarning", Method: "DELETE", Path: "/api/moderation/warn/{communityId}/{userId}/{warningId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser, Audit: Logged(), Revision: 9,
+	})
+	MemberRejoin = Define[Rejoin, Membership](Operation{
+		Name: "member.rejoin", Method: "POST", Path: "/api/membership/rejoin/{communityId}", Status: 200,
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Revision: 9,
 	})
 )
 

@@ -24,7 +24,12 @@ const (
 	TrashedNote       TrashKind = "NOTE"
 	TrashedKick       TrashKind = "KICK"
 	TrashedBan        TrashKind = "BAN"
+	TrashedInvite     TrashKind = "INVITE"
+	TrashedWebhook    TrashKind = "WEBHOOK"
 )
+
+// ReasonOwnMessages refuses to restore the caller's own messages, unless they outrank whoever has removed them.
+var ReasonOwnMessages = defineReason("OWN_MESSAGES")
 
 // TrashItemID returns the ID of the item with what an act has removed in a channel. Outside of channels, it's the act's own ID.
 func TrashItemID(act AnyID, channel ChannelID) AnyID {
@@ -71,6 +76,9 @@ type ListTrash struct {
 type RestoreTrashItem struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ItemID      AnyID       `path:"itemId" json:"itemId" rule:"pathUUID"`
+
+	// KeepLink makes the old link of an invite or webhook work again. It may have leaked, so only owners may ask for that.
+	KeepLink bool `json:"keepLink,omitempty" rule:"optional,bool"`
 }
 
 // RestoredTrashItem is the reply to RestoreTrashItem.
@@ -79,7 +87,10 @@ type RestoredTrashItem struct {
 }
 
 // PurgeTrashItem deletes an item in a community's trash permanently. Only the community's owner and instance owners may do that.
-type PurgeTrashItem RestoreTrashItem
+type PurgeTrashItem struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ItemID      AnyID       `path:"itemId" json:"itemId" rule:"pathUUID"`
+}
 
 // Operations on the trash of a community. Each kind of item needs its own permission.
 var (

@@ -8,6 +8,7 @@ type TrashGrant struct {
 	InChannels map[TrashKind][]ChannelID `json:"c"`
 	Audit      *AuditGrant               `json:"a"`
 	Protected  []string                  `json:"p"` // for undoing: the roles and channels that the caller can't take from anyone
+	IsOwner    bool                      `json:"o"`
 }
 
 // IsEmpty reports whether the caller may see no items.

@@ -15,6 +15,19 @@ type UndoActions struct {
 	ActorID           UserID      `path:"actorId" json:"actorId" rule:"pathUUID"`
 	Since             string      `json:"since" rule:"string"` // a time in RFC 3339 format
 	ContinuationToken string      `json:"continuationToken" rule:"optional,string"`
+
+	// LinkIDs are the UndoPreview.Links that work again. Other invites and webhooks come back with a new link.
+	LinkIDs []AnyID `json:"linkIds,omitempty" rule:"optional,arrayMax=1000,eachUUID,array"`
+}
+
+// MaxUndoLinks limits UndoPreview.Links.
+const MaxUndoLinks = 1000
+
+// UndoLink is a deleted invite or webhook.
+type UndoLink struct {
+	ID   AnyID     `json:"id"` // of its item in the trash
+	Kind TrashKind `json:"kind"`
+	Name string    `json:"name"`
 }
 
 // UndoState says whether an action can be undone.
@@ -23,7 +36,7 @@ type UndoState string
 // States of actions.
 const (
 	UndoPossible UndoState = "POSSIBLE"
-	UndoManual   UndoState = "MANUAL"  // it stays, but nothing is lost: staff can change it back
+	UndoManual   UndoState = "MANUAL"  // it stays, such as a lifted ban
 	UndoFinal    UndoState = "FINAL"   // what it has deleted or overwritten is lost
 	UndoGone     UndoState = "GONE"    // it was undone, changed again by someone else, or has left the trash
 	UndoRefused  UndoState = "REFUSED" // the caller lacks a permission, or a limit is reached
@@ -41,6 +54,10 @@ type UndoGroup struct {
 type UndoPreview struct {
 	Groups   []UndoGroup `json:"groups"`
 	Messages int         `json:"messages"` // removed ones that would come back; the rest of a deleted channel doesn't count
+
+	Posts     int        `json:"posts,omitempty"`     // messages of their webhooks that would be removed; counted up to 1,000 each
+	Links     []UndoLink `json:"links,omitempty"`     // only for owners
+	Appointed []UserID   `json:"appointed,omitempty"` // who got a role from them and has acted since; undo that separately
 }
 
 // UndoProgress is the reply to UndoActions.
@@ -62,3 +79,22 @@ var (
 		Audit: NotLogged,
 	})
 )
+
+// GrantAppeal takes back the sanction that an open appeal is about, with the messages, roles and nickname that it has removed.
+// It closes the appeal, and tells the member. The caller needs the permission to lift the sanction.
+type GrantAppeal struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ReportID    AnyID       `path:"reportId" json:"reportId" rule:"pathUUID"`
+	Reply       string      `json:"reply,omitempty" rule:"optional,trim,atMost=1000,string"`
+}
+
+// GrantedAppeal is the reply to GrantAppeal.
+type GrantedAppeal struct {
+	IsPartial bool `json:"isPartial"` // something stays in the trash, because the caller may not restore it
+}
+
+// ReportGrant grants an appeal. Each step has its own entry in the audit log.
+var ReportGrant = DefineGranted[GrantAppeal, TrashGrant, GrantedAppeal](Operation{
+	Name: "report.grant", Method: "POST", Path: "/api/reports/community/{communityId}/{reportId}/grant", Status: 200,
+	Home: KindCommunity, Key: "communityId", Permission: ActionReviewReports, PeopleOnly: true, Audit: NotLogged, Revision: 9,
+})

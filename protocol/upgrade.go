@@ -33,3 +33,10 @@ func RevisionNeededBy(msg any) Revision {
 	}
 	return 0
 }
+
+func revisionIf(isUsed bool, r Revision) Revision {
+	if isUsed {
+		return r
+	}
+	return 0
+}

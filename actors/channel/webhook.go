@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -65,7 +66,9 @@ func (s *State) renewWebhook(t turn.Turn, req protocol.RenewWebhook) (turn.Outco
 
 func (s *State) deleteWebhook(t turn.Turn, req protocol.DeleteWebhook) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteWebhook(ctx, t.Lease, s.id, req.WebhookID)
+		item := persistence.NewTrashItem(persistence.AuditOf(ctx), protocol.TrashedWebhook, s.settings.Community, t.Now)
+		item.Channel, item.Target, item.By = s.id, protocol.AnyID(req.WebhookID), t.Caller.UserID
+		return s.db.DeleteWebhook(ctx, t.Lease, item)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return turn.Outcome{Events: []protocol.Event{s.webhookEvent(protocol.EventWebhookDeleted, s.id, req.WebhookID)}}, nil
 	})

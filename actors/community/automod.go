@@ -111,10 +111,6 @@ func (s *State) timeOutByAutoMod(t turn.Turn, m *protocol.AutoModTimeout) (turn.
 	}
 	reason := "AutoMod: " + m.RuleName
 	out, err := s.startTimeout(t, protocol.TimeoutMember{UserID: m.User, DurationSeconds: m.Seconds, Reason: &reason}, nil /* reply */)
-	return s.loggedAsAutoMod(out, protocol.ModerationTimeout.Name, m.User, reason), err
-}
-
-// loggedAsAutoMod makes the task of an outcome log its change of a member.
-func (s *State) loggedAsAutoMod(out turn.Outcome, kind string, user protocol.UserID, reason string) turn.Outcome {
-	return s.loggedMemberChange(out, user, &protocol.AuditRecord{Kind: kind, Source: protocol.AuditByAutoMod, Reason: reason})
+	record := &protocol.AuditRecord{Kind: protocol.ModerationTimeout.Name, Source: protocol.AuditByAutoMod, Reason: reason, Target: m.Rule}
+	return s.loggedMemberChange(out, m.User, record), err
 }

@@ -71,7 +71,8 @@ func (s *State) screenName(_ turn.Turn, m *protocol.ScreenName) (turn.Outcome, e
 			reason = "AutoMod: " + review.hits[0].Rule.Name
 		}
 		out, err := s.storeNickname(t, m.User, review.nickname, review.alerts...)
-		return s.loggedAsAutoMod(out, protocol.NicknameSet.Name, m.User, reason), err
+		record := &protocol.AuditRecord{Kind: protocol.NicknameSet.Name, Source: protocol.AuditByAutoMod, Reason: reason}
+		return s.loggedMemberChange(out, m.User, record), err
 	})
 }
 

@@ -137,7 +137,7 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 		return turn.Outcome{}, errCommunityRetention
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateCommunity(ctx, t.Lease, old, updated, t.Caller.UserID, t.Now) // also deletes old pictures
+		return s.db.UpdateCommunity(ctx, t.Lease, old, updated, t.Caller.UserID, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.row = updated
 		out := turn.Outcome{Reply: &updated, Events: []protocol.Event{s.communityUpdatedEvent()}}

@@ -55,6 +55,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.TrashPurge, (*State).purgeTrashItem, turn.Structural)
 	turn.On(k, protocol.AuditPreviewUndo, grantUndo[protocol.PreviewUndo])
 	turn.On(k, protocol.AuditUndo, grantUndo[protocol.UndoActions])
+	turn.On(k, protocol.ReportGrant, grantUndo[protocol.GrantAppeal])
 	turn.On(k, protocol.TrashChannels, (*State).grantTrash)
 	turn.On(k, protocol.ChannelRestore, (*State).restoreChannel, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ChannelPurge, (*State).purgeChannel, turn.Structural)
@@ -99,6 +100,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.PermissionOutsiders, (*State).listOutsiders)
 
 	turn.On(k, protocol.MemberAdd, (*State).addMember, turn.Structural)
+	turn.On(k, protocol.MemberRejoin, (*State).rejoin, turn.Structural)
 	turn.On(k, protocol.MemberList, authorizeMemberRead[protocol.ListMembers])
 	turn.On(k, protocol.MemberRoster, (*State).listMembersByRole)
 	turn.On(k, protocol.MemberRemove, (*State).removeMember, turn.Structural, turn.NeedsAcknowledgement)
@@ -167,6 +169,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ModerationKick, (*State).kickMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationTimeout, (*State).timeoutMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationWarn, (*State).warnMember, turn.Structural)
+	turn.On(k, protocol.ModerationWithdrawWarning, (*State).withdrawWarning, turn.Structural)
 	turn.On(k, protocol.ModerationRemoveTimeout, (*State).removeTimeout, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ModerationBans, grantWithCurrentTime[protocol.ListBans])
 	turn.On(k, protocol.ModerationGetBan, grantWithCurrentTime[protocol.GetBan])

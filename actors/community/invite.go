@@ -42,6 +42,7 @@ func (s *State) revokeInvite(t turn.Turn, req protocol.RevokeInvite) (turn.Outco
 
 func (s *State) removeInvite(t turn.Turn, d persistence.InviteDeletion) (turn.Outcome, error) {
 	d.Community, d.By, d.IsManager = s.id, t.Caller.UserID, s.managesInvites(t.Caller)
+	d.At = t.Now
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteCommunityInvite(ctx, t.Lease, d)
 	}, func(t turn.Turn) (turn.Outcome, error) { return s.invitesChanged(t, &protocol.None{}) })

@@ -81,6 +81,16 @@ func (s *State) admitMember(t turn.Turn, m *protocol.AdmitMember) (turn.Outcome,
 	return s.addMemberWith(t, protocol.AddMember{ID: m.ID, UserID: m.User, CommunityID: s.id}, m.Invite)
 }
 
+func (s *State) rejoin(t turn.Turn, req protocol.Rejoin) (turn.Outcome, error) {
+	m := &protocol.AdmitMember{ID: req.ID, User: t.Caller.UserID}
+	if s.roster.has(m.User) {
+		return s.admitMember(t, m)
+	}
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.CheckMayRejoin(ctx, s.id, m.User)
+	}, func(t turn.Turn) (turn.Outcome, error) { return s.admitMember(t, m) })
+}
+
 // addExistingMember fails with errAlreadyMember, unless the request is a retry. For a retry it publishes the member
 // again and replies with the membership, because an earlier activation may have failed before it published the member.
 func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) {

@@ -48,12 +48,18 @@ func (s *State) banRaiders(t turn.Turn, req protocol.BanRaiders) (turn.Outcome, 
 	return s.removeRaiders(t, ban)
 }
 
-// kickRaiders leaves the raid and its alert open, for someone who can ban the accounts and delete their messages.
+// kickRaiders leaves the raid and its alert open, for someone who can ban the accounts.
 func (s *State) kickRaiders(t turn.Turn, req protocol.KickRaiders) (turn.Outcome, error) {
 	isSpared := func(user protocol.UserID) bool { return !s.roster.has(user) || !s.outranks(t.Caller, user) }
-	return s.removeRaiders(t, persistence.RaidBan{
-		Act: s.logEntry(t, protocol.UserID{}, protocol.LogKick, req.Reason), Users: slices.DeleteFunc(slices.Clone(req.UserIDs), isSpared),
-	})
+	act := s.logEntry(t, protocol.UserID{}, protocol.LogKick, req.Reason)
+	var err error
+	if act.Cleanup, err = s.cleanupTerms(t, req.DeleteMessageSeconds); err != nil {
+		return turn.Outcome{}, err
+	}
+	if act.Cleanup.Since != 0 {
+		act.Metadata = protocol.LogDetails{DeleteMessageSeconds: *req.DeleteMessageSeconds}.JSON()
+	}
+	return s.removeRaiders(t, persistence.RaidBan{Act: act, Users: slices.DeleteFunc(slices.Clone(req.UserIDs), isSpared)})
 }
 
 func (s *State) removeRaiders(t turn.Turn, ban persistence.RaidBan) (turn.Outcome, error) {

@@ -45,22 +45,23 @@ func (s *State) createEvent(t turn.Turn, req protocol.CreateEvent) (turn.Outcome
 }
 
 func (s *State) updateEvent(t turn.Turn, req protocol.UpdateEvent) (turn.Outcome, error) {
-	return s.editEvent(t, req.EventID, func(e protocol.ScheduledEvent) (protocol.ScheduledEvent, error) {
+	reopens := protocol.ValueOr(req.Status, "") == protocol.StatusScheduled
+	return s.editEvent(t, req.EventID, reopens, func(e protocol.ScheduledEvent) (protocol.ScheduledEvent, error) {
 		return scheduledevent.Update(e, req, t.Now)
 	})
 }
 
 func (s *State) setOccurrence(t turn.Turn, req protocol.SetOccurrence) (turn.Outcome, error) {
-	return s.editEvent(t, req.EventID, func(e protocol.ScheduledEvent) (protocol.ScheduledEvent, error) {
+	return s.editEvent(t, req.EventID, false /* reopens */, func(e protocol.ScheduledEvent) (protocol.ScheduledEvent, error) {
 		return scheduledevent.SetOccurrence(e, req, t.Now)
 	})
 }
 
 func (s *State) editEvent(
-	t turn.Turn, id protocol.AnyID, edit func(protocol.ScheduledEvent) (protocol.ScheduledEvent, error),
+	t turn.Turn, id protocol.AnyID, reopens bool, edit func(protocol.ScheduledEvent) (protocol.ScheduledEvent, error),
 ) (turn.Outcome, error) {
 	return s.withManagedEvent(t, id, func(before protocol.ScheduledEvent) (turn.Outcome, error) {
-		if !before.IsOpen() {
+		if !before.IsOpen() && !(reopens && before.Status == protocol.StatusCanceled && before.Current.StartsAt > t.Now) {
 			return turn.Outcome{}, protocol.ErrEventEnded
 		}
 		after, err := edit(before)

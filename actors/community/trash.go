@@ -14,7 +14,7 @@ type trashKind struct {
 	needs        protocol.Action   // in the item's channel if it has one, where the caller must also be able to read
 	alternatives []protocol.Action // in a channel, each of these is enough too
 	needsTopRole bool              // because the item may have been hidden from the caller
-	// restore replies with a *protocol.RestoredTrashItem.
+	// restore replies with a *protocol.RestoredTrashItem. It is nil for the kinds that restoreLink handles.
 	restore func(*State, turn.Turn, persistence.TrashItemRow) (turn.Outcome, error)
 }
 
@@ -38,6 +38,9 @@ var trashKinds = map[protocol.TrashKind]trashKind{
 	protocol.TrashedEvent:    {needs: protocol.ActionManageEvents, restore: (*State).restoreEvent},
 	protocol.TrashedRule:     {needs: protocol.ActionUpdateCommunity, restore: (*State).restoreAutoModRule},
 	protocol.TrashedNote:     {needs: protocol.ActionUpdateCommunity, restore: (*State).restoreNote},
+
+	protocol.TrashedInvite:  {needs: protocol.ActionUpdateCommunity},
+	protocol.TrashedWebhook: {needs: protocol.ActionManageWebhooks},
 }
 
 func (s *State) trashGrant(t turn.Turn) *protocol.TrashGrant {
@@ -68,7 +71,7 @@ func (s *State) grantTrashItems(t turn.Turn, _ protocol.ListTrash) (turn.Outcome
 
 func grantUndo[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	grant := s.trashGrant(t)
-	grant.Audit = s.auditGrant(t)
+	grant.Audit, grant.IsOwner = s.auditGrant(t), s.actsAsOwner(t.Caller)
 	actions := s.callerActions(t.Caller)
 	for _, role := range s.roles {
 		if !actions.Has(protocol.RoleUnassign.Permission) || s.checkAssignment(t, role, t.Caller.UserID) != nil {
@@ -107,7 +110,10 @@ func (s *State) withTrashItem(t turn.Turn, id protocol.AnyID,
 
 func (s *State) restoreTrashItem(t turn.Turn, req protocol.RestoreTrashItem) (turn.Outcome, error) {
 	return s.withTrashItem(t, req.ItemID, func(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
-		return trashKinds[item.Kind].restore(s, t, item)
+		if restore := trashKinds[item.Kind].restore; restore != nil {
+			return restore(s, t, item)
+		}
+		return s.restoreLink(t, item, req.KeepLink)
 	})
 }
 

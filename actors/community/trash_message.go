@@ -16,7 +16,11 @@ func removedMessages(others ...protocol.Action) trashKind {
 // restoreMessages only marks the item. job.RestoredMessages has its channel restore it.
 func (s *State) restoreMessages(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
 	isServerStaff := t.Caller.Owner || t.Caller.Actions.Has(protocol.ReportDeleteMessage.Permission)
+	restorer := persistence.Restorer{
+		User: t.Caller.UserID, IsServerStaff: isServerStaff,
+		MayRestoreOwn: item.By == t.Caller.UserID || s.actsAsOwner(t.Caller) || s.outranks(t.Caller, item.By),
+	}
 	return turn.AwaitReply(func(ctx context.Context) (protocol.RestoredTrashItem, error) {
-		return protocol.RestoredTrashItem{Restoring: true}, s.db.BeginRestoringMessages(ctx, t.Lease, item, isServerStaff)
+		return protocol.RestoredTrashItem{Restoring: true}, s.db.BeginRestoringMessages(ctx, t.Lease, item, restorer)
 	})
 }

@@ -3,6 +3,7 @@ package community
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -104,5 +105,26 @@ func (s *State) restoreAutoModRule(t turn.Turn, item persistence.TrashItemRow) (
 	}, func(t turn.Turn, restored autoMod) (turn.Outcome, error) {
 		s.autoMod = restored
 		return s.invalidateAccess(t, allUsers, replyIfAcknowledged(restoredOutcome()))
+	})
+}
+
+// restoreLink restores an invite or a webhook.
+func (s *State) restoreLink(t turn.Turn, item persistence.TrashItemRow, keepsLink bool) (turn.Outcome, error) {
+	if keepsLink && !s.actsAsOwner(t.Caller) {
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	t.Audit.Add("keepsLink", nil, keepsLink)
+	secret := rules.NewInviteCode()
+	if item.Kind == protocol.TrashedWebhook {
+		secret = rand.Text()
+	}
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.RestoreLink(ctx, t.Lease, item, secret, keepsLink)
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		if item.Kind == protocol.TrashedInvite {
+			return s.invitesChanged(t, &protocol.RestoredTrashItem{})
+		}
+		created := protocol.WebhookChanged{CommunityID: s.id, ChannelID: item.Channel, WebhookID: protocol.WebhookID(item.Target)}
+		return restoredOutcome(protocol.EventWebhookCreated.With(created).To(protocol.ChannelTopic(item.Channel))), nil
 	})
 }

@@ -22,3 +22,12 @@ func (s *State) warnMember(t turn.Turn, req protocol.WarnMember) (turn.Outcome, 
 		return s.db.WarnMember(ctx, t.Lease, warning, errWarnRank)
 	}, turn.ReplyWith(&protocol.Done{}))
 }
+
+func (s *State) withdrawWarning(t turn.Turn, req protocol.WithdrawWarning) (turn.Outcome, error) {
+	if !s.outranks(t.Caller, req.UserID) {
+		return turn.Outcome{}, errWarnRank
+	}
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.WithdrawWarning(ctx, t.Lease, req)
+	}, turn.ReplyWith(&protocol.Done{}))
+}

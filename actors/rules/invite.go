@@ -11,6 +11,13 @@ import (
 // inviteCodeBytes is the number of random bytes in an invite code. They give 12 characters of A-Za-z0-9_-.
 const inviteCodeBytes = 9
 
+// NewInviteCode returns a random code.
+func NewInviteCode() string {
+	code := make([]byte, inviteCodeBytes)
+	_, _ = rand.Read(code) // never fails
+	return base64.RawURLEncoding.EncodeToString(code)
+}
+
 // NewInvite returns the invite that a request asks for, with a random code. It returns an error if the invite would
 // have expired already, or if MaxUses is too large.
 func NewInvite(req protocol.CreateInvite, creator protocol.UserID, now protocol.Instant) (protocol.Invite, error) {
@@ -20,10 +27,8 @@ func NewInvite(req protocol.CreateInvite, creator protocol.UserID, now protocol.
 	if err := CheckExpiry("validUntil", req.ValidUntil, now); err != nil {
 		return protocol.Invite{}, err
 	}
-	code := make([]byte, inviteCodeBytes)
-	_, _ = rand.Read(code) // never fails
 	invite := protocol.Invite{
-		ID: req.ID, Code: base64.RawURLEncoding.EncodeToString(code), CreatedByID: &creator,
+		ID: req.ID, Code: NewInviteCode(), CreatedByID: &creator,
 		MaxUses: req.MaxUses, ValidUntil: req.ValidUntil, CreatedAt: now,
 		DefaultCommunities: []protocol.InviteCommunity{}, Usages: []protocol.InviteUsage{},
 	}

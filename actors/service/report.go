@@ -145,7 +145,7 @@ func (s *Service) readQueue(ctx context.Context, viewer protocol.UserID, req pro
 		return protocol.ReportPage{Reports: []protocol.Report{}}, nil
 	}
 	return s.cfg.DB.Reports(ctx, persistence.ReportQueue{Viewer: viewer, Community: req.CommunityID},
-		persistence.ReportFilter{Status: req.Status, Accused: req.UserID, Before: before})
+		persistence.ReportFilter{Status: req.Status, Part: req.Part, Accused: req.UserID, Before: before})
 }
 
 // evidenceOr returns a file that the user could not otherwise read if it belongs to a report that they see, or else refusal.

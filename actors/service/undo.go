@@ -3,12 +3,11 @@ package service
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"net/http"
 	"slices"
 	"time"
-
-	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/actors/rules/undo"
 	"github.com/rookery-chat/rookery/persistence"
@@ -21,10 +20,12 @@ func init() {
 }
 
 const (
-	undoPageSize    = 500
-	maxPreviewPages = 200
-	maxUndoNames    = 5
-	undoStepTime    = 2 * time.Second // after which a request reports its progress
+	undoPageSize     = 500
+	maxPreviewPages  = 200
+	maxUndoNames     = 5
+	maxUndoPosts     = 1000 // of one webhook in one step
+	maxRemovedAtOnce = 100
+	undoStepTime     = 2 * time.Second // after which a request reports its progress
 )
 
 var errUndoSince = protocol.Invalid([]protocol.FieldError{
@@ -38,6 +39,7 @@ type undoing struct {
 	since    time.Time
 	grant    *protocol.TrashGrant
 	hasTrash bool
+	links    []protocol.AnyID // that work again
 	groups   []protocol.UndoGroup
 }
 
@@ -51,7 +53,9 @@ func (s *Service) newUndoing(ctx context.Context, caller protocol.Caller,
 	query := persistence.AuditQuery{
 		Community: req.CommunityID, Reader: caller, Grant: *g.Audit, Actor: &req.ActorID, Token: req.ContinuationToken, Limit: undoPageSize,
 	}
-	return &undoing{Service: s, query: query, since: since, grant: g, hasTrash: settings.Days > 0, groups: []protocol.UndoGroup{}}, err
+	return &undoing{
+		Service: s, query: query, since: since, grant: g, hasTrash: settings.Days > 0, links: req.LinkIDs, groups: []protocol.UndoGroup{},
+	}, err
 }
 
 func (u *undoing) count(a *persistence.LoggedAction, state protocol.UndoState) {
@@ -65,83 +69,24 @@ func (u *undoing) count(a *persistence.LoggedAction, state protocol.UndoState) {
 	}
 }
 
-// inverseOf returns nil if the action has none, or only for fields that it didn't change.
+// inverseOf returns nil if the action has none.
 func (u *undoing) inverseOf(a *persistence.LoggedAction) *undo.Inverse {
-	if a.IsUsedSince && undo.HidesChannel(a.Entry.Changes) { // what was written in private stays private
+	if a.IsUsedSince && undo.HidesChannel(a.Entry.AuditEntry) { // what was written in private stays private
 		return nil
 	}
 	inverse, exists := undo.InverseOf(a.Entry.AuditEntry)
-	if !exists || inverse.NeedsTrash && !u.hasTrash || inverse.Fields != nil && !slices.ContainsFunc(a.Entry.Changes, inverse.Covers) {
+	if !exists || inverse.NeedsTrash && !u.hasTrash {
 		return nil
 	}
 	return &inverse
 }
 
-func (s *Service) previewUndo(c command[protocol.PreviewUndo], g *protocol.TrashGrant) (preview protocol.UndoPreview, err error) {
-	u, err := s.newUndoing(c, c.Caller, protocol.UndoActions{CommunityID: c.Req.CommunityID, ActorID: c.Req.ActorID, Since: c.Req.Since}, g)
-	if err != nil {
-		return preview, err
+// postsOf lists what was sent with the URL of a webhook that an action has created or reset.
+func (u *undoing) postsOf(ctx context.Context, a *persistence.LoggedAction) ([]persistence.PlacedMessage, error) {
+	if a.Entry.Kind != protocol.WebhookCreate.Name && a.Entry.Kind != protocol.WebhookRenew.Name || !u.hasTrash || a.Entry.Hidden {
+		return nil, nil
 	}
-	for range maxPreviewPages {
-		actions, err := s.cfg.DB.LoggedActions(c, u.query, u.since)
-		if err != nil {
-			return preview, err
-		}
-		for i := range actions {
-			preview.Messages += u.preview(&actions[i])
-		}
-		if len(actions) < undoPageSize {
-			break
-		}
-		u.query.Token = actions[undoPageSize-1].Token()
-	}
-	preview.Groups = u.groups
-	return preview, nil
-}
-
-// preview counts an action twice if only a part of it can be undone.
-func (u *undoing) preview(a *persistence.LoggedAction) (messages int) {
-	items := u.restorableItems(a)
-	inverse, hasInverse := undo.InverseOf(a.Entry.AuditEntry)
-	switch loss := undo.Losses[a.Entry.Kind]; {
-	case a.IsUndone:
-		u.count(a, protocol.UndoGone)
-	case len(items) > 0:
-		u.count(a, protocol.UndoPossible)
-		if items[0].ID != a.Items[0].ID {
-			u.count(a, protocol.UndoRefused)
-		}
-	case a.Entry.Hidden || len(a.Items) > 0:
-		u.count(a, protocol.UndoRefused)
-	case loss == undo.Restorable && !hasInverse:
-		u.count(a, protocol.UndoGone)
-	default:
-		isPossible := u.inverseOf(a) != nil
-		if isPossible {
-			u.count(a, protocol.UndoPossible)
-		}
-		if rest := slices.DeleteFunc(slices.Clone(a.Entry.Changes), inverse.Covers); loss == undo.Final || undo.ReplacesPicture(rest) {
-			u.count(a, protocol.UndoFinal)
-		} else if !isPossible || len(rest) > 0 {
-			u.count(a, protocol.UndoManual)
-		}
-	}
-	for _, item := range items {
-		if item.Kind == protocol.TrashedMessages || item.Kind == protocol.TrashedThread {
-			messages += item.Count
-		}
-	}
-	return messages
-}
-
-// restorableItems assumes that deleted channels come back first.
-func (u *undoing) restorableItems(a *persistence.LoggedAction) []persistence.ActionItem {
-	return slices.DeleteFunc(slices.Clone(a.Items), func(i persistence.ActionItem) bool {
-		if i.InDeletedChannel {
-			return !u.grant.Includes(protocol.TrashedChannel, protocol.ChannelID{})
-		}
-		return !u.grant.Includes(i.Kind, protocol.ValueOr(i.Channel, protocol.ChannelID{}))
-	})
+	return u.cfg.DB.WebhookPosts(ctx, a.Entry.ID, maxUndoPosts)
 }
 
 func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.TrashGrant) (progress protocol.UndoProgress, err error) {
@@ -154,6 +99,10 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 	for i := range actions {
 		a := &actions[i]
 		if !a.IsUndone && (len(a.Items) > 0 || u.inverseOf(a) != nil) {
+			if hasMore, err := u.removePosts(c, a); err != nil || hasMore {
+				progress.Failed, progress.ContinuationToken = u.groups, new(a.TokenBefore())
+				return progress, err
+			}
 			switch state, err := u.undo(c, a); {
 			case err != nil:
 				return progress, err
@@ -188,15 +137,14 @@ func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protoc
 	}
 	state, succeeded := protocol.UndoGone, 0
 	for i, r := range requests {
-		in, err := r.Input(u.query.Community, a.Entry.AuditEntry)
-		if err == nil {
-			_, err = u.dispatcher.Do(ctx, r.Op, u.query.Reader, in)
-		}
-		switch refusal, isRefusal := errors.AsType[*protocol.Error](err); {
+		_, err := u.do(ctx, r, a)
+		switch refusal := refusalIn(err); {
 		case err == nil:
 			succeeded++
-		case !isRefusal || refusal.Status() >= http.StatusTooManyRequests:
+		case refusal == nil:
 			return "", err
+		case errors.Is(err, protocol.ErrFileNotFound):
+			u.count(a, protocol.UndoFinal)
 		case refusal.Code != protocol.CodeNotFound || a.Entry.Hidden:
 			state = protocol.UndoRefused
 		case i == 0 && len(a.Items) > 0: // such as the ban itself; further items would reveal messages in hidden channels
@@ -215,6 +163,7 @@ func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protoc
 func (u *undoing) requestsFor(ctx context.Context, a *persistence.LoggedAction) (requests []undo.Request, err error) {
 	for _, item := range a.Items {
 		r := undo.Request{Op: &protocol.TrashRestore.Operation, Fields: map[string]any{"itemId": item.ID}}
+		r.Fields["keepLink"] = slices.Contains(u.links, item.ID)
 		if item.Kind == protocol.TrashedChannel {
 			r = undo.Request{Op: &protocol.ChannelRestore.Operation}
 		}
@@ -223,16 +172,85 @@ func (u *undoing) requestsFor(ctx context.Context, a *persistence.LoggedAction) 
 	if len(requests) > 0 && a.Entry.Kind != protocol.ModerationTimeout.Name { // its items are only those of its cleanup
 		return requests, nil
 	}
-	var present undo.Present
-	if subject := undo.SubjectOf(a.Entry.Kind); subject != "" {
-		fields, roles, err := u.cfg.DB.PresentSubject(ctx, subject, u.query.Community, a.Entry.AuditEntry)
-		if err != nil || fields == nil {
-			return requests, err
+	inverse := u.inverseOf(a)
+	if inverse == nil {
+		return requests, nil
+	}
+	present, exists, err := u.present(ctx, a, inverse.Subjects(a.Entry.Kind))
+	if exists {
+		requests = append(requests, inverse.Requests(a.Entry.AuditEntry, present)...)
+	}
+	return requests, err
+}
+
+// present reads what an action has changed, as it is now.
+func (u *undoing) present(ctx context.Context, a *persistence.LoggedAction,
+	subjects []protocol.AuditSubject) (p undo.Present, exists bool, err error) {
+	fields, surroundings, err := u.cfg.DB.PresentSubjects(ctx, subjects, u.query.Community, a.Entry.AuditEntry)
+	if err != nil || len(fields) > 0 && fields[0] == nil {
+		return p, false, err
+	}
+	if err := json.Unmarshal(surroundings, &p); err != nil {
+		return p, false, err
+	}
+	for _, subject := range fields {
+		p.Add(subject)
+	}
+	if a.Entry.Kind != protocol.ThreadUpdate.Name {
+		return p, true, nil
+	}
+	reply, err := u.do(ctx, undo.Request{Op: &protocol.MessageGet.Operation}, a)
+	if err != nil {
+		if refusalIn(err) != nil {
+			err = nil
 		}
-		present = undo.Present{Subject: gjson.ParseBytes(fields), Roles: roles}
+		return p, false, err
 	}
-	if inverse := u.inverseOf(a); inverse != nil {
-		requests = append(requests, inverse.Requests(a.Entry.Changes, present)...)
+	var first protocol.Message
+	encoded, err := json.Marshal(reply) // another node has sent JSON
+	err = cmp.Or(err, json.Unmarshal(encoded, &first))
+	p.AddThread(protocol.ValueOr(first.Thread(), protocol.NamedThread{}))
+	return p, err == nil, err
+}
+
+// removePosts reports whether it must be repeated.
+func (u *undoing) removePosts(ctx context.Context, a *persistence.LoggedAction) (hasMore bool, err error) {
+	posts, err := u.postsOf(ctx, a)
+	byChannel := map[protocol.ChannelID][]protocol.MessageID{}
+	for _, m := range posts {
+		byChannel[m.Channel] = append(byChannel[m.Channel], m.ID)
 	}
-	return requests, nil
+	for channel, ids := range byChannel {
+		for part := range slices.Chunk(ids, maxRemovedAtOnce) {
+			r := undo.Request{Op: &protocol.MessageDeleteMany.Operation, Fields: map[string]any{"channelId": channel, "messageIds": part}}
+			if _, err := u.do(ctx, r, a); refusalIn(err) != nil {
+				u.count(a, protocol.UndoRefused)
+				return false, nil
+			} else if err != nil {
+				return false, err
+			}
+		}
+	}
+	return len(posts) == maxUndoPosts, err
+}
+
+func (u *undoing) do(ctx context.Context, r undo.Request, a *persistence.LoggedAction) (any, error) {
+	return u.doRequest(ctx, u.query.Reader, r, u.query.Community, a.Entry.AuditEntry)
+}
+
+func (s *Service) doRequest(ctx context.Context, caller protocol.Caller, r undo.Request, community protocol.CommunityID,
+	e protocol.AuditEntry) (any, error) {
+	in, err := r.Input(community, e)
+	if err != nil {
+		return nil, err
+	}
+	return s.dispatcher.Do(ctx, r.Op, caller, in)
+}
+
+// refusalIn returns err unless it's nil, or trying again could help.
+func refusalIn(err error) *protocol.Error {
+	if refusal, ok := errors.AsType[*protocol.Error](err); ok && refusal.Status() < http.StatusTooManyRequests {
+		return refusal
+	}
+	return nil
 }

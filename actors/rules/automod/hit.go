@@ -52,7 +52,7 @@ func (hits Hits) Timeout(author protocol.UserID) (longest *protocol.AutoModTimeo
 	for _, h := range hits {
 		if !h.IsUndecided && h.Rule.TimeoutSeconds > seconds {
 			seconds = h.Rule.TimeoutSeconds
-			longest = &protocol.AutoModTimeout{User: author, Seconds: seconds, RuleName: h.Rule.Name}
+			longest = &protocol.AutoModTimeout{User: author, Seconds: seconds, RuleName: h.Rule.Name, Rule: h.Rule.ID}
 		}
 	}
 	return longest

@@ -52,9 +52,9 @@ func Update(e protocol.ScheduledEvent, req protocol.UpdateEvent, now protocol.In
 	return e, err
 }
 
-// IsRescheduled reports whether a request has moved or canceled the date that the interested members were waiting for.
+// IsRescheduled reports whether a request has moved, canceled or brought back the date that the interested members were waiting for.
 func IsRescheduled(before, after *protocol.ScheduledEvent) bool {
-	return before.Status == protocol.StatusScheduled &&
+	return before.Status == protocol.StatusCanceled || before.Status == protocol.StatusScheduled &&
 		(after.Status == protocol.StatusCanceled || after.Current.StartsAt != before.Current.StartsAt)
 }
 

@@ -1,72 +1,24 @@
 package undo
 
 import (
-	"encoding/json"
-	"reflect"
 	"slices"
 	"strings"
-
-	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Request is a call of an operation, without the IDs that the audit log's entry has.
-type Request struct {
-	Op     *protocol.Operation
-	Fields map[string]any
-}
-
-// Input adds the IDs by the types of the request's fields, as Operation.AuditRecord has found them.
-func (r Request) Input(community protocol.CommunityID, e protocol.AuditEntry) (protocol.Input, error) {
-	body := map[string]any{}
-	for field := range r.Op.Request().Fields() {
-		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-		switch value, isGiven := r.Fields[name]; {
-		case isGiven:
-			body[name] = value
-		case field.Type == reflect.TypeFor[protocol.CommunityID]():
-			body[name] = community
-		case field.Type == reflect.TypeFor[protocol.UserID]():
-			body[name] = e.UserID
-		case field.Type == reflect.TypeFor[protocol.ChannelID]():
-			body[name] = e.ChannelID
-		case field.Type.Kind() == reflect.Array:
-			body[name] = e.TargetID
-		}
-	}
-	encoded, err := json.Marshal(body)
-	return protocol.Input{Body: encoded}, err
-}
-
-// Present is the state that an inverse starts from.
-type Present struct {
-	Subject gjson.Result     // the fields that the audit log compares
-	Roles   []protocol.AnyID // of the community
-}
-
-// stillHas reports whether nobody has changed a field since.
-func (p Present) stillHas(c protocol.AuditChange) bool {
-	return p.Subject.Get(c.Field).String() == gjson.ParseBytes(c.After).String()
-}
-
 // An Inverse undoes one kind of entry without the trash.
 type Inverse struct {
-	// Fields are those that it changes back. nil: the whole entry.
-	Fields []string
 	// NeedsTrash means that it deletes something to which others may have added.
 	NeedsTrash bool
 	// Requests returns none if others have changed everything again.
-	Requests func([]protocol.AuditChange, Present) []Request
+	Requests func(protocol.AuditEntry, Present) []Request
+
+	ops []*protocol.Operation // whose subjects it needs besides that of the entry
 }
 
-// Covers reports whether the inverse changes a field back.
-func (i Inverse) Covers(c protocol.AuditChange) bool {
-	return i.Fields == nil || slices.Contains(i.Fields, c.Field)
-}
-
-// Inverses are by the kind of entry.
-var Inverses = map[string]Inverse{
+// inverses are by the kind of entry. They leave out the settings that come back by repeating their operation.
+var inverses = map[string]Inverse{
 	"alias.create":           trashing(&protocol.AliasDelete.Operation),
 	"automod.create":         trashing(&protocol.AutoModDelete.Operation),
 	"category.create":        trashing(&protocol.CategoryDelete.Operation),
@@ -91,29 +43,25 @@ var Inverses = map[string]Inverse{
 	"moderation.deafen":  ending(&protocol.ModerationUndeafen.Operation, "voiceDeafened"),
 	"moderation.mute":    ending(&protocol.ModerationUnmute.Operation, "voiceMuted"),
 	"moderation.timeout": ending(&protocol.ModerationRemoveTimeout.Operation, "timedOutUntil"),
-	"publication.set":    ending(&protocol.PublicationDelete.Operation, "published"),
 
-	"alias.rename":    oldValues(&protocol.AliasRename.Operation, "name"),
-	"category.rename": oldValues(&protocol.CategoryRename.Operation, "name"),
-	"channel.update": oldValues(&protocol.ChannelUpdate.Operation, "name", "topic", "position", "private", "archived", "userLimit",
-		"slowModeSeconds", "slowModeInThreads", "messageRetentionDays", "fileRetentionDays"),
-	"community.update": oldValues(&protocol.CommunityUpdate.Operation, "name", "description", "language", "defaultNotificationLevel",
-		"messageRetentionDays", "fileRetentionDays", "logRetentionDays"),
-	"emoji.rename":   oldValues(&protocol.EmojiRename.Operation, "name"),
-	"forum.update":   oldForum(),
-	"joining.update": oldValues(&protocol.JoiningUpdate.Operation, "rules", "joinChannel"),
-	"nickname.set":   oldValues(&protocol.NicknameSet.Operation, "nickname"),
-	"role.update": oldValues(&protocol.RoleUpdate.Operation, "name", "permissions", "color", "hoist", "mentionable", "selfAssignable",
-		"roleGroup", "pickOne"),
-	"sound.update":   oldValues(&protocol.SoundUpdate.Operation, "name", "emoji"),
-	"sticker.update": oldValues(&protocol.StickerUpdate.Operation, "name", "description", "keywords"),
+	"channel.move":       both(oldValues(&protocol.ChannelMove.Operation), oldOverrides(&protocol.OverrideChange.Operation)),
+	"channel.moveDown":   oldValues(&protocol.ChannelMove.Operation),
+	"channel.moveUp":     oldValues(&protocol.ChannelMove.Operation),
+	"publication.delete": oldValues(&protocol.PublicationSet.Operation),
+	"guard.choose": oldValues(&protocol.GuardChoose.Operation, &protocol.ApplicationConfigure.Operation,
+		&protocol.RaidUpdateSettings.Operation),
 
-	"role.assign":      {Requests: oldRoles},
-	"role.setOfMember": {Requests: oldRoles},
-	"role.unassign":    {Requests: oldRoles},
-	"role.assignMany":  {Requests: unassignMany},
+	"bot.remove":                   {Requests: oldBot},
+	"moderation.warn":              {Requests: withdrawWarning},
+	"publication.set":              {Requests: oldPublication},
+	"role.assign":                  {Requests: oldRoles},
+	"role.assignMany":              {Requests: unassignMany},
+	"role.reset":                   {Requests: oldPermissions},
+	"role.setOfMember":             {Requests: oldRoles},
+	"role.unassign":                {Requests: oldRoles},
+	"scheduledEvent.setOccurrence": {Requests: oldOccurrence},
+	"webhook.renew":                {Requests: endURL},
 
-	"channel.move":              oldOverrides(&protocol.OverrideChange.Operation), // it can sync the channel
 	"override.change":           oldOverrides(&protocol.OverrideChange.Operation),
 	"override.set":              oldOverrides(&protocol.OverrideChange.Operation),
 	"override.sync":             oldOverrides(&protocol.OverrideChange.Operation),
@@ -123,12 +71,36 @@ var Inverses = map[string]Inverse{
 
 // InverseOf leaves it to the trash to return a role that was taken from many members.
 func InverseOf(e protocol.AuditEntry) (inverse Inverse, exists bool) {
-	inverse, exists = Inverses[e.Kind]
-	return inverse, exists && (e.Kind != protocol.RoleAssignMany.Name || isBulkAssignment(e.Changes))
+	if inverse, exists = inverses[e.Kind]; !exists && Losses[e.Kind] == Reversible {
+		return oldValues(operationOf(e.Kind)), true
+	}
+	return inverse, exists && (e.Kind != protocol.RoleAssignMany.Name || isBulkAssignment(e))
+}
+
+func operationOf(kind string) *protocol.Operation {
+	all := protocol.Operations()
+	return all[slices.IndexFunc(all, func(op *protocol.Operation) bool { return op.Name == kind })]
+}
+
+// Subjects returns what Present.Fields must have for an entry of a kind.
+func (i Inverse) Subjects(kind string) (subjects []protocol.AuditSubject) {
+	for _, op := range append([]*protocol.Operation{operationOf(kind)}, i.ops...) {
+		if s := op.Audit.Subject; s != "" && !slices.Contains(subjects, s) {
+			subjects = append(subjects, s)
+		}
+	}
+	return subjects
+}
+
+// IsPartlyLost reports whether an entry lacks an old value, such as a secret, or has replaced a picture that only the trash keeps.
+func IsPartlyLost(e protocol.AuditEntry, hasTrash bool) bool {
+	return Losses[e.Kind] == Final || Losses[e.Kind] == Reversible && slices.ContainsFunc(e.Changes, func(c protocol.AuditChange) bool {
+		return c.Omitted > 0 || strings.HasSuffix(c.Field, "Secret") || !hasTrash && c.Before != nil && strings.HasSuffix(c.Field, "File")
+	})
 }
 
 func opposite(op *protocol.Operation) Inverse {
-	return Inverse{Requests: func([]protocol.AuditChange, Present) []Request { return []Request{{Op: op}} }}
+	return Inverse{Requests: func(protocol.AuditEntry, Present) []Request { return []Request{{Op: op}} }}
 }
 
 func trashing(op *protocol.Operation) Inverse {
@@ -137,20 +109,35 @@ func trashing(op *protocol.Operation) Inverse {
 
 // ending ends a state that the entry has begun, such as a timeout.
 func ending(op *protocol.Operation, field string) Inverse {
-	return Inverse{Requests: func(changes []protocol.AuditChange, p Present) []Request {
-		if !slices.ContainsFunc(changes, func(c protocol.AuditChange) bool { return c.Field == field && p.stillHas(c) }) {
+	return Inverse{Requests: func(e protocol.AuditEntry, p Present) []Request {
+		if c := change(e, field); c.Field == "" || !p.stillHas(c) {
 			return nil
 		}
 		return []Request{{Op: op}}
 	}}
 }
 
-// SubjectOf returns what the entries of a kind compare, or "".
-func SubjectOf(kind string) protocol.AuditSubject {
-	for _, op := range protocol.Operations() {
-		if op.Name == kind && op.IsLogged() {
-			return op.Audit.Subject
-		}
+func both(first, second Inverse) Inverse {
+	return Inverse{Requests: func(e protocol.AuditEntry, p Present) []Request {
+		return append(first.Requests(e, p), second.Requests(e, p)...)
+	}}
+}
+
+func withdrawWarning(e protocol.AuditEntry, _ Present) []Request {
+	return []Request{{&protocol.ModerationWithdrawWarning.Operation, map[string]any{"warningId": e.ID}}}
+}
+
+func oldPublication(e protocol.AuditEntry, p Present) []Request {
+	if change(e, "published").Field != "" || p.Fields["published"] == nil {
+		return ending(&protocol.PublicationDelete.Operation, "published").Requests(e, p)
 	}
-	return ""
+	return oldValues(&protocol.PublicationSet.Operation).Requests(e, p)
+}
+
+// endURL resets the URL of a webhook again, because whoever has reset it knows it.
+func endURL(e protocol.AuditEntry, p Present) []Request {
+	if protocol.ValueOr(p.URLHolder, protocol.UserID{}) != protocol.ValueOr(e.ActorID, protocol.UserID{}) {
+		return nil
+	}
+	return []Request{{&protocol.WebhookRenew.Operation, map[string]any{"channelId": p.Fields["channel"]}}}
 }

@@ -9,8 +9,9 @@ type Loss string
 const (
 	Nothing    Loss = "nothing"    // it only reads or adds
 	Own        Loss = "own"        // the data is the caller's
-	Restorable Loss = "restorable" // from the trash, or by undoing the entry of the audit log
-	Settable   Loss = "settable"   // final, but it's a state that staff can set again
+	Restorable Loss = "restorable" // from the trash
+	Reversible Loss = "reversible" // the audit log has the old values
+	Kept       Loss = "kept"       // nothing is lost, and undoing leaves it alone
 	Final      Loss = "final"
 )
 
@@ -18,14 +19,17 @@ var declarations = []struct {
 	loss               Loss
 	reason, operations string
 }{
-	{Restorable, "from the trash", `alias.delete automod.delete category.delete channel.delete community.delete community.remove
-		emoji.delete member.remove message.delete message.remove message.removeMany moderation.ban moderation.deleteNote moderation.kick
-		raid.ban raid.kick reaction.clear report.deleteMessage role.assignMany role.delete role.forceDelete scheduledEvent.delete
-		sound.delete sticker.delete thread.remove thread.removeName user.delete`},
-	{Restorable, "from the audit log", `alias.removeMember alias.rename category.rename channel.update channelmember.remove
-		community.update emoji.rename forum.update joining.update message.unpin moderation.deafen moderation.mute moderation.timeout
-		nickname.set override.change override.changeOfCategory override.set override.setOfCategory role.setOfMember role.unassign
-		role.update sound.update sticker.update`},
+	{Restorable, "it removes something", `alias.delete automod.delete category.delete channel.delete community.delete community.remove
+		communityInvite.delete communityInvite.revoke emoji.delete member.remove message.delete message.remove message.removeMany
+		moderation.ban moderation.deleteNote moderation.kick raid.ban raid.kick reaction.clear report.deleteMessage role.assignMany
+		role.delete role.forceDelete scheduledEvent.delete sound.delete sticker.delete thread.remove thread.removeName user.delete
+		webhook.delete`},
+	{Reversible, "it changes something", `alias.removeMember alias.rename alias.setMembers application.configure automod.update bot.remove
+		category.move category.rename channel.move channel.moveDown channel.moveUp channel.update channelmember.remove community.update
+		emoji.rename forum.update guard.choose joining.update message.unpin moderation.deafen moderation.mute moderation.timeout
+		moderation.warn nickname.set override.change override.changeOfCategory override.set override.setOfCategory override.sync
+		publication.delete publication.set raid.setLockdown raid.updateSettings role.reorder role.reset role.setOfMember role.unassign
+		role.update scheduledEvent.setOccurrence scheduledEvent.update sound.update sticker.update thread.update webhook.update`},
 
 	{Final, "that's its purpose, so it needs an owner's fresh login", `backup.deleteAll backup.replaceKeys channel.purge
 		community.purge trash.purge user.erase user.purge`},
@@ -34,25 +38,19 @@ var declarations = []struct {
 	{Final, "the user can upload another image", `user.removeImage`},
 	{Final, "a new backup replaces the oldest", `backup.start`},
 	{Final, "a revoked credential must never work again", `account.removeFactors account.resetLink account.setPassword
-		communityInvite.delete communityInvite.revoke email.deleteSettings email.saveSettings invite.delete placeholder.link
-		placeholder.memberLink session.revokeAll sso.deleteProvider sso.saveProvider webhook.delete webhook.renew`},
+		email.deleteSettings email.saveSettings invite.delete placeholder.link placeholder.memberLink session.revokeAll
+		sso.deleteProvider sso.saveProvider webhook.renew`},
 	{Final, "the source still has the data", `import.delete instance.setIcon preview.remove`},
 	{Final, "it replaces or removes imported messages only after a fresh login", `import.start`},
 	{Final, "the result has been announced; votes and reports stay", `poll.end report.close report.closeOnServer`},
-	{Final, "the member may have read it", `moderation.warn`},
 
-	{Settable, "the audit log has the old values", `alias.setMembers automod.update bot.remove category.move channel.move
-		channel.moveDown channel.moveUp instance.update instanceRole.delete instanceRole.unassign instanceRole.update
-		override.sync publication.delete publication.set raid.setLockdown raid.updateSettings role.reorder role.reset
-		scheduledEvent.setOccurrence scheduledEvent.update storage.quota storage.settings thread.update trash.configure user.ban
-		instance.setTerms user.banMany user.role webhook.update`},
-	{Settable, "the file can be released, and the user can upload another avatar", `quarantine.add`},
-	{Settable, "staff can still add or remove an applicant, and the log has the old questions", `application.approve
-		application.configure application.decline guard.choose`},
-	{Settable, "it switches something", `backup.schedule community.setOwner instance.requireFactor sso.require thread.removeFollower
-		voice.mute`},
-	{Settable, "undoing never punishes anyone again", `joining.approve moderation.removeTimeout moderation.unban moderation.undeafen
-		moderation.unmute raid.release`},
+	{Kept, "undoing is for one community, and the server's log has the old values", `backup.schedule instance.requireFactor
+		instance.setTerms instance.update instanceRole.delete instanceRole.unassign instanceRole.update quarantine.add sso.require
+		storage.quota storage.settings trash.configure user.ban user.banMany user.role`},
+	{Kept, "only the owner gives a community away", `community.setOwner`},
+	{Kept, "it's up to the user, or ends with the call", `application.decline thread.removeFollower voice.mute`},
+	{Kept, "undoing never punishes anyone again", `application.approve joining.approve moderation.removeTimeout moderation.unban
+		moderation.undeafen moderation.unmute moderation.withdrawWarning raid.release`},
 
 	{Own, "account and logins", `account.addAuthenticator account.beginAuthenticator account.delete account.erase account.password
 		account.removeAuthenticator account.removePasskey account.renamePasskey account.replaceBackupCodes account.reset arrival.erase
@@ -81,7 +79,7 @@ var declarations = []struct {
 		reaction.add replay.capture report.message report.user role.assign role.create scheduledEvent.create sound.create
 		thread.addFollower thread.reply thread.subscribe upload.append upload.create upload.finish user.approve user.register
 		guard.add sticker.create webhook.create`},
-	{Nothing, "it restores", `audit.undo channel.restore community.restore trash.restore user.restore`},
+	{Nothing, "it restores", `audit.undo channel.restore community.restore member.rejoin report.grant trash.restore user.restore`},
 	{Nothing, "it logs in", `account.beginPasskey arrival.startErasure email.forgotPassword session.authorizeDesktop session.login
 		session.passkey session.passkeyChallenge session.reauthChallenge session.reauthenticate session.redeemDesktopCode
 		session.secondFactor sso.login sso.start sso.startOwn`},

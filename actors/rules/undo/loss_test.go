@@ -28,6 +28,8 @@ func TestEveryOperationDeclaresItsLoss(t *testing.T) {
 			t.Errorf("%s needs a privilege, so it reaches more than the caller's own data", op.Name)
 		case loss == Nothing && op.Method == http.MethodDelete:
 			t.Errorf("%s deletes something", op.Name)
+		case loss == Reversible && op.Home != protocol.KindCommunity && op.Home != protocol.KindChannel:
+			t.Errorf("%s isn't in the log of a community, so nothing undoes it", op.Name)
 		case loss != Own && loss != Nothing && !op.IsLogged():
 			t.Errorf("%s changes the data of others without an entry in the audit log", op.Name)
 		}

@@ -2,175 +2,224 @@ package undo
 
 import (
 	"cmp"
-	"encoding/json"
+	"maps"
+	"math"
+	"net/http"
+	"reflect"
 	"slices"
-
-	"github.com/tidwall/gjson"
+	"strings"
+	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const maxChangedOverrides = 100 // in one request
+// A setting comes back by repeating its operation with the old values. That needs no code if the request and the audit log
+// call a field the same.
 
-var (
-	// requestFields has the fields of the audit log that requests name differently.
-	requestFields = map[string]string{
-		"private": "isPrivate", "slowModeSeconds": "slowmodeSeconds", "slowModeInThreads": "slowmodeInThreads",
-		"joinChannel": "joinChannelId", "roleGroup": "group",
+// loggedAs has the fields of the audit log, by the other name that requests have for them.
+var loggedAs = map[string]string{
+	"answerId": "acceptedAnswer", "avatar": "iconFile", "avatarId": "avatarFile", "banner": "bannerFile", "categoryId": "category",
+	"channelId": "channel", "coverId": "coverFile", "group": "roleGroup", "includesBots": "publishesBots",
+	"includesEarlier": "publishesEarlier", "isPrivate": "private", "joinChannelId": "joinChannel", "memberIds": "members",
+	"newChannelId": "channel", "required": "approvalRequired", "roleIds": "roleOrder", "showsGuidelines": "publishesGuidelines",
+	"slowmodeInThreads": "slowModeInThreads", "slowmodeSeconds": "slowModeSeconds", "status": "eventStatus",
+
+	"publication.set language": "pageLanguage", "thread.update name": "threadName",
+}
+
+// source says which fields of the audit log give a field of a request.
+type source struct {
+	fields []string
+	value  func(rewound) any // nil: the first field has it
+}
+
+// computed has the fields that requests want in another form.
+var computed = map[string]source{
+	"actions":      {[]string{"permissions"}, nil},
+	"exactActions": {[]string{"permissions"}, func(rewound) any { return true }},
+	"replyInThreads": {[]string{"permissions"}, func(r rewound) any {
+		return slices.Contains(listOf(r.old["permissions"]), any(protocol.ActionReplyInThreads.String()))
+	}},
+	"questions": {[]string{"questions"}, func(r rewound) any {
+		return strings.FieldsFunc(textOf(r.old["questions"]), func(c rune) bool { return c == '\n' })
+	}},
+	"pauseSeconds": secondsUntil("invitesPausedUntil"),
+	"holdSeconds":  secondsUntil("holdUntil"),
+	"beforeId":     {[]string{"position"}, rewound.follower},
+	"tagIds":       {[]string{"tags"}, rewound.tagIDs},
+	"schedule": {
+		[]string{"startsAt", "endsAt", "timeZone", "repeat", "repeatInterval", "repeatWeekdays", "repeatWeek", "repeatLastDate"},
+		rewound.schedule,
+	},
+}
+
+func sourceOf(op *protocol.Operation, name string) source {
+	if s, isComputed := computed[name]; isComputed {
+		return s
 	}
-	// emptyValues has the fields that null would leave unchanged.
-	emptyValues = map[string]any{"slowModeInThreads": false, "userLimit": 0, "pickOne": false, "roleGroup": ""}
-)
+	return source{fields: []string{cmp.Or(loggedAs[op.Name+" "+name], loggedAs[name], name)}}
+}
 
-// oldValues repeats an operation with the old values of some fields.
-func oldValues(op *protocol.Operation, fields ...string) Inverse {
-	return Inverse{Fields: fields, Requests: func(changes []protocol.AuditChange, p Present) []Request {
-		old := map[string]any{}
-		for _, c := range changes {
-			switch name := cmp.Or(requestFields[c.Field], c.Field); {
-			case c.Field == "permissions":
-				actions := oldList(p.Subject.Get(c.Field), c)
-				old["actions"], old["exactActions"] = actions, true
-				old["replyInThreads"] = slices.Contains(actions, protocol.ActionReplyInThreads.String())
-			case c.Field == "tags":
-				old[name] = oldTags(p.Subject.Get(c.Field), c)
-			case !slices.Contains(fields, c.Field) || !p.stillHas(c):
-			case c.Before == nil:
-				old[name] = emptyValues[c.Field]
-			default:
-				old[name] = c.Before
+// oldValues repeats operations with the values from before an entry.
+func oldValues(ops ...*protocol.Operation) Inverse {
+	return Inverse{ops: ops, Requests: func(e protocol.AuditEntry, p Present) (requests []Request) {
+		r := rewind(e, p)
+		for _, op := range ops {
+			// An earlier operation may have reset what the entry didn't change.
+			isWhole := op.Method != http.MethodPatch || len(requests) > 0
+			if fields, isChanged := r.fieldsFor(op, op.Request(), isWhole); isChanged || len(requests) > 0 {
+				requests = append(requests, apartFromFiles(op, fields)...)
 			}
-		}
-		if len(old) == 0 {
-			return nil
-		}
-		return []Request{{op, old}}
-	}}
-}
-
-func oldForum() Inverse {
-	flat := oldValues(&protocol.ForumUpdate.Operation, "guidelines", "tags", "tagRequired", "defaultSort")
-	return Inverse{Fields: flat.Fields, Requests: func(changes []protocol.AuditChange, p Present) []Request {
-		return flat.Requests(changes, Present{Subject: p.Subject.Get("forum")})
-	}}
-}
-
-// oldTags is oldList for the tags of a forum. Posts get their tags back, because they keep the IDs of deleted ones.
-func oldTags(present gjson.Result, c protocol.AuditChange) []any {
-	before := gjson.ParseBytes(c.Before).Array()
-	changed := slices.Concat(before, gjson.ParseBytes(c.After).Array())
-	kept := slices.DeleteFunc(present.Array(), func(tag gjson.Result) bool {
-		return slices.ContainsFunc(changed, func(o gjson.Result) bool { return o.Get("id").Str == tag.Get("id").Str })
-	})
-	tags := []any{}
-	for _, tag := range slices.Concat(kept, before) {
-		tags = append(tags, tag.Value())
-	}
-	return tags
-}
-
-func decodeList(list json.RawMessage) []string {
-	items := []string{}
-	for _, item := range gjson.ParseBytes(list).Array() {
-		items = append(items, item.Str)
-	}
-	return items
-}
-
-// oldList takes one change out of a list, and keeps the later ones.
-func oldList(present gjson.Result, c protocol.AuditChange) []string {
-	return append(without(decodeList([]byte(present.Raw)), decodeList(c.After), decodeList(c.Before)), decodeList(c.Before)...)
-}
-
-func without(list []string, others ...[]string) []string {
-	excluded := slices.Concat(others...)
-	return slices.DeleteFunc(list, func(item string) bool { return slices.Contains(excluded, item) })
-}
-
-func changeOf(changes []protocol.AuditChange, field string, of protocol.AnyID) protocol.AuditChange {
-	for _, c := range changes {
-		if c.Field == field && protocol.ValueOr(c.Of, protocol.AnyID{}) == of {
-			return c
-		}
-	}
-	return protocol.AuditChange{}
-}
-
-func oldRoles(changes []protocol.AuditChange, p Present) (requests []Request) {
-	c, held := changeOf(changes, "roles", protocol.AnyID{}), decodeList([]byte(p.Subject.Get("roles").Raw))
-	for _, role := range decodeList(c.After) {
-		if slices.Contains(held, role) {
-			requests = append(requests, Request{&protocol.RoleUnassign.Operation, map[string]any{"roleId": role}})
-		}
-	}
-	for _, role := range without(decodeList(c.Before), held) {
-		requests = append(requests, Request{&protocol.RoleAssign.Operation, map[string]any{"roleId": role}})
-	}
-	return requests
-}
-
-func unassignMany(changes []protocol.AuditChange, _ Present) []Request {
-	users := decodeList(changeOf(changes, "userIds", protocol.AnyID{}).After)
-	return []Request{{&protocol.RoleAssignMany.Operation, map[string]any{"userIds": users, "assigned": false}}}
-}
-
-// oldOverrides returns each member's override separately. That of a former member or deleted role is refused, which must not
-// keep the channel open.
-func oldOverrides(op *protocol.Operation) Inverse {
-	return Inverse{Fields: []string{"allowed", "denied"}, Requests: func(changes []protocol.AuditChange, p Present) (requests []Request) {
-		var overrides []protocol.Override
-		present := p.Subject.Get("overrides").Map()
-		for i, c := range changes {
-			if c.Of == nil || i > 0 && changes[i-1].Of != nil && *changes[i-1].Of == *c.Of { // allowed, then denied
-				continue
-			}
-			o := protocol.Override{Deny: oldList(present[c.Of.String()].Get("denied"), changeOf(changes, "denied", *c.Of))}
-			o.Allow = without(oldList(present[c.Of.String()].Get("allowed"), changeOf(changes, "allowed", *c.Of)), o.Deny)
-			switch {
-			case c.Of.IsZero():
-				o.TargetType = protocol.TargetEveryone
-			case slices.Contains(p.Roles, *c.Of):
-				o.TargetType, o.RoleID = protocol.TargetRole, new(protocol.RoleID(*c.Of))
-			default:
-				o.TargetType, o.UserID = protocol.TargetMember, new(protocol.UserID(*c.Of))
-			}
-			if o.UserID != nil && len(o.Allow)+len(o.Deny) > 0 {
-				requests = append(requests, Request{op, map[string]any{"overwrites": []protocol.Override{o}}})
-			} else {
-				overrides = append(overrides, o)
-			}
-		}
-		for part := range slices.Chunk(overrides, maxChangedOverrides) {
-			requests = append(requests, Request{op, map[string]any{"overwrites": part}})
 		}
 		return requests
 	}}
 }
 
-// HidesChannel reports whether changes have made a channel or category private, or denied everyone to read it.
-func HidesChannel(changes []protocol.AuditChange) bool {
-	denied := decodeList(changeOf(changes, "denied", protocol.AnyID{}).After)
-	return string(changeOf(changes, "private", protocol.AnyID{}).After) == "true" ||
-		slices.Contains(denied, protocol.ActionReadChannel.String()) || slices.Contains(denied, protocol.ActionReadMessage.String())
-}
-
-// ReplacesPicture reports whether changes have deleted an icon or a banner, which the trash doesn't keep.
-func ReplacesPicture(changes []protocol.AuditChange) bool {
-	return changeOf(changes, "iconFile", protocol.AnyID{}).Before != nil || changeOf(changes, "bannerFile", protocol.AnyID{}).Before != nil
-}
-
-// Granted returns the roles or the private channel that an entry has given, and to whom.
-func Granted(e protocol.AuditEntry) (ids, users []string) {
-	users = decodeList(changeOf(e.Changes, "userIds", protocol.AnyID{}).After)
-	if e.UserID != nil {
-		users = append(users, e.UserID.String())
+// fieldsFor returns the changed fields of a request, or all of them.
+func (r rewound) fieldsFor(op *protocol.Operation, request reflect.Type, isWhole bool) (fields map[string]any, isChanged bool) {
+	fields = map[string]any{}
+	for field := range request.Fields() {
+		name := jsonName(field)
+		if field.Type == reflect.TypeFor[protocol.AutoModSettings]() {
+			fields[name], isChanged = r.fieldsFor(op, field.Type, isWhole)
+			continue
+		}
+		s := sourceOf(op, name)
+		differs := slices.ContainsFunc(s.fields, func(f string) bool { return slices.Contains(r.changed, f) })
+		value, isKnown := r.old[s.fields[0]]
+		switch {
+		case isID(field):
+			if now := r.Fields[s.fields[0]]; now != nil { // the channel to which a webhook has moved
+				fields[name] = now
+			}
+			continue
+		case !differs && !(isWhole && isKnown):
+			continue
+		case s.value != nil:
+			value = s.value(r)
+		case isUnset(value) && !canBeEmpty(field):
+			continue
+		case value == nil:
+			value = emptyValue(field.Type)
+		}
+		fields[name], isChanged = value, isChanged || differs
 	}
-	if e.Kind == protocol.ChannelMemberAdd.Name || isBulkAssignment(e.Changes) {
-		return []string{e.TargetID.String()}, users
-	}
-	return decodeList(changeOf(e.Changes, "roles", protocol.AnyID{}).After), users
+	return fields, isChanged
 }
 
-func isBulkAssignment(changes []protocol.AuditChange) bool {
-	return string(changeOf(changes, "assigned", protocol.AnyID{}).After) == "true"
+func canBeEmpty(field reflect.StructField) bool {
+	rule := field.Tag.Get("rule")
+	return !strings.Contains(rule, "enum=") && !(field.Type == reflect.TypeFor[*string]() && strings.Contains(rule, "nonempty"))
+}
+
+// emptyValue returns null only where that doesn't mean "unchanged".
+func emptyValue(t reflect.Type) any {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	switch t.Kind() {
+	case reflect.Struct, reflect.Array:
+		return nil
+	case reflect.Slice:
+		return []any{}
+	default:
+		return reflect.Zero(t).Interface()
+	}
+}
+
+// apartFromFiles gives each file a request of its own, because it may be gone.
+func apartFromFiles(op *protocol.Operation, fields map[string]any) (requests []Request) {
+	ids, rest := map[string]any{}, maps.Clone(fields)
+	for field := range op.Request().Fields() {
+		if id, isGiven := fields[jsonName(field)]; isGiven && isID(field) {
+			ids[jsonName(field)] = id
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		if strings.HasSuffix(loggedAs[name], "File") {
+			own := maps.Clone(ids)
+			own[name] = fields[name]
+			requests = append(requests, Request{op, own})
+			delete(rest, name)
+		}
+	}
+	if len(rest) > len(ids) {
+		requests = append(requests, Request{op, rest})
+	}
+	return requests
+}
+
+func timeOf(value any) time.Time {
+	at, _ := time.Parse(time.RFC3339, textOf(value))
+	return at
+}
+
+func secondsUntil(field string) source {
+	return source{[]string{field}, func(r rewound) any { return max(math.Ceil(timeOf(r.old[field]).Sub(r.Now).Seconds()), 0) }}
+}
+
+// follower returns the channel or category that came after the entry's.
+func (r rewound) follower() any {
+	old, _ := r.old["position"].(float64)
+	now, _ := r.Fields["position"].(float64)
+	for _, p := range r.Places {
+		if p.Position > now {
+			p.Position--
+		}
+		if p.ID != r.entry.TargetID.String() && p.Category == r.old["category"] && p.Position >= old {
+			return p.ID
+		}
+	}
+	return nil
+}
+
+func (r rewound) tagIDs() any {
+	ids := []protocol.AnyID{}
+	for _, tag := range r.ForumTags {
+		if slices.Contains(listOf(r.old["tags"]), any(tag.Name)) {
+			ids = append(ids, tag.ID)
+		}
+	}
+	return ids
+}
+
+// localTime returns a time on the clocks of an event.
+func (r rewound) localTime(value any) any {
+	zone, err := time.LoadLocation(textOf(r.old["timeZone"]))
+	if value == nil || err != nil {
+		return ""
+	}
+	return timeOf(value).In(zone).Format("2006-01-02T15:04")
+}
+
+// schedule begins with the occurrence that was next, because the audit log doesn't have the first one.
+func (r rewound) schedule() any {
+	s := map[string]any{"timeZone": r.old["timeZone"], "start": r.localTime(r.old["startsAt"]), "end": r.localTime(r.old["endsAt"])}
+	if r.old["repeat"] != nil {
+		s["repeat"] = map[string]any{
+			"frequency": r.old["repeat"], "interval": r.old["repeatInterval"], "weekdays": r.old["repeatWeekdays"],
+			"week": r.old["repeatWeek"], "lastDate": r.old["repeatLastDate"],
+		}
+	}
+	return s
+}
+
+// oldOccurrence puts back one date of a repeating event. Canceling the last date has canceled the event.
+func oldOccurrence(e protocol.AuditEntry, p Present) []Request {
+	r := rewind(e, p)
+	if slices.Contains(r.changed, "eventStatus") {
+		return []Request{{&protocol.ScheduledEventUpdate.Operation, map[string]any{"status": r.old["eventStatus"]}}}
+	}
+	moved, canceled := change(e, "movedDates"), change(e, "canceledDates")
+	dates := slices.Concat(decodeList(moved.After), decodeList(canceled.After))
+	original := decode(change(e, "originalStart").After)
+	if original == nil || len(among(listOf(p.Fields["movedDates"]), listOf(decode(moved.After))))+
+		len(among(listOf(p.Fields["canceledDates"]), listOf(decode(canceled.After)))) < len(dates) {
+		return nil
+	}
+	fields := map[string]any{"originalStart": original, "isCanceled": len(decodeList(canceled.Before)) > 0}
+	for _, start := range decodeList(moved.Before) {
+		fields["start"] = r.localTime(start)
+	}
+	return []Request{{&protocol.ScheduledEventSetOccurrence.Operation, fields}}
 }

@@ -15,7 +15,7 @@ func describe(words locales.Push, spans []protocol.Span, extra *protocol.Message
 	e := protocol.ValueOr(extra, protocol.MessageExtra{})
 	var parts []string
 	if e.Thread != nil && !e.Thread.Automatic {
-		parts = append(parts, e.Thread.Name)
+		parts = append(parts, protocol.Truncate(e.Thread.Name, maxText/2))
 	}
 	if e.Forwarded != nil {
 		parts = append(parts, words.ContentForwarded())
@@ -43,7 +43,11 @@ func describeExtra(words locales.Push, e *protocol.MessageExtra) string {
 	}
 	for i := range e.Embeds {
 		if embed := &e.Embeds[i]; !embed.IsPreview() {
-			return cmp.Or(embed.Title, markdown.Line(markdown.Parse(markdown.Span{Text: embed.Description})), embed.Author)
+			text := embed.Description
+			if text == "" && len(embed.Fields) > 0 {
+				text = embed.Fields[0].Name + ": " + embed.Fields[0].Value
+			}
+			return cmp.Or(embed.Title, markdown.Line(markdown.Parse(markdown.Span{Text: text})), embed.Author, embed.Footer)
 		}
 	}
 	return ""

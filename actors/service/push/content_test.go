@@ -24,6 +24,7 @@ func TestContentIsInTheReadersLanguage(t *testing.T) {
 		"Umfrage: Tea?":         {extra: extra{Poll: &protocol.Poll{Question: "Tea?"}}},
 		"Weitergeleitet · Bild": {extra: extra{Forwarded: &protocol.Forwarded{From: "#general"}}, files: photo},
 		"Sticker: Rook":         {extra: extra{Stickers: []protocol.Sticker{{Name: "Rook"}}}, files: photo},
+		"Build: 12":             {extra: extra{Embeds: []protocol.Embed{{Fields: []protocol.EmbedField{{Name: "Build", Value: "12"}}}}}},
 		"Build failed":          {extra: extra{Embeds: []protocol.Embed{{Description: "Build **failed**"}}}},
 	} {
 		spans := rules.AddFallback(protocol.MessageID{}, []protocol.Span{{Type: protocol.SpanPlaintext, Text: &m.text}}, &m.extra)

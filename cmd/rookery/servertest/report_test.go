@@ -22,6 +22,8 @@ func (s *scene) addReports() {
 	s.setVar("serverReport", s.insertNew("report", columns, "message", newID().String(), nil, true, s.id("overheard"), s.id("stranger"), now, now))
 	s.setVar("note", s.insertNew("member_note", "community_id,user_id,author_id,text,created_at", s.id("community"), s.id("target"), s.id("me"), "warned", now))
 	s.setVar("warning", s.insertNew("staff_message", "user_id,community_id,kind,read", s.id("me"), s.id("community"), "warning", true))
+	s.setVar("warningEntry", s.insertNew("audit_entry", "community_id,kind,source,user_id,created_at",
+		s.id("community"), "moderation.warn", "USER", s.id("target"), now.Add(-2*time.Hour)))
 }
 
 // reportScene has clients for users of a scene. The moderator can't read the channel "hidden".

@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // unrestored has the tables and columns that may differ after a restore.
@@ -45,17 +46,43 @@ var destructiveRequests = map[string]string{
 	"channel.update":     `{"id":"$private","name":"x","topic":"y","isPrivate":false,"slowmodeSeconds":5,"slowmodeInThreads":true}`,
 	"role.update": `{"communityId":"$community","roleId":"$given","name":"x","actions":["CREATE_MESSAGE"],"color":"#ff0000","hoist":true,
 		"mentionable":true}`,
+	"channel.move":   `{"id":"$general","categoryId":"$lastCategory","syncPermissions":true}`,
+	"thread.update":  `{"parentMessageId":"$post","name":"Tides","locked":true,"solved":true,"tagIds":[]}`,
+	"webhook.update": `{"channelId":"$general","webhookId":"$webhook","name":"CD","mentionsEveryone":true,"newChannelId":"$second"}`,
+	"scheduledEvent.update": `{"communityId":"$community","eventId":"$event","name":"Quiz","description":"Off","status":"canceled",
+		"schedule":{"timeZone":"Asia/Tokyo","start":"2091-01-01T10:00","end":"2091-01-01T11:00"}}`,
+	"automod.update": `{"communityId":"$community","ruleId":"$autoModRule","rule":{"name":"Off","kind":"MENTIONS","limit":50,"alert":true}}`,
+}
+
+var ofEvents = []string{"scheduled_event.sequence", "scheduled_event.updated_at", "scheduled_event.rescheduled_at", "event_reminder"}
+
+// setAnew has what else differs after undoing an operation.
+var setAnew = map[string][]string{
+	"bot.remove":                   {"role.id", "role.position", "role.created_at", "role_assignment.role_id"},
+	"communityInvite.delete":       {"instance_invite.code"},
+	"communityInvite.revoke":       {"instance_invite.code"},
+	"webhook.delete":               {"webhook.token_hash"},
+	"publication.set":              {"channel.earlier_until", "channel.public_periods", "channel.former_publication"},
+	"publication.delete":           {"channel.public_periods", "channel.former_publication"},
+	"thread.update":                {"message.spans", "message.extra"}, // say who has named it; see threadOf
+	"role.reset":                   {"role.position"},
+	"override.sync":                {"channel.preset"},
+	"guard.choose":                 {"raid_protection.hold_reported_chosen"},
+	"raid.updateSettings":          {"raid_protection.hold_reported_chosen"},
+	"raid.setLockdown":             {"raid_protection.hold_since"},
+	"scheduledEvent.update":        ofEvents,
+	"scheduledEvent.setOccurrence": ofEvents,
 }
 
 // snapshot returns the rows of all tables that refer to anything in the scene.
-func (s *scene) snapshot(t *testing.T) []string {
+func (s *scene) snapshot(t *testing.T, ignored ...string) []string {
 	t.Helper()
 	var sql string
 	err := s.stage.db.QueryRow(within(t), `
 		SELECT string_agg(format('SELECT %L || (to_jsonb(r) - %L::text[])::text FROM %I r', tablename,
 			ARRAY (SELECT split_part(c, '.', 2) FROM unnest($1::text[]) AS c WHERE split_part(c, '.', 1) = tablename),
 			tablename), ' UNION ALL ')
-		FROM pg_tables WHERE schemaname = 'public' AND tablename <> ALL ($1::text[])`, unrestored).Scan(&sql)
+		FROM pg_tables WHERE schemaname = 'public' AND tablename <> ALL ($1::text[])`, slices.Concat(unrestored, ignored)).Scan(&sql)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +103,8 @@ func rowsOnlyIn(rows, others []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(rows), func(r string) bool { return slices.Contains(others, r) }), "\n")
 }
 
-// TestRestorableOperationsRestore walks all operations that are declared as restorable: snapshot, act, restore, compare.
+// TestRestorableOperationsRestore walks all operations that change the data of others in a community: snapshot, act, undo,
+// compare.
 func TestRestorableOperationsRestore(t *testing.T) {
 	testenv.Part(t, "operations")
 	t.Parallel()
@@ -85,16 +113,46 @@ func TestRestorableOperationsRestore(t *testing.T) {
 	stage := newStage(t, database, nodes...)
 	matrix := readMatrix(t)
 	for name, loss := range undo.Losses {
-		if loss != undo.Restorable {
+		if loss != undo.Restorable && loss != undo.Reversible && loss != undo.Kept {
 			continue
 		}
 		if i := slices.IndexFunc(matrix, func(r row) bool { return r.name == name }); i < 0 {
 			t.Errorf("the matrix has no line with the plain name %s", name)
-		} else {
+		} else if loss != undo.Kept {
 			t.Run(name, func(t *testing.T) { checkRestores(stage.newRogueAdmin(t), matrix[i]) })
+		} else if op := matrix[i].op; (op.Home == protocol.KindCommunity || op.Home == protocol.KindChannel) && !op.Audit.OnServer {
+			t.Run(name, func(t *testing.T) { checkUndoKeeps(stage.newRogueAdmin(t), matrix[i]) })
 		}
 	}
 	expectCleanLogs(t, nodes...)
+}
+
+// checkUndoKeeps expects that the preview promises nothing about an act, and that it stays.
+func checkUndoKeeps(it *interactionTest, r row) {
+	actor := "me"
+	if !strings.Contains(r.cells, "A") {
+		actor = "owner"
+	}
+	it.vars["actor"] = it.vars[actor]
+	switch r.name {
+	case "voice.mute": // needs a call
+		r.request = ""
+	case "moderation.unmute", "moderation.undeafen":
+		it.must("founder", strings.Replace(r.name, ".un", ".", 1), r.request)
+	case "community.setOwner":
+		session := newID()
+		it.tokens[actor] = it.stage.token(it.t, it.id(actor), session)
+		it.stage.exec(it.t, `INSERT INTO reauthentication (user_id, session_id, expires_at) VALUES ($1, $2, 'infinity')`, it.id(actor), session)
+	case "joining.approve":
+		it.stage.exec(it.t, `UPDATE membership SET pending = true WHERE community_id = $1 AND user_id = $2`, it.id("community"), it.id("target"))
+	case "thread.removeFollower":
+		it.must("target", "thread.subscribe", `{"parentMessageId":"$post"}`)
+	}
+	if r.request != "" {
+		it.must(actor, r.name, r.request)
+		it.expect(it.must("owner", "audit.previewUndo", undoRequest+"}"), `groups.#(state!="MANUAL")`, "")
+	}
+	it.expectUndone("owner", 0, "")
 }
 
 func checkRestores(it *interactionTest, r row) {
@@ -114,13 +172,34 @@ func checkRestores(it *interactionTest, r row) {
 			it.id("community"))
 	case "role.update": // stores the position
 		it.must("founder", name, `{"communityId":"$community","roleId":"$given","name":"Crew"}`)
-	case "thread.removeName": // stores the text for clients without thread names
+	case "thread.removeName", "thread.update": // stores the text for clients without thread names
 		it.must("target", "thread.update", `{"parentMessageId":"$post","name":"Question"}`)
+	case "automod.update": // stores all fields
+		it.must("founder", name, r.request)
+	case "override.sync":
+		it.must("founder", "channel.move", `{"id":"$general","categoryId":"$category"}`)
+		it.must("founder", "override.set", `{"id":"$general","preset":"READ_ONLY"}`)
+	case "publication.delete":
+		it.must("founder", "publication.set", `{"id":"$forum","language":"de","includesBots":true}`)
+	case "role.reorder": // stores the positions
+		it.must("founder", name, r.request)
+		it.must("founder", name, `{"communityId":"$community",
+			"roleIds":["$adminRole","$moderatorRole","$given","$role","$botRole","$openRole"]}`)
+	case "role.reset":
+		it.must("founder", "role.update", `{"communityId":"$community","roleId":"$moderatorRole","actions":["KICK_USER"]}`)
+	case "guard.choose", "raid.updateSettings", "raid.setLockdown":
+		it.must("founder", "guard.choose", `{"communityId":"$community","audience":"APPROVAL"}`)
+		it.must("founder", "raid.updateSettings", `{"communityId":"$community","joinThreshold":7,"minMemberSeconds":0}`)
 	}
-	before := it.snapshot(t)
+	ignored := setAnew[name]
+	threadOf := func() string {
+		return it.must("owner", "message.get", `{"id":"$post"}`).Get("extra.thread.[name,locked,solved,tagIds,answerId]").Raw
+	}
+	before := append(it.snapshot(t, ignored...), threadOf())
 	it.must(actor, name, cmp.Or(destructiveRequests[name], r.request))
 	it.stage.purgeDeleted(t)
-	if acted := it.snapshot(t); rowsOnlyIn(before, acted)+rowsOnlyIn(acted, before) == "" {
+	acted := append(it.snapshot(t, ignored...), before[len(before)-1])
+	if rowsOnlyIn(before, acted)+rowsOnlyIn(acted, before) == "" && name != "moderation.warn" && name != "thread.update" {
 		t.Fatal("the request changes nothing")
 	}
 	switch name {
@@ -140,7 +219,7 @@ func checkRestores(it *interactionTest, r row) {
 	it.try("founder", "member.add", `{"communityId":"$community","userId":"$target"}`)         // after a kick or ban
 	it.stage.exec(t, `DELETE FROM channel_membership WHERE channel_id = $1`, it.id("general")) // from joining, and without effect
 	it.awaitRestores()
-	after := it.snapshot(t)
+	after := append(it.snapshot(t, ignored...), threadOf())
 	if lost, added := rowsOnlyIn(before, after), rowsOnlyIn(after, before); lost+added != "" {
 		t.Errorf("before:\n%s\nafter:\n%s", lost, added)
 	}

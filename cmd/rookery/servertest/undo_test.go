@@ -69,12 +69,17 @@ func TestUndo(t *testing.T) {
 		"waiting roles": checkUndoSparesHigherWaitingRoles, "a part of a ban": checkUndoReportsRemainingBan,
 		"opened channels": checkUndoHidesOpenedChannels, "forum tags": checkUndoReturnsTags, "holders": checkUndoneHoldersAreGone,
 		"hidden channels": checkUndoKeepsUsedChannelsHidden, "a deleted rogue": checkUndoesDeletedRogue,
+		"links": checkUndoRenewsLinks, "posts of a webhook": checkUndoRemovesPosts, "timeouts by a rule": checkUndoEndsTimeoutsOfRule,
+		"someone appointed": checkUndoListsAppointed, "the icon": checkUndoReturnsIcon, "rejoining": checkRejoins,
+		"a granted appeal": checkGrantsAppeal, "an appeal of a raid ban": checkGrantsOneOfMany, "a granted warning": checkWithdrawsWarning,
+		"who decides": checkOthersDecide, "own messages": checkRestoresNoOwnMessages, "the status": checkClosingChoosesStatus,
+		"a declined application": checkApprovesAfterAll,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
 	for _, r := range readMatrix(t) {
-		_, hasInverse := undo.Inverses[r.name]
-		if hasInverse && (undo.Losses[r.name] == undo.Nothing || r.name == "role.assignMany" || r.name == "publication.set") {
+		_, hasInverse := undo.InverseOf(protocol.AuditEntry{Kind: r.name})
+		if hasInverse && undo.Losses[r.name] == undo.Nothing || r.name == "role.assignMany" {
 			t.Run(r.name, func(t *testing.T) {
 				it := stage.newRogueAdmin(t)
 				it.must("me", r.name, r.request)
@@ -99,8 +104,8 @@ func checkUndoesRampage(it *interactionTest) {
 	it.must("me", "channel.create", `{"communityId":"$community","name":"general","type":"TEXT","isPrivate":false}`)
 	it.must("me", "moderation.unban", `{"communityId":"$community","userId":"$banned"}`)
 	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.#.count", "[1,1,1,2,1,1]", "groups.4.names", `["webhook"]`,
-		"groups.#.state", `["MANUAL","POSSIBLE","POSSIBLE","POSSIBLE","FINAL","POSSIBLE"]`, "messages", "2")
-	it.expectUndone("founder", 5, "")
+		"groups.#.state", `["MANUAL","POSSIBLE","POSSIBLE","POSSIBLE","POSSIBLE","POSSIBLE"]`, "messages", "2")
+	it.expectUndone("founder", 6, "")
 	it.awaitRestores()
 	if after := view(); after != before {
 		it.t.Errorf("before: %s\nafter: %s", before, after)

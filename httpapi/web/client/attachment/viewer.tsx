@@ -55,7 +55,11 @@ function Viewer({ files, first }: { files: ViewedFile[]; first: number }) {
   useEffect(() => {
     const element = dialog.current;
     element?.showModal();
-    return () => element?.close();
+    addEventListener("popstate", close);
+    return () => {
+      removeEventListener("popstate", close);
+      element?.close();
+    };
   }, []);
 
   const showNext = (by: number) => {

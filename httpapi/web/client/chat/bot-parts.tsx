@@ -16,6 +16,7 @@ import { toastFailure } from "../parts/toast";
 import type { Message } from "../sdk/types";
 import { type CommandRun, privateAnswersIn } from "../state/bot-answer";
 import { conversationOf } from "../state/conversation";
+import { shownSpans } from "../state/extra";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { isRefusal } from "../state/resource";
@@ -84,7 +85,7 @@ function announceAnswer({ authorId, spans, extra }: Message) {
   const bot = botName(authorId);
   const said = extra?.interaction?.thinking
     ? text.command.thinking(bot)
-    : text.chat.arrived({ name: bot, message: excerpt(spans) });
+    : text.chat.arrived({ name: bot, message: excerpt(shownSpans({ spans, extra })) });
   announce(extra?.interaction?.private ? `${said} (${text.command.onlyYou})` : said);
 }
 on("privateAnswer", ({ message }) => announceAnswer(message));

@@ -1,13 +1,14 @@
 import { Button } from "../parts/button";
-import { toastFailure } from "../parts/toast";
+import { openDialog } from "../parts/open";
+import { toast } from "../parts/toast";
 import type { Appeal, Report } from "../sdk/types";
 import { mayInCommunity } from "../state/permission";
-import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
 import { reportModerated } from "./moderated";
 import * as css from "./reports.module.css";
+import { TextDialog } from "./text-dialog";
 
 type Term = Pick<Appeal, "endsAt" | "liftedAt">;
 
@@ -42,23 +43,28 @@ export const WrittenEntry = ({ report: { appeal, complaints } }: { report: Repor
   </>
 );
 
-/** The button that lifts an appealed sanction. Kicks and removals can involve others, so it leads to their items. */
-export function LiftButton({ report: { appeal, userId, communityId } }: { report: Report }) {
-  if (!appeal || !userId || !communityId || appeal.liftedAt || hasEnded(appeal)) return null;
-  const lift = (op: "moderation.unban" | "moderation.removeTimeout") => () =>
-    command(op, { communityId, userId }).then(() => reportModerated({ communityId }), toastFailure);
-  const openTrash = () => go(pathOf.manage(communityId, "trash"));
-  const ways = {
-    ban: ["UNBAN_USER", text.moderation.unban, lift("moderation.unban")],
-    timeout: ["TIMEOUT_USER", text.staffMessage.removeTimeout, lift("moderation.removeTimeout")],
-    kick: ["KICK_USER", text.community.pages.trash, openTrash],
-    removal: ["DELETE_ANY_MESSAGE", text.community.pages.trash, openTrash],
-  } as const;
-  if (appeal.kind === "warning") return null;
-  const [permission, label, action] = ways[appeal.kind];
-  return mayInCommunity(permission, communityId) ? (
-    <Button size="small" onClick={action}>
-      {label}
+const permissionToLift = {
+  warning: "TIMEOUT_USER",
+  timeout: "TIMEOUT_USER",
+  kick: "KICK_USER",
+  ban: "UNBAN_USER",
+  removal: "DELETE_ANY_MESSAGE",
+} as const;
+
+/** The button that takes back an appealed sanction with all that it has removed, and closes the appeal. */
+export function GrantButton({ report: { id, appeal, status, communityId } }: { report: Report }) {
+  if (!appeal || status !== "open" || !communityId || !mayInCommunity(permissionToLift[appeal.kind], communityId))
+    return null;
+  const send = async (reply: string) => {
+    const { isPartial } = await command("report.grant", { communityId, reportId: id, reply });
+    reportModerated({ communityId });
+    toast(isPartial ? text.staffMessage.partlyGranted : text.staffMessage.granted);
+  };
+  const { grant, grantNote } = text.staffMessage;
+  const open = () => openDialog(TextDialog, { title: grant, note: grantNote, button: grant, isOptional: true, send });
+  return (
+    <Button size="small" onClick={open}>
+      {grant}
     </Button>
-  ) : null;
+  );
 }

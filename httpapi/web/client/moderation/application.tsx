@@ -18,11 +18,17 @@ import * as css from "./reports.module.css";
 
 type Decision = "approve" | "decline";
 
-async function decide(communityId: string, decision: Decision, reportIds: string[], reason = "", force = false) {
+async function decide(
+  communityId: string,
+  decision: Decision | "afterAll",
+  reportIds: string[],
+  reason = "",
+  force = false,
+) {
   const request =
-    decision === "approve"
-      ? command("application.approve", { communityId, reportIds, reason, force })
-      : command("application.decline", { communityId, reportIds, reason });
+    decision === "decline"
+      ? command("application.decline", { communityId, reportIds, reason })
+      : command("application.approve", { communityId, reportIds, reason, force, afterAll: decision === "afterAll" });
   const { skipped } = await request.finally(() => reportModerated({ communityId }));
   const held = skipped.filter((entry) => entry.reason !== "banned");
   if (held.length < skipped.length) toast(text.application.skippedBanned(skipped.length - held.length), "error");
@@ -60,6 +66,14 @@ export const ApplicationAnswers = ({ answers, outcome, reason }: Application) =>
 /** The buttons of an application, in place of those of other entries. */
 export function ApplicationActions({ report }: { report: Report }) {
   const { id, communityId, status } = report;
+  if (communityId && report.userId && report.application?.outcome === "declined")
+    return (
+      <div class={css.actions}>
+        <Button size="small" onClick={() => decide(communityId, "afterAll", [id]).catch(toastFailure)}>
+          {text.application.approveAfterAll}
+        </Button>
+      </div>
+    );
   if (status !== "open" || !communityId) return null;
   const decline = () => openDialog(DecisionDialog, { communityId, decision: "decline", reports: [report] });
   return (

@@ -17,6 +17,7 @@ import { me } from "../state/me";
 import { roleName, rolesOf } from "../state/member-role";
 import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
+import { outranks } from "../state/rank";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { list, moment } from "../text/format";
@@ -52,7 +53,13 @@ export function MemberPage({ communityId, userId }: { communityId: string; userI
         <Section title={text.staffMessage.warnings}>
           <Rows>
             {record.warnings.map(({ id, text: reason, createdAt, authorId }) => (
-              <Row key={id} title={reason} hint={detailsOf({ createdAt, moderatorId: authorId })} />
+              <Row key={id} title={reason} hint={detailsOf({ createdAt, moderatorId: authorId })}>
+                {mayInCommunity("TIMEOUT_USER", communityId) && outranks(communityId, userId) && (
+                  <Button size="small" onClick={() => withdrawWarning(communityId, userId, id)}>
+                    {text.staffMessage.withdrawWarning}
+                  </Button>
+                )}
+              </Row>
             ))}
           </Rows>
         </Section>
@@ -189,3 +196,9 @@ const detailsOf = ({ createdAt, moderatorId, expiresAt, reason }: Pick<Sanction,
   ]
     .filter(Boolean)
     .join(" · ");
+
+const withdrawWarning = (communityId: string, userId: string, warningId: string) =>
+  command("moderation.withdrawWarning", { communityId, userId, warningId }).then(
+    () => reportModerated({ communityId }),
+    toastFailure,
+  );

@@ -13,13 +13,13 @@ import { removeThreadName } from "../state/thread-name";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import { LiftButton } from "./appeal";
+import { GrantButton } from "./appeal";
 import { reportModerated } from "./moderated";
-import { type Decision, ReplyDialog } from "./report-reply";
 import * as css from "./reports.module.css";
 import type { Sanction } from "./sanction";
 import { SanctionDialog } from "./sanction";
 import { BanReportedUser } from "./server-ban";
+import { TextDialog } from "./text-dialog";
 import { UndoActions } from "./undo-actions";
 import { WarningDialog } from "./warning";
 
@@ -32,17 +32,12 @@ export interface EntryProps {
 /** Whether the entry is an appeal or inquiry, whose only complaint is by its own user. */
 export const isWritten = ({ kind }: Report) => kind === "appeal" || kind === "inquiry";
 
-export async function closeReports(
-  communityId: string | undefined,
-  reports: Report[],
-  status: Decision,
-  reply?: string,
-) {
+export async function closeReports(communityId: string | undefined, reports: Report[], reply?: string) {
   try {
     for (let from = 0; from < reports.length; from += maxReportsPerRequest) {
       const reportIds = reports.slice(from, from + maxReportsPerRequest).map(({ id }) => id);
-      if (communityId) await command("report.close", { communityId, reportIds, status, reply });
-      else await command("report.closeOnServer", { reportIds, status, reply });
+      if (communityId) await command("report.close", { communityId, reportIds, reply });
+      else await command("report.closeOnServer", { reportIds, reply });
     }
   } finally {
     reportModerated({ communityId });
@@ -51,29 +46,31 @@ export async function closeReports(
 
 /** The buttons of an entry. It stays open after a sanction, because there may be a second one. */
 export function ReportActions({ report, communityId }: EntryProps) {
-  const close = (status: Decision, reply?: string) => closeReports(communityId, [report], status, reply);
+  const send = (reply?: string) => closeReports(communityId, [report], reply);
+  const close = () =>
+    report.complaints.length === 0
+      ? send().catch(toastFailure)
+      : openDialog(TextDialog, {
+          title: text.report.closeTitle(1),
+          note: isWritten(report) ? text.staffMessage.replyToWriter : text.staffMessage.replyToReporters,
+          button: text.report.close,
+          isOptional: true,
+          send,
+        });
   return (
     <div class={css.actions}>
       <RemovalActions report={report} />
-      <LiftButton report={report} />
+      <GrantButton report={report} />
       {communityId ? <InCommunity report={report} communityId={communityId} /> : <OnServer report={report} />}
       {report.status === "open" && (
         <span class={css.closing}>
-          {report.complaints.length > 0 && (
-            <Button
-              size="small"
-              kind="quiet"
-              onClick={() => openDialog(ReplyDialog, { close, isWritten: isWritten(report) })}
-            >
-              {text.staffMessage.reply}
+          {report.isLeftToOthers ? (
+            <small>{text.report.leftToOthers}</small>
+          ) : (
+            <Button size="small" kind="primary" onClick={close}>
+              {text.report.close}
             </Button>
           )}
-          <Button size="small" kind="quiet" onClick={() => close("dismissed").catch(toastFailure)}>
-            {text.report.dismiss}
-          </Button>
-          <Button size="small" kind="primary" onClick={() => close("resolved").catch(toastFailure)}>
-            {text.report.resolve}
-          </Button>
         </span>
       )}
     </div>

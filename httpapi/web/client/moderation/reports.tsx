@@ -46,7 +46,10 @@ export function Reports({ communityId }: { communityId?: string }) {
           </div>
         )}
       </div>
-      <ReportList key={status} communityId={communityId} status={status} />
+      <ReportList key={status} communityId={communityId} status={status} part="reports" />
+      {communityId && (
+        <ReportList key={`${status} applications`} communityId={communityId} status={status} part="applications" />
+      )}
     </>
   );
 }
@@ -64,34 +67,39 @@ interface Filter {
   communityId?: string;
   status?: Status;
   userId?: string;
+  part?: "reports" | "applications";
 }
 
 /** Entries of a queue, kept up to date. */
-export function ReportList({ communityId, status, userId }: Filter) {
+export function ReportList({ communityId, status, userId, part }: Filter) {
   const {
     source: list,
     rows: reports = [],
     more,
-  } = usePages("reports", [communityId, status, userId].join(" "), async (continuationToken) => {
+  } = usePages("reports", [communityId, status, userId, part].join(" "), async (continuationToken) => {
     const query = { status, userId, continuationToken };
     const found = await (communityId
-      ? read("report.list", { communityId, ...query })
+      ? read("report.list", { communityId, part, ...query })
       : read("report.listOnServer", query));
     return { rows: found.reports, next: found.continuationToken };
   });
   useReloadWhenModerated(communityId ?? "", list);
-  const dismissible = reports.filter(({ application }) => !application);
-  const confirmDismissal = () =>
+  const closable = reports.filter(({ application, isLeftToOthers }) => !application && !isLeftToOthers);
+  const confirmClosing = () =>
     openConfirm({
-      title: text.report.dismissTitle(dismissible.length),
-      note: text.report.dismissNote,
-      button: text.report.dismiss,
-      action: () => closeReports(communityId, dismissible, "dismissed"),
+      title: text.report.closeTitle(closable.length),
+      note: text.report.closeNote,
+      button: text.report.close,
+      action: () => closeReports(communityId, closable),
     });
+  const hasApplications = part === "applications";
   return (
     <div class={css.list} {...useKeptFocus<HTMLDivElement>()}>
       <LoadError of={list} />
-      {list.value?.rows.length === 0 && <p class={status ? page.none : page.note}>{text.report.none}</p>}
+      {hasApplications && reports.length > 0 && <h2>{text.application.section}</h2>}
+      {!hasApplications && list.value?.rows.length === 0 && (
+        <p class={status ? page.none : page.note}>{text.report.none}</p>
+      )}
       {reports.map((report) => (
         <Boundary key={report.id}>
           <ReportEntry report={report} communityId={communityId} />
@@ -100,9 +108,9 @@ export function ReportList({ communityId, status, userId }: Filter) {
       <div class={css.actions}>
         {more && <Button onClick={more}>{text.common.more}</Button>}
         <BulkDecision communityId={communityId} reports={reports} />
-        {status === "open" && dismissible.length > 1 && (
-          <Button kind="quiet" onClick={confirmDismissal}>
-            {text.report.dismissAll}
+        {status === "open" && closable.length > 1 && (
+          <Button kind="quiet" onClick={confirmClosing}>
+            {text.report.closeAll}
           </Button>
         )}
       </div>

@@ -11,13 +11,14 @@ import {
   Ticket,
   Timer,
 } from "lucide";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { Amount } from "../parts/amount";
 import { Avatar } from "../parts/avatar";
 import { Button } from "../parts/button";
 import { Cards } from "../parts/cards";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Icon } from "../parts/icon";
+import { refocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { reveal } from "../parts/reveal";
 import { toast, toastFailure } from "../parts/toast";
@@ -39,6 +40,7 @@ import { command, read } from "../wire/connection";
 import { reportModerated, useReloadWhenModerated } from "./moderated";
 import { ReasonField } from "./reason";
 import * as css from "./sanction.module.css";
+import { imposeOnMany, type Terms } from "./sanction-many";
 import { cleanupPeriods } from "./server-ban";
 
 /** What a moderator can do with a member who breaks the rules. */
@@ -56,14 +58,17 @@ const bans = [day, 7 * day, 30 * day, 0];
 
 interface Props {
   communityId: string;
-  userId: string;
+  userId?: string;
+  /** In place of one user, newcomers who have joined since a time. */
+  many?: { userIds: string[]; since: string; onDone: () => void };
   kind: Sanction;
   onClose: () => void;
 }
 
-/** The dialog in which a moderator times out, kicks or bans a member. It explains the effects of each. */
-export function SanctionDialog({ communityId, userId, kind: initialKind, onClose }: Props) {
-  const name = nameHere(userOf(userId));
+/** The dialog in which a moderator times out, kicks or bans one member or many. It explains the effects of each. */
+export function SanctionDialog({ communityId, userId = "", many, kind: initialKind, onClose }: Props) {
+  const total = many?.userIds.length ?? 1;
+  const name = many ? text.report.removed.accounts(total) : nameHere(userOf(userId));
   const summary = useMemberSummary(communityId, userId);
   const isMember = summary.failure?.status !== 404;
   // Users who have left can only be banned.
@@ -72,12 +77,17 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
   );
   const [chosenKind, setKind] = useState(initialKind);
   const kind = kinds.includes(chosenKind) ? chosenKind : (kinds[0] ?? chosenKind);
-  const [reason, setReason] = useState("");
-  const [timeoutSeconds, setTimeoutSeconds] = useState(hour);
+  const [reason, setReason] = useState(many ? text.raid.banReason : "");
+  const [timeoutSeconds, setTimeoutSeconds] = useState(many ? day : hour);
   const [banSeconds, setBanSeconds] = useState(0);
-  const [chosenHistory, setHistorySeconds] = useState(0);
+  const periods = many && kind === "ban" ? [...cleanupPeriods, 30 * day] : cleanupPeriods;
+  const [chosenHistory, setHistorySeconds] = useState(
+    many && initialKind === "ban" ? (Date.now() - Date.parse(many.since)) / 1000 : 0,
+  );
   const mayCleanUp = kind === "ban" || mayInCommunity("DELETE_ANY_MESSAGE", communityId);
-  const historySeconds = mayCleanUp ? chosenHistory : 0;
+  const historySeconds = mayCleanUp ? (periods.find((period) => period >= chosenHistory) ?? Math.max(...periods)) : 0;
+  const [handled, setHandled] = useState(0);
+  const form = useRef<HTMLFormElement>(null);
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
   const seconds = kind === "timeout" ? timeoutSeconds : banSeconds;
@@ -88,16 +98,26 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     setBusy(true);
+    const terms = {
+      communityId,
+      reason: reason.trim() || undefined,
+      seconds,
+      deleteMessageSeconds: historySeconds || undefined,
+    };
     try {
+      if (many) {
+        await imposeOnMany(kind, many.userIds, terms, (count) => {
+          setHandled(count);
+          return !!form.current;
+        });
+        onClose();
+        many.onDone();
+        return refocus("main");
+      }
       // A quick moderator must not get ahead of the warning.
       const latest = kind !== "kick" && (await source.settled())?.[kind];
       if (latest && !shortens && outlasts(latest, seconds)) return setBusy(false);
-      await impose(
-        kind,
-        { communityId, userId, reason: reason.trim() || undefined },
-        seconds,
-        historySeconds || undefined,
-      );
+      await impose(kind, userId, terms);
       reportModerated({ communityId });
       const message = text.moderation.sanctions[kind].done(name);
       // After a change to a ban, Undo would lift the original one.
@@ -113,10 +133,10 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
   };
   return (
     <Dialog title={name} onClose={onClose} wide>
-      <form onSubmit={submit}>
+      <form ref={form} onSubmit={submit}>
         <div class={css.columns}>
           <div class={css.form}>
-            <MemberSummary userId={userId} summary={summary} />
+            {!many && <MemberSummary userId={userId} summary={summary} />}
             <LoadError of={source} />
             <Cards
               label={text.moderation.whatToDo}
@@ -130,7 +150,7 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
               }))}
             />
             <ReasonField
-              label={isMember ? text.moderation.reasonFor(name) : text.moderation.reason}
+              label={isMember && !many ? text.moderation.reasonFor(name) : text.moderation.reason}
               value={reason}
               onChange={setReason}
             />
@@ -143,7 +163,7 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
                 onChange={setTimeoutSeconds}
               />
             )}
-            {kind === "ban" && (
+            {kind === "ban" && !many && (
               <Amount
                 label={text.moderation.howLong}
                 options={bans}
@@ -155,14 +175,20 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
             {mayCleanUp && (
               <Amount
                 label={text.moderation.deleteHistory}
-                options={cleanupPeriods}
+                options={periods}
                 name={(s) => (s ? formatDuration(s) : text.moderation.keepMessages)}
                 value={historySeconds}
                 onChange={setHistorySeconds}
               />
             )}
           </div>
-          <Effects kind={kind} name={name} seconds={seconds} historySeconds={historySeconds} isMember={isMember} />
+          <Effects
+            kind={kind}
+            name={many ? text.raid.eachAccount : name}
+            seconds={seconds}
+            historySeconds={historySeconds}
+            isMember={isMember}
+          />
         </div>
         {error && (
           <p class={css.error} role="alert" ref={reveal}>
@@ -177,6 +203,11 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
               {current.reason && text.moderation.keptReason(current.reason)}
             </p>
           )}
+          {busy && handled > 0 && (
+            <p class={css.current} role="status">
+              {text.member.progress({ count: handled, total })}
+            </p>
+          )}
           <DialogActions>
             <Button kind="quiet" onClick={onClose}>
               {text.common.cancel}
@@ -188,9 +219,11 @@ export function SanctionDialog({ communityId, userId, kind: initialKind, onClose
               disabled={busy || isRefused}
             >
               <span class={css.button}>
-                {shortens
-                  ? text.moderation.shorten[kind]
-                  : text.moderation.sanctions[kind].button(kind === "timeout" ? formatDuration(seconds) : name)}
+                {many
+                  ? text.raid[`${kind}Count`](total)
+                  : shortens
+                    ? text.moderation.shorten[kind]
+                    : text.moderation.sanctions[kind].button(kind === "timeout" ? formatDuration(seconds) : name)}
               </span>
             </Button>
           </DialogActions>
@@ -216,6 +249,7 @@ function offerUndoOfTimeout(communityId: string, userId: string, seconds: number
 /** The timeout and the ban that a new one would change, as far as the moderator may see them. */
 function useCurrentSanctions(communityId: string, userId: string) {
   const source = useLoad("bans", `${communityId} ${userId}`, async () => {
+    if (!userId) return {};
     const who = { communityId, userId };
     const unlessRefused = (failure: Failure) => (isRefusal(failure) ? undefined : Promise.reject(failure));
     const [timeout, ban] = await Promise.all([
@@ -240,13 +274,8 @@ function describeCurrent(kind: Sanction, name: string, expiresAt?: string | null
 const outlasts = ({ expiresAt }: { expiresAt?: string | null }, seconds: number) =>
   seconds > 0 && (!expiresAt || Date.parse(expiresAt) > Date.now() + 1000 * seconds);
 
-/** Sends the request. `seconds` is the length of a timeout or ban. */
-function impose(
-  kind: Sanction,
-  target: { communityId: string; userId: string; reason?: string },
-  seconds: number,
-  deleteMessageSeconds?: number,
-) {
+function impose(kind: Sanction, userId: string, { seconds, deleteMessageSeconds, ...terms }: Terms) {
+  const target = { ...terms, userId };
   switch (kind) {
     case "timeout":
       return command("moderation.timeout", { ...target, durationSeconds: seconds, deleteMessageSeconds });
@@ -262,6 +291,7 @@ function impose(
 /** The member's roles, and since when he is a member. */
 const useMemberSummary = (communityId: string, userId: string) =>
   useLoad("members", `${communityId} ${userId}`, async () => {
+    if (!userId) return "";
     const who = { communityId, userId };
     const [{ joinedAt }, { roles }] = await Promise.all([read("member.get", who), read("role.ofMember", who)]);
     const special = roles.filter((role) => !isMemberRole(role)).map(roleName);

@@ -1,4 +1,3 @@
-import type { ComponentChildren } from "preact";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextArea } from "../parts/field";
 import { Form, type Values } from "../parts/form";
@@ -14,9 +13,10 @@ interface Props {
   note: string;
   button: string;
   /** The toast after sending. */
-  sent: string;
+  sent?: string;
   send: (text: string) => Promise<unknown>;
-  children?: ComponentChildren;
+  /** The text is a reply that may be left out. */
+  isOptional?: boolean;
   onClose: () => void;
 }
 
@@ -24,10 +24,10 @@ const explainFields = ({ errorCode }: Failure): Values =>
   errorCode === "NO_REVIEWER" ? { text: text.staffMessage.noReader } : {};
 
 /** The dialog in which a member writes to staff, or staff reply. */
-export function TextDialog({ title, note, button, sent, send, children, onClose }: Props) {
+export function TextDialog({ title, note, button, sent, send, isOptional, onClose }: Props) {
   const submit = async (values: Values) => {
     await send(values.text ?? "");
-    toast(sent);
+    if (sent) toast(sent);
     onClose();
   };
   return (
@@ -37,15 +37,14 @@ export function TextDialog({ title, note, button, sent, send, children, onClose 
           <>
             <TextArea
               name="text"
-              label={text.staffMessage.message}
+              label={isOptional ? text.staffMessage.optionalReply : text.staffMessage.message}
               rows={4}
               maxLength={maxReportComment}
               error={errors.text}
               autofocus
             />
-            {children}
             <p class={page.note}>{note}</p>
-            <SubmitActions label={button} disabled={busy || !values.text?.trim()} onCancel={onClose} />
+            <SubmitActions label={button} disabled={busy || !(isOptional || values.text?.trim())} onCancel={onClose} />
           </>
         )}
       </Form>

@@ -4,21 +4,22 @@ import { Dialog, DialogActions, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
+import { openDialog } from "../parts/open";
 import * as page from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { useDebounced, useLoad } from "../parts/use-load";
-import type { UndoGroup, UndoProgress } from "../sdk/types";
+import type { UndoProgress } from "../sdk/types";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { inputValueOf, number } from "../text/format";
+import { inputValueOf } from "../text/format";
 import { command, read } from "../wire/connection";
 import { patiently } from "../wire/patiently";
 import * as css from "./audit.module.css";
-import { labelsByKind } from "./audit-kinds";
 import { reportModerated } from "./moderated";
+import { afterFailures, countOf, Groups, isLost, Links } from "./undo-outcome";
 
 interface Props {
   communityId: string;
@@ -31,8 +32,6 @@ interface Props {
 
 const deletedActors = "00000000-0000-0000-0000-000000000000";
 
-const countOf = (groups: UndoGroup[]) => groups.reduce((sum, { count }) => sum + count, 0);
-
 /** The dialog that undoes what a user or bot has done since a time. Closing it stops the work. */
 export function UndoActions({ communityId, userId, since: givenTime, onClose }: Props) {
   const actorId = userId ?? deletedActors;
@@ -40,33 +39,42 @@ export function UndoActions({ communityId, userId, since: givenTime, onClose }: 
   const [initialTime] = useState(givenTime ?? new Date(Date.now() - 86_400_000).toISOString());
   const [typed, setTyped] = useState<string>();
   const since = typed === undefined ? initialTime : (new Date(typed).toJSON() ?? "");
-  const { source, preview } = usePreview(communityId, actorId, since);
+  const { source, preview: latest } = usePreview(communityId, actorId, since);
+  const [confirmed, setConfirmed] = useState<typeof latest>(); // stays on the screen afterward
+  const preview = confirmed ?? latest;
   const total = countOf(preview?.groups.filter(({ state }) => state === "POSSIBLE") ?? []);
   const [progress, setProgress] = useState<UndoProgress>();
+  const [linkIds, setLinkIds] = useState<string[]>([]);
   const isDone = progress && !progress.continuationToken;
   const status = useRef<HTMLParagraphElement>(null);
 
   // After a failed request, submitting again continues at the same place.
   const undo = async () => {
     let sum = progress ?? { undone: 0, failed: [] };
+    setConfirmed(preview);
     status.current?.focus();
     do {
       const continuationToken = sum.continuationToken ?? undefined;
-      const step = await patiently(() => command("audit.undo", { communityId, actorId, since, continuationToken }));
+      const step = await patiently(() =>
+        command("audit.undo", { communityId, actorId, since, continuationToken, linkIds }),
+      );
       sum = { ...step, undone: sum.undone + step.undone, failed: [...sum.failed, ...step.failed] };
       setProgress(sum);
     } while (sum.continuationToken && status.current);
   };
   const statusText = (busy: boolean) => {
     if (isDone) {
-      const failed = countOf(progress.failed);
+      const failed = countOf(progress.failed.filter(isLost));
       return `${text.undo.done(progress.undone)} ${failed > 0 ? text.undo.failed(failed) : ""}`;
     }
     if (busy || progress) return text.undo.progress({ done: progress?.undone ?? 0, total });
     if (!since) return text.undo.chooseTime;
     if (!preview) return source.failure ? "" : text.undo.loading;
     if (total === 0) return text.undo.nothing;
-    return `${text.undo.possible(total)} ${preview.messages > 0 ? text.undo.messages(preview.messages) : ""}`;
+    const { messages, posts } = preview;
+    return [text.undo.possible(total), messages && text.undo.messages(messages), posts && text.undo.posts(posts)]
+      .filter(Boolean)
+      .join(" ");
   };
   const title = userId ? text.undo.title(nameHere(userOf(userId)) || text.chat.deletedUser) : text.undo.titleOfDeleted;
   return (
@@ -94,7 +102,11 @@ export function UndoActions({ communityId, userId, since: givenTime, onClose }: 
             <p ref={status} class={page.view} role="status" tabIndex={-1}>
               {statusText(busy)}
             </p>
-            {!busy && <Groups groups={progress?.failed ?? preview?.groups ?? []} />}
+            {!busy && (
+              <Groups groups={afterFailures(preview?.groups ?? [], progress?.failed ?? [])} isDone={!!isDone} />
+            )}
+            {!busy && !progress && <Links links={preview?.links} chosen={linkIds} onChange={setLinkIds} />}
+            {!busy && <Appointed communityId={communityId} since={since} userIds={preview?.appointed} />}
             {isDone ? (
               <DialogActions>
                 <Button kind="primary" onClick={onClose}>
@@ -125,40 +137,24 @@ function usePreview(communityId: string, actorId: string, chosenTime: string) {
   return { source, preview: source.value?.since === chosenTime ? source.value : undefined };
 }
 
-const states: UndoGroup["state"][] = ["POSSIBLE", "FINAL", "REFUSED", "MANUAL", "GONE"];
-const maxNames = 5;
+interface AppointedProps {
+  communityId: string;
+  since: string;
+  userIds?: string[];
+}
 
-const deletesCreation = ({ kind, state }: UndoGroup) => state === "POSSIBLE" && kind.endsWith(".create");
-
-const Groups = ({ groups }: { groups: UndoGroup[] }) => (
-  <>
-    {groups.some(deletesCreation) && <p>{text.undo.createdNote}</p>}
-    {states.map((state) => (
-      <Section key={state} title={text.undo.states[state]} groups={groups.filter((group) => group.state === state)} />
-    ))}
-  </>
-);
-
-/** Groups with the same label, such as the failures of several requests, are one row. */
-function Section({ title, groups }: { title: string; groups: UndoGroup[] }) {
-  if (groups.length === 0) return null;
-  const labels: Record<string, string> = labelsByKind(text.audit.communityKinds);
-  const labelOf = ({ kind }: UndoGroup) => labels[kind] ?? kind;
-  return (
+const Appointed = ({ userIds, ...terms }: AppointedProps) =>
+  userIds ? (
     <section class={css.undoGroups}>
-      <h3>{title}</h3>
+      <h3>{text.undo.appointed}</h3>
       <Rows>
-        {[...new Set(groups.map(labelOf))].map((label) => {
-          const alike = groups.filter((group) => labelOf(group) === label);
-          const names = [...new Set(alike.flatMap((group) => group.names))].slice(0, maxNames);
-          if (names.length === maxNames && countOf(alike) > maxNames) names.push("…");
-          return (
-            <Row key={label} title={label} hint={names.join(" · ")}>
-              {number(countOf(alike))}
-            </Row>
-          );
-        })}
+        {userIds.map((userId) => (
+          <Row key={userId} title={nameHere(userOf(userId))}>
+            <Button size="small" onClick={() => openDialog(UndoActions, { ...terms, userId })}>
+              {text.undo.open}
+            </Button>
+          </Row>
+        ))}
       </Rows>
     </section>
-  );
-}
+  ) : null;

@@ -10,6 +10,8 @@ import { openDialog } from "../parts/open";
 import { closeToastAbout, toastFailure } from "../parts/toast";
 import type { StaffMessage } from "../sdk/types";
 import { channelOf } from "../state/channel";
+import { communityOf } from "../state/community";
+import { go, pathOf } from "../state/route";
 import { exclusionHere, staffMessages } from "../state/staff-message";
 import { text } from "../text";
 import { moment } from "../text/format";
@@ -66,7 +68,7 @@ export function Exclusion() {
 }
 
 function Row({ message }: { message: StaffMessage }) {
-  const { id, kind, channelId, createdAt, endsAt, liftedAt, appealedAt, isRead } = message;
+  const { id, kind, communityId, channelId, createdAt, endsAt, liftedAt, appealedAt, isRead } = message;
   const isSanction = kind in text.staffMessage.sanctions;
   const channel = channelOf(channelId ?? "");
   const loss =
@@ -85,11 +87,17 @@ function Row({ message }: { message: StaffMessage }) {
           {[senderOf(message), channel && `#${channel.name}`, moment(createdAt)].filter(Boolean).join(" · ")}
         </span>
         {(message.text || isSanction) && <p dir="auto">{message.text || text.staffMessage.noReason}</p>}
+        {!message.text && kind.endsWith("Reply") && <p>{text.staffMessage.closedWithoutReply}</p>}
         {loss && <p>{loss}</p>}
         {status && <small>{status}</small>}
         {isSanction && !liftedAt && !appealedAt && (
           <Button size="small" onClick={() => openAppeal(id)}>
             {text.staffMessage.appeal}
+          </Button>
+        )}
+        {message.mayRejoin && communityId && !communityOf(communityId) && (
+          <Button size="small" kind="primary" onClick={() => rejoin(communityId)}>
+            {text.staffMessage.rejoin}
           </Button>
         )}
       </div>
@@ -108,3 +116,6 @@ const openAppeal = (id: string) =>
     sent: text.staffMessage.appealSent,
     send: (typed) => command("report.appeal", { id, text: typed }),
   });
+
+const rejoin = (communityId: string) =>
+  command("member.rejoin", { communityId }).then(() => go(pathOf.community(communityId)), toastFailure);

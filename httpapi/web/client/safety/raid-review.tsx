@@ -1,6 +1,7 @@
 import { RefreshCw } from "lucide";
 import { useState } from "preact/hooks";
 import { reportModerated } from "../moderation/moderated";
+import { type Sanction, SanctionDialog } from "../moderation/sanction";
 import { Avatar } from "../parts/avatar";
 import { Button, IconButton } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
@@ -21,9 +22,7 @@ import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { brief } from "../text/format";
 import { command, read } from "../wire/connection";
-import { BanRaiders } from "./raid-ban";
 import * as css from "./raid-review.module.css";
-import { SanctionRaiders } from "./raid-sanction";
 import { inBatches, openRaid, suspectsOf } from "./raid-selection";
 
 /** In minutes. */
@@ -77,9 +76,8 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
       action: release,
     });
   const mayBan = mayInCommunity("BAN_USER", communityId);
-  const sanction = (kind: "kick" | "timeout") => () =>
-    openDialog(SanctionRaiders, { kind, communityId, userIds, onDone });
-  const ban = () => openDialog(BanRaiders, { communityId, userIds, since, onDone });
+  const sanction = (kind: Sanction) => () =>
+    openDialog(SanctionDialog, { kind, communityId, many: { userIds, since, onDone } });
   return (
     <section class={page.section}>
       <h2>{text.raid.review}</h2>
@@ -135,7 +133,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
               {text.moderation.kick}
             </Button>
             {mayBan && (
-              <Button kind="danger" disabled={userIds.length === 0} onClick={ban}>
+              <Button kind="danger" disabled={userIds.length === 0} onClick={sanction("ban")}>
                 {text.raid.ban}
               </Button>
             )}

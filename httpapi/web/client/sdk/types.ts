@@ -478,6 +478,8 @@ export interface Operations {
   "member.mine": { in: Record<string, never>; out: Membership[] };
   /** Returns the memberships of a user, who must be the caller. The reply is the same as that of `member.mine`. */
   "member.of": { in: ListMemberships; out: Membership[] };
+  /** Makes the caller a member again, without an invite, after staff have lifted the kick or ban that removed them. Not for bots. */
+  "member.rejoin": { in: Rejoin; out: Membership };
   /** Removes a member of a lower rank from a community. It causes userKicked. Callers may also remove themselves. Needs the permission DELETE_MEMBER. */
   "member.remove": { in: RemoveMember; out: null };
   /** Returns a part of a community's member list in the order in which clients show it. First come the members who are online, grouped by their highest role with `hoist`, then all others in one group. Within a group, members are sorted by the name that clients show: the nickname, the display name or the username. The part begins at row `offset`, counted from 0, and has up to `limit` rows, at most 100. Needs the permission READ_MEMBER. */
@@ -558,6 +560,8 @@ export interface Operations {
   "moderation.unmute": { in: UnmuteMember; out: Moderated };
   /** Warns a member with a staff message. It restricts nothing. Needs the permission TIMEOUT_USER. */
   "moderation.warn": { in: WarnMember; out: null };
+  /** Takes a warning out of a member's record, and marks its staff message as lifted. Needs the permission TIMEOUT_USER. */
+  "moderation.withdrawWarning": { in: WithdrawWarning; out: null };
   /** Returns the nicknames in a community. If it has more than 500, the reply has only those of `userIds`. Needs the permission READ_COMMUNITY. */
   "nickname.list": { in: ListNicknames; out: Nicknames };
   /** Changes the nickname of a member of a lower rank, or the caller's own. Null or an empty text removes it. Needs the permission MANAGE_NICKNAMES. */
@@ -778,14 +782,16 @@ export interface Operations {
   "replay.stop": { in: Record<string, never>; out: ReplaySession };
   /** Appeals a sanction against the caller. A sanction can be appealed once, and only while it isn't lifted. The caller need not be a member. Not for bots. */
   "report.appeal": { in: AppealSanction; out: null };
-  /** Resolves or dismisses entries of a community's report queue. It skips applications and closed entries, and fails if none is left. Those who have reported, appealed or inquired get the `reply` as a StaffMessage. Needs the permission DELETE_ANY_MESSAGE. Not for bots. */
+  /** Closes entries of a community's report queue. It skips applications, closed entries and those that are left to others, and fails if none is left. Without a `status`, an entry is resolved if a sanction or removal has followed it, and otherwise dismissed. Those who have reported get the `reply` as a StaffMessage. Those who have appealed or inquired always get one. Needs the permission DELETE_ANY_MESSAGE. Not for bots. */
   "report.close": { in: CloseReports; out: null };
-  /** Resolves or dismisses entries of the server's report queue. It works like `report.close`. Needs the permission BAN_USER. Not for bots. */
+  /** Closes entries of the server's report queue. It works like `report.close`. Needs the permission BAN_USER. Not for bots. */
   "report.closeOnServer": { in: CloseServerReports; out: null };
   /** Returns the number of open entries in each report queue that the caller sees. It leaves out queues without any. Not for bots. */
   "report.counts": { in: Record<string, never>; out: ReportCount[] };
   /** Deletes the message or the thread name of an open entry in the server's queue. Needs the permission BAN_USER. Not for bots. */
   "report.deleteMessage": { in: DeleteReportedMessage; out: null };
+  /** Grants an appeal. Each step has its own entry in the audit log. Needs the permission DELETE_ANY_MESSAGE. Not for bots. */
+  "report.grant": { in: GrantAppeal; out: GrantedAppeal };
   /** Sends a private inquiry to a community's moderators. Every member may, even one who can't write in any channel. A member can have 3 open inquiries in a community. Not for bots. */
   "report.inquiry": { in: ContactModerators; out: null };
   /** Returns a page of a community's report queue, the newest first. It leaves out the entries from channels that the caller can't read. Needs the permission DELETE_ANY_MESSAGE. Not for bots. */
@@ -1667,6 +1673,8 @@ export interface ApprovalSettings {
 }
 
 export interface ApproveApplications {
+  /** approves declined applications instead of open ones */
+  afterAll?: boolean | null;
   communityId: string;
   /** skips only those who are banned */
   force?: boolean | null;
@@ -1800,7 +1808,7 @@ export interface AuditEntry {
   userId: string | null;
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "application.approve" | "application.configure" | "application.decline" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.loseOwner" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "guard.add" | "guard.choose" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.setTerms" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "moderation.warn" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "quarantine.add" | "quarantine.delete" | "quarantine.release" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "sticker.create" | "sticker.delete" | "sticker.update" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.approve" | "user.ban" | "user.banMany" | "user.delete" | "user.erase" | "user.purge" | "user.removeImage" | "user.restore" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "application.approve" | "application.configure" | "application.decline" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.loseOwner" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "guard.add" | "guard.choose" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.setTerms" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "moderation.warn" | "moderation.withdrawWarning" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "quarantine.add" | "quarantine.delete" | "quarantine.release" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "sticker.create" | "sticker.delete" | "sticker.update" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.approve" | "user.ban" | "user.banMany" | "user.delete" | "user.erase" | "user.purge" | "user.removeImage" | "user.restore" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 /** A page of an audit log, the newest entries first. */
 export interface AuditLog {
@@ -2539,13 +2547,13 @@ export interface CloseReports {
   communityId: string;
   reply?: string | null;
   reportIds: string[];
-  status: "resolved" | "dismissed";
+  status?: "resolved" | "dismissed" | null;
 }
 
 export interface CloseServerReports {
   reply?: string | null;
   reportIds: string[];
-  status: "resolved" | "dismissed";
+  status?: "resolved" | "dismissed" | null;
 }
 
 /** A node of the cluster, as instance owners see it. */
@@ -4621,6 +4629,18 @@ export interface GetWebhook {
   webhookId: string;
 }
 
+export interface GrantAppeal {
+  communityId: string;
+  reply?: string | null;
+  reportId: string;
+}
+
+/** The reply to `report.grant`. */
+export interface GrantedAppeal {
+  /** something stays in the trash, because the caller may not restore it */
+  isPartial: boolean;
+}
+
 export interface GroupMembers {
   /** file ID of the group's icon */
   avatar: string | null;
@@ -5034,6 +5054,8 @@ export interface KickMember {
 
 export interface KickRaiders {
   communityId: string;
+  /** as for `moderation.kick` */
+  deleteMessageSeconds?: number | null;
   reason?: string | null;
   userIds: string[];
 }
@@ -5045,6 +5067,8 @@ export interface LastDirectMessage {
   call?: CallSummary;
   /** only in lists of groups */
   directMessageGroupId?: string;
+  /** only if `spans` describe it in English */
+  extra?: MessageExtra;
   id: string;
   sentAt: string;
   spans: Span[];
@@ -5476,6 +5500,8 @@ export interface ListReplies {
 export interface ListReports {
   communityId: string;
   continuationToken?: string;
+  /** absent: both */
+  part?: "reports" | "applications" | null;
   status?: "open" | "resolved" | "dismissed" | null;
   /** the accused */
   userId?: string | null;
@@ -7338,7 +7364,7 @@ export interface Reader {
   username: string;
 }
 
-export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ACCOUNT_BEING_RESTORED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_APPEALED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "APPLICATIONS_FULL" | "APPLICATION_NOT_FOUND" | "APPLICATION_OPEN" | "APPLICATION_TOO_SOON" | "APPROVAL_NOT_REQUIRED" | "APPROVAL_REQUIRED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "AWAITING_APPROVAL" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BEFORE_RULES" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DM_WHILE_TIMED_OUT" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "END_BEFORE_START" | "EVENT_IN_PAST" | "EVENT_NEEDS_END" | "EVENT_NOT_FOUND" | "EVENT_PLACE_INVALID" | "EVENT_STATUS_INVALID" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_BLOCKED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FIRST_CONTACT_LIMIT" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVALID_SCHEDULE" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NONEXISTENT_TIME" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "OCCURRENCE_NOT_FOUND" | "ON_PROBATION" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUARANTINE_NOT_FOUND" | "QUESTIONS_CHANGED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REMINDER_TIME_INVALID" | "REMOVED_BY_SERVER_STAFF" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SANCTION_NOT_FOUND" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STICKER_NOT_FOUND" | "STICKER_NOT_USABLE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_APPLICATIONS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_EVENTS" | "TOO_MANY_EXCEPTIONS" | "TOO_MANY_IMPORTS" | "TOO_MANY_INQUIRIES" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SAVED_MESSAGES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_STICKERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_USERNAMES" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ACCOUNT_BEING_RESTORED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_APPEALED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "APPLICATIONS_FULL" | "APPLICATION_NOT_FOUND" | "APPLICATION_OPEN" | "APPLICATION_TOO_SOON" | "APPROVAL_NOT_REQUIRED" | "APPROVAL_REQUIRED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "AWAITING_APPROVAL" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BEFORE_RULES" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DM_WHILE_TIMED_OUT" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "END_BEFORE_START" | "EVENT_IN_PAST" | "EVENT_NEEDS_END" | "EVENT_NOT_FOUND" | "EVENT_PLACE_INVALID" | "EVENT_STATUS_INVALID" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_BLOCKED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FIRST_CONTACT_LIMIT" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVALID_SCHEDULE" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LEFT_TO_OTHERS" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NONEXISTENT_TIME" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "OCCURRENCE_NOT_FOUND" | "ON_PROBATION" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "OWN_MESSAGES" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUARANTINE_NOT_FOUND" | "QUESTIONS_CHANGED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REMINDER_TIME_INVALID" | "REMOVED_BY_SERVER_STAFF" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SANCTION_NOT_FOUND" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STICKER_NOT_FOUND" | "STICKER_NOT_USABLE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_APPLICATIONS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_EVENTS" | "TOO_MANY_EXCEPTIONS" | "TOO_MANY_IMPORTS" | "TOO_MANY_INQUIRIES" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SAVED_MESSAGES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_STICKERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_USERNAMES" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
 
 export interface Reauthenticate {
   /** answers session.reauthChallenge */
@@ -7390,6 +7416,10 @@ export interface RegisterUser {
   username: string;
 }
 
+export interface Rejoin {
+  communityId: string;
+}
+
 export interface ReleaseFile {
   id: string;
 }
@@ -7429,7 +7459,7 @@ export interface ReminderWasRead {
 
 /** Says that the accused has removed unusually much. */
 export interface RemovalAlert {
-  /** of messages, members, roles, channels, expressions, accounts and communities */
+  /** of messages, members, timeouts, warnings, roles, channels, expressions, accounts and communities */
   counts: Record<string, number>;
   /** the first removal */
   since: string;
@@ -7651,6 +7681,8 @@ export interface Report {
   /** reports have put the accused on hold */
   heldUntil?: string;
   id: string;
+  /** Means that the caller can't close the entry, because they have sanctioned its writer or it names them. */
+  isLeftToOthers?: boolean;
   kind: "message" | "user" | "automod" | "raid" | "removals" | "contacts" | "appeal" | "inquiry" | "application";
   /** null once the message is deleted */
   messageId: string | null;
@@ -7670,6 +7702,8 @@ export interface Report {
 
 /** The number of open entries that the caller sees in a queue, at most 100. */
 export interface ReportCount {
+  /** among the open entries */
+  applications?: number;
   /** null: the server's queue */
   communityId: string | null;
   open: number;
@@ -7770,6 +7804,8 @@ export interface RestoreCommunity {
 export interface RestoreTrashItem {
   communityId: string;
   itemId: string;
+  /** Makes the old link of an invite or webhook work again. It may have leaked, so only owners may ask for that. */
+  keepLink?: boolean | null;
 }
 
 export interface RestoreUser {
@@ -8836,6 +8872,8 @@ export interface StaffMessage {
   kind: "warning" | "timeout" | "kick" | "ban" | "removal" | "reportReply" | "appealReply" | "inquiryReply" | "approved" | "declined" | "dataLoss";
   /** when staff lifted or undid the sanction */
   liftedAt: string | null;
+  /** see Rejoin */
+  mayRejoin?: boolean;
   /** the reason or the reply; may be empty */
   text: string;
 }
@@ -9400,6 +9438,8 @@ export interface UndoActions {
   actorId: string;
   communityId: string;
   continuationToken?: string | null;
+  /** The `links` of UndoPreview that work again. Other invites and webhooks come back with a new link. */
+  linkIds?: string[] | null;
   /** a time in RFC 3339 format */
   since: string;
 }
@@ -9414,11 +9454,25 @@ export interface UndoGroup {
   state: "POSSIBLE" | "MANUAL" | "FINAL" | "GONE" | "REFUSED";
 }
 
+/** A deleted invite or webhook. */
+export interface UndoLink {
+  /** of its item in the trash */
+  id: string;
+  kind: string;
+  name: string;
+}
+
 /** The reply to `audit.previewUndo`. */
 export interface UndoPreview {
+  /** who got a role from them and has acted since; undo that separately */
+  appointed?: string[];
   groups: UndoGroup[];
+  /** only for owners */
+  links?: UndoLink[];
   /** removed ones that would come back; the rest of a deleted channel doesn't count */
   messages: number;
+  /** messages of their webhooks that would be removed; counted up to 1,000 each */
+  posts?: number;
 }
 
 /** The reply to `audit.undo`. */
@@ -10132,4 +10186,10 @@ export interface WindowRow {
 
 export interface WithdrawApplication {
   communityId: string;
+}
+
+export interface WithdrawWarning {
+  communityId: string;
+  userId: string;
+  warningId: string;
 }

@@ -45,13 +45,18 @@ export const isEditable = ({ authorId, deletedAt, extra }: Message) =>
   authorId === me.value?.id &&
   !(deletedAt || extra?.announces || extra?.poll || extra?.forwarded || extra?.thread?.emptied);
 
-/** Starts to edit the user's last message, in a conversation or in its open thread. One that isn't sent returns to the text box. */
+/** Starts to edit the user's last message, in a conversation or in its open thread. One that can't be sent returns to the text box. */
 export async function editLast(where: Conversation, parent?: string) {
   const unsent = outgoingIn(where, parent).at(-1);
   const open = parent ? thread.peek() : undefined;
   const rows = open ? [open.parent, ...open.replies.rows.peek()] : loadedRows(where);
-  const id = unsent ? await answerTo(unsent.nonce) : rows.findLast(isEditable)?.id;
-  if (unsent && plainText(draftOf(parent ?? where.id))) return; // the user has typed in the meantime
+  const last = rows.findLast(isEditable);
+  if (!unsent || (last && unsent.state === "refused" && unsent.at < last.sentAt))
+    return last && startEdit(last.id, !!parent);
+  const place = location.href;
+  const id = await answerTo(unsent.nonce);
+  if (place !== location.href || editing.peek() || plainText(draftOf(parent ?? where.id))) return; // the user has moved on
+  const stuck = outgoingIn(where, parent).find((m) => m.nonce === unsent.nonce && (m.isDelayed || m.reason));
   if (id) startEdit(id, !!parent);
-  else if (unsent && !unsent.sticker) editAgain(unsent.nonce);
+  else if (stuck && !stuck.mayBeStored && !stuck.sticker) editAgain(stuck.nonce);
 }

@@ -36,7 +36,7 @@ function descriptionOf(message: Written) {
     interaction?.thinking && "…",
     ...stickers.map(({ name }) => stickerLabel(name)),
     forwarded?.title,
-    forwarded && text.account.forwarded,
+    forwarded && (forwarded.deleted ? text.reply.originalDeleted : text.account.forwarded),
     thread?.emptied && text.chat.firstMessageDeleted,
     !thread?.automatic && thread?.name && `${text.chat.thread}: ${thread.name}`,
   ];

@@ -162,7 +162,8 @@ export function go(
   if (!replace) keepPositions();
   const next = parse(path);
   const origin = isSettings(route.peek()) ? history.state : location.pathname;
-  history[replace ? "replaceState" : "pushState"](isSettings(next) ? origin : null, "", path);
+  const isOpenThread = location.search && path === location.pathname + location.search;
+  if (!isOpenThread) history[replace ? "replaceState" : "pushState"](isSettings(next) ? origin : null, "", path);
   isFromHistory = false;
   route.value = next;
 }

@@ -188,6 +188,8 @@ export type Texts = {
     "skippedInvite": (count: number) => string;
     "forceTitle": string;
     "force": string;
+    "section": string;
+    "approveAfterAll": string;
   };
   "arrival": {
     "moved": string;
@@ -311,6 +313,7 @@ export type Texts = {
         "undeafen": string;
         "addNote": string;
         "deleteNote": string;
+        "withdrawWarning": string;
       };
       "voice": {
         "mute": string;
@@ -669,6 +672,8 @@ export type Texts = {
       "trashKind": string;
       "itemCount": string;
       "audience": string;
+      "originalStart": string;
+      "keepsLink": string;
     };
     "values": {
       "TEXT": string;
@@ -3693,12 +3698,7 @@ export type Texts = {
     "released": string;
     "ban": string;
     "banCount": (count: number) => string;
-    "banNote": string;
-    "deleteMessages": string;
-    "deleteHint": (time: Value) => string;
     "banReason": string;
-    "banned": (count: number) => string;
-    "skipped": (count: number) => string;
     "detection": string;
     "detectionNote": string;
     "off": string;
@@ -3715,12 +3715,13 @@ export type Texts = {
     "minMemberSeconds": string;
     "cannotBan": string;
     "kickCount": (count: number) => string;
-    "kickNote": string;
     "timeoutCount": (count: number) => string;
-    "timeoutNote": string;
     "invitesPausedUntil": (time: Value) => string;
     "holdUntil": (time: Value) => string;
     "manageLockdown": string;
+    "eachAccount": string;
+    "banned": (count: number) => string;
+    "skipped": (count: number) => string;
   };
   "reasons": {
     "BOT_OFFLINE": string;
@@ -3989,6 +3990,8 @@ export type Texts = {
     "NOT_PLACEHOLDER": string;
     "TARGET_IS_PLACEHOLDER": string;
     "TOO_MANY_IMPORTS": string;
+    "LEFT_TO_OTHERS": string;
+    "OWN_MESSAGES": string;
   };
   "reply": {
     "replyingTo": (name: Value) => string;
@@ -4079,11 +4082,6 @@ export type Texts = {
     "banFromServer": string;
     "banTitle": (name: Value) => string;
     "banNote": string;
-    "resolve": string;
-    "dismiss": string;
-    "dismissAll": string;
-    "dismissTitle": (count: number) => string;
-    "dismissNote": string;
     "member": string;
     "notMember": string;
     "banned": string;
@@ -4125,7 +4123,14 @@ export type Texts = {
       "expressions": (count: number) => string;
       "accounts": (count: number) => string;
       "communities": (count: number) => string;
+      "timeouts": (count: number) => string;
+      "warnings": (count: number) => string;
     };
+    "close": string;
+    "closeAll": string;
+    "closeTitle": (count: number) => string;
+    "closeNote": string;
+    "leftToOthers": string;
   };
   "retention": {
     "fields": {
@@ -4707,22 +4712,27 @@ export type Texts = {
     "appealSent": string;
     "appealed": (time: Value) => string;
     "appealInInbox": string;
-    "removeTimeout": string;
     "contact": string;
     "contactNote": string;
     "send": string;
     "sent": string;
     "noReader": string;
-    "reply": string;
     "replyToWriter": string;
     "replyToReporters": string;
-    "replySent": string;
     "replied": (reply: Value) => string;
     "warn": string;
     "warnTitle": (name: Value) => string;
     "warnNote": string;
     "warningSent": string;
     "warnings": string;
+    "optionalReply": string;
+    "closedWithoutReply": string;
+    "grant": string;
+    "grantNote": string;
+    "granted": string;
+    "partlyGranted": string;
+    "rejoin": string;
+    "withdrawWarning": string;
   };
   "sticker": {
     "stickers": string;
@@ -4801,6 +4811,8 @@ export type Texts = {
       "CHANNEL": string;
       "KICK": string;
       "BAN": string;
+      "INVITE": string;
+      "WEBHOOK": string;
     };
     "kinds": {
       "MESSAGES": string;
@@ -4820,6 +4832,8 @@ export type Texts = {
       "EVENT": string;
       "AUTOMOD_RULE": string;
       "NOTE": string;
+      "WEBHOOK": string;
+      "INVITE": string;
     };
     "summaries": {
       "MESSAGES": (count: number) => string;
@@ -4839,6 +4853,8 @@ export type Texts = {
       "EVENT": string;
       "AUTOMOD_RULE": string;
       "NOTE": string;
+      "WEBHOOK": string;
+      "INVITE": string;
     };
   };
   "trouble": {
@@ -4907,18 +4923,19 @@ export type Texts = {
     "possible": (count: number) => string;
     "messages": (count: number) => string;
     "createdNote": string;
-    "states": {
-      "POSSIBLE": string;
-      "FINAL": string;
-      "REFUSED": string;
-      "MANUAL": string;
-      "GONE": string;
-    };
     "button": string;
     "stop": string;
     "progress": (values: { done: Value; total: Value }) => string;
     "done": (count: number) => string;
     "failed": (count: number) => string;
+    "refused": string;
+    "comesBack": string;
+    "cameBack": string;
+    "lost": string;
+    "links": string;
+    "linksNote": string;
+    "appointed": string;
+    "posts": (count: number) => string;
   };
   "webhook": {
     "lead": string;

@@ -1,0 +1,115 @@
+package undo
+
+import (
+	"slices"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const maxChangedOverrides = 100 // in one request
+
+func oldRoles(e protocol.AuditEntry, p Present) (requests []Request) {
+	c, held := change(e, "roles"), textsOf(listOf(p.Fields["roles"]))
+	for _, role := range decodeList(c.After) {
+		if slices.Contains(held, role) {
+			requests = append(requests, Request{&protocol.RoleUnassign.Operation, map[string]any{"roleId": role}})
+		}
+	}
+	for _, role := range decodeList(c.Before) {
+		if !slices.Contains(held, role) {
+			requests = append(requests, Request{&protocol.RoleAssign.Operation, map[string]any{"roleId": role}})
+		}
+	}
+	return requests
+}
+
+func oldBot(e protocol.AuditEntry, p Present) []Request {
+	if p.Fields["member"] == true {
+		return nil
+	}
+	p.Fields = map[string]any{"roles": []any{p.MemberRole}}
+	add := Request{&protocol.BotAdd.Operation, map[string]any{"actions": decodeList(change(e, "permissions").Before)}}
+	return append([]Request{add}, oldRoles(e, p)...)
+}
+
+func unassignMany(e protocol.AuditEntry, _ Present) []Request {
+	users := decodeList(change(e, "userIds").After)
+	return []Request{{&protocol.RoleAssignMany.Operation, map[string]any{"userIds": users, "assigned": false}}}
+}
+
+// oldPermissions puts back the permissions of several roles.
+func oldPermissions(e protocol.AuditEntry, p Present) (requests []Request) {
+	byRole, _ := p.Fields["permissions"].(map[string]any)
+	for _, c := range e.Changes {
+		if c.Of == nil {
+			continue
+		}
+		role := c.Of.String()
+		c.Of = nil
+		ofRole := Present{Fields: map[string]any{"permissions": byRole[role]}}
+		for _, r := range oldValues(&protocol.RoleUpdate.Operation).Requests(protocol.AuditEntry{Changes: []protocol.AuditChange{c}}, ofRole) {
+			r.Fields["roleId"] = role
+			requests = append(requests, r)
+		}
+	}
+	return requests
+}
+
+// oldOverrides returns each member's override separately. That of a former member or deleted role is refused, which must not
+// keep the channel open.
+func oldOverrides(op *protocol.Operation) Inverse {
+	return Inverse{Requests: func(e protocol.AuditEntry, p Present) (requests []Request) {
+		var overrides []protocol.Override
+		changes := e.Changes
+		byTarget, _ := p.Fields["overrides"].(map[string]any)
+		for i, c := range changes {
+			if c.Of == nil || i > 0 && changes[i-1].Of != nil && *changes[i-1].Of == *c.Of { // allowed, then denied
+				continue
+			}
+			present, _ := byTarget[c.Of.String()].(map[string]any)
+			o := protocol.Override{Deny: textsOf(oldList(present["denied"], changeOf(changes, "denied", *c.Of)))}
+			o.Allow = slices.DeleteFunc(textsOf(oldList(present["allowed"], changeOf(changes, "allowed", *c.Of))),
+				func(action string) bool { return slices.Contains(o.Deny, action) })
+			switch {
+			case c.Of.IsZero():
+				o.TargetType = protocol.TargetEveryone
+			case slices.Contains(p.Roles, c.Of.String()):
+				o.TargetType, o.RoleID = protocol.TargetRole, new(protocol.RoleID(*c.Of))
+			default:
+				o.TargetType, o.UserID = protocol.TargetMember, new(protocol.UserID(*c.Of))
+			}
+			if o.UserID != nil && len(o.Allow)+len(o.Deny) > 0 {
+				requests = append(requests, Request{op, map[string]any{"overwrites": []protocol.Override{o}}})
+			} else {
+				overrides = append(overrides, o)
+			}
+		}
+		for part := range slices.Chunk(overrides, maxChangedOverrides) {
+			requests = append(requests, Request{op, map[string]any{"overwrites": part}})
+		}
+		return requests
+	}}
+}
+
+// HidesChannel reports whether an entry has made a channel or category private, denied everyone to read it, or taken messages
+// off its public pages. Undoing that would show what has been written since.
+func HidesChannel(e protocol.AuditEntry) bool {
+	denied := decodeList(change(e, "denied").After)
+	return decode(change(e, "private").After) == true || decode(change(e, "publishesEarlier").Before) == true ||
+		decode(change(e, "publishesBots").Before) == true && change(e, "published").Field == "" ||
+		slices.Contains(denied, protocol.ActionReadChannel.String()) || slices.Contains(denied, protocol.ActionReadMessage.String())
+}
+
+// Granted returns the roles or the private channel that an entry has given, and to whom.
+func Granted(e protocol.AuditEntry) (ids, users []string) {
+	users = decodeList(change(e, "userIds").After)
+	if e.UserID != nil {
+		users = append(users, e.UserID.String())
+	}
+	if e.Kind == protocol.ChannelMemberAdd.Name || isBulkAssignment(e) {
+		return []string{e.TargetID.String()}, users
+	}
+	return decodeList(change(e, "roles").After), users
+}
+
+func isBulkAssignment(e protocol.AuditEntry) bool { return decode(change(e, "assigned").After) == true }
