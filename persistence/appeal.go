@@ -41,11 +41,11 @@ var (
 		INSERT INTO report_complaint (id, report_id, reporter_id, category, comment, created_at) VALUES ($1, $1, $2, 'other', $3, $4)`)
 
 	// replyToComplaints sends the text $3 from the community $2 to those who have complained in the entries $1. Those who
-	// have appealed or inquired are told even without a text.
+	// have appealed or inquired are told even without a text, and the reply to a granted appeal says when the sanction was lifted.
 	replyToComplaints = query(`
-		INSERT INTO staff_message (user_id, community_id, kind, text, created_at)
+		INSERT INTO staff_message (user_id, community_id, kind, text, created_at, lifted_at)
 		SELECT DISTINCT c.reporter_id, $2::uuid, CASE WHEN r.kind IN ('appeal', 'inquiry') THEN r.kind ELSE 'report' END || 'Reply',
-			$3::text, $4::timestamptz
+			$3::text, $4::timestamptz, (SELECT lifted_at FROM staff_message WHERE id = ` + appealedID + `)
 		FROM report r JOIN report_complaint c ON c.report_id = r.id JOIN app_user u ON u.id = c.reporter_id AND NOT u.bot
 		WHERE r.id = ANY ($1) AND ($3 <> '' OR r.kind IN ('appeal', 'inquiry'))`)
 )

@@ -9,14 +9,17 @@ import (
 )
 
 var (
+	// selectAppealedSanction finds the acts by their time. Those that have changed a ban belong to it.
 	selectAppealedSanction = query(`
 		SELECT s.id, s.kind, s.user_id, s.lifted_at IS NULL AND coalesce(s.ends_at > now(), true), coalesce(s.act_ids, ARRAY (
-			SELECT e.id FROM audit_entry e WHERE e.community_id = $2 AND ` + isAtTimeOf("e.created_at") + `
+			SELECT e.id FROM audit_entry e WHERE e.community_id = $2 AND e.created_at > s.created_at - interval '1 minute'
+				AND e.created_at < CASE s.kind WHEN 'ban' THEN coalesce(s.lifted_at, s.ends_at, 'infinity')
+					ELSE s.created_at + interval '1 minute' END
 				AND (e.kind = 'moderation.' || replace(s.kind, 'warning', 'warn') AND e.user_id = s.user_id
 					OR e.kind IN ('raid.' || s.kind, CASE s.kind WHEN 'kick' THEN 'member.remove' END)
 						AND e.id IN (SELECT i.act_id FROM trash_row t JOIN trash_item i ON i.id = t.item_id
 							WHERE t.user_id = s.user_id AND t.source = 'member'))
-			ORDER BY abs(extract(epoch FROM s.created_at - e.created_at)) LIMIT 1))
+			ORDER BY abs(extract(epoch FROM s.created_at - e.created_at)) LIMIT CASE s.kind WHEN 'ban' THEN 100 ELSE 1 END))
 		FROM report r JOIN staff_message s ON s.id = ` + appealedID + `
 		WHERE r.id = $3 AND r.community_id = $2 AND r.status = 'open' AND ` + seesInCommunity("$1"))
 
@@ -31,7 +34,8 @@ var (
 		part AS (SELECT count(*) FROM moved WHERE source = 'member')`)
 	splitMessages = splitItem(`
 		own AS (SELECT DISTINCT message_id FROM ` + messagesOfUserInItem + ` AS own),
-		parts AS (UPDATE trash_message SET item_id = $3 WHERE item_id = $1 AND message_id IN (TABLE own) RETURNING message_id, part, file_ids),
+		parts AS (UPDATE trash_message SET item_id = $3 WHERE item_id = $1 AND message_id IN (TABLE own)
+			RETURNING message_id, part, file_ids),
 		copies AS (UPDATE trash_row SET item_id = $3 WHERE item_id = $1 AND message_id IN (TABLE own)),
 		shown AS (TABLE own UNION SELECT r.id FROM parts p JOIN message r ON r.parent_message_id = p.message_id
 			WHERE p.part = 'message' AND r.deleted_at IS NULL),
@@ -55,7 +59,8 @@ var errStillRemoving = protocol.Conflict(protocol.ReasonConflict, "Messages are 
 func splitItem(ctes string) string {
 	return query(`
 		WITH ` + ctes + `, rest AS (UPDATE trash_item i SET count = greatest(i.count - part.count, 0) FROM part WHERE id = $1)
-		INSERT INTO trash_item (id, act_id, kind, community_id, channel_id, user_id, count, deleter_id, deleted_at, kept_until, by_server_staff)
+		INSERT INTO trash_item
+			(id, act_id, kind, community_id, channel_id, user_id, count, deleter_id, deleted_at, kept_until, by_server_staff)
 		SELECT $3, i.act_id, kind, community_id, channel_id, $2, part.count, deleter_id, deleted_at, kept_until, by_server_staff
 		FROM trash_item i, part WHERE id = $1 AND part.count > 0`)
 }

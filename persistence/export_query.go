@@ -64,7 +64,8 @@ var (
 			'wrongCodes', failures, 'lastWrongCodeAt', ` + iso("failed_at") + `)
 		FROM two_factor WHERE user_id = $1`)
 	exportPasskeys = query(`
-		SELECT json_build_object('name', name, 'domain', domain, 'createdAt', ` + iso("created_at") + `, 'lastUsedAt', ` + iso("last_used_at") + `)
+		SELECT json_build_object('name', name, 'domain', domain, 'createdAt', ` + iso("created_at") + `,
+			'lastUsedAt', ` + iso("last_used_at") + `)
 		FROM passkey WHERE user_id = $1 ORDER BY created_at, id`)
 	exportNetworks = query(`
 		SELECT json_build_object('network', network, 'usedAt', ` + iso("used_at") + `)
@@ -73,7 +74,8 @@ var (
 	exportFiles = query(withReadable + `
 		SELECT json_build_object('id', f.id, 'filename', f.filename, 'mimeType', f.mime_type, 'size', f.size, 'checksum', f.checksum,
 			'resourceType', f.resource_type, 'uploadedAt', ` + iso("f.uploaded_at") + `, 'path', ` + exportPath + `, 'memo', f.memo,
-			'description', f.description, 'messageId', shown.id, 'channelId', shown.channel_id, 'directMessageGroupId', shown.direct_message_group_id,
+			'description', f.description, 'messageId', shown.id, 'channelId', shown.channel_id,
+			'directMessageGroupId', shown.direct_message_group_id,
 			` + channelNames + `)` + exportedFiles)
 	exportClips = query(withReadable + `
 		SELECT json_build_object('id', r.id, 'fileId', r.file_id, 'channelId', r.channel_id,
@@ -154,7 +156,8 @@ var (
 		FROM event_interest i JOIN scheduled_event e ON e.id = i.event_id WHERE i.user_id = $1 ORDER BY i.created_at, e.id`)
 	exportBots = query(`
 		SELECT json_build_object('id', u.id, 'username', u.username, 'name', u.display_name, 'description', u.bio,
-			'avatarUrl', u.avatar_file_id, 'isPublic', b.is_public, 'createdAt', ` + iso("u.created_at") + `, 'tokenUsedAt', ` + iso("b.token_used_at") + `,
+			'avatarUrl', u.avatar_file_id, 'isPublic', b.is_public, 'createdAt', ` + iso("u.created_at") + `,
+			'tokenUsedAt', ` + iso("b.token_used_at") + `,
 			'refusedRequests', ARRAY(SELECT json_build_object('request', request, 'reason', reason, 'at', ` + iso("refused_at") + `)
 				FROM bot_refusal WHERE bot_id = u.id ORDER BY refused_at))
 		FROM bot b JOIN app_user u ON u.id = b.user_id WHERE b.owner_id = $1 ORDER BY u.created_at, u.id`)

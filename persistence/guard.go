@@ -51,7 +51,8 @@ func auditRules(ctx context.Context, tx pgx.Tx, community protocol.CommunityID, 
 		if err := tx.QueryRow(ctx, selectHasRule, rule.ID).Scan(&exists); err != nil {
 			return err
 		}
-		r := &protocol.AuditRecord{Kind: protocol.AutoModCreate.Name, Subject: protocol.AuditAutoModRule, Community: community, Target: rule.ID}
+		r := &protocol.AuditRecord{Kind: protocol.AutoModCreate.Name, Subject: protocol.AuditAutoModRule, Community: community}
+		r.Target = rule.ID
 		if exists {
 			r.Kind = protocol.AutoModUpdate.Name
 		}

@@ -47,11 +47,18 @@ func reviewedCommunities(user string) string {
 			AND joined.community_id IN (` + permittedCommunities(user, protocol.ActionReviewReports) + `)`
 }
 
-// isInvolved is the condition that the appeal or inquiry r is about a user: it has their username, or they have sanctioned its
+// spacedWords returns an SQL expression: a text in lower case, with one space before and after each word.
+func spacedWords(text string) string {
+	return `regexp_replace(' ' || lower(` + text + `) || ' ', '\W+', ' ', 'g')`
+}
+
+// isInvolved is the condition that the appeal or inquiry r is about a user: it has one of their names, or they have sanctioned its
 // writer, since the appealed sanction or else in the last 30 days.
 func isInvolved(user string) string {
-	return `(` + RowExists(`FROM report_complaint c, app_user u WHERE c.report_id = r.id AND u.id = `+user+`
-			AND lower(u.username) = ANY (ARRAY (SELECT rtrim(word, '.') FROM regexp_split_to_table(lower(c.comment), '[^\w.-]+') AS word))`) + `
+	return `(` + RowExists(`FROM report_complaint c, app_user u,
+			unnest(ARRAY[u.username, u.display_name, `+nicknameOf("u.id", "r.community_id")+`]) AS known (name)
+			WHERE c.report_id = r.id AND u.id = `+user+` AND known.name ~ '\w'
+				AND strpos(`+spacedWords("c.comment")+`, `+spacedWords("known.name")+`) > 0`) + `
 		OR ` + RowExists(`FROM (SELECT) AS one LEFT JOIN staff_message s ON s.id = `+appealedID+`,
 			coalesce(s.created_at - interval '1 minute', r.created_at - interval '30 days') AS since
 			WHERE EXISTS (SELECT FROM moderation_log l WHERE l.target_user_id = r.user_id AND l.moderator_id = `+user+`
@@ -66,7 +73,8 @@ func isInvolved(user string) string {
 func isLeftToOthers(reviewers string) string {
 	return `CASE WHEN r.kind IN ('appeal', 'inquiry') AND r.status = 'open' AND NOT ` + isOwner("$1") + `
 			AND NOT EXISTS (SELECT FROM staff_message s WHERE s.id = ` + appealedID + ` AND s.lifted_at IS NOT NULL)
-		THEN ` + isInvolved("$1") + ` AND EXISTS (SELECT FROM (` + reviewers + `) AS other WHERE other.id <> $1 AND (` + isOwner("other.id") + `
+		THEN ` + isInvolved("$1") + ` AND EXISTS (SELECT FROM (` + reviewers + `) AS other
+			WHERE other.id <> $1 AND (` + isOwner("other.id") + `
 			OR other.id = (SELECT owner_id FROM community WHERE id = r.community_id) OR NOT ` + isInvolved("other.id") + `))
 		ELSE false END`
 }

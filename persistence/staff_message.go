@@ -16,12 +16,12 @@ import (
 const isCurrentBanMessage = `(s.kind = 'ban' AND s.lifted_at IS NULL AND coalesce(s.ends_at > now(), true))`
 
 // offersRejoining is an SQL condition on the staff message s: its lifted kick or ban is what has ended the user's last membership.
-// The minute allows for the clocks of two machines.
+// A declined application ends the offer. The minute allows for the clocks of two machines.
 const offersRejoining = `(s.kind IN ('kick', 'ban') AND s.lifted_at IS NOT NULL
 	AND EXISTS (SELECT FROM member_join j WHERE j.community_id = s.community_id AND j.user_id = s.user_id
 		AND j.joined_at <= s.created_at AND j.left_at > s.created_at - interval '1 minute')
 	AND NOT EXISTS (SELECT FROM staff_message o WHERE o.user_id = s.user_id AND o.community_id = s.community_id
-		AND o.kind IN ('kick', 'ban') AND o.lifted_at IS NULL AND coalesce(o.ends_at > now(), true)
+		AND o.kind IN ('kick', 'ban', 'declined') AND o.lifted_at IS NULL AND coalesce(o.ends_at > now(), true)
 		AND o.created_at > s.created_at - interval '1 minute' AND o.created_at >= (
 			SELECT joined_at FROM member_join j WHERE j.community_id = s.community_id AND j.user_id = s.user_id)))`
 

@@ -14,7 +14,8 @@ var errByServerStaff = protocol.Forbidden(protocol.ReasonRemovedByServerStaff,
 
 var (
 	markRestoring = query(`UPDATE trash_item SET restoring = true WHERE id = $1 AND kept_until IS NOT NULL
-		RETURNING by_server_staff, user_id IS NOT DISTINCT FROM $2 OR ` + RowExists(`FROM `+messagesOfUserInItem+` AS own`))
+		RETURNING by_server_staff, ` + isOwner("deleter_id") + `,
+			user_id IS NOT DISTINCT FROM $2 OR ` + RowExists(`FROM `+messagesOfUserInItem+` AS own`))
 
 	// stopRemoving ends the job of the act $1, in all channels.
 	stopRemoving = query(`WITH threads AS (DELETE FROM cleared_thread WHERE ` + clearedThreadAct + ` = $1) ` + deleteCleanup)
@@ -127,22 +128,23 @@ var errOwnMessages = protocol.Forbidden(protocol.ReasonOwnMessages, "Someone els
 
 // Restorer is who asks for removed messages to come back.
 type Restorer struct {
-	User          protocol.UserID
-	IsServerStaff bool
-	MayRestoreOwn bool
+	User            protocol.UserID
+	IsServerStaff   bool
+	MayRestoreOwn   bool
+	OutranksRemover bool // as a member, so it says nothing about a server owner who is none
 }
 
 // BeginRestoringMessages leaves an item of a channel to RestoreMessages, and stops the job that may still be adding to it.
 func (db *DB) BeginRestoringMessages(ctx context.Context, lease Lease, item TrashItemRow, by Restorer) error {
 	return db.fencedTx(ctx, lease, "begin to restore messages", func(tx pgx.Tx) error {
-		var byServerStaff, hasOwn bool
-		if err := tx.QueryRow(ctx, markRestoring, item.ID, by.User).Scan(&byServerStaff, &hasOwn); err != nil {
+		var byServerStaff, byServerOwner, hasOwn bool
+		if err := tx.QueryRow(ctx, markRestoring, item.ID, by.User).Scan(&byServerStaff, &byServerOwner, &hasOwn); err != nil {
 			return replaceNoRows(err, protocol.ErrNotInTrash)
 		}
 		if byServerStaff && !by.IsServerStaff {
 			return errByServerStaff
 		}
-		if hasOwn && !by.MayRestoreOwn {
+		if hasOwn && !by.MayRestoreOwn && (byServerOwner || !by.OutranksRemover) {
 			return errOwnMessages
 		}
 		_, err := tx.Exec(ctx, stopRemoving, item.Act)

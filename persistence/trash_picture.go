@@ -13,7 +13,8 @@ import (
 var (
 	trashPicture = query(`
 		WITH replaced AS (
-			UPDATE file f SET deleted_at = $4, trash_id = gen_random_uuid() WHERE f.id = $1 AND f.deleted_at IS NULL AND NOT ` + isSharedFile + `
+			UPDATE file f SET deleted_at = $4, trash_id = gen_random_uuid()
+				WHERE f.id = $1 AND f.deleted_at IS NULL AND NOT ` + isSharedFile + `
 			RETURNING trash_id)
 		INSERT INTO trash_item (id, act_id, kind, community_id, target_id, deleted_at, kept_until)
 		SELECT trash_id, trash_id, 'PICTURE', $2, $3, $4, $4 + ` + trashPeriod + ` FROM replaced`)

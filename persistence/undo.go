@@ -86,7 +86,8 @@ var (
 	// selectWebhookPosts lists what a webhook has posted after the entry $1, until someone else has reset its URL.
 	selectWebhookPosts = query(`
 		WITH e AS (SELECT * FROM audit_entry WHERE id = $1), later AS (
-			SELECT o.* FROM e JOIN audit_entry o ON o.target_id = e.target_id AND o.target_name IS NOT NULL AND o.created_at >= e.created_at)
+			SELECT o.* FROM e JOIN audit_entry o
+				ON o.target_id = e.target_id AND o.target_name IS NOT NULL AND o.created_at >= e.created_at)
 		SELECT m.id, m.channel_id, NULL::uuid FROM e, (
 			SELECT channel_id FROM later UNION SELECT w.channel_id FROM e JOIN webhook w ON w.id = e.target_id) AS c
 		CROSS JOIN LATERAL (SELECT * FROM message m WHERE m.channel_id = c.channel_id AND m.seq > coalesce((

@@ -34,7 +34,8 @@ func TestEveryReferenceToUsersIsDeclared(t *testing.T) {
 // their names, or else whatever suits their type.
 const insertAnyRow = `
 	SELECT format('INSERT INTO %I (%s) SELECT %s FROM jsonb_populate_record(NULL::%1$I, $2) AS given WHERE $1::uuid IS NOT NULL',
-		$1::text, string_agg(quote_ident(attname), ', '), string_agg(CASE WHEN attname = $2 THEN '$1' ELSE format('coalesce(given.%I, %s)', attname,
+		$1::text, string_agg(quote_ident(attname), ', '),
+		string_agg(CASE WHEN attname = $2 THEN '$1' ELSE format('coalesce(given.%I, %s)', attname,
 			CASE WHEN NOT attnotnull THEN 'NULL' WHEN typname = 'uuid' THEN 'gen_random_uuid()' WHEN typname = 'timestamptz' THEN 'now()'
 				WHEN typcategory = 'A' OR typname LIKE 'json%' THEN '''{}''' WHEN typname = 'text' THEN 'gen_random_uuid()::text'
 				WHEN typname = 'bytea' THEN 'uuid_send(gen_random_uuid())' ELSE '''0''' END) END, ', '))

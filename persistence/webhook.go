@@ -40,7 +40,8 @@ var (
 		UPDATE webhook SET token_hash = $3, token_salt = $4, created_by = $5, mentions_everyone = mentions_everyone AND $6
 		WHERE id = $1 AND channel_id = $2`)
 	lockIsBotsOwnWebhook = query(`
-		SELECT EXISTS (SELECT FROM bot WHERE user_id = $3 AND user_id = w.created_by) FROM webhook w WHERE id = $1 AND channel_id = $2 FOR UPDATE`)
+		SELECT EXISTS (SELECT FROM bot WHERE user_id = $3 AND user_id = w.created_by)
+		FROM webhook w WHERE id = $1 AND channel_id = $2 FOR UPDATE`)
 )
 
 var (

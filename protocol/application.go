@@ -202,3 +202,6 @@ var openToApplicants = func() map[string]bool {
 func (c Caller) MustAwaitApproval(operation string) bool {
 	return c.Applicant && !openToApplicants[operation]
 }
+
+// NeededRevision implements RevisionDependent.
+func (r ApproveApplications) NeededRevision() Revision { return revisionIf(r.AfterAll, 9) }

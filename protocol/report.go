@@ -119,8 +119,9 @@ type RaidAlert struct {
 
 // RemovalAlert says that the accused has removed unusually much.
 type RemovalAlert struct {
-	Since  Instant        `json:"since"`  // the first removal
-	Counts map[string]int `json:"counts"` // of messages, members, timeouts, warnings, roles, channels, expressions, accounts and communities
+	Since Instant `json:"since"` // the first removal
+	// Counts has messages, members, timeouts, warnings, roles, channels, expressions, accounts and communities.
+	Counts map[string]int `json:"counts"`
 }
 
 // ReportPage has entries of a queue, the newest first.

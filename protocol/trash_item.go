@@ -107,3 +107,6 @@ var (
 		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Reauth: true, Audit: Logged(),
 	})
 )
+
+// NeededRevision implements RevisionDependent.
+func (r RestoreTrashItem) NeededRevision() Revision { return revisionIf(r.KeepLink, 9) }

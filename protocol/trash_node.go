@@ -9,6 +9,7 @@ type TrashGrant struct {
 	Audit      *AuditGrant               `json:"a"`
 	Protected  []string                  `json:"p"` // for undoing: the roles and channels that the caller can't take from anyone
 	IsOwner    bool                      `json:"o"`
+	MayTimeOut bool                      `json:"t"`
 }
 
 // IsEmpty reports whether the caller may see no items.

@@ -55,7 +55,7 @@ type UndoPreview struct {
 	Groups   []UndoGroup `json:"groups"`
 	Messages int         `json:"messages"` // removed ones that would come back; the rest of a deleted channel doesn't count
 
-	Posts     int        `json:"posts,omitempty"`     // messages of their webhooks that would be removed; counted up to 1,000 each
+	Posts     int        `json:"posts,omitempty"`     // messages of their webhooks that would be removed; there may be more
 	Links     []UndoLink `json:"links,omitempty"`     // only for owners
 	Appointed []UserID   `json:"appointed,omitempty"` // who got a role from them and has acted since; undo that separately
 }
@@ -98,3 +98,6 @@ var ReportGrant = DefineGranted[GrantAppeal, TrashGrant, GrantedAppeal](Operatio
 	Name: "report.grant", Method: "POST", Path: "/api/reports/community/{communityId}/{reportId}/grant", Status: 200,
 	Home: KindCommunity, Key: "communityId", Permission: ActionReviewReports, PeopleOnly: true, Audit: NotLogged, Revision: 9,
 })
+
+// NeededRevision implements RevisionDependent.
+func (r UndoActions) NeededRevision() Revision { return revisionIf(len(r.LinkIDs) > 0, 9) }

@@ -34,7 +34,8 @@ func (s *State) configureApproval(t turn.Turn, req protocol.SetApprovalSettings)
 func (s *State) approveApplications(t turn.Turn, req protocol.ApproveApplications) (turn.Outcome, error) {
 	member := s.newMember(t, protocol.AnyID{}, protocol.UserID{})
 	member.AddedBy = protocol.UserID{} // they have asked to join
-	d := persistence.ApplicationDecision{Reports: req.ReportIDs, Reason: req.Reason, Member: &member, Force: req.Force, AfterAll: req.AfterAll}
+	d := persistence.ApplicationDecision{Reports: req.ReportIDs, Reason: req.Reason, Member: &member, Force: req.Force}
+	d.AfterAll = req.AfterAll
 	return s.decideApplications(t, d)
 }
 

@@ -73,6 +73,7 @@ func grantUndo[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	grant := s.trashGrant(t)
 	grant.Audit, grant.IsOwner = s.auditGrant(t), s.actsAsOwner(t.Caller)
 	actions := s.callerActions(t.Caller)
+	grant.MayTimeOut = actions.Has(protocol.ActionTimeoutUser)
 	for _, role := range s.roles {
 		if !actions.Has(protocol.RoleUnassign.Permission) || s.checkAssignment(t, role, t.Caller.UserID) != nil {
 			grant.Protected = append(grant.Protected, role.ID.String())

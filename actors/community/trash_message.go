@@ -18,7 +18,7 @@ func (s *State) restoreMessages(t turn.Turn, item persistence.TrashItemRow) (tur
 	isServerStaff := t.Caller.Owner || t.Caller.Actions.Has(protocol.ReportDeleteMessage.Permission)
 	restorer := persistence.Restorer{
 		User: t.Caller.UserID, IsServerStaff: isServerStaff,
-		MayRestoreOwn: item.By == t.Caller.UserID || s.actsAsOwner(t.Caller) || s.outranks(t.Caller, item.By),
+		MayRestoreOwn: item.By == t.Caller.UserID || s.actsAsOwner(t.Caller), OutranksRemover: s.outranks(t.Caller, item.By),
 	}
 	return turn.AwaitReply(func(ctx context.Context) (protocol.RestoredTrashItem, error) {
 		return protocol.RestoredTrashItem{Restoring: true}, s.db.BeginRestoringMessages(ctx, t.Lease, item, restorer)

@@ -117,6 +117,8 @@ func (s *State) restoreLink(t turn.Turn, item persistence.TrashItemRow, keepsLin
 	secret := rules.NewInviteCode()
 	if item.Kind == protocol.TrashedWebhook {
 		secret = rand.Text()
+	} else if err := s.checkMayRestore(t, protocol.ActionCreateInvite); err != nil {
+		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.RestoreLink(ctx, t.Lease, item, secret, keepsLink)

@@ -8,19 +8,34 @@ import (
 
 func init() { afterActor(protocol.ReportGrant, (*Service).grantAppeal) }
 
-// grantAppeal leaves the checks of permissions to the operations that it calls. After an error, the appeal is still open.
+// mayLift also covers a sanction that has expired, for which no operation runs.
+func mayLift(g *protocol.TrashGrant, kind string) bool {
+	switch kind {
+	case protocol.StaffBan:
+		return g.Includes(protocol.TrashedBan, protocol.ChannelID{})
+	case protocol.StaffKick:
+		return g.Includes(protocol.TrashedKick, protocol.ChannelID{})
+	}
+	return kind == protocol.StaffRemoval || g.MayTimeOut
+}
+
+// grantAppeal leaves further checks to the operations that it calls. After an error, the appeal is still open.
 func (s *Service) grantAppeal(c command[protocol.GrantAppeal], g *protocol.TrashGrant) (granted protocol.GrantedAppeal, err error) {
 	queue := persistence.ReportQueue{Viewer: c.Caller.UserID, Community: c.Req.CommunityID}
 	sanction, err := s.cfg.DB.AppealedSanction(c, queue, c.Req.ReportID)
 	if err != nil {
 		return granted, err
 	}
+	if !mayLift(g, sanction.Kind) {
+		return granted, protocol.ErrForbidden
+	}
 	items, err := s.cfg.DB.ItemsOfSanction(c, sanction)
 	if err != nil {
 		return granted, err
 	}
 	do := func(op *protocol.Operation, fields map[string]any) error {
-		_, err := s.doRequest(c, c.Caller, undo.Request{Op: op, Fields: fields}, queue.Community, protocol.AuditEntry{UserID: &sanction.User})
+		_, err := s.doRequest(c, c.Caller, undo.Request{Op: op, Fields: fields}, queue.Community,
+			protocol.AuditEntry{UserID: &sanction.User})
 		return err
 	}
 	restore := func(hasMembers bool) error {
@@ -50,8 +65,6 @@ func (s *Service) grantAppeal(c command[protocol.GrantAppeal], g *protocol.Trash
 		err = do(&protocol.ModerationRemoveTimeout.Operation, nil)
 	case sanction.Kind == protocol.StaffWarning && len(sanction.Acts) > 0:
 		err = do(&protocol.ModerationWithdrawWarning.Operation, map[string]any{"warningId": sanction.Acts[0]})
-	case sanction.Kind == protocol.StaffKick && !g.Includes(protocol.TrashedKick, protocol.ChannelID{}):
-		err = protocol.ErrForbidden
 	case sanction.Kind == protocol.StaffRemoval && len(items) == 0:
 		err = protocol.ErrNotInTrash
 	}

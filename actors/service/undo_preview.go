@@ -3,6 +3,7 @@ package service
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules/undo"
 	"github.com/rookery-chat/rookery/persistence"
@@ -14,7 +15,7 @@ func (s *Service) previewUndo(c command[protocol.PreviewUndo], g *protocol.Trash
 	if err != nil {
 		return preview, err
 	}
-	appointed := map[string]bool{}
+	appointed, began := map[string]bool{}, time.Now()
 	for range maxPreviewPages {
 		actions, err := s.cfg.DB.LoggedActions(c, u.query, u.since)
 		if err != nil {
@@ -23,7 +24,7 @@ func (s *Service) previewUndo(c command[protocol.PreviewUndo], g *protocol.Trash
 		for i := range actions {
 			a := &actions[i]
 			u.preview(a, &preview)
-			if !a.IsUndone {
+			if !a.IsUndone && time.Since(began) < undoStepTime {
 				posts, err := u.postsOf(c, a)
 				if err != nil {
 					return preview, err

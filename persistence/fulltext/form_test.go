@@ -36,13 +36,17 @@ func TestFormsFindEachOther(t *testing.T) {
 			"use uses used", "ask asks asked", "12345 ١٢٣٤٥ ۱۲۳۴۵ １２３４５", "дом дома домом",
 		},
 		"tô vendo as": {"configuração configurações", "imagem imagens"},
-		"und":         {"Haus Häuser Häusern", "spielen spiele Spiel", "Einstellung Einstellungen", "schnell schnellen schnelles", "Tag Tage Tagen"},
+		"und": {
+			"Haus Häuser Häusern", "spielen spiele Spiel", "Einstellung Einstellungen", "schnell schnellen schnelles", "Tag Tage Tagen",
+		},
 		"les": {
 			"journal journaux", "installer installé installées installez", "premier première", "heureux heureuse",
 			"jeu jeux", "ami amis l'ami d’amis", "eau l'eau", "installation l'installation",
 		},
 		"uma": {"botão botões", "opção opções", "canal canais", "jogador jogadores", "falar falando falamos"},
-		"los": {"canción canciones", "configuración configuraciones", "hablar hablamos hablando", "bonito bonitas", "mes meses", "día días"},
+		"los": {
+			"canción canciones", "configuración configuraciones", "hablar hablamos hablando", "bonito bonitas", "mes meses", "día días",
+		},
 	} {
 		for _, row := range rows {
 			for query := range strings.FieldsSeq(row) {

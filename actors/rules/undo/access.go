@@ -47,7 +47,8 @@ func oldPermissions(e protocol.AuditEntry, p Present) (requests []Request) {
 		role := c.Of.String()
 		c.Of = nil
 		ofRole := Present{Fields: map[string]any{"permissions": byRole[role]}}
-		for _, r := range oldValues(&protocol.RoleUpdate.Operation).Requests(protocol.AuditEntry{Changes: []protocol.AuditChange{c}}, ofRole) {
+		e.Changes = []protocol.AuditChange{c}
+		for _, r := range oldValues(&protocol.RoleUpdate.Operation).Requests(e, ofRole) {
 			r.Fields["roleId"] = role
 			requests = append(requests, r)
 		}

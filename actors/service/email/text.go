@@ -36,7 +36,9 @@ func wordingOf(e *persistence.Email, language *locales.Language, server string) 
 		}
 	case persistence.EmailApproved:
 		_, community, _ := strings.Cut(detail, " ")
-		return &wording{words.ApprovedSubject(), words.ApprovedBody(community, server), words.CommunityDeletedButton(), words.ApprovedAdvice(user)}
+		return &wording{
+			words.ApprovedSubject(), words.ApprovedBody(community, server), words.CommunityDeletedButton(), words.ApprovedAdvice(user),
+		}
 	case persistence.EmailOwnerLost:
 		return &wording{
 			words.OwnerLostSubject(), words.OwnerLostBody(detail, server),

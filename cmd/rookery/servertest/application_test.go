@@ -172,7 +172,8 @@ func TestApplicantReachesNoOne(t *testing.T) {
 	ada := s.register(unique("ada"), s.invite(100))
 	socket := dialNative(t, s.lastNode(), ada.token)
 	socket.awaitEvent("ready")
-	mayBeOpen := regexp.MustCompile(`^(application|session|account|sso)\.|^(invite.accept|placeholder.claim|language.set|push.(un)?subscribe)$`)
+	mayBeOpen := regexp.MustCompile(
+		`^(application|session|account|sso)\.|^(invite.accept|placeholder.claim|language.set|push.(un)?subscribe)$`)
 	parameter := regexp.MustCompile(`\{\w+\}`)
 	for i, op := range protocol.Operations() {
 		if op.Public || op.Debug {

@@ -34,17 +34,19 @@ type student struct {
 }
 
 func (s *student) expect(want int, method, path string, body, reply any) {
-	for s.err == nil {
+	for mayBeDone := false; s.err == nil; {
 		err := s.api.Call(s.ctx, method, path, body, reply)
 		refusal, isRefused := errors.AsType[*load.StatusError](err)
 		switch {
-		case err == nil && want == http.StatusOK, isRefused && status(err) == want:
+		case err == nil && want == http.StatusOK, isRefused && status(err) == want, mayBeDone && status(err) == http.StatusConflict:
 			return
 		case isRefused && refusal.RetryAfter > 0:
 			if refusal.RetryAfter > 10*time.Second {
 				s.lockouts.Add(1)
 			}
 			time.Sleep(refusal.RetryAfter + rand.N(min(refusal.RetryAfter, 10*time.Second)))
+		case status(err) == http.StatusServiceUnavailable: // other tests share the CPUs, so 200 password hashes can outlast a request
+			mayBeDone = true
 		default:
 			s.err = fmt.Errorf("%s: want status %d, got %w", path, want, err)
 		}

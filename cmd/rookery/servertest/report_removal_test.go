@@ -40,6 +40,13 @@ func TestOwnerIsAlertedToRemovals(t *testing.T) {
 	}
 	s.logRemovals(protocol.TrashedMessages, 1)
 	s.mustSee(s.founder, 0)
+
+	s.stage.exec(t, `INSERT INTO audit_entry (id, community_id, kind, source, actor_id) SELECT gen_random_uuid(), $1, kind, 'USER', $2
+		FROM unnest('{moderation.timeout,moderation.warn}'::text[]) AS kind, generate_series(1, 10)`, s.id("community"), s.witness.id)
+	runJob(t, s.stage.db, "report.removals")
+	if counts := s.mustSee(s.founder, 1)[0].Removals.Counts; counts["timeouts"] != 10 || counts["warnings"] != 10 {
+		t.Errorf("the alert counts %v", counts)
+	}
 }
 
 func TestServerOwnersAreAlertedToRemovals(t *testing.T) {

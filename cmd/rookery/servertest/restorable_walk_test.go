@@ -51,7 +51,8 @@ var destructiveRequests = map[string]string{
 	"webhook.update": `{"channelId":"$general","webhookId":"$webhook","name":"CD","mentionsEveryone":true,"newChannelId":"$second"}`,
 	"scheduledEvent.update": `{"communityId":"$community","eventId":"$event","name":"Quiz","description":"Off","status":"canceled",
 		"schedule":{"timeZone":"Asia/Tokyo","start":"2091-01-01T10:00","end":"2091-01-01T11:00"}}`,
-	"automod.update": `{"communityId":"$community","ruleId":"$autoModRule","rule":{"name":"Off","kind":"MENTIONS","limit":50,"alert":true}}`,
+	"automod.update": `{"communityId":"$community","ruleId":"$autoModRule",
+		"rule":{"name":"Off","kind":"MENTIONS","limit":50,"alert":true}}`,
 }
 
 var ofEvents = []string{"scheduled_event.sequence", "scheduled_event.updated_at", "scheduled_event.rescheduled_at", "event_reminder"}
@@ -142,9 +143,11 @@ func checkUndoKeeps(it *interactionTest, r row) {
 	case "community.setOwner":
 		session := newID()
 		it.tokens[actor] = it.stage.token(it.t, it.id(actor), session)
-		it.stage.exec(it.t, `INSERT INTO reauthentication (user_id, session_id, expires_at) VALUES ($1, $2, 'infinity')`, it.id(actor), session)
+		it.stage.exec(it.t, `INSERT INTO reauthentication (user_id, session_id, expires_at) VALUES ($1, $2, 'infinity')`,
+			it.id(actor), session)
 	case "joining.approve":
-		it.stage.exec(it.t, `UPDATE membership SET pending = true WHERE community_id = $1 AND user_id = $2`, it.id("community"), it.id("target"))
+		it.stage.exec(it.t, `UPDATE membership SET pending = true WHERE community_id = $1 AND user_id = $2`,
+			it.id("community"), it.id("target"))
 	case "thread.removeFollower":
 		it.must("target", "thread.subscribe", `{"parentMessageId":"$post"}`)
 	}

@@ -152,9 +152,9 @@ func TestAppealAndReplies(t *testing.T) {
 		t.Errorf("the appeal is %+v", r)
 	}
 	s.replyTo(r, "Welcome back")
-	s.accused.expectStaffMessages("appealReply: Welcome back", "ban: Spam (lifted)")
+	s.accused.expectStaffMessages("appealReply: Welcome back (lifted)", "ban: Spam (lifted)")
 	s.sanction("POST", "ban", s.accused, map[string]any{"reason": "More spam"})
-	s.accused.expectStaffMessages("ban: More spam", "appealReply: Welcome back", "ban: Spam (lifted)")
+	s.accused.expectStaffMessages("ban: More spam", "appealReply: Welcome back (lifted)", "ban: Spam (lifted)")
 }
 
 func TestAppealHidesReasonOfSeveralChannels(t *testing.T) {

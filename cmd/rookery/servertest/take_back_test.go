@@ -53,9 +53,12 @@ func checkRejoins(it *interactionTest) {
 
 func checkGrantsAppeal(it *interactionTest) {
 	it.must("founder", "nickname.set", ofTarget+`,"nickname":"Jay"}`)
+	it.must("me", "moderation.ban", ofTarget+`,"expiresAt":"2090-01-01T00:00:00Z"}`)
 	it.must("me", "moderation.ban", ofTarget+`,"deleteMessageSeconds":604800}`)
 	await(it.t, "the cleanup", func() bool { return !it.isShown("message") })
 	it.appeal("ban")
+	it.must("founder", "role.assign", `{"communityId":"$community","userId":"$witness","roleId":"$moderatorRole"}`) // can't unban
+	it.mustFail("witness", "report.grant", ofAppeal, protocol.ErrForbidden.Reason)
 	it.expect(it.must("founder", "report.grant", ofAppeal), "isPartial", "false")
 	it.awaitRestores()
 	it.expect(it.noticeOf("appealReply"), "kind", "appealReply")
@@ -97,7 +100,8 @@ func checkWithdrawsWarning(it *interactionTest) {
 	it.must("me", "moderation.warn", ofTarget+`,"reason":"Be kind"}`)
 	it.appeal("warning")
 	it.must("me", "report.grant", ofAppeal)
-	if !it.noticeOf("warning").Get("liftedAt").Exists() || strings.Contains(it.must("me", "moderation.member", ofTarget+`}`).Raw, "Be kind") {
+	record := it.must("me", "moderation.member", ofTarget+`}`).Raw
+	if it.noticeOf("warning").Get("liftedAt").Str == "" || strings.Contains(record, "Be kind") {
 		it.t.Error("the warning has stayed")
 	}
 }
@@ -126,6 +130,8 @@ func checkRestoresNoOwnMessages(it *interactionTest) {
 		`{"channelId":"$general","spans":[{"type":"PLAINTEXT","text":"rude"}],"attachments":[]}`).Get("id").Str
 	it.must("founder", "message.removeMany", `{"channelId":"$general","messageIds":["$own","$message"]}`)
 	it.vars["item"] = it.must("me", "trash.list", inCommunity).Get("items.0.id").Str
+	it.mustFail("me", "trash.restore", `{"communityId":"$community","itemId":"$item"}`, protocol.ReasonOwnMessages)
+	it.stage.exec(it.t, `UPDATE trash_item SET deleter_id = $2 WHERE id = $1`, it.id("item"), it.id("owner")) // who is no member
 	it.mustFail("me", "trash.restore", `{"communityId":"$community","itemId":"$item"}`, protocol.ReasonOwnMessages)
 	it.must("founder", "trash.restore", `{"communityId":"$community","itemId":"$item"}`)
 }

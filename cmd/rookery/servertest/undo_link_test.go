@@ -77,7 +77,8 @@ func (it *interactionTest) postToWebhook(webhook gjson.Result, body string) int 
 
 func checkUndoEndsTimeoutsOfRule(it *interactionTest) {
 	isTimedOut := func() bool {
-		return it.isTrue(`count(*) > 0 FROM community_timeout WHERE community_id = $1 AND user_id = $2`, it.id("community"), it.id("witness"))
+		return it.isTrue(`count(*) > 0 FROM community_timeout WHERE community_id = $1 AND user_id = $2`,
+			it.id("community"), it.id("witness"))
 	}
 	it.must("me", "automod.create", `{"communityId":"$community",
 		"rule":{"name":"Trap","kind":"WORDS","enabled":true,"words":["hello"],"timeoutSeconds":604800}}`)
@@ -89,7 +90,8 @@ func checkUndoEndsTimeoutsOfRule(it *interactionTest) {
 }
 
 func checkUndoListsAppointed(it *interactionTest) {
-	it.must("me", "role.assignMany", `{"communityId":"$community","userIds":["$witness","$target"],"roleId":"$moderatorRole","assigned":true}`)
+	it.must("me", "role.assignMany",
+		`{"communityId":"$community","userIds":["$witness","$target"],"roleId":"$moderatorRole","assigned":true}`)
 	it.must("witness", "channel.update", `{"id":"$general","name":"spam"}`)
 	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "appointed", `["`+it.vars["witness"]+`"]`)
 }

@@ -75,14 +75,16 @@ func TestThreadOnPhone(t *testing.T) {
 	}
 
 	bea.Fill("Message in this thread", "At noon")
-	oskar.Until(`document.querySelector("aside").innerText.includes("bea is typing") && document.body.textContent.split("is typing").length === 2`)
+	oskar.Until(`document.querySelector("aside").innerText.includes("bea is typing") &&
+		document.body.textContent.split("is typing").length === 2`)
 	oskar.Screenshot("thread-typing")
 	bea.Press("Enter")
 	menu(bea, "At noon")
 	bea.Click("Pin")
 	oskar.See("Pinned")
 
-	webtest.Eval[bool](oskar, `document.querySelector("aside [data-message]").dispatchEvent(new MouseEvent("contextmenu", { bubbles: true }))`)
+	webtest.Eval[bool](oskar, `document.querySelector("aside [data-message]")
+		.dispatchEvent(new MouseEvent("contextmenu", { bubbles: true }))`)
 	oskar.Click("Edit")
 	oskar.Until(isEditing("aside", "Launch day"))
 	oskar.Screenshot("thread-edit")

@@ -59,6 +59,6 @@ func TestProbation(t *testing.T) {
 	bea.Click("Review")
 	bea.See("Changed by bea.")
 	bea.Screenshot("probation")
-	bea.Click("Approve")
+	bea.Click("End probation")
 	bea.SeeNot(warning) // so oskar isn't on probation
 }

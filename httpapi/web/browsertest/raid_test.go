@@ -50,7 +50,7 @@ func TestRaid(t *testing.T) {
 	bea.Resize(webtest.Phone)
 	bea.Screenshot("raid-review-phone")
 	bea.Click("Ban accounts")
-	bea.See("Delete their messages")
+	bea.See("Delete recent messages")
 	bea.Screenshot("raid-ban")
 	bea.Click("Ban 1 account")
 	bea.See("0 of 1 selected")

@@ -60,7 +60,9 @@ func TestReport(t *testing.T) {
 	bea.See("Dismissed")
 	bea.See("Cheap boats")
 	bea.Screenshot("report-queue-phone")
-	bea.Click("Resolve")
+	bea.ClickOn(`[...document.querySelectorAll("article button")].at(-1)`)
+	bea.See("Reply (optional)")
+	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
 	bea.See("No reports")
 }
 
@@ -81,4 +83,33 @@ func TestAlertAboutRemovals(t *testing.T) {
 	bea.Click("Review in audit log")
 	bea.SeeNot("400 messages")
 	bea.See("Undo their actions") // only with the filter
+}
+
+func TestGrantedAppealOffersRejoining(t *testing.T) {
+	testenv.Part(t, "browser")
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
+	community := path.Dir(bea.PathOf("general"))
+	oskar.Say("Ahoy")
+	bea.See("Ahoy")
+	oskarID := webtest.Ask[struct{ ID string }](oskar, "GET", "/api/users/profile", nil).ID
+	webtest.Ask[any](bea, "POST", "/api/moderation/ban/"+path.Base(community)+"/"+oskarID, map[string]any{"deleteMessageSeconds": 3600})
+	bea.SeeNot("Ahoy")
+
+	oskar.Go("/inbox")
+	oskar.Click("Appeal")
+	oskar.Fill("Message", "That was my cousin")
+	oskar.Click("Send appeal")
+	bea.Go(community + "/settings/reports")
+	bea.See("That was my cousin")
+	bea.Click("Grant appeal")
+	bea.See("Reply (optional)")
+	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
+	bea.See("No reports")
+	oskar.See("Appeal granted")
+	oskar.Click("Rejoin")
+	oskar.See("Ahoy")
 }

@@ -185,7 +185,10 @@ var screens = []screen{
 		p.See("Report sent")
 		openPath("C/settings/reports", "Spam or scam")(p)
 	}, pane},
-	{"reply to a report", func(p *webtest.Person) { p.Click("Reply and close"); p.See("Everyone who reported this") }, dialog},
+	{"reply to a report", func(p *webtest.Person) {
+		p.ClickOn(`[...document.querySelectorAll("article button")].at(-1)`)
+		p.See("Everyone who reported this")
+	}, dialog},
 	{"custom emoji", func(p *webtest.Person) { closeDialogs(p); openPath("C/settings/emoji", "No custom emoji yet")(p) }, pane},
 	{"stickers", func(p *webtest.Person) { p.Click("Stickers"); p.See("No stickers yet") }, pane},
 	{"soundboard", openPath("C/settings/soundboard", "No sounds yet"), pane},

@@ -53,8 +53,9 @@ const permissionToLift = {
 
 /** The button that takes back an appealed sanction with all that it has removed, and closes the appeal. */
 export function GrantButton({ report: { id, appeal, status, communityId } }: { report: Report }) {
-  if (!appeal || status !== "open" || !communityId || !mayInCommunity(permissionToLift[appeal.kind], communityId))
-    return null;
+  if (!appeal || status !== "open" || !communityId) return null;
+  if (!mayInCommunity(permissionToLift[appeal.kind], communityId))
+    return <small>{text.staffMessage.mayNotGrant}</small>;
   const send = async (reply: string) => {
     const { isPartial } = await command("report.grant", { communityId, reportId: id, reply });
     reportModerated({ communityId });

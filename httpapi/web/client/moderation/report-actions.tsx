@@ -2,6 +2,7 @@ import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import type { Failure } from "../sdk/failure";
 import { maxReportsPerRequest } from "../sdk/limits";
 import type { Action, Report } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
@@ -36,8 +37,13 @@ export async function closeReports(communityId: string | undefined, reports: Rep
   try {
     for (let from = 0; from < reports.length; from += maxReportsPerRequest) {
       const reportIds = reports.slice(from, from + maxReportsPerRequest).map(({ id }) => id);
-      if (communityId) await command("report.close", { communityId, reportIds, reply });
-      else await command("report.closeOnServer", { reportIds, reply });
+      const close = (status?: "resolved") =>
+        communityId
+          ? command("report.close", { communityId, reportIds, status, reply })
+          : command("report.closeOnServer", { reportIds, status, reply });
+      await close().catch((failure: Failure) =>
+        failure.errorCode === "UPGRADE_IN_PROGRESS" ? close("resolved") : Promise.reject(failure),
+      );
     }
   } finally {
     reportModerated({ communityId });

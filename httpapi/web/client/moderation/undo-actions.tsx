@@ -19,7 +19,7 @@ import { command, read } from "../wire/connection";
 import { patiently } from "../wire/patiently";
 import * as css from "./audit.module.css";
 import { reportModerated } from "./moderated";
-import { afterFailures, countOf, Groups, isLost, Links } from "./undo-outcome";
+import { afterFailures, countOf, Groups, isLost, Links, WithoutUrl } from "./undo-outcome";
 
 interface Props {
   communityId: string;
@@ -106,6 +106,7 @@ export function UndoActions({ communityId, userId, since: givenTime, onClose }: 
               <Groups groups={afterFailures(preview?.groups ?? [], progress?.failed ?? [])} isDone={!!isDone} />
             )}
             {!busy && !progress && <Links links={preview?.links} chosen={linkIds} onChange={setLinkIds} />}
+            {isDone && <WithoutUrl links={preview?.links?.filter(({ id }) => !linkIds.includes(id))} />}
             {!busy && <Appointed communityId={communityId} since={since} userIds={preview?.appointed} />}
             {isDone ? (
               <DialogActions>

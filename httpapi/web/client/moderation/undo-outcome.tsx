@@ -85,3 +85,19 @@ export const Links = ({ links, chosen, onChange }: LinksProps) =>
       </Rows>
     </section>
   ) : null;
+
+/** Reminds of the webhooks that don't work yet. */
+export function WithoutUrl({ links = [] }: { links?: UndoLink[] }) {
+  const webhooks = links.filter(({ kind }) => kind === "WEBHOOK");
+  if (webhooks.length === 0) return null;
+  return (
+    <section class={css.undoGroups}>
+      <h3>{text.trash.kinds.WEBHOOK}</h3>
+      <Rows>
+        {webhooks.map(({ id, name }) => (
+          <Row key={id} title={name} hint={text.trash.effects.WEBHOOK} />
+        ))}
+      </Rows>
+    </section>
+  );
+}

@@ -87,7 +87,7 @@ function Row({ message }: { message: StaffMessage }) {
           {[senderOf(message), channel && `#${channel.name}`, moment(createdAt)].filter(Boolean).join(" · ")}
         </span>
         {(message.text || isSanction) && <p dir="auto">{message.text || text.staffMessage.noReason}</p>}
-        {!message.text && kind.endsWith("Reply") && <p>{text.staffMessage.closedWithoutReply}</p>}
+        {!message.text && !liftedAt && kind.endsWith("Reply") && <p>{text.staffMessage.closedWithoutReply}</p>}
         {loss && <p>{loss}</p>}
         {status && <small>{status}</small>}
         {isSanction && !liftedAt && !appealedAt && (

@@ -9471,7 +9471,7 @@ export interface UndoPreview {
   links?: UndoLink[];
   /** removed ones that would come back; the rest of a deleted channel doesn't count */
   messages: number;
-  /** messages of their webhooks that would be removed; counted up to 1,000 each */
+  /** messages of their webhooks that would be removed; there may be more */
   posts?: number;
 }
 

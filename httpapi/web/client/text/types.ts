@@ -4733,6 +4733,7 @@ export type Texts = {
     "partlyGranted": string;
     "rejoin": string;
     "withdrawWarning": string;
+    "mayNotGrant": string;
   };
   "sticker": {
     "stickers": string;
