@@ -133,7 +133,7 @@ func TestEmail(t *testing.T) {
 	for name, test := range map[string]func(*emailUser){
 		"summary": testEmailSummary, "language": testAccountLanguage, "username": testEmailUsername,
 		"reset": testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry,
-		"limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
+		"limits": testEmailLimits, "factor": testEmailResetKeepsFactor, "approval": testEmailOfApproval,
 		"device": testEmailNewDevice, "registration": testEmailAtRegistration, "failures": testEmailFailures,
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -142,6 +142,19 @@ func TestEmail(t *testing.T) {
 			test(u)
 		})
 	}
+}
+
+func testEmailOfApproval(u *emailUser) {
+	application, owner := newID(), u.stage.owner
+	u.expect("", "DELETE /api/membership/leave/"+owner.Community)
+	u.expectRows(1, `INSERT INTO report (id, kind, subject, community_id, user_id, details, created_at, updated_at)
+		VALUES ($2, 'application', 'application', $3, $1, '{"application":{}}', now(), now())`, application, owner.Community)
+	decision := map[string]any{"reportIds": []any{application}, "force": true}
+	path := "/api/applications/" + owner.Community + "/approve"
+	if err := u.api.WithToken(owner.Token).Call(within(u.t), "POST", path, decision, nil); err != nil {
+		u.t.Fatal(err)
+	}
+	u.receive(u.address, "approved")
 }
 
 func testEmailReset(u *emailUser) {

@@ -99,6 +99,7 @@ func TestGrantedAppealOffersRejoining(t *testing.T) {
 	webtest.Ask[any](bea, "POST", "/api/moderation/ban/"+path.Base(community)+"/"+oskarID, map[string]any{"deleteMessageSeconds": 3600})
 	bea.SeeNot("Ahoy")
 
+	oskar.Click("Got it")
 	oskar.Go("/inbox")
 	oskar.Click("Appeal")
 	oskar.Fill("Message", "That was my cousin")

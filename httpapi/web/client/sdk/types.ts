@@ -7459,7 +7459,7 @@ export interface ReminderWasRead {
 
 /** Says that the accused has removed unusually much. */
 export interface RemovalAlert {
-  /** of messages, members, timeouts, warnings, roles, channels, expressions, accounts and communities */
+  /** Has messages, members, timeouts, warnings, roles, channels, expressions, accounts and communities. */
   counts: Record<string, number>;
   /** the first removal */
   since: string;
