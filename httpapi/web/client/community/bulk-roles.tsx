@@ -1,10 +1,10 @@
 import { useState } from "preact/hooks";
+import { inBatches } from "../moderation/batches";
 import type { BulkWork } from "../parts/bulk";
 import { BulkDialog } from "../parts/bulk";
 import { Choice } from "../parts/choice";
 import * as page from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
-import { inBatches } from "../safety/raid-selection";
 import { maxAssigned } from "../sdk/limits";
 import type { BrowseMembers } from "../sdk/types";
 import { reloadMemberRoles, roleName, roleSummaries } from "../state/member-role";

@@ -1,10 +1,10 @@
 import { toast } from "../parts/toast";
-import { inBatches } from "../safety/raid-selection";
 import type { Failure } from "../sdk/failure";
 import { offerUndo } from "../settings/undo-offer";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import { patiently } from "../wire/patiently";
+import { inBatches } from "./batches";
 import type { Sanction } from "./sanction";
 
 export interface Terms {

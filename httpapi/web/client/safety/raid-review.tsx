@@ -1,5 +1,6 @@
 import { RefreshCw } from "lucide";
 import { useState } from "preact/hooks";
+import { inBatches } from "../moderation/batches";
 import { reportModerated } from "../moderation/moderated";
 import { type Sanction, SanctionDialog } from "../moderation/sanction";
 import { Avatar } from "../parts/avatar";
@@ -23,7 +24,7 @@ import { formatDuration } from "../text/duration";
 import { brief } from "../text/format";
 import { command, read } from "../wire/connection";
 import * as css from "./raid-review.module.css";
-import { inBatches, openRaid, suspectsOf } from "./raid-selection";
+import { openRaid, suspectsOf } from "./raid-selection";
 
 /** In minutes. */
 const periods = [10, 60, 1440, 7 * 1440, 30 * 1440];

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inBatches, suspectsOf } from "../safety/raid-selection";
+import { inBatches } from "../moderation/batches";
+import { suspectsOf } from "../safety/raid-selection";
 import type { Newcomer } from "../sdk/types";
 
 const at = (minute: number) => new Date(minute * 60_000).toISOString();
