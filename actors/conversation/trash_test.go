@@ -128,7 +128,7 @@ func (s *trashScene) restore(items ...protocol.AnyID) {
 	for _, id := range items {
 		item, err := s.db.TrashItem(s.ctx, s.env.community, id)
 		s.must(err)
-		s.must(s.db.BeginRestoringMessages(s.ctx, s.lease, item, persistence.Restorer{}))
+		s.must(s.db.BeginRestoringMessages(s.ctx, s.lease, item, persistence.Restorer{MayRestoreOwn: true}))
 		s.events = nil
 		s.mustPerform(s.state.restoreMessages(s.turn(protocol.Caller{}), &protocol.RestoreMessages{Item: id}))
 		if names := eventNames(s.events); !slices.Equal(names, []string{"gap"}) {

@@ -17,8 +17,13 @@ declare module "node:assert/strict" {
   };
   export default assert;
 }
+declare module "node:crypto" {
+  export function createHash(name: "sha256"): { update(data: string): { digest(encoding: "hex"): string } };
+}
+
 declare module "node:fs" {
-  export function readFileSync(path: URL, encoding: "utf8"): string;
+  export function existsSync(path: string): boolean;
+  export function readFileSync(path: string | URL, encoding: "utf8"): string;
   export function readFileSync(path: string): Uint8Array;
   export function readdirSync(
     path: string,
