@@ -204,4 +204,4 @@ func (c Caller) MustAwaitApproval(operation string) bool {
 }
 
 // NeededRevision implements RevisionDependent.
-func (r ApproveApplications) NeededRevision() Revision { return revisionIf(r.AfterAll, 9) }
+func (r ApproveApplications) NeededRevision() Revision { return revision9If(r.AfterAll) }

@@ -157,7 +157,7 @@ type KickRaiders struct {
 }
 
 // NeededRevision implements RevisionDependent.
-func (k KickRaiders) NeededRevision() Revision { return revisionIf(k.DeleteMessageSeconds != nil, 9) }
+func (k KickRaiders) NeededRevision() Revision { return revision9If(k.DeleteMessageSeconds != nil) }
 
 // BanRaiders permanently bans up to MaxRaidAccounts newcomers at once. A newcomer has joined in the last NewcomerDays days.
 //

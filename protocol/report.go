@@ -200,10 +200,10 @@ type (
 )
 
 // NeededRevision implements RevisionDependent.
-func (r CloseReports) NeededRevision() Revision { return revisionIf(r.Status == "", 9) }
+func (r CloseReports) NeededRevision() Revision { return revision9If(r.Status == "") }
 
 // NeededRevision implements RevisionDependent.
-func (r CloseServerReports) NeededRevision() Revision { return revisionIf(r.Status == "", 9) }
+func (r CloseServerReports) NeededRevision() Revision { return revision9If(r.Status == "") }
 
 // Operations on reports.
 var (

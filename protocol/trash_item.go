@@ -109,4 +109,4 @@ var (
 )
 
 // NeededRevision implements RevisionDependent.
-func (r RestoreTrashItem) NeededRevision() Revision { return revisionIf(r.KeepLink, 9) }
+func (r RestoreTrashItem) NeededRevision() Revision { return revision9If(r.KeepLink) }

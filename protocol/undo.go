@@ -100,4 +100,4 @@ var ReportGrant = DefineGranted[GrantAppeal, TrashGrant, GrantedAppeal](Operatio
 })
 
 // NeededRevision implements RevisionDependent.
-func (r UndoActions) NeededRevision() Revision { return revisionIf(len(r.LinkIDs) > 0, 9) }
+func (r UndoActions) NeededRevision() Revision { return revision9If(len(r.LinkIDs) > 0) }

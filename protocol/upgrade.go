@@ -34,9 +34,9 @@ func RevisionNeededBy(msg any) Revision {
 	return 0
 }
 
-func revisionIf(isUsed bool, r Revision) Revision {
+func revision9If(isUsed bool) Revision {
 	if isUsed {
-		return r
+		return 9
 	}
 	return 0
 }

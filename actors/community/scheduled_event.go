@@ -61,7 +61,8 @@ func (s *State) editEvent(
 	t turn.Turn, id protocol.AnyID, reopens bool, edit func(protocol.ScheduledEvent) (protocol.ScheduledEvent, error),
 ) (turn.Outcome, error) {
 	return s.withManagedEvent(t, id, func(before protocol.ScheduledEvent) (turn.Outcome, error) {
-		if !before.IsOpen() && !(reopens && before.Status == protocol.StatusCanceled && before.Current.StartsAt > t.Now) {
+		mayReopen := reopens && before.Status == protocol.StatusCanceled && before.Current.StartsAt > t.Now
+		if !before.IsOpen() && !mayReopen {
 			return turn.Outcome{}, protocol.ErrEventEnded
 		}
 		after, err := edit(before)

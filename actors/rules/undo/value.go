@@ -93,7 +93,7 @@ func (r rewound) fieldsFor(op *protocol.Operation, request reflect.Type, isWhole
 				fields[name] = now
 			}
 			continue
-		case !differs && !(isWhole && isKnown):
+		case !differs && (!isWhole || !isKnown):
 			continue
 		case s.value != nil:
 			value = s.value(r)
@@ -109,7 +109,8 @@ func (r rewound) fieldsFor(op *protocol.Operation, request reflect.Type, isWhole
 
 func canBeEmpty(field reflect.StructField) bool {
 	rule := field.Tag.Get("rule")
-	return !strings.Contains(rule, "enum=") && !(field.Type == reflect.TypeFor[*string]() && strings.Contains(rule, "nonempty"))
+	needsText := field.Type == reflect.TypeFor[*string]() && strings.Contains(rule, "nonempty")
+	return !needsText && !strings.Contains(rule, "enum=")
 }
 
 // emptyValue returns null only where that doesn't mean "unchanged".
