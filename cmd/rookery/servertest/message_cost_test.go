@@ -37,8 +37,11 @@ func (c databaseCost) String() string {
 // multipurpose matches the statements that both actions and the background use.
 var multipurpose = regexp.MustCompile(`^(begin|commit|SELECT set_config|INSERT INTO commit_stamp)`)
 
-// byTheClock matches what a busy node or REST client repeats after some seconds, however many messages it sends.
-var byTheClock = regexp.MustCompile(`^(WITH deleted AS \(DELETE FROM commit_stamp|UPDATE server_registration|SELECT k.user_id)`)
+// byTheClock matches what a busy node or REST client repeats after some seconds, however many messages it sends. That includes
+// the polls that an idle node skips: they run for half a minute whenever a pulse happens to see a queued notification.
+var byTheClock = regexp.MustCompile(`^(WITH deleted AS \(DELETE FROM commit_stamp|UPDATE server_registration|SELECT k.user_id|` +
+	`SELECT left\(encode\(sha256|SELECT DISTINCT kind, id FROM untold_change|UPDATE import_task|SELECT host, port|` +
+	`SELECT id FROM voice_room|SELECT \(SELECT coalesce\(min\(queued_at\))`)
 
 // less subtracts the background. Its jobs come in bursts, so statements of its own are left out instead of subtracted.
 func (u usage) less(idle usage) databaseCost {
@@ -218,6 +221,10 @@ func (c *meteredCluster) measureCosts(warmUp, messages int) messageCosts {
 	c.owner.call("PATCH", "/api/community/"+c.community, map[string]string{"defaultNotificationLevel": "mentions"}, nil)
 	// The channel has forgotten its listeners, as it does each minute.
 	afterQuiet := c.measure(1, func() { c.awaitReceipts(c.viewers[0].send(load.MessageBody(c.general, "anyone here?")), 1) })
+	// One action is too few to subtract the transactions of the background.
+	afterQuiet.Statements = slices.DeleteFunc(afterQuiet.Statements, func(s large.Statement) bool {
+		return multipurpose.MatchString(s.SQL)
+	})
 	return messageCosts{
 		idleNode: idle.less(usage{}), afterQuiet: afterQuiet.less(idle),
 		plain: plain.less(idle), friends: friends.less(idle), direct: direct.less(idle), mention: mention.less(idle),
@@ -237,7 +244,7 @@ func TestMessageCosts(t *testing.T) {
 		{"a message among friends", costs.friends, 8, 150},
 		{"a DM that is read", costs.direct, 15, 300},
 		{"a mention that is read", costs.mention, 15, 400},
-		{"a message after a quiet minute", costs.afterQuiet, 11, 1500},
+		{"a message after a quiet minute", costs.afterQuiet, 9, 1500},
 		{"a second of an idle node", costs.idleNode, 3.5, 100}, // under 3 in a minute without hourly jobs
 	} {
 		t.Logf("%s: %v\n%s", c.name, c.cost, strings.Join(c.cost.calls, "\n"))

@@ -132,7 +132,7 @@ func (d *apiDiff) compare(was, is any, at string, inRequest bool) {
 			}
 		}
 	default:
-		if types, _ := is.([]any); was != is && !(inRequest && slices.Contains(types, was)) { // a request may accept null too
+		if types, _ := is.([]any); was != is && (!inRequest || !slices.Contains(types, was)) { // a request may accept null too
 			d.losses = append(d.losses, fmt.Sprintf("%s is %v, was %v", at, is, was))
 		}
 	}
