@@ -41,7 +41,7 @@ var (
 		INSERT INTO report_complaint (id, report_id, reporter_id, category, comment, created_at) VALUES ($1, $1, $2, 'other', $3, $4)`)
 
 	// replyToComplaints sends the text $3 from the community $2 to those who have complained in the entries $1. Those who
-	// have appealed or inquired are told even without a text, and the reply to a granted appeal says when the sanction was lifted.
+	// have appealed or inquired are notified even without a text, and the reply to a granted appeal says when the sanction was lifted.
 	replyToComplaints = query(`
 		INSERT INTO staff_message (user_id, community_id, kind, text, created_at, lifted_at)
 		SELECT DISTINCT c.reporter_id, $2::uuid, CASE WHEN r.kind IN ('appeal', 'inquiry') THEN r.kind ELSE 'report' END || 'Reply',

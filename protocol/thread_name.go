@@ -62,6 +62,8 @@ type UpdateThread struct {
 	UntilReply      bool      `json:"untilReply" rule:"optional,bool"` // with Solved: the next reply reopens the thread
 
 	AnswerID *MessageID `json:"answerId,omitempty" rule:"optional,uuid"` // accepts a reply to a post, which makes the post solved
+
+	NamedBy UserID `json:"-" cbor:"namedBy,omitzero"` // when undoing, the author of the old name, so that their erasure reaches it
 }
 
 // RemoveThreadName removes the name of a thread or the title of a post. Those who can change the thread can do that, and

@@ -28,7 +28,7 @@ const (
 	TrashedWebhook    TrashKind = "WEBHOOK"
 )
 
-// ReasonOwnMessages refuses to restore the caller's own messages, unless they outrank whoever has removed them.
+// ReasonOwnMessages refuses to restore the caller's own messages, unless they outrank the user who removed them.
 var ReasonOwnMessages = defineReason("OWN_MESSAGES")
 
 // TrashItemID returns the ID of the item with what an act has removed in a channel. Outside of channels, it's the act's own ID.

@@ -61,7 +61,7 @@ func ChangeThread(
 		thread.TagIDs, err = ChooseTags(forum, thread.TagIDs, *req.TagIDs, moderates)
 	}
 	if req.Name != nil && *req.Name != thread.Name { // a form sends the old name along with new tags
-		thread.Name, thread.Automatic, thread.NamedBy, thread.NamedAt = *req.Name, false, &user, &now
+		thread.Name, thread.Automatic, thread.NamedBy, thread.NamedAt = *req.Name, false, new(cmp.Or(req.NamedBy, user)), &now
 	}
 	thread.Locked, thread.Solved = protocol.ValueOr(req.Locked, thread.Locked), protocol.ValueOr(req.Solved, thread.Solved)
 	if req.AnswerID != nil || !thread.Solved {

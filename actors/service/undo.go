@@ -17,7 +17,14 @@ import (
 func init() {
 	afterActor(protocol.AuditPreviewUndo, (*Service).previewUndo)
 	afterActor(protocol.AuditUndo, (*Service).undoActions)
+	beforeActor(protocol.ThreadUpdate, func(_ *Service, c command[protocol.UpdateThread]) error {
+		c.Req.NamedBy, _ = c.Value(affectedUserKey{}).(protocol.UserID)
+		return nil
+	})
 }
+
+// affectedUserKey has the user whom the entry that is being undone has affected.
+type affectedUserKey struct{}
 
 const (
 	undoPageSize     = 500
@@ -235,6 +242,7 @@ func (u *undoing) removePosts(ctx context.Context, a *persistence.LoggedAction) 
 }
 
 func (u *undoing) do(ctx context.Context, r undo.Request, a *persistence.LoggedAction) (any, error) {
+	ctx = context.WithValue(ctx, affectedUserKey{}, protocol.ValueOr(a.Entry.UserID, protocol.UserID{}))
 	return u.doRequest(ctx, u.query.Reader, r, u.query.Community, a.Entry.AuditEntry)
 }
 

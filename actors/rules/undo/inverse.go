@@ -134,7 +134,7 @@ func oldPublication(e protocol.AuditEntry, p Present) []Request {
 	return oldValues(&protocol.PublicationSet.Operation).Requests(e, p)
 }
 
-// endURL resets the URL of a webhook again, because whoever has reset it knows it.
+// endURL resets the URL of a webhook again, because the user who reset it knows it.
 func endURL(e protocol.AuditEntry, p Present) []Request {
 	if protocol.ValueOr(p.URLHolder, protocol.UserID{}) != protocol.ValueOr(e.ActorID, protocol.UserID{}) {
 		return nil

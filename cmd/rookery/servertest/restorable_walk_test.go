@@ -65,7 +65,7 @@ var setAnew = map[string][]string{
 	"webhook.delete":               {"webhook.token_hash"},
 	"publication.set":              {"channel.earlier_until", "channel.public_periods", "channel.former_publication"},
 	"publication.delete":           {"channel.public_periods", "channel.former_publication"},
-	"thread.update":                {"message.spans", "message.extra"}, // say who has named it; see threadOf
+	"thread.update":                {"message.spans", "message.extra"}, // say when it was named; see threadOf
 	"role.reset":                   {"role.position"},
 	"override.sync":                {"channel.preset"},
 	"guard.choose":                 {"raid_protection.hold_reported_chosen"},
@@ -196,7 +196,7 @@ func checkRestores(it *interactionTest, r row) {
 	}
 	ignored := setAnew[name]
 	threadOf := func() string {
-		return it.must("owner", "message.get", `{"id":"$post"}`).Get("extra.thread.[name,locked,solved,tagIds,answerId]").Raw
+		return it.must("owner", "message.get", `{"id":"$post"}`).Get("extra.thread.[name,namedBy,locked,solved,tagIds,answerId]").Raw
 	}
 	before := append(it.snapshot(t, ignored...), threadOf())
 	it.must(actor, name, cmp.Or(destructiveRequests[name], r.request))

@@ -10,7 +10,7 @@ import type { Sanction } from "./sanction";
 export interface Terms {
   communityId: string;
   reason?: string;
-  /** The length of a timeout or ban; 0: without end. */
+  /** The length of a timeout or ban; 0: forever. */
   seconds: number;
   deleteMessageSeconds?: number;
 }
