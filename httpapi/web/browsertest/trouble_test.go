@@ -21,6 +21,7 @@ func TestMessagesSurviveOutages(t *testing.T) {
 	oskar := server.Join(t, webtest.Desktop, "oskar", bea.Invite())
 	bea.Say("1 before")
 	oskar.See("1 before")
+	bea.Settle() // others get a message before it's stored and acknowledged
 
 	oskar.Offline(false) // so that his next WebSocket can be cut off
 	server.Kill()
