@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"slices"
+	"time"
 
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
@@ -34,10 +35,25 @@ func (m *Member) wantsAnyOf(keys []Key) bool {
 }
 
 // Publish is SendToNodes for this node and for the others that are interested in at least one of the keys.
-func (n *Node) Publish(keys []Key, name string, msg any) { n.PublishIfWanted(keys, nil, name, msg) }
+func (n *Node) Publish(keys []Key, name string, msg any) {
+	n.PublishTo(Receivers{Keys: keys}, name, msg)
+}
 
-// PublishIfWanted is Publish without the nodes that lack the key of an option, unless that is nil.
-func (n *Node) PublishIfWanted(keys []Key, option *Key, name string, msg any) {
+// Receivers selects other nodes.
+type Receivers struct {
+	Keys   []Key                // a node must be interested in one of these
+	Option *Key                 // and in this one, unless it's nil
+	Except map[string]time.Time // by ID, the nodes that are left out until a time
+}
+
+func (r *Receivers) includes(m *Member) bool {
+	until, isListed := r.Except[m.ID]
+	isLeftOut := isListed && !m.isSelf && time.Now().Before(until)
+	return !isLeftOut && m.wantsAnyOf(r.Keys) && (r.Option == nil || m.wantsAnyOf([]Key{*r.Option}))
+}
+
+// PublishTo is Publish with more conditions.
+func (n *Node) PublishTo(to Receivers, name string, msg any) {
 	view := n.topology.Load().view
 	outgoing := outgoingMessage{value: msg}
 	// The lock lasts until msg is in the queues. So when a node's new key is confirmed, all messages that the node has
@@ -45,8 +61,7 @@ func (n *Node) PublishIfWanted(keys []Key, option *Key, name string, msg any) {
 	n.peerInterestMu.RLock()
 	defer n.peerInterestMu.RUnlock()
 	for i := range view.Members {
-		m := &view.Members[i]
-		if m.wantsAnyOf(keys) && (option == nil || m.wantsAnyOf([]Key{*option})) {
+		if m := &view.Members[i]; to.includes(m) {
 			n.sendToMember(m, actorKey{id: name}, &outgoing)
 		}
 	}

@@ -49,6 +49,11 @@ type View struct {
 	outboxes map[string]*outbox // by address; set by setView
 }
 
+// IsSame reports whether the members haven't changed between two calls of Node.View, not even back and forth.
+func (v View) IsSame(other View) bool {
+	return len(other.Members) > 0 && &v.Members[0] == &other.Members[0]
+}
+
 func newView(self string, members []Member) *View {
 	slices.SortFunc(members, func(a, b Member) int { return strings.Compare(a.ID, b.ID) })
 	for i := range members {

@@ -43,6 +43,8 @@ func (noActors) Ask(context.Context, string, string, any) (any, error) {
 	return nil, protocol.ErrUnavailable
 }
 
+func (noActors) Send(string, string, any) {}
+
 func (n noActors) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
 	onAnswer(n.Ask(context.Background(), kind, id, msg))
 	return nil

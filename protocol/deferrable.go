@@ -14,6 +14,9 @@ func (*Typing) CanWait() bool { return true }
 func (*RosterChanged) CanWait() bool { return true }
 
 // CanWait implements Deferrable.
+func (*PauseChannel) CanWait() bool { return true }
+
+// CanWait implements Deferrable.
 func (m *Heartbeat) CanWait() bool { return m.IsRoutine }
 
 // CanWait implements Deferrable.

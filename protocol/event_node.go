@@ -16,6 +16,8 @@ type Fanout struct {
 	Event
 	Serial Serial `json:"l"`           // identifies the event on all nodes
 	Trace  string `json:"r,omitempty"` // the parent of the relay's tracing span; empty: the request is not traced
+
+	Readers [][16]byte `json:"-" cbor:"-"` // the users and communities that it's published to; nil on other nodes than the actor's
 }
 
 // MoveSockets moves sockets into and out of topics. A relay handles the events and the MoveSockets of one actor in the

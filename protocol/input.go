@@ -12,6 +12,8 @@ type Input struct {
 	Path  map[string]string // parameters of the path, percent-decoded
 	Query map[string]string // query parameters; the last value if one is repeated
 	Body  json.RawMessage   // valid JSON, or empty
+
+	WantsNoReply bool // a request on a socket without an id
 }
 
 type requestIDKey struct{}

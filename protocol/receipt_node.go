@@ -24,12 +24,15 @@ type MarkReads struct {
 	Channel   ChannelID  `json:"c"`
 	Marks     []ReadMark `json:"m"`
 	IsAwaited bool       `cbor:"-"` // the clients want an echo
+	// IsOneWay means that there is no answer. The channel sends AdvanceReadPosition itself, and needs none either.
+	IsOneWay bool `json:"o,omitempty"`
 }
 
 // ReadMark is the MarkRead of a user who is neither an owner of the server nor a bot.
 type ReadMark struct {
 	User    UserID    `json:"u"`
 	Message MessageID `json:"m"`
+	Conn    ConnID    `json:"x,omitzero"` // only with MarkReads.IsOneWay
 }
 
 // ReadsMarked has a result for each mark of MarkReads.
@@ -68,7 +71,8 @@ type AdvanceReadPosition struct {
 	// ReadByWriting is true if the user has sent this message or a later one. The other members of a group then get no
 	// event, because they already know that the user has read this far.
 	ReadByWriting bool   `json:"k"`
-	WithoutEcho   ConnID `json:"x,omitzero"` // a socket that needs no event; see MarkRead.Echo
+	WithoutEcho   ConnID `json:"x,omitzero"`  // a socket that needs no event; see MarkRead.Echo
+	IsOneWay      bool   `json:"o,omitempty"` // see MarkReads
 
 	Pending *PendingRead `json:"p,omitempty"` // see ReadGrant
 	Members []UserID     `json:"u,omitempty"` // see ReadGrant
@@ -106,12 +110,14 @@ type AskUnstored struct {
 	User UserID `json:"u"`
 	// Unchecked asks for Recent instead of Places, which costs no statement.
 	Unchecked bool `json:"n,omitempty"`
+	// Readers limits Recent to what the node has published to these users and communities, unless it's empty.
+	Readers [][16]byte `json:"r,omitempty"`
 }
 
 // Unstored answers AskUnstored.
 type Unstored struct {
 	Places []Place         `json:"p"`
-	Recent []RecentMessage `json:"r,omitempty"` // also in conversations that the user may not read
+	Recent []RecentMessage `json:"r,omitempty"` // the user may not be allowed to read them
 }
 
 // RecentMessage is the last message of a conversation, and so new that it may be unstored.

@@ -36,8 +36,8 @@ type Relay interface {
 	// Park keeps the events for the session of a closed socket.
 	Park(s *socket.Socket, caller *protocol.Caller)
 
-	// SetFocus sets the channels for which a focused client gets all events.
-	SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus)
+	// SetFocus sets the channels for which a focused client gets all events. It calls onSet, if not nil, once that holds.
+	SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus, onSet func())
 	// Ack reports that the client has processed its events up to number n.
 	Ack(s *socket.Socket, caller *protocol.Caller, n int64)
 	// WatchMembers makes the relay notify the connection when members or their presence change in the given communities.

@@ -54,6 +54,7 @@ type conn struct {
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users
 	failedLogins        uint8 // on this socket
 	refreshCount        uint8 // counts refreshes, modulo 256, because every 16th also reloads the account and topics
+	pendingFocuses      int32 // see awaitFocus
 	unfinishedTasks     int32 // started requests and background work, whose results this actor will receive
 
 	socket             *socket.Socket

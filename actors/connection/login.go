@@ -211,7 +211,7 @@ func (c *conn) startSession(l *loginAttempt) {
 		c.socket.UseSpanFlags()
 	}
 	if c.handshake.focus != nil {
-		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *c.handshake.focus)
+		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *c.handshake.focus, nil)
 	}
 	if len(c.windows) > 0 { // opened during the login
 		c.watchCommunities()

@@ -144,10 +144,26 @@ func (c *conn) setFocus(r *rookeryws.Request) {
 	case c.state == stateLoggingIn:
 		focus.Passive, focus.MessageEndsTyping = c.handshake.focus.Passive, c.handshake.focus.MessageEndsTyping
 		c.handshake.focus = focus // startSession applies it
+	case c.server.cfg.Node.IsClustered() && (len(focus.Channels) > 0 || focus.Repeat):
+		c.awaitFocus(r.ID, focus)
+		return
 	default:
-		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *focus)
+		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *focus, nil)
 	}
 	c.replyOK(r.ID)
+}
+
+// awaitFocus delays later requests until this node gets the events of the channels. Otherwise a message could fall between a
+// page and the first event.
+func (c *conn) awaitFocus(id int64, focus *protocol.Focus) {
+	c.pendingFocuses++
+	c.server.cfg.Relay.SetFocus(c.socket, c.caller, *focus, func() {
+		c.post(func(c *conn) {
+			c.pendingFocuses--
+			c.replyOK(id)
+			c.startRequests()
+		})
+	})
 }
 
 // decodeFocus returns the channels that a client shows, and the community if it names one.

@@ -42,7 +42,7 @@ func (c *conn) enqueueRequest(r *request) {
 
 // startRequests starts each request, unless an earlier one of its orderGroup is not sent yet.
 func (c *conn) startRequests() {
-	if c.handshake != nil { // requests wait for the greeting
+	if c.handshake != nil || c.pendingFocuses > 0 { // requests wait for the greeting
 		return
 	}
 	var blockedGroups []protocol.Kind
@@ -76,7 +76,7 @@ func (c *conn) startOperation(r *request) {
 	caller := *c.caller
 	caller.CountsReactions = c.wantsReactionCounts || !r.wantsReply
 	caller.AcceptsCompressedPages = c.wantsCompression
-	waitAndSend := c.starterOf(r)(r.op, caller, protocol.Input{Body: body}, func(result any, err error) {
+	waitAndSend := c.starterOf(r)(r.op, caller, protocol.Input{Body: body, WantsNoReply: !r.wantsReply}, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})
 	if waitAndSend == nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/actors/overload"
+	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
@@ -24,7 +25,9 @@ const (
 	// rosterPollInterval is the time after which a sharedRoster is updated if it may not learn of all changes.
 	rosterPollInterval = 10 * time.Second
 	// profileLifetime is the age at which names and their order are read again, because some changes have no event.
+	// That happens with the next update, which a list that nobody opens or changes gets only after maxRosterInterval.
 	profileLifetime    = time.Minute
+	maxRosterInterval  = 30 * time.Minute
 	maxReadersPerQuery = 500 // bounds a turn of the community, and its answer to about 3 MB
 )
 
@@ -42,12 +45,13 @@ type sharedRoster struct {
 	rows      rowCache
 	lastSent  atomic.Pointer[shortenedRows] // a crowd opens its windows on the same rows
 
-	ctx       context.Context // ends when the last reader leaves
-	cancel    context.CancelFunc
-	started   atomic.Bool
-	isWatched atomic.Bool   // in all parts of the last update
-	outdated  atomic.Bool   // names or their order may have changed
-	wake      chan struct{} // has an element if an update is due
+	ctx         context.Context // ends when the last reader leaves
+	cancel      context.CancelFunc
+	started     atomic.Bool
+	isWatched   atomic.Bool   // in all parts of the last update
+	outdated    atomic.Bool   // names or their order may have changed
+	refreshedAt atomic.Int64  // socket.Now() when they were read
+	wake        chan struct{} // has an element if an update is due
 }
 
 // rosterReader is a window as its sharedRoster sees it.
@@ -74,13 +78,21 @@ func (rs *sharedRosters) join(s *Server, community protocol.CommunityID, reader 
 	if r == nil {
 		r = &sharedRoster{server: s, community: community, readers: map[*memberWindow]rosterReader{}, wake: make(chan struct{}, 1)}
 		r.ctx, r.cancel = context.WithCancel(s.ctx)
+		r.refreshedAt.Store(socket.Now())
 		if rs.byCommunity == nil {
 			rs.byCommunity = map[protocol.CommunityID]*sharedRoster{}
 		}
 		rs.byCommunity[community] = r
 	}
 	r.readers[reader.window] = reader
+	if r.hasOldProfiles() {
+		r.updateSoon()
+	}
 	return r
+}
+
+func (r *sharedRoster) hasOldProfiles() bool {
+	return socket.Now()-r.refreshedAt.Load() >= int64(profileLifetime)
 }
 
 func (rs *sharedRosters) leave(r *sharedRoster, window *memberWindow) {
@@ -161,12 +173,11 @@ func (r *sharedRoster) updateSoon() {
 }
 
 func (r *sharedRoster) run() {
-	interval, refreshedAt := presencePollInterval, time.Now() // the community may be quiet
-	pause := minRosterInterval
+	interval, pause := presencePollInterval, minRosterInterval // the community may be quiet
 	for r.wait(pause, nil /* nothing ends it early */) && r.wait(interval-pause, r.wake) {
-		refresh := r.outdated.Swap(false) || time.Since(refreshedAt) >= profileLifetime
+		refresh := r.outdated.Swap(false) || r.hasOldProfiles()
 		if refresh {
-			refreshedAt = time.Now()
+			r.refreshedAt.Store(socket.Now())
 		}
 		readers := r.server.rosters.readersOf(r)
 		pause = max(minRosterInterval, time.Duration(len(readers))*intervalPerReader)
@@ -184,7 +195,7 @@ func (r *sharedRoster) run() {
 		case !isWatched:
 			interval = rosterPollInterval
 		default:
-			interval = profileLifetime - time.Since(refreshedAt)
+			interval = maxRosterInterval
 		}
 		if quiet {
 			pause = max(pause, presencePollInterval)

@@ -219,7 +219,11 @@ func (c *call) askAsync(prepareErr error, onDone func(any, error)) (awaitSent fu
 		return nil
 	}
 	if mark := c.collectableMark(); mark != nil {
-		c.d.marks.add(c.actorID, mark, onReply)
+		key := batchKey{c.actorID, c.kindOf(mark)}
+		if key.kind == markOneWay {
+			onReply = func(any, error) { onDone(c.end(nil, nil)) }
+		}
+		c.d.marks.add(key, mark, onReply)
 		return nil
 	}
 	if c.kind == protocol.KindChannel {

@@ -19,6 +19,7 @@ const cacheSize = 1 << 16
 type Asker interface {
 	Ask(ctx context.Context, kind, id string, msg any) (any, error)
 	AskAsync(kind, id string, msg any, timeout time.Duration, onAnswer func(any, error)) (awaitSent func())
+	Send(kind, id string, msg any)
 }
 
 // Config holds what a Dispatcher needs.

@@ -27,9 +27,17 @@ type markCollector struct {
 }
 
 type batchKey struct {
-	channel   string
-	wantsEcho bool
+	channel string
+	kind    markKind
 }
+
+type markKind uint8
+
+const (
+	markWithEcho markKind = iota
+	markWithReply
+	markOneWay
+)
 
 type markBatch struct {
 	request   protocol.MarkReads
@@ -49,8 +57,18 @@ func (c *call) collectableMark() *protocol.Command[protocol.MarkRead] {
 	return mark
 }
 
-func (m *markCollector) add(channel string, mark *protocol.Command[protocol.MarkRead], onReply func(any, error)) {
-	key := batchKey{channel, mark.Req.WantsEcho()}
+func (c *call) kindOf(mark *protocol.Command[protocol.MarkRead]) markKind {
+	switch {
+	case mark.Req.WantsEcho():
+		return markWithEcho
+	case c.input.WantsNoReply && c.d.HasRevision(9):
+		return markOneWay
+	}
+	return markWithReply
+}
+
+// add collects a mark. For a one-way mark, onReply gets nil when it's sent.
+func (m *markCollector) add(key batchKey, mark *protocol.Command[protocol.MarkRead], onReply func(any, error)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	b, isCollecting := m.batches[key]
@@ -59,8 +77,12 @@ func (m *markCollector) add(channel string, mark *protocol.Command[protocol.Mark
 		m.batches[key] = b
 		m.startInterval(key)
 	}
-	b.request.Channel, b.request.IsAwaited = *mark.Req.ChannelID, key.wantsEcho
-	b.request.Marks = append(b.request.Marks, protocol.ReadMark{User: mark.Caller.UserID, Message: mark.Req.LastReadMessageID})
+	b.request.Channel, b.request.IsAwaited, b.request.IsOneWay = *mark.Req.ChannelID, key.kind == markWithEcho, key.kind == markOneWay
+	item := protocol.ReadMark{User: mark.Caller.UserID, Message: mark.Req.LastReadMessageID}
+	if b.request.IsOneWay {
+		item.Conn = mark.Caller.Conn
+	}
+	b.request.Marks = append(b.request.Marks, item)
 	b.onReplies = append(b.onReplies, onReply)
 	m.collected.Add(1)
 	if !isCollecting || len(b.onReplies) == maxMarksPerBatch {
@@ -70,7 +92,7 @@ func (m *markCollector) add(channel string, mark *protocol.Command[protocol.Mark
 
 func (m *markCollector) startInterval(key batchKey) {
 	interval := markInterval
-	if key.wantsEcho {
+	if key.kind == markWithEcho {
 		interval = echoedMarkInterval
 	}
 	time.AfterFunc(interval, func() {
@@ -88,8 +110,9 @@ func (m *markCollector) startInterval(key batchKey) {
 func (m *markCollector) flush(channel string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.send(batchKey{channel: channel})
-	m.send(batchKey{channel: channel, wantsEcho: true})
+	for kind := range markOneWay + 1 {
+		m.send(batchKey{channel, kind})
+	}
 }
 
 // FlushMarks sends all collected read marks. Call it before the node stops: nothing waits for those of a closed socket.
@@ -112,13 +135,18 @@ func (m *markCollector) send(key batchKey) (hadMarks bool) {
 	}
 	m.batches[key] = &markBatch{}
 	m.collected.Add(-int64(len(b.onReplies)))
-	m.cluster.AskAsync(string(protocol.KindChannel), key.channel, &b.request, longDeadline-markInterval, b.onAnswer)
+	if b.request.IsOneWay {
+		m.cluster.Send(string(protocol.KindChannel), key.channel, &b.request)
+		b.onAnswer(nil, nil)
+	} else {
+		m.cluster.AskAsync(string(protocol.KindChannel), key.channel, &b.request, longDeadline-markInterval, b.onAnswer)
+	}
 	return true
 }
 
 func (b *markBatch) onAnswer(reply any, err error) {
 	for i, onReply := range b.onReplies {
-		if err != nil {
+		if reply == nil {
 			onReply(nil, err)
 		} else if result := reply.(*protocol.ReadsMarked).Results[i]; result.Err != nil {
 			onReply(nil, result.Err)

@@ -3,6 +3,7 @@ package relay
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/socket"
@@ -11,10 +12,11 @@ import (
 
 // audience holds the subscribers of one topic in one shard.
 type audience struct {
-	topic       protocol.Topic
-	members     []member              // ordered by section, see passive.go
-	sectionEnds [sectionSilent]uint32 // index after the last member of each section but the last
-	stamp       uint64                // see audiences.newStamp
+	topic        protocol.Topic
+	members      []member              // ordered by section, see passive.go
+	sectionEnds  [sectionSilent]uint32 // index after the last member of each section but the last
+	stamp        uint64                // see audiences.newStamp
+	hasListeners atomic.Bool           // not all members are silent; the front reads it
 
 	lastDelivered      protocol.SeqMark // the last message
 	createdAt          protocol.Instant
@@ -37,7 +39,7 @@ type joinedAudience struct {
 	memberIndex uint32 // in audience.members
 }
 
-// audiences are the audiences of a shard. Only the shard uses them, except for hasSubscribers, which the front calls.
+// audiences are the audiences of a shard. Only the shard uses them, except for the two methods that the front calls.
 type audiences struct {
 	mu           sync.RWMutex                   // guards byTopic; the shard is the only writer, so it reads without the lock
 	byTopic      map[protocol.Topic]*audience   // has no empty audiences
@@ -79,6 +81,13 @@ func (rs *audiences) hasSubscribers(topics []protocol.Topic) bool {
 	rs.mu.RLock()
 	defer rs.mu.RUnlock()
 	return slices.ContainsFunc(topics, func(t protocol.Topic) bool { return rs.byTopic[t] != nil })
+}
+
+func (rs *audiences) hasListeners(t protocol.Topic) bool {
+	rs.mu.RLock()
+	defer rs.mu.RUnlock()
+	r := rs.byTopic[t]
+	return r != nil && r.hasListeners.Load()
 }
 
 // join adds a subscriber to an audience, which must not contain the subscriber yet.

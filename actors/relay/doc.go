@@ -45,7 +45,8 @@
 // reconnect and fetch the current state. A message that skips a seq aborts the sockets of its conversation in the same way.
 //
 // Other nodes send only the events of the users and communities that have subscribers here, parked ones included
-// (interest.go). So Subscribe waits until they know about a user or community that is new on this node.
+// (interest.go). So Subscribe waits until they know about a user or community that is new on this node. A channel
+// that no session here needs is paused, and its events stay away too (pause.go).
 //
 // # Concurrency
 //

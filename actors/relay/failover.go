@@ -81,6 +81,9 @@ func (f *front) isFenced(m *protocol.Fanout) bool {
 
 func (f *front) startFailover(activationReplaced *protocol.Fanout) {
 	f.fences[activationReplaced.Stream] = fence{activationReplaced.Epoch, socket.Now() + int64(fenceTime)}
+	if p := f.relay.pauses[activationReplaced.Stream]; p.hasBegun() && !p.isEnding {
+		return
+	}
 	request := &failoverRequest{event: activationReplaced, failover: &failover{}}
 	for _, s := range f.shards {
 		if s.mayHaveSubscribers(activationReplaced.Topics...) {

@@ -93,15 +93,6 @@ func (fs *focusState) shows(channel protocol.Topic) bool {
 	return slices.Contains(fs.channels, channel)
 }
 
-// changesChannelList has the events that go to the topic of a private or hidden channel, and to the community otherwise.
-// Clients show scheduled events with that list, so they too need no focus.
-var changesChannelList = map[string]bool{
-	protocol.EventChannelCreated.Name: true, protocol.EventChannelUpdated.Name: true, protocol.EventChannelDeleted.Name: true,
-	protocol.EventCategoryUpdated.Name: true, protocol.EventCategoryDeleted.Name: true, protocol.EventChannelPermissionsUpdated.Name: true,
-	protocol.EventScheduledEventCreated.Name: true, protocol.EventScheduledEventUpdated.Name: true,
-	protocol.EventScheduledEventDeleted.Name: true,
-}
-
 // receives reports whether the session receives an event. There are only two restrictions. The events in a channel
 // need the channel to be in focus. A presence event (userOnline, userOffline) needs one of these topics:
 //   - a community that is in focus or that the connection watches;
@@ -137,7 +128,7 @@ func (s *shard) passesFocus(sub *subscriber, d *delivery, now int64) bool {
 	}
 	switch d.name {
 	case protocol.EventReadReceiptUpdated.Name:
-		sub.clearRead(d)
+		s.clearRead(sub, d)
 	case protocol.EventNewNotification.Name:
 		s.countMention(sub, d)
 	}
@@ -187,8 +178,8 @@ func (s *shard) countMention(sub *subscriber, d *delivery) {
 }
 
 // clearRead resets the unread counts of a channel that the user has read on another device.
-func (s *subscriber) clearRead(d *delivery) {
-	if len(s.focus.unread) == 0 && !s.focus.passive {
+func (s *shard) clearRead(sub *subscriber, d *delivery) {
+	if len(sub.focus.unread) == 0 && !sub.focus.passive {
 		return
 	}
 	var receipt struct {
@@ -196,10 +187,10 @@ func (s *subscriber) clearRead(d *delivery) {
 		ChannelID protocol.ChannelID `json:"channelId"`
 	}
 	err := json.Unmarshal(d.frame.Event().Payload, &receipt)
-	if err == nil && (receipt.UserID.IsZero() || receipt.UserID == s.caller.UserID) {
+	if err == nil && (receipt.UserID.IsZero() || receipt.UserID == sub.caller.UserID) {
 		channel := protocol.ChannelTopic(receipt.ChannelID)
-		delete(s.focus.unread, channel)
-		s.waitAgain(channel)
+		delete(sub.focus.unread, channel)
+		s.waitAgain(sub, channel)
 	}
 }
 
@@ -264,11 +255,12 @@ func (fs *focusState) restoreUnread(list []protocol.OutOfFocusCount, now int64) 
 	}
 }
 
-// setFocus implements Relay.SetFocus. A session that has entered focused mode stays in it.
-func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
+// setFocus implements Relay.SetFocus, and returns the topics in which the session may have been silent until now. A session that
+// has entered focused mode stays in it.
+func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) (needed []protocol.Topic) {
 	sub := s.audiences.subscribers[sock]
 	if sub == nil {
-		return
+		return nil
 	}
 	if sub.focus == nil && focus.Only { // Only: the client wants no messages of other channels
 		authorField := []byte(`"authorId":"` + sub.caller.UserID.String() + `"`)
@@ -278,6 +270,12 @@ func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
 		sub.focus.setFocus(focus)
 		sub.updateSections(focus.Repeat)
 	}
+	for _, j := range sub.joined {
+		if focus.Repeat || slices.Contains(focus.Channels, j.audience.topic) {
+			needed = append(needed, j.audience.topic)
+		}
+	}
+	return needed
 }
 
 // acknowledge removes the events up to a number from memory, because the client has processed them.

@@ -16,7 +16,7 @@ func TestPresenceInFocusedMode(t *testing.T) {
 	c, other := n.connect(socket.Native), n.connect(socket.Native)
 	c.open(community, shared)
 	other.open(community, notShared)
-	n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true})
+	n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true}, nil)
 	n.publish(event("userOnline", other.userTopic(), community, notShared)) // the community is not in focus
 	n.publish(event("userOnline", other.userTopic(), community, shared))
 	n.publish(event("userOffline", other.userTopic(), community, notShared, c.userTopic())) // a friend

@@ -9,6 +9,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -41,8 +42,10 @@ type shardRef struct {
 
 // mayHaveSubscribers reports whether a topic has subscribers in the shard, or could get some from a pending join.
 func (s *shardRef) mayHaveSubscribers(topics ...protocol.Topic) bool {
-	return s.joinsHandled.Load() != s.joinsSent || s.audiences.hasSubscribers(topics)
+	return s.hasPendingJoins() || s.audiences.hasSubscribers(topics)
 }
+
+func (s *shardRef) hasPendingJoins() bool { return s.joinsHandled.Load() != s.joinsSent }
 
 // Receive implements actor.Actor.
 func (f *front) Receive(ctx actor.Context) {
@@ -56,6 +59,8 @@ func (f *front) Receive(ctx actor.Context) {
 		f.reset()
 	case *lateInterest:
 		f.onAllShards(func(s *shard) { s.abortSubscribersOf(m.keys) })
+	case frontTask:
+		m(f)
 	case *sweepTimer:
 		f.sweep()
 	case probe:
@@ -77,6 +82,9 @@ func (f *front) Receive(ctx actor.Context) {
 		f.listSubscribers(m)
 	case *protocol.CloseSockets:
 		f.sendToShardOf(m.User, m)
+	case *protocol.AwaitUnpaused:
+		reply := cluster.Replier(ctx)
+		f.awaitUnpaused(m.Topics, false /* isPatient */, func() { reply(&protocol.Done{}, nil) })
 
 	// From connections.
 	case *subscribe:
@@ -172,7 +180,12 @@ func (f *front) handlePublished(msg any) {
 		case m.Name == protocol.ActivationReplaced:
 			f.startFailover(m)
 		default:
-			f.fanout(m)
+			if onMessage := f.relay.onMessage.Load(); onMessage != nil && !m.Message.IsZero() {
+				(*onMessage)(m)
+			}
+			if !f.dropsEvent(m) {
+				f.fanout(m)
+			}
 		}
 	case *protocol.MoveSockets:
 		if !f.queueForFailover(m, []protocol.Topic{m.SocketsOf}) {
@@ -188,8 +201,7 @@ func (f *front) handlePublished(msg any) {
 	}
 }
 
-// fanout sends an event to every shard that may have subscribers. If there is such a shard and the event is a new
-// message, the callback of Relay.OnNewMessage runs first.
+// fanout sends an event to every shard that may have subscribers.
 func (f *front) fanout(m *protocol.Fanout) {
 	var d *delivery
 	for _, s := range f.shards {
@@ -198,9 +210,6 @@ func (f *front) fanout(m *protocol.Fanout) {
 		}
 		if isFirstShard := d == nil; isFirstShard {
 			d = f.newDelivery(m)
-			if onMessage := f.relay.onMessage.Load(); onMessage != nil && !m.Message.IsZero() {
-				(*onMessage)(m.Message, m.Stream)
-			}
 		}
 		f.ctx.Send(s.pid, d)
 	}
@@ -212,6 +221,7 @@ func (f *front) moveSockets(m *protocol.MoveSockets) {
 		if s.mayHaveSubscribers(m.SocketsOf) {
 			s.joinsSent++
 			f.ctx.Send(s.pid, m)
+			f.unpause(m.Join)
 		}
 	}
 }
@@ -221,7 +231,8 @@ func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	d := &delivery{
 		name: m.Name, topics: m.Topics, stream: m.Stream, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
 		serial: m.Serial, position: f.relay.lastPosition.Add(1), at: socket.Now(), trace: m.Trace,
-		isTyping: m.Name == protocol.EventUserTyping.Name, changesList: changesChannelList[m.Name], botsOnly: m.BotsOnly, isImplied: m.Implied,
+		isTyping: m.Name == protocol.EventUserTyping.Name, changesList: m.ChangesChannelList(), botsOnly: m.BotsOnly, isImplied: m.Implied,
+		mayFollowPause: f.relay.pauses[m.Stream].hasBegun(),
 	}
 	ev := socket.Event{Name: m.Name, Payload: m.Payload}
 	if hasStream := m.Stream.Kind != 0; hasStream && (m.Seq != 0 || m.Rev != 0) {

@@ -148,5 +148,6 @@ func (f *front) sweep() {
 		s.sweep(oldest)
 	})
 	maps.DeleteFunc(f.fences, func(_ protocol.Topic, old fence) bool { return old.end < socket.Now() })
+	f.expirePauses()
 	f.startSweepTimer()
 }

@@ -32,11 +32,10 @@ func (s *shard) abortSubscribersOf(keys []cluster.Key) {
 	for _, k := range keys {
 		topics = append(topics, protocol.UserTopic(k), protocol.CommunityTopic(k))
 	}
-	s.abortSubscribers(topics, func(sub *subscriber) bool {
-		isStillWaiting := sub.toResume && !sub.greeted
-		return !isStillWaiting
-	})
+	s.abortSubscribers(topics, func(sub *subscriber) bool { return !sub.isWaitingToResume() })
 }
+
+func (s *subscriber) isWaitingToResume() bool { return s.toResume && !s.greeted }
 
 func (s *shard) abortSubscribers(topics []protocol.Topic, isAffected func(*subscriber) bool) {
 	var affected []*subscriber

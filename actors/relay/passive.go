@@ -47,12 +47,10 @@ func (s *subscriber) updateSections(repeat bool) {
 }
 
 // waitAgain lets a passive subscriber receive another "unread" event for a channel that its user has read.
-func (s *subscriber) waitAgain(channel protocol.Topic) {
-	if s.sectionIn(channel) != sectionWaiting {
-		return
-	}
-	if j, isMember := s.joinedTo(channel); isMember {
+func (s *shard) waitAgain(sub *subscriber, channel protocol.Topic) {
+	if j, isMember := sub.joinedTo(channel); isMember && j.audience.sectionOf(j.memberIndex) == sectionSilent {
 		j.audience.moveTo(j.memberIndex, sectionWaiting)
+		s.need([]protocol.Topic{channel}, false /* isPatient */, nil)
 	}
 }
 
@@ -80,6 +78,7 @@ func (r *audience) moveTo(i uint32, to section) {
 		i = r.swap(i, r.sectionEnds[from-1])
 		r.sectionEnds[from-1]++
 	}
+	r.hasListeners.Store(r.sectionEnds[sectionWaiting] > 0)
 }
 
 // eachActive is like eachSubscriber, but may skip passive subscribers, who receive no events of a channel out of focus.
@@ -124,7 +123,7 @@ func (s *shard) announceHeldBack(sub *subscriber, d *delivery, now int64) {
 	}
 	if frame := d.lastMessageDeletedFrame(); frame != nil {
 		s.push(sub, frame, now)
-		sub.waitAgain(d.topics[0])
+		s.waitAgain(sub, d.topics[0])
 	} else if d.makesUnread() && j.audience.sectionOf(j.memberIndex) == sectionWaiting {
 		s.announce(d, j.audience, j.memberIndex, j.memberIndex+1, now)
 	}
@@ -166,6 +165,8 @@ func (s *shard) announceDeletion(d *delivery, now int64) (visits uint64) {
 		s.push(m.subscriber, frame, now)
 	}
 	r.sectionEnds[sectionWaiting] = uint32(len(r.members))
+	r.hasListeners.Store(true)
+	s.need(d.topics, false /* isPatient */, nil)
 	return uint64(len(passive))
 }
 

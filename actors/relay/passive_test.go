@@ -14,7 +14,7 @@ func (n *testNode) joinPassive(channels ...protocol.Topic) *client {
 	n.t.Helper()
 	c := n.connect(socket.Native)
 	c.join(channels...)
-	n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Passive: true})
+	n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Passive: true}, nil)
 	return c
 }
 
@@ -101,7 +101,7 @@ func TestPassiveChannel(t *testing.T) {
 					fields = fmt.Sprintf(`,"ch":"%s","d":%s`, channel, payload)
 				}
 				focus := func(on protocol.Topic) {
-					n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Channels: []protocol.Topic{on}})
+					n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Channels: []protocol.Topic{on}}, nil)
 				}
 				map[string]func(){
 					"message":       func() { publishMessage("newMessage", otherAuthor) },
@@ -111,7 +111,7 @@ func TestPassiveChannel(t *testing.T) {
 					"shared":        func() { n.publish(event("channelUpdated", channel, protocol.UserTopic(protocol.UserID{1}))) },
 					"delete last":   func() { publishDeletion(`{"lastSeq":0}`) },
 					"delete older":  func() { publishDeletion(`{}`) },
-					"repeat":        func() { n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Repeat: true}) },
+					"repeat":        func() { n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Repeat: true}, nil) },
 					"read":          func() { publishRead(channel) },
 					"read another":  func() { publishRead(another) },
 					"focus":         func() { focus(channel) },

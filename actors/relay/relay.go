@@ -66,12 +66,14 @@ type Relay struct {
 
 	moves        atomic.Uint64 // see Moves
 	lastPosition atomic.Uint64 // position of the latest event; kept here so that it survives a restart of the front
-	onMessage    atomic.Pointer[func(protocol.MessageID, protocol.Topic)]
+	onMessage    atomic.Pointer[func(*protocol.Fanout)]
+
+	pauses map[protocol.Topic]*pause // only the front uses them; they must survive its restart too
 }
 
 // Start starts the relay of a node. Call it from cluster.Config.Prepare, before other nodes send events.
 func Start(node *cluster.Node, cfg Config) (*Relay, error) {
-	r := &Relay{node: node, cfg: cfg.withDefaults()}
+	r := &Relay{node: node, cfg: cfg.withDefaults(), pauses: map[protocol.Topic]*pause{}}
 	props := actor.PropsFromProducer(func() actor.Actor { return &front{relay: r} }, actor.WithDispatcher(workers.Dispatcher))
 	front, err := node.Spawn(Name, props)
 	if err != nil {
@@ -96,9 +98,9 @@ func (r *Relay) Stats() Stats {
 	return Stats{Deliveries: r.deliveries.Load(), Visits: r.visits.Load(), Sockets: r.sockets.Load(), Parked: r.parked.Load()}
 }
 
-// OnNewMessage sets a callback for new messages. The relay calls f with the message and its conversation before any socket
-// of this node gets the message. So the node can find the conversation of a message that is not in Postgres yet.
-func (r *Relay) OnNewMessage(f func(protocol.MessageID, protocol.Topic)) { r.onMessage.Store(&f) }
+// OnNewMessage sets a callback for the events of new messages, which runs before any socket of this node gets them. So the node
+// can find the conversation of a message that is not in Postgres yet.
+func (r *Relay) OnNewMessage(f func(*protocol.Fanout)) { r.onMessage.Store(&f) }
 
 // Subscribe makes the topics the only audiences of the socket. The first call for a socket subscribes it; the caller must
 // call Unsubscribe or TakeSocketSession later. The shard sends nothing to the socket before Open.
@@ -137,8 +139,10 @@ func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte,
 // SetFocus sets the channels and the community that the client shows. A session enters focused mode if SetFocus is
 // called before Open and f.Only is true. All other sessions receive every event of their audiences, whatever the focus.
 // That first call also decides whether the session is passive.
-func (r *Relay) SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus) {
-	r.onShard(caller, func(sh *shard) { sh.setFocus(s, &f) })
+//
+// SetFocus calls onSet, which may be nil, when the socket misses no later event of these channels.
+func (r *Relay) SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus, onSet func()) {
+	r.onShard(caller, func(sh *shard) { sh.need(sh.setFocus(s, &f), false /* isPatient */, onSet) })
 }
 
 // Ack reports that the client has processed its events up to number n.

@@ -1,6 +1,7 @@
 package relay
 
 import (
+	"sync/atomic"
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -36,6 +37,7 @@ type delivery struct {
 	isImplied      bool          // see protocol.Event
 	changesList    bool          // the event changes the list of channels, so it does not depend on the focus
 	botsOnly       bool          // people do not receive the event
+	mayFollowPause bool          // see pause.go
 	isKept         bool          // in the history, for sessions that resume
 	keptInTopics   int32         // topics of the history that still have it; only the front uses this field
 	frame          *socket.Frame // the event, encoded once for all receivers
@@ -126,7 +128,7 @@ func (s *shard) checkSequence(d *delivery) bool {
 	if ev.Seq == 0 || r == nil {
 		return true
 	}
-	if r.lastDelivered.Seq == 0 || ev.Seq <= r.lastDelivered.Seq+1 {
+	if r.lastDelivered.Seq == 0 || d.mayFollowPause || ev.Seq <= r.lastDelivered.Seq+1 {
 		r.lastDelivered = newerMessage(r.lastDelivered, ev)
 		return true
 	}
@@ -260,9 +262,15 @@ func (s *shard) subscribe(m *subscribe) {
 		s.relay.sockets.Add(1)
 	}
 	s.audiences.setTopics(sub, m.topics)
-	onJoined := m.onJoined
 	sub.toResume = m.toResume
-	s.relay.node.AwaitInterest(keysOf(m.topics), m.toResume, func() { onJoined(nil /* no error */) })
+	var ended atomic.Int32
+	onEnd := func() {
+		if ended.Add(1) == 2 {
+			m.onJoined(nil /* no error */)
+		}
+	}
+	s.relay.node.AwaitInterest(keysOf(m.topics), m.toResume, onEnd)
+	s.need(m.topics, m.toResume, onEnd)
 }
 
 // open implements Relay.Open.

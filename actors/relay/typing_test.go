@@ -22,7 +22,7 @@ func TestTypingIsNotKeptForResume(t *testing.T) {
 		for received := range len(sent) + 1 {
 			channel, c := newChannel(), n.connect(socket.Native)
 			c.join(channel)
-			n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: focused, Channels: []protocol.Topic{channel}})
+			n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: focused, Channels: []protocol.Topic{channel}}, nil)
 			c.open(channel)
 			for i, name := range sent {
 				n.publish(event(name, channel))

@@ -37,6 +37,8 @@ func (s *captureScene) Ask(_ context.Context, _, _ string, msg any) (any, error)
 	return nil, protocol.ErrInternal
 }
 
+func (*captureScene) Send(string, string, any) {}
+
 func (s *captureScene) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
 	onAnswer(s.Ask(context.Background(), kind, id, msg))
 	return nil

@@ -33,6 +33,8 @@ func (c *channelStub) Ask(_ context.Context, _, _ string, msg any) (any, error) 
 	return &protocol.Done{}, nil
 }
 
+func (*channelStub) Send(string, string, any) {}
+
 func (c *channelStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
 	onAnswer(c.Ask(context.Background(), kind, id, msg))
 	return nil

@@ -35,7 +35,7 @@ type LocalNode struct {
 	// UnstoredPlaces is Service.UnstoredPlaces: it lists a user's places that have unstored messages.
 	UnstoredPlaces func(context.Context, protocol.UserID) ([]protocol.Place, error)
 	// RecentMessages is Service.RecentMessages.
-	RecentMessages func() []protocol.RecentMessage
+	RecentMessages func(readers []cluster.Key) []protocol.RecentMessage
 }
 
 // NodeDirectory sends requests to all nodes of the cluster. A nil *NodeDirectory, as in most tests, has no nodes.
@@ -81,7 +81,7 @@ func (d *NodeDirectory) Serve(local LocalNode) error {
 			go func() {
 				defer panics.Log(d.log, "list unstored messages")
 				if m.Unchecked {
-					reply(&protocol.Unstored{Recent: local.RecentMessages()}, nil)
+					reply(&protocol.Unstored{Recent: local.RecentMessages(m.Readers)}, nil)
 					return
 				}
 				limited, cancel := context.WithTimeout(context.Background(), unstoredTimeout)

@@ -74,7 +74,7 @@ type Service struct {
 	sso           *sso.Client
 	templateSlot  chan struct{} // see readDiscordTemplate
 
-	lastMessages *lru.Cache[protocol.Place, protocol.MessageID] // the last delivered message of each place; it may be unstored
+	lastMessages *lru.Cache[protocol.Place, lastMessage] // these may be unstored
 	cachedUsers  *lru.Cache[protocol.UserID, cachedUser]
 	storeTimeout time.Duration // dispatch.StoreTimeout, except in tests
 }
@@ -87,7 +87,7 @@ func New(d *dispatch.Dispatcher, cfg Config) *Service {
 		fileDeletions: job.FileDeletions{DB: cfg.DB, Cluster: cfg.Cluster, Log: cfg.Log},
 	}
 	s.sso.Discord = cfg.Discord
-	s.lastMessages, _ = lru.New[protocol.Place, protocol.MessageID](maxRecentPlaces) // fails only for sizes below one
+	s.lastMessages, _ = lru.New[protocol.Place, lastMessage](maxRecentPlaces) // fails only for sizes below one
 	s.cachedUsers, _ = lru.New[protocol.UserID, cachedUser](maxCachedUsers)
 	for _, r := range registrations {
 		r.addTo(s)

@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
@@ -16,21 +17,33 @@ import (
 // maxRecentPlaces limits Service.lastMessages.
 const maxRecentPlaces = 4096
 
-// RememberMessage records a message that this node delivers to its clients, for UnstoredPlaces. topic is the channel or
-// group to which the message was published.
-func (s *Service) RememberMessage(id protocol.MessageID, topic protocol.Topic) {
-	s.lastMessages.Add(topic.Place(), id)
+// lastMessage is the newest message of a place that this node has seen.
+type lastMessage struct {
+	id      protocol.MessageID
+	readers []cluster.Key // see protocol.Fanout.Readers
 }
 
-// RecentMessages lists the last message of each place that this node has received, if it may be unstored.
-func (s *Service) RecentMessages() (recent []protocol.RecentMessage) {
+// RememberMessage records the event of a new message.
+func (s *Service) RememberMessage(m *protocol.Fanout) {
+	s.lastMessages.Add(m.Stream.Place(), lastMessage{m.Message, m.Readers})
+}
+
+// RecentMessages lists the last message of each place, if it may be unstored. For readers, see protocol.AskUnstored.
+func (s *Service) RecentMessages(readers []cluster.Key) (recent []protocol.RecentMessage) {
+	isWanted := make(map[cluster.Key]bool, len(readers))
+	for _, k := range readers {
+		isWanted[k] = true
+	}
 	for _, place := range s.lastMessages.Keys() {
-		id, _ := s.lastMessages.Peek(place)
-		if !dispatch.MayBeUnstored(id) { // a message counts as stored once the timestamp in its id is a few seconds old
+		last, _ := s.lastMessages.Peek(place)
+		if !dispatch.MayBeUnstored(last.id) { // a message counts as stored once the timestamp in its id is a few seconds old
 			s.lastMessages.Remove(place)
 			continue
 		}
-		recent = append(recent, protocol.RecentMessage{In: place, ID: id})
+		if len(readers) > 0 && !slices.ContainsFunc(last.readers, func(k cluster.Key) bool { return isWanted[k] }) {
+			continue
+		}
+		recent = append(recent, protocol.RecentMessage{In: place, ID: last.id})
 	}
 	return recent
 }
@@ -39,7 +52,7 @@ func (s *Service) RecentMessages() (recent []protocol.RecentMessage) {
 func (s *Service) UnstoredPlaces(ctx context.Context, user protocol.UserID) ([]protocol.Place, error) {
 	var candidates []protocol.Place
 	var lastMessages []protocol.MessageID
-	for _, m := range s.RecentMessages() {
+	for _, m := range s.RecentMessages(nil /* all readers */) {
 		candidates, lastMessages = append(candidates, m.In), append(lastMessages, m.ID)
 	}
 	if len(candidates) == 0 {

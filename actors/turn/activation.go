@@ -45,9 +45,10 @@ type activation[S any] struct {
 
 	state       *S // nil while it loads
 	startedAt   time.Time
-	epoch       int64  // number of the lease; 0 for kinds without leases
-	eventSource uint64 // random; with eventCount it identifies an event, so that duplicates can be recognized
-	eventCount  uint64 // events that the activation has published
+	epoch       int64   // number of the lease; 0 for kinds without leases
+	eventSource uint64  // random; with eventCount it identifies an event, so that duplicates can be recognized
+	eventCount  uint64  // events that the activation has published
+	pauses      *pauses // nil until the first
 	system      *actor.ActorSystem
 	self        *actor.PID
 	cancelLoad  context.CancelFunc // nil when nothing loads
@@ -109,6 +110,10 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case *protocol.MarkReads:
 		a.serveMarks(m, cluster.Replier(ctx))
+	case *protocol.PauseChannel:
+		a.pause(m)
+	case *protocol.UnpauseChannel:
+		cluster.Replier(ctx)(a.unpause(m), nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
 	default:
 		a.serveWhenLoaded(request{m, a.replierFor(ctx, m)})

@@ -1,9 +1,11 @@
 package turn
 
 import (
+	"context"
 	"errors"
 	"sync/atomic"
 
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -14,6 +16,10 @@ func (a *activation[S]) serveMarks(batch *protocol.MarkReads, reply replyFunc) {
 	for i, mark := range batch.Marks {
 		command := &protocol.Command[protocol.MarkRead]{
 			Caller: protocol.Caller{UserID: mark.User}, Req: protocol.MarkRead{LastReadMessageID: mark.Message, ChannelID: &batch.Channel},
+		}
+		if batch.IsOneWay {
+			a.serveWhenLoaded(request{command, func(value any, _ error) { a.passMarkOn(mark, value) }})
+			continue
 		}
 		a.serveWhenLoaded(request{command, func(value any, err error) {
 			if err != nil && !errors.As(err, &answer.Results[i].Err) { // the actor moves; repeating the other marks does no harm
@@ -26,4 +32,26 @@ func (a *activation[S]) serveMarks(batch *protocol.MarkReads, reply replyFunc) {
 			}
 		}})
 	}
+}
+
+// passMarkOn sends a one-way mark to its user's actor, if the channel has granted it. Any goroutine may call it.
+func (a *activation[S]) passMarkOn(mark protocol.ReadMark, answer any) {
+	grant, isGranted := answer.(*protocol.ReadGrant)
+	if !isGranted {
+		return
+	}
+	m := &protocol.AdvanceReadPosition{
+		In: grant.In, Message: mark.Message, Seq: grant.Seq, SentAt: grant.SentAt, Pending: grant.Pending, WithoutEcho: mark.Conn, IsOneWay: true,
+	}
+	workers.Go(func() {
+		var err error
+		if isInMemory := m.Seq != 0; !isInMemory {
+			ctx, cancel := context.WithTimeout(context.Background(), askTimeout)
+			defer cancel()
+			m.Seq, m.SentAt, err = a.env.DB.PositionOfMessage(ctx, m.Message, m.In)
+		}
+		if err == nil {
+			a.env.Node.Send(string(protocol.KindUser), mark.User.String(), m)
+		}
+	})
 }

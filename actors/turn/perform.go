@@ -40,7 +40,7 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 		reply = func(any, error) { send(nil, protocol.ErrNotConfirmed) }
 	}
 	if movesSockets := len(out.MoveSockets)+len(out.RemoveSockets) > 0; movesSockets && len(a.env.Node.View().Members) > 1 {
-		reply = a.flushBeforeReply(reply)
+		reply = a.flushBeforeReply(out.MoveSockets, reply)
 	}
 	if len(out.InvalidateAccounts) > 0 || (out.Revokes || len(out.CloseSockets) > 0) && a.env.Node.IsClustered() {
 		reply = a.confirmBeforeReply(out.InvalidateAccounts, reply)

@@ -38,14 +38,15 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	for _, e := range out.Events {
 		a.eventCount++
 		serial := protocol.Serial{From: a.eventSource, N: a.eventCount} // identifies the event, so duplicates can be recognized
-		fanout := &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent}
-		switch keys := keysOf(e.Topics, readers); {
-		case len(keys) == 0:
+		fanout := &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent, Readers: keysOf(e.Topics, readers)}
+		to := cluster.Receivers{Keys: fanout.Readers, Except: a.applyPauses(&fanout.Event)}
+		if e.Implied {
+			to.Option = &protocol.ImpliedEventsKey
+		}
+		if len(to.Keys) == 0 {
 			a.sendToAllRelays(fanout)
-		case e.Implied:
-			a.env.Node.PublishIfWanted(keys, &protocol.ImpliedEventsKey, relayName, fanout)
-		default:
-			a.env.Node.Publish(keys, relayName, fanout)
+		} else {
+			a.env.Node.PublishTo(to, relayName, fanout)
 		}
 		if isNewChatMessage := !e.Message.IsZero(); isNewChatMessage && a.env.Observer != nil {
 			a.env.Observer.MessagePublished(a.origin()) // for monitoring: counts the chat messages of this actor
@@ -135,11 +136,12 @@ func (a *activation[S]) confirmBeforeReply(accounts []protocol.UserID, reply rep
 
 // flushBeforeReply returns a reply function that first waits until all nodes have received what this one has sent. Without
 // it, the event of the caller's next request could come from another node, and reach a relay before the sockets have moved.
-func (a *activation[S]) flushBeforeReply(reply replyFunc) replyFunc {
+func (a *activation[S]) flushBeforeReply(moves []protocol.MoveSockets, reply replyFunc) replyFunc {
 	return func(value any, err error) {
 		a.pendingWork.Add(1)
 		go func() {
 			a.env.Node.Flush()
+			a.awaitUnpaused(moves)
 			a.post(func(a *activation[S]) { // see NeedsAcknowledgement
 				a.pendingWork.Add(-1)
 				reply(value, err)

@@ -48,6 +48,9 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
+	if m.IsOneWay && m.Pending != nil && m.Pending.At <= s.receiptsForgottenAt { // marking as unread may have overtaken it
+		return turn.Outcome{}, nil
+	}
 	p := s.findPosition(m.In)
 	if p.canWriteBehind(m) {
 		return s.markReadBehind(t, m), nil

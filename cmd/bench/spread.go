@@ -10,13 +10,14 @@ import (
 	"fmt"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 )
 
 const (
-	spreadPeople = 1200
+	peoplePerNode = 240
 	// spreadDuration is a multiple of the 8 seconds after which channels store their read marks.
 	spreadDuration = 16 * time.Second
 	// spreadWarmUp is how long after connecting a socket sends no heartbeat to its user's actor.
@@ -27,34 +28,35 @@ const (
 type spreadRun struct {
 	binary, profileDir string
 	shape              shape
-	nodes, people      int
+	nodes, people      int // people and shape.rate are per node
 	duration           time.Duration
 	warmUp             time.Duration // from the last connection until the measurement
 	isLocal            bool          // all sockets that show a community go to the same node
 	coreShare          float64       // to which each node is capped; 0: no cap
 }
 
-// runSpread is the command spread. It measures what a chat message costs when the same crowd is spread over more nodes.
+// runSpread is the command spread. It measures what a chat message costs when people and messages grow with the nodes.
 func runSpread(ctx context.Context, args []string) {
 	flags := flag.NewFlagSet("spread", flag.ExitOnError)
 	var run spreadRun
 	flags.StringVar(&run.binary, "rookery", "bin/rookery", "the server's binary")
 	against := flags.String("against", "", "an older binary to measure too")
-	shapeList := flags.String("shapes", "communities,channels,channel,dms", "how the people are divided into conversations")
+	shapeList := flags.String("shapes", "communities,passive", "also friends, which is passive with that template, and channel")
 	nodeList := flags.String("nodes", "1,2,4,8", "sizes of the cluster; the gain needs 1 among them")
-	flags.IntVar(&run.people, "people", spreadPeople, "people online")
-	rate := flags.Float64("rate", 0, "messages per second (default 40, and 5 for the shape channel)")
+	flags.IntVar(&run.people, "people", peoplePerNode, "people online per node")
+	rate := flags.Float64("rate", 0, "messages per second and node (default 10, and 0.625 for the shape channel)")
 	flags.DurationVar(&run.duration, "duration", spreadDuration, "how long to measure; best a multiple of 8s")
 	flags.DurationVar(&run.warmUp, "warm-up", spreadWarmUp, "time between connecting and measuring; less leaves out heartbeats")
 	flags.BoolVar(&run.isLocal, "local", false, "choose a socket's node by a hash of its community, as a proxy can")
 	flags.Float64Var(&run.coreShare, "cap", 0, "limit each node to this share of a core, and find the highest rate; needs root")
 	flags.StringVar(&run.profileDir, "profiles", "", "directory for a CPU profile of the busiest node, taken after each measurement")
 	_ = flags.Parse(args)
+	sizes := parseNodeCounts(*nodeList)
 	switch {
 	case flags.NArg() > 0:
 		fail("spread takes only options, not %q", flags.Arg(0))
-	case run.people < roomSize || run.people > maxPeople || run.people%roomSize != 0:
-		fail("--people must be a multiple of %d, up to %d", roomSize, maxPeople)
+	case run.people < roomSize || run.people*slices.Max(sizes) > maxPeople || run.people%roomSize != 0:
+		fail("--people must be a multiple of %d, and up to %d on all nodes together", roomSize, maxPeople)
 	case *rate != 0 && !(*rate >= 0.1 && *rate <= maxSpreadRate):
 		fail("--rate must be from 0.1 to %d", maxSpreadRate)
 	case run.duration < time.Second:
@@ -62,7 +64,6 @@ func runSpread(ctx context.Context, args []string) {
 	case run.coreShare != 0 && !(run.coreShare >= minCoreShare && run.coreShare <= 1):
 		fail("--cap must be from %v to 1", minCoreShare)
 	}
-	sizes := parseNodeCounts(*nodeList)
 	debug.SetGCPercent(800) // see runCrowd
 	var failures error
 	for _, run.shape = range parseShapes(*shapeList) {

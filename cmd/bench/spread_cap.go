@@ -24,7 +24,7 @@ func (c *spreadCrowd) findHighestRate(ctx context.Context) (carried messageCost)
 		defer group.remove(node.cmd.Process.Pid)
 		group.limit(node.cmd.Process.Pid, c.run.coreShare)
 	}
-	for rate := c.run.shape.rate; rate <= maxSpreadRate; rate *= capRateStep {
+	for rate := c.run.shape.rate * float64(c.run.nodes); rate <= maxSpreadRate; rate *= capRateStep {
 		cost := c.chat(ctx, rate)
 		p99 := max(cost.report.Delivery.Quantile(0.99), cost.report.Storage.Quantile(0.99))
 		progress("%s: stored %.1f per second; p99 %.0f ms, %d failures, %.2f of the machine's cores busy",

@@ -18,7 +18,7 @@ type messageCost struct {
 	run     spreadRun
 	report  *crowd.Report
 	seconds float64
-	readers int // of each message
+	readers float64 // of an average message
 
 	envelopes        float64
 	nodeMessages     float64 // in the envelopes
@@ -43,7 +43,7 @@ func (m messageCost) perMessage(total float64) float64 { return total / m.messag
 
 // deliveredShare is near 1, but not exactly: some messages are on their way when the measurement begins and ends.
 func (m messageCost) deliveredShare() float64 {
-	return m.perMessage(float64(m.report.Delivery.Total())) / float64(m.readers)
+	return m.perMessage(float64(m.report.Delivery.Total())) / m.readers
 }
 
 // err says why the figures don't count.
@@ -114,7 +114,7 @@ func (c *spreadCrowd) measureCost(ctx context.Context) messageCost {
 	after := c.readCounters(ctx)
 	seconds := after.at.Sub(before.at).Seconds()
 	m := messageCost{
-		run: c.run, report: after.report, seconds: seconds, readers: len(c.people) / c.conversations,
+		run: c.run, report: after.report, seconds: seconds, readers: c.readers,
 		byType: map[string]typeTraffic{}, wire: after.wire.since(before.wire),
 		cpu: cpuUsage{postgres: after.postgresCPU - before.postgresCPU - c.idle.postgres*seconds}, idle: c.idle,
 		machineCPUs: (after.machineCPU - before.machineCPU) / seconds, otherCPUs: otherLoad.cpus(),

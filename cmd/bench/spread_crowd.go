@@ -12,17 +12,18 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load/crowd"
 )
 
-// chatWarmUp lets the first typing indicators pass, which all start at once.
-const chatWarmUp = 3 * time.Second
+// chatWarmUp lets the first typing indicators pass, which all start at once, and lets nodes pause the channels that they don't show.
+const chatWarmUp = 4 * time.Second
 
 // spreadCrowd is the cluster and the people of a spreadRun.
 type spreadCrowd struct {
 	crowdCluster
-	run           spreadRun
-	crowd         *crowd.Crowd
-	people        []*crowd.Person
-	conversations int
-	idle          cpuUsage // see measureIdle
+	run               spreadRun
+	crowd             *crowd.Crowd
+	people            []*crowd.Person
+	inChannels, inDMs []*crowd.Person // those who aren't passive
+	readers           float64         // of an average message
+	idle              cpuUsage        // see measureIdle
 }
 
 func (r spreadRun) measure(ctx context.Context) messageCost {
@@ -30,16 +31,16 @@ func (r spreadRun) measure(ctx context.Context) messageCost {
 	defer c.discard()
 	progress("%s: creating the database", r)
 	c.install(ctx)
-	visits := r.shape.seed(&c.crowdCluster, ctx, r.people)
+	visits := r.shape.seed(&c.crowdCluster, ctx, r.people*r.nodes)
 	progress("%s: starting the nodes", r)
 	c.startNodes(ctx, r.nodes)
 	c.idle = c.measureIdle(ctx)
-	progress("%s: connecting %d people", r, r.people)
+	progress("%s: connecting %d people", r, len(visits))
 	c.arrive(ctx, visits)
 	if r.coreShare != 0 {
 		return c.findHighestRate(ctx)
 	}
-	return c.chat(ctx, r.shape.rate)
+	return c.chat(ctx, r.shape.rate*float64(r.nodes))
 }
 
 // arrive connects the people, and gets past what happens only once: a conversation's first message makes it unread for those who
@@ -51,7 +52,7 @@ func (c *spreadCrowd) arrive(ctx context.Context, visits []crowd.Visit) {
 	inParallel(len(visits), func(i int) {
 		visit := visits[i]
 		visit.Node = nodes[i]
-		if c.run.isLocal && visit.Community != "" {
+		if c.run.isLocal {
 			visit.Node = int(crc32.ChecksumIEEE([]byte(visit.Community)) % uint32(len(c.nodes)))
 		}
 		c.people[i] = must(c.crowd.Connect(ctx, visit))
@@ -60,15 +61,21 @@ func (c *spreadCrowd) arrive(ctx context.Context, visits []crowd.Visit) {
 	inParallel(len(c.people), func(i int) { check(c.people[i].Watch()) })
 	authors := map[string]*crowd.Person{}
 	for i, visit := range visits {
-		authors[visit.Channel+visit.Group] = c.people[i]
+		switch {
+		case visit.Group != "":
+			c.inDMs, authors[visit.Group] = append(c.inDMs, c.people[i]), c.people[i]
+		case !visit.IsPassive:
+			c.inChannels, authors[visit.Channel] = append(c.inChannels, c.people[i]), c.people[i]
+		}
 	}
-	c.conversations = len(authors)
+	channels := len(authors) - len(c.inDMs)/2
+	c.readers = (1-c.dmShare())*float64(len(c.inChannels)/channels) + 2*c.dmShare()
 	for _, author := range authors {
 		check(author.Say(ctx, 0 /* typing time */))
 	}
 	marksCtx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
-	for marks := 0; marks < len(c.people); {
+	for marks := 0; marks < len(c.inChannels)+len(c.inDMs); {
 		check(pause(marksCtx, 100*time.Millisecond))
 		check(c.crowd.TakeReport().FirstFailure)
 		check(c.postgres.Admin.QueryRow(ctx, "SELECT count(*) FROM read_receipt").Scan(&marks))
@@ -77,6 +84,14 @@ func (c *spreadCrowd) arrive(ctx context.Context, visits []crowd.Visit) {
 	for _, p := range c.people {
 		p.StaggerReadMarks()
 	}
+}
+
+// dmShare is the share of messages that are DMs.
+func (c *spreadCrowd) dmShare() float64 {
+	if len(c.inDMs) == 0 {
+		return 0
+	}
+	return 0.1
 }
 
 // chat measures while the people send rate messages per second. They take turns in random order, so that the number of messages
@@ -88,11 +103,15 @@ func (c *spreadCrowd) chat(ctx context.Context, rate float64) messageCost {
 	chatCtx, stopChats := context.WithCancel(ctx)
 	defer stopChats()
 	began := time.Now()
-	gap := time.Duration(float64(time.Second) / rate)
-	for turn, i := range rand.Perm(len(c.people)) {
-		due := began.Add(time.Duration(turn)*gap + rand.N(gap))
-		chats.Go(func() { c.people[i].ChatFrom(chatCtx, due, time.Duration(len(c.people))*gap) })
+	takeTurns := func(people []*crowd.Person, share float64) {
+		gap := time.Duration(float64(time.Second) / (rate * share))
+		for turn, i := range rand.Perm(len(people)) {
+			due := began.Add(time.Duration(turn)*gap + rand.N(gap))
+			chats.Go(func() { people[i].ChatFrom(chatCtx, due, time.Duration(len(people))*gap) })
+		}
 	}
+	takeTurns(c.inChannels, 1-c.dmShare())
+	takeTurns(c.inDMs, c.dmShare())
 	check(pause(ctx, chatWarmUp))
 	cost := c.measureCost(ctx)
 	c.nodes[cost.busiestNode].startCPUProfile(ctx, c.run.String(), c.run.duration.Seconds())()

@@ -13,29 +13,29 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load/large"
 )
 
-// roomSize is how many people show a small community or channel.
+// roomSize is how many members of a small community are online.
 const roomSize = 20
 
-// shape is a way to divide people into conversations of equal size.
+// shape is a way to divide people into conversations.
 type shape struct {
 	name string
-	rate float64 // messages per second in all conversations together
+	rate float64 // messages per second that each node adds
 	// seed fills a new installation, and returns what each person shows. It leaves no node running.
 	seed func(c *crowdCluster, ctx context.Context, people int) []crowd.Visit
 }
 
 var shapes = []shape{
-	{"communities", 40, (*crowdCluster).seedCommunities},
-	{"channels", 40, (*crowdCluster).seedChannels},
-	{"channel", 5, (*crowdCluster).seedChannel},
-	{"dms", 40, (*crowdCluster).seedDMs},
+	{"communities", 10, inCommunities("", roomSize)},
+	{"passive", 10, inCommunities("", roomSize/5)},
+	{"friends", 10, inCommunities("FRIENDS", roomSize/5)},
+	{"channel", 0.625, (*crowdCluster).seedChannel},
 }
 
 func parseShapes(list string) (chosen []shape) {
 	for name := range strings.SplitSeq(list, ",") {
 		i := slices.IndexFunc(shapes, func(s shape) bool { return s.name == name })
 		if i < 0 {
-			fail("--shapes takes communities, channels, channel and dms, not %q", name)
+			fail("--shapes takes communities, passive, friends and channel, not %q", name)
 		}
 		chosen = append(chosen, shapes[i])
 	}
@@ -46,14 +46,6 @@ func (c *crowdCluster) seedChannel(ctx context.Context, people int) (visits []cr
 	c.grow(ctx, large.Size{Members: people, Channels: 1})
 	for _, u := range c.users {
 		visits = append(visits, c.visit(u, c.generalChannel))
-	}
-	return visits
-}
-
-func (c *crowdCluster) seedChannels(ctx context.Context, people int) (visits []crowd.Visit) {
-	c.grow(ctx, large.Size{Members: people, Channels: people / roomSize * 5 / 4}) // members can't write in a fifth of them
-	for i, u := range c.users {
-		visits = append(visits, c.visit(u, c.channels[i/roomSize]))
 	}
 	return visits
 }
@@ -73,12 +65,36 @@ const replaceMemberships = `
 	SELECT gen_random_uuid(), user_id, c.id FROM meter.joined JOIN channel c USING (community_id) WHERE c.name = 'general';
 	ANALYZE membership, role_assignment, channel_membership`
 
+// inCommunities seeds small communities, in each of which two members show a DM, and up to viewers others the channel.
+func inCommunities(template string, viewers int) func(*crowdCluster, context.Context, int) []crowd.Visit {
+	return func(c *crowdCluster, ctx context.Context, people int) []crowd.Visit {
+		visits := c.seedCommunities(ctx, template, people)
+		var inserts pgx.Batch
+		for room := range slices.Chunk(visits, roomSize) {
+			pair := room[roomSize-2:]
+			pair[0].Group = newID()
+			pair[1].Group = pair[0].Group
+			inserts.Queue(insertDM, pair[0].Group, pair[0].User, pair[1].User)
+			for i := viewers; i < roomSize-2; i++ {
+				room[i].IsPassive = true
+			}
+		}
+		inserts.Queue("ANALYZE direct_message_group, direct_message_group_member")
+		check(c.postgres.Admin.SendBatch(ctx, &inserts).Close())
+		return visits
+	}
+}
+
 // seedCommunities creates small communities. Every tenth person is also a member of two that they don't show.
-func (c *crowdCluster) seedCommunities(ctx context.Context, people int) (visits []crowd.Visit) {
+func (c *crowdCluster) seedCommunities(ctx context.Context, template string, people int) (visits []crowd.Visit) {
 	communities := make([]joinedCommunity, people/roomSize)
 	for i := range communities {
 		var created struct{ ID string }
-		check(c.api(c.ownerToken).Call(ctx, "POST", "/api/community", newCommunity("small", i), &created))
+		request := newCommunity("small", i)
+		if request["template"] = template; template == "" {
+			delete(request, "template")
+		}
+		check(c.api(c.ownerToken).Call(ctx, "POST", "/api/community", request, &created))
 		communities[i].id = created.ID
 		general := c.postgres.Admin.QueryRow(ctx, "SELECT id FROM channel WHERE community_id = $1 AND name = 'general'", created.ID)
 		check(general.Scan(&communities[i].general))
@@ -105,19 +121,3 @@ const insertDM = `
 	WITH created AS (
 		INSERT INTO direct_message_group (id, pair_low, pair_high) VALUES ($1, least($2::uuid, $3::uuid), greatest($2::uuid, $3::uuid)))
 	INSERT INTO direct_message_group_member (id, group_id, user_id) VALUES (gen_random_uuid(), $1, $2), (gen_random_uuid(), $1, $3)`
-
-// seedDMs creates pairs of people who share a small community.
-func (c *crowdCluster) seedDMs(ctx context.Context, people int) (visits []crowd.Visit) {
-	c.seedCommunities(ctx, people)
-	var inserts pgx.Batch
-	for pair := range slices.Chunk(c.users, 2) {
-		group := newID()
-		inserts.Queue(insertDM, group, pair[0].id, pair[1].id)
-		for _, u := range pair {
-			visits = append(visits, crowd.Visit{Token: u.token, User: u.id, Group: group})
-		}
-	}
-	inserts.Queue("ANALYZE direct_message_group, direct_message_group_member")
-	check(c.postgres.Admin.SendBatch(ctx, &inserts).Close())
-	return visits
-}

@@ -55,7 +55,7 @@ func (m messageCost) figures(sameBinary []messageCost) []figure {
 // printSpread prints the runs of one shape. oldCosts is empty, or has the same runs with another binary.
 func printSpread(costs, oldCosts []messageCost) {
 	last := costs[len(costs)-1]
-	fmt.Printf("\n%s, %d people: per chat message, with its share of typing, read marks and member lists.\n", last.run.shape.name,
+	fmt.Printf("\n%s, %d people per node: per chat message, with its share of typing, read marks and member lists.\n", last.run.shape.name,
 		last.run.people)
 	fmt.Printf("Only the CPU times are less the idle cost, which is that of the same cluster before anyone connects.\n\n%-40s", "nodes")
 	for _, cost := range costs {

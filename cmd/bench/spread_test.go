@@ -34,7 +34,7 @@ func measureEightNodes(t *testing.T, binary string, s shape, people int) (cost m
 func TestTrafficBetweenNodes(t *testing.T) {
 	testenv.Part(t, "network")
 	limits := map[string]struct{ writes, bytes float64 }{"communities": {25, 30_000}, "channels": {25, 19_000}, "channel": {105, 50_000}}
-	binary, people := testenv.Server(t), testenv.Size(400, spreadPeople)
+	binary, people := testenv.Server(t), testenv.Size(60, peoplePerNode)
 	for _, s := range parseShapes("communities,channels,channel")[:testenv.Size(1, 3)] {
 		t.Run(s.name, func(t *testing.T) {
 			cost := measureEightNodes(t, binary, s, people)
@@ -56,7 +56,7 @@ func TestTrafficBetweenNodes(t *testing.T) {
 // alone would exceed them, if each had its own envelopes.
 func TestEnvelopesAtChannel(t *testing.T) {
 	testenv.Part(t, "network")
-	cost := measureEightNodes(t, testenv.Server(t), parseShapes("channel")[0], testenv.Size(1000, 2*spreadPeople))
+	cost := measureEightNodes(t, testenv.Server(t), parseShapes("channel")[0], testenv.Size(120, 300))
 	printSpread([]messageCost{cost}, nil)
 	const (
 		peers      = 7

@@ -58,9 +58,9 @@ func (s *server) openEdges(keys *secrets) (err error) {
 		CheckSemaphore: semaphore.CheckURL, // for imports from Semaphore Chat
 	})
 	// A client can refer to a message before it is in Postgres, so both remember where each new message was posted.
-	s.relay.OnNewMessage(func(id protocol.MessageID, topic protocol.Topic) {
-		s.dispatcher.RememberMessage(id, topic)
-		s.service.RememberMessage(id, topic)
+	s.relay.OnNewMessage(func(m *protocol.Fanout) {
+		s.dispatcher.RememberMessage(m.Message, m.Stream)
+		s.service.RememberMessage(m)
 	})
 	s.gate = overload.New(overload.Config{
 		AwaitRelay: s.relay.AwaitQueued, AwaitPostgres: s.db.AwaitConnection, HeldBack: s.dispatcher.CollectedMarks, Log: s.log,

@@ -37,3 +37,6 @@ func (s *Cluster) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer f
 	onAnswer(s.Ask(context.Background(), kind, id, msg))
 	return nil
 }
+
+// Send implements dispatch.Asker.
+func (s *Cluster) Send(kind, id string, msg any) { _, _ = s.Ask(context.Background(), kind, id, msg) }

@@ -31,7 +31,8 @@ const (
 type Visit struct {
 	Token                    string // access token
 	User, Community, Channel string // ids
-	Group                    string // the ID of a DM, instead of Community and Channel
+	Group                    string // the ID of a DM, instead of Channel
+	IsPassive                bool   // the person shows no conversation; for Connect and Watch
 	Node                     int    // index of the crowd's origin
 }
 
@@ -46,7 +47,7 @@ func (v Visit) inConversation(request fields) fields {
 }
 
 func (v Visit) focusedChannels() []string {
-	if v.Group != "" {
+	if v.Group != "" || v.IsPassive {
 		return []string{}
 	}
 	return []string{v.Channel}
@@ -104,7 +105,7 @@ func (c *Crowd) Connect(ctx context.Context, v Visit) (*Person, error) {
 // Watch turns a person who has only connected into one whose tab has been open for long. In a channel, it shows the member list.
 func (p *Person) Watch() error {
 	p.KnowEveryone()
-	if p.visit.Group != "" {
+	if p.visit.Group != "" || p.visit.IsPassive {
 		return nil
 	}
 	p.focus(p.visit.focusedChannels())
@@ -248,12 +249,24 @@ func (p *Person) markRead() {
 		p.read = message
 	}
 	p.mu.Unlock()
-	if isDue {
-		mark := fields{"lastReadMessageId": message}
-		if p.visit.Group == "" {
-			mark["echo"] = false
-		}
-		_, _ = p.socket.request("receipt.mark", p.visit.inConversation(mark))
+	switch mark := p.visit.inConversation(fields{"lastReadMessageId": message, "echo": false}); {
+	case !isDue:
+	case p.visit.Group != "":
+		delete(mark, "echo")
+		_, _ = p.socket.request("receipt.mark", mark)
+	default:
+		p.socket.notify("receipt.mark", mark)
+	}
+}
+
+// confirmRead repeats the mark of a channel with a reply, as the client does when its user stops following it.
+func (p *Person) confirmRead() {
+	p.mu.Lock()
+	message := p.newest
+	p.read = message
+	p.mu.Unlock()
+	if message != "" {
+		_, _ = p.socket.request("receipt.mark", p.visit.inConversation(fields{"lastReadMessageId": message, "echo": false}))
 	}
 }
 
@@ -284,7 +297,7 @@ func (p *Person) ShowMembers() error {
 // Hide puts the tab into the background, where the person reads nothing. It skips the 30 seconds for which the client
 // keeps the channel in focus.
 func (p *Person) Hide() {
-	p.markRead()
+	p.confirmRead()
 	p.mu.Lock()
 	p.hidden = true
 	showsMembers := p.showsMembers

@@ -58,6 +58,7 @@ type nodeStats struct {
 		Rejoins     int
 		Activations map[string]int
 		Received    struct{ Events int64 }
+		SentByType  map[string]struct{ Messages, BodyBytes int64 }
 	}
 	Sockets  socket.Stats
 	Relay    relay.Stats

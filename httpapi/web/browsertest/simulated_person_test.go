@@ -109,12 +109,12 @@ func TestSimulatedPerson(t *testing.T) {
 		{"hide the tab", func() {
 			webtest.Eval[bool](browser, fmt.Sprintf(setHidden, true))
 			person.Hide()
-		}, 3},
+		}, 4},
 		{"show the tab", func() {
 			webtest.Eval[bool](browser, fmt.Sprintf(setHidden, false))
 			check(person.Show())
-		}, 3},
-		{"read a message of a known author", func() { post("owner") }, 4},
+		}, 4},
+		{"read a message of a known author", func() { post("owner") }, 5},
 	} {
 		step.play()
 		for deadline := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
@@ -152,6 +152,7 @@ func countRequests(t *testing.T, frames []string) map[string]int {
 	for _, frame := range frames {
 		var request struct {
 			Op string
+			ID int
 			D  map[string]any
 		}
 		if err := json.Unmarshal([]byte(frame), &request); err != nil {
@@ -168,6 +169,9 @@ func countRequests(t *testing.T, frames []string) map[string]int {
 		case "ack", "ping": // only the clock decides whether they are sent
 		case "typing.start", "presence.multi": // the clock decides how often
 			counts[key] = 1
+		case "receipt.mark":
+			counts[key]++
+			counts[fmt.Sprint("of these, with a reply: ", request.ID != 0)]++
 		default:
 			counts[key]++
 		}

@@ -1,6 +1,6 @@
 import { effect, type Signal, signal, untracked } from "@preact/signals";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../sdk/types";
-import { command, isInFocus, on, onResync, read, repeatUnread } from "../wire/connection";
+import { command, isInFocus, notify, on, onResync, read, repeatUnread } from "../wire/connection";
 import { blocked } from "./block";
 import { crowdDelay } from "./community-permission";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
@@ -396,11 +396,13 @@ const sendMarksSoon = throttled(sendMarks, 250, 1000);
  * For a user who follows a channel. In a crowd, a mark for each message would be most of the traffic, and with a fixed
  * interval all marks would arrive together.
  */
-const sendMarksLater = throttled(sendMarksUnlessWaiting, 250, 8000 + Math.random() * 4000);
+const reportProgressLater = throttled(reportProgress, 250, 8000 + Math.random() * 4000);
 
-function sendMarksUnlessWaiting(): void {
-  if (unanswered.size > 0) setTimeout(sendMarksLater);
-  else sendMarks();
+/** A mark without a reply costs a cluster half as much. It may get lost, so it stays in `unsent`. */
+function reportProgress() {
+  const mark = unsent.get(endInView.peek() ?? "");
+  if (mark)
+    notify("receipt.mark", { lastReadMessageId: mark.messageId, echo: false, ...conversationFields(mark.where) });
 }
 
 // The user has stopped following.
@@ -452,7 +454,7 @@ export function markRead(where: Conversation, messageId: string) {
   unsent.set(id, mark);
   unconfirmed.set(id, mark);
   const isFollowing = where.kind === "channel" && isCaughtUp && untracked(() => isWatched(id));
-  if (isFollowing) sendMarksLater();
+  if (isFollowing) reportProgressLater();
   else sendMarksSoon();
 }
 

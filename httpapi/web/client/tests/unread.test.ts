@@ -338,25 +338,24 @@ test("a channel that was unread at the start gets its exact count when it opens,
   assert.equal(peekUnread("mole").messages, 8);
 });
 
-for (const [name, isAnswered, wanted] of [
-  ["a user who follows a channel marks it about every ten seconds, and on looking away", true, 3],
-  ["marks don't pile up while the server is busy", false, 2],
-] as const)
-  test(name, async () => {
-    for (let i = 0; i < 25; i++) await waitForCounts();
-    await start("stage");
-    isAttentive.value = true;
-    endInView.value = "stage";
-    for (let n = 2; n < 17; n++) {
-      markRead({ kind: "channel", id: "stage" }, `m${n}`);
-      await waitForCounts();
-      if (isAnswered) await answer("receipt.mark", {});
-    }
-    isAttentive.value = false;
-    await answer("receipt.mark", {});
-    const marked = socket.requests("receipt.mark").map(({ d }) => d.lastReadMessageId);
-    assert.deepEqual([marked.length, marked[0], marked.at(-1)], [wanted, "m2", "m16"]);
-  });
+test("a user who follows a channel marks it about every ten seconds, and with a reply on looking away", async () => {
+  for (let i = 0; i < 25; i++) await waitForCounts();
+  await start("stage");
+  isAttentive.value = true;
+  endInView.value = "stage";
+  for (let n = 2; n < 17; n++) {
+    markRead({ kind: "channel", id: "stage" }, `m${n}`);
+    await waitForCounts();
+  }
+  isAttentive.value = false;
+  await answer("receipt.mark", {});
+  const marks = socket.requests("receipt.mark");
+  assert.deepEqual([marks[0].d.lastReadMessageId, marks.at(-1)?.d.lastReadMessageId], ["m2", "m16"]);
+  assert.deepEqual(
+    marks.map(({ id }) => !!id),
+    [false, false, true],
+  );
+});
 
 test("a new author causes no request", async () => {
   await start("fair");
