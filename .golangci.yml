@@ -67,7 +67,7 @@ linters:
         source: 'fmt\.Fprintf?\((hash|sum),' # writing to a hash never fails
       - path: ^protocol/(alias|file|reminder|user)\.go$
         linters: [lll]
-        source: 'json:"resourceType"|enum:"message,eventSoon|rule:"(name,groupName|trim,username)' # a struct tag can't be wrapped
+        source: 'json:"resourceType"|enum:"(message,eventSoon|BUTTON,|PLAINTEXT,)|rule:"(name,groupName|trim,username)' # a struct tag can't be wrapped
       - path: ^protocol/id\.go$
         linters: [revive]
         text: exported type \w+ID should be of the form # one comment says what all the ids are

@@ -59,8 +59,8 @@ type Application struct {
 
 // ApplicationAnswer has a question as it was asked.
 type ApplicationAnswer struct {
-	Question string `json:"question"`
-	Answer   string `json:"answer"`
+	Question string `json:"question" required:"true"`
+	Answer   string `json:"answer" required:"true"`
 }
 
 // OwnApplication is an application as its author sees it, without the reviewer.

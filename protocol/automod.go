@@ -20,28 +20,28 @@ const (
 
 // AutoModSettings are what a rule catches and what happens then. Fields that the kind doesn't use are dropped.
 type AutoModSettings struct {
-	Name    string `json:"name"`
-	Kind    string `json:"kind" enum:"WORDS,LINKS,INVITES,MENTIONS,REPEATS,NEW_ACCOUNTS"`
-	Enabled bool   `json:"enabled"`
+	Name    string `json:"name" required:"true"`
+	Kind    string `json:"kind" required:"true" enum:"WORDS,LINKS,INVITES,MENTIONS,REPEATS,NEW_ACCOUNTS"`
+	Enabled bool   `json:"enabled"` // absent: the rule is off
 
 	Words    []string `json:"words,omitempty"`    // whole words or phrases; a * at either end lets the word continue there
-	Patterns []string `json:"patterns,omitempty"` // regular expressions in the syntax of RE2
+	Patterns []string `json:"patterns,omitempty"` // regular expressions in the syntax of RE2; WORDS needs these or Words
 	Sites    []string `json:"sites,omitempty"`    // domains, optionally with the start of a path
 	Allowed  []string `json:"allowed,omitempty"`  // exceptions: words, or sites for LINKS and INVITES
 
 	// Limit is the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS
-	// also allows three times as many copies anywhere, and messages that notify people who don't answer.
+	// also allows three times as many copies anywhere, and messages that notify people who don't answer. Both kinds need it.
 	Limit int `json:"limit,omitempty"`
 
 	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS is lenient with texts under MinSpamLetters letters without a link or file
 	RemoveCopies bool `json:"removeCopies,omitempty"` // REPEATS with Block moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE
 
-	Block          bool   `json:"block,omitempty"`
+	Block          bool   `json:"block,omitempty"`       // a rule needs Block, Alert or TimeoutSeconds
 	Explanation    string `json:"explanation,omitempty"` // for the sender of a blocked message
 	Alert          bool   `json:"alert,omitempty"`
 	TimeoutSeconds int    `json:"timeoutSeconds,omitempty"` // needs TIMEOUT_USER
 
-	AccountAgeHours  int         `json:"accountAgeHours,omitempty"` // only younger accounts are checked; 0: all
+	AccountAgeHours  int         `json:"accountAgeHours,omitempty"` // only younger accounts are checked; 0: all; NEW_ACCOUNTS needs it
 	SkipNames        bool        `json:"skipNames,omitempty"`       // otherwise rules on text also check the names of members
 	CheckBots        bool        `json:"checkBots,omitempty"`       // otherwise bots and webhooks are exempt
 	ExemptRoleIDs    []RoleID    `json:"exemptRoleIds,omitempty"`

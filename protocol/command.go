@@ -44,10 +44,10 @@ type Translations = map[string]string
 
 // CommandDefinition is a command as its bot describes it.
 type CommandDefinition struct {
-	Type         string          `json:"type" enum:"CHAT,USER,MESSAGE"`
-	Name         string          `json:"name"`
+	Type         string          `json:"type" enum:"CHAT,USER,MESSAGE"` // by default CHAT
+	Name         string          `json:"name" required:"true"`
 	Names        Translations    `json:"names,omitempty"`        // translations by locale, such as "de"
-	Description  string          `json:"description,omitempty"`  // only of the type CHAT
+	Description  string          `json:"description,omitempty"`  // the type CHAT needs it, and the others have none
 	Descriptions Translations    `json:"descriptions,omitempty"` // translations by locale
 	Options      []CommandOption `json:"options,omitempty"`
 
@@ -70,10 +70,11 @@ type DiscordCommandFields struct {
 
 // CommandOption is a parameter of a command, a subcommand, or a group of subcommands.
 type CommandOption struct {
-	Type         string          `json:"type" enum:"SUBCOMMAND,GROUP,STRING,INTEGER,BOOLEAN,USER,CHANNEL,ROLE,MENTIONABLE,NUMBER,ATTACHMENT"`
-	Name         string          `json:"name"`
+	Type string `json:"type" required:"true" enum:"SUBCOMMAND,GROUP,STRING,INTEGER,BOOLEAN,USER,CHANNEL,ROLE,MENTIONABLE,NUMBER,ATTACHMENT"`
+
+	Name         string          `json:"name" required:"true"`
 	Names        Translations    `json:"names,omitempty"`
-	Description  string          `json:"description"`
+	Description  string          `json:"description" required:"true"`
 	Descriptions Translations    `json:"descriptions,omitempty"`
 	Options      []CommandOption `json:"options,omitempty"` // of a subcommand or group
 	Required     bool            `json:"required,omitempty"`
@@ -88,9 +89,9 @@ type CommandOption struct {
 
 // Choice is a value that a bot offers for an option.
 type Choice struct {
-	Name  string       `json:"name"`
+	Name  string       `json:"name" required:"true"`
 	Names Translations `json:"names,omitempty"`
-	Value string       `json:"value"`
+	Value string       `json:"value"` // needed in an option of the type INTEGER or NUMBER
 }
 
 // BotCommand is a registered command.

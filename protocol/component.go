@@ -57,29 +57,30 @@ const (
 // ActionRow is a line of buttons, or one select menu, below a message.
 type ActionRow struct {
 	ID         int         `json:"id,omitempty"` // means something only to the bot
-	Components []Component `json:"components"`
+	Components []Component `json:"components" required:"true"`
 
 	BeforeEmbed int `json:"beforeEmbed,omitempty"` // the row stands above this embed, counted from 1; 0: below the message
 }
 
 // Component is a button, a select menu or a text input. Its texts are plain.
 type Component struct {
-	Type     string `json:"type" enum:"BUTTON,STRING_SELECT,USER_SELECT,ROLE_SELECT,MENTIONABLE_SELECT,CHANNEL_SELECT,TEXT_INPUT"`
+	Type     string `json:"type" required:"true" enum:"BUTTON,STRING_SELECT,USER_SELECT,ROLE_SELECT,MENTIONABLE_SELECT,CHANNEL_SELECT,TEXT_INPUT"`
 	ID       int    `json:"id,omitempty"`       // means something only to the bot
-	CustomID string `json:"customId,omitempty"` // unique in the message or modal; a link has none
+	CustomID string `json:"customId,omitempty"` // unique in the message or modal; a link has none, and all others need it
+	// Buttons and text inputs need a style, and select menus have none.
 	Style    string `json:"style,omitempty" enum:"PRIMARY,SECONDARY,SUCCESS,DANGER,LINK,SHORT,PARAGRAPH"`
 	Disabled bool   `json:"disabled,omitempty"`
 
 	// Buttons.
-	Label string `json:"label,omitempty"` // of a button
+	Label string `json:"label,omitempty"` // of a button, which needs it or an emoji
 	Emoji string `json:"emoji,omitempty"` // as in a Reaction
-	URL   string `json:"url,omitempty"`   // what a button of the style LINK opens
+	URL   string `json:"url,omitempty"`   // what a button of the style LINK opens; it needs one
 
 	// Select menus.
 	Placeholder   string         `json:"placeholder,omitempty"` // of a select menu or a text input
 	MinValues     *int           `json:"minValues,omitempty"`   // of a select menu; by default 1
 	MaxValues     *int           `json:"maxValues,omitempty"`   // of a select menu; by default 1
-	Options       []SelectOption `json:"options,omitempty"`     // only for the type STRING_SELECT
+	Options       []SelectOption `json:"options,omitempty"`     // only for the type STRING_SELECT, which needs them
 	DefaultValues []DefaultValue `json:"defaultValues,omitempty"`
 	ChannelTypes  []string       `json:"channelTypes,omitempty"` // TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all
 
@@ -92,8 +93,8 @@ type Component struct {
 
 // SelectOption is an entry of a select menu.
 type SelectOption struct {
-	Label       string `json:"label"`
-	Value       string `json:"value"`
+	Label       string `json:"label" required:"true"`
+	Value       string `json:"value" required:"true"`
 	Description string `json:"description,omitempty"`
 	Emoji       string `json:"emoji,omitempty"` // as in a Reaction
 	Default     bool   `json:"default,omitempty"`
@@ -101,24 +102,24 @@ type SelectOption struct {
 
 // DefaultValue is a user, role or channel that is selected at the start.
 type DefaultValue struct {
-	Type string `json:"type" enum:"USER,ROLE,CHANNEL"`
+	Type string `json:"type" required:"true" enum:"USER,ROLE,CHANNEL"`
 	ID   AnyID  `json:"id"`
 }
 
 // Modal is a form with which a bot answers an interaction.
 type Modal struct {
-	CustomID string       `json:"customId"`
-	Title    string       `json:"title"`
-	Fields   []ModalField `json:"fields"`
+	CustomID string       `json:"customId" required:"true"`
+	Title    string       `json:"title" required:"true"`
+	Fields   []ModalField `json:"fields" required:"true"`
 }
 
 // ModalField is a text input or a select menu with its label, or else only a Text.
 type ModalField struct {
-	ID          int        `json:"id,omitempty"` // means something only to the bot
-	Label       string     `json:"label,omitempty"`
+	ID          int        `json:"id,omitempty"`    // means something only to the bot
+	Label       string     `json:"label,omitempty"` // needed with a component
 	Description string     `json:"description,omitempty"`
 	Component   *Component `json:"component,omitempty"`
-	Text        string     `json:"text,omitempty"`  // Markdown
+	Text        string     `json:"text,omitempty"`  // Markdown; needed without a component
 	IsRow       bool       `json:"isRow,omitempty"` // a Discord bot has sent it as an action row, and expects one back
 }
 

@@ -23,8 +23,8 @@ type Forum struct {
 
 // ForumTag is a label for the posts of a forum.
 type ForumTag struct {
-	ID        AnyID  `json:"id"`
-	Name      string `json:"name"`
+	ID        AnyID  `json:"id"` // absent in a request: a new tag
+	Name      string `json:"name" required:"true"`
 	Moderated bool   `json:"moderated"` // only members with MANAGE_THREADS can add it to a post or remove it
 }
 

@@ -56,15 +56,15 @@ type InteractionSource struct {
 
 // OptionValue is the value of an option of a command.
 type OptionValue struct {
-	Name  string `json:"name"`
-	Value string `json:"value"`
+	Name  string `json:"name" required:"true"`
+	Value string `json:"value"`          // needed unless the option is focused or takes an empty text
 	Type  string `json:"type,omitempty"` // set by the server
 }
 
 // FieldValue is what a user has entered into a field of a modal: one text, or the selected values.
 type FieldValue struct {
-	CustomID string   `json:"customId"`
-	Values   []string `json:"values"`
+	CustomID string   `json:"customId" required:"true"`
+	Values   []string `json:"values"` // needed unless the field may stay empty
 }
 
 // Requests of users. Each names the conversation, and has a Nonce, which interactionAnswered repeats: that event can

@@ -22,9 +22,9 @@ var OverridableActions = []Action{
 // Override allows and denies actions in a channel, whatever the roles say. READ_CHANNEL stands for seeing the channel
 // and reading its messages. The API calls overrides "overwrites", as Semaphore Chat does.
 type Override struct {
-	TargetType string   `json:"targetType" enum:"EVERYONE,ROLE,MEMBER"`
-	RoleID     *RoleID  `json:"roleId"` // only for ROLE
-	UserID     *UserID  `json:"userId"` // only for MEMBER
+	TargetType string   `json:"targetType" required:"true" enum:"EVERYONE,ROLE,MEMBER"`
+	RoleID     *RoleID  `json:"roleId"` // only for ROLE, which needs it
+	UserID     *UserID  `json:"userId"` // only for MEMBER, which needs it
 	Allow      []string `json:"allow"`  // names of permissions, such as CREATE_MESSAGE
 	Deny       []string `json:"deny"`   // names of permissions
 }

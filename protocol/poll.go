@@ -21,7 +21,7 @@ type Poll struct {
 
 // PollAnswer is an answer that voters can choose.
 type PollAnswer struct {
-	Text  string `json:"text"`
+	Text  string `json:"text" required:"true"`
 	Emoji string `json:"emoji,omitempty"` // as in a Reaction
 }
 

@@ -15,8 +15,8 @@ type PushKey struct {
 
 // SubscriptionKeys are the keys with which the server encrypts push messages for a browser, in base64url.
 type SubscriptionKeys struct {
-	P256DH string `json:"p256dh"`
-	Auth   string `json:"auth"`
+	P256DH string `json:"p256dh" required:"true"`
+	Auth   string `json:"auth" required:"true"`
 }
 
 // PushSubscription is a browser that receives push messages for a user.

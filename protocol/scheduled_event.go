@@ -22,15 +22,15 @@ type LocalTime = string
 
 // Schedule says when an event takes place. It has local times, so that repeats keep theirs across daylight saving changes.
 type Schedule struct {
-	TimeZone string    `json:"timeZone"`      // such as Europe/Paris
-	Start    LocalTime `json:"start"`         // of the first occurrence, such as 2027-03-28T20:00
-	End      LocalTime `json:"end,omitempty"` // of the first occurrence; an event at a location needs it
+	TimeZone string    `json:"timeZone" required:"true"` // such as Europe/Paris
+	Start    LocalTime `json:"start" required:"true"`    // of the first occurrence, such as 2027-03-28T20:00
+	End      LocalTime `json:"end,omitempty"`            // of the first occurrence; an event at a location needs it
 	Repeat   *Repeat   `json:"repeat,omitempty"`
 }
 
 // Repeat is a recurrence rule. What it leaves open follows from Schedule.Start.
 type Repeat struct {
-	Frequency string `json:"frequency" enum:"daily,weekly,monthly,yearly"`
+	Frequency string `json:"frequency" required:"true" enum:"daily,weekly,monthly,yearly"`
 	Interval  int    `json:"interval,omitempty"` // 2 is every other time
 	Weekdays  []int  `json:"weekdays,omitempty"` // 0 is Monday
 	Week      int    `json:"week,omitempty"`     // monthly: on the first to fifth such weekday, or with -1 the last; 0: on the same date

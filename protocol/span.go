@@ -18,13 +18,13 @@ var SpanTypes = []string{SpanPlaintext, SpanUser, SpanSpecial, SpanCommunity, Sp
 
 // SpanInput is a span as clients send it. Unknown fields are ignored.
 type SpanInput struct {
-	Type        string  `json:"type" enum:"PLAINTEXT,USER_MENTION,SPECIAL_MENTION,COMMUNITY_MENTION,ALIAS_MENTION,ROLE_MENTION,CHANNEL_MENTION,CODE_BLOCK,EMOJI"`
-	Text        *string `json:"text"`
+	Type        string  `json:"type" required:"true" enum:"PLAINTEXT,USER_MENTION,SPECIAL_MENTION,COMMUNITY_MENTION,ALIAS_MENTION,ROLE_MENTION,CHANNEL_MENTION,CODE_BLOCK,EMOJI"`
+	Text        *string `json:"text"`                // needed for PLAINTEXT, CODE_BLOCK, EMOJI and ROLE_MENTION
 	UserID      *string `json:"userId"`              // for USER_MENTION
 	SpecialKind *string `json:"specialKind"`         // for SPECIAL_MENTION: "here" or "channel"
 	CommunityID *string `json:"communityId"`         // for COMMUNITY_MENTION
 	AliasID     *string `json:"aliasId"`             // for ALIAS_MENTION: the ID of an alias group
-	RoleID      *string `json:"roleId,omitempty"`    // for ROLE_MENTION
+	RoleID      *string `json:"roleId,omitempty"`    // needed for ROLE_MENTION
 	ChannelID   *string `json:"channelId,omitempty"` // for CHANNEL_MENTION
 	EmojiID     *string `json:"emojiId,omitempty"`   // for EMOJI: the ID of a custom emoji
 

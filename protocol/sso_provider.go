@@ -37,9 +37,9 @@ type SSOProvider struct {
 
 // RoleMapping gives a role of the instance or of a community to users with a value in a claim.
 type RoleMapping struct {
-	Claim       string       `json:"claim"` // dots separate the names of nested claims
-	Value       string       `json:"value"`
-	RoleID      RoleID       `json:"roleId"`
+	Claim       string       `json:"claim" required:"true"` // dots separate the names of nested claims
+	Value       string       `json:"value" required:"true"`
+	RoleID      RoleID       `json:"roleId" required:"true"`
 	CommunityID *CommunityID `json:"communityId,omitempty"` // of the role; ignored in requests
 }
 

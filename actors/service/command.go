@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -59,6 +60,7 @@ func (s *Service) setCommands(c command[protocol.SetCommands]) (list []protocol.
 		list = make([]protocol.BotCommand, len(c.Req.Commands))
 		for i := range list {
 			definition := &c.Req.Commands[i]
+			definition.Type = cmp.Or(definition.Type, protocol.CommandChat)
 			list[i] = newCommand(c.Caller.UserID, c.Req.CommunityID)
 			if known := indexOfName(before, definition); known >= 0 {
 				list[i] = before[known]
@@ -71,6 +73,7 @@ func (s *Service) setCommands(c command[protocol.SetCommands]) (list []protocol.
 }
 
 func (s *Service) saveCommand(c command[protocol.SaveCommand]) (saved protocol.BotCommand, err error) {
+	c.Req.Command.Type = cmp.Or(c.Req.Command.Type, protocol.CommandChat)
 	err = s.changeCommands(c, c.Caller.UserID, c.Req.CommunityID, func(before []protocol.BotCommand) ([]protocol.BotCommand, error) {
 		after, i := slices.Clone(before), indexOfName(before, &c.Req.Command)
 		if c.Req.ID != nil {

@@ -132,4 +132,6 @@ var sessionFields = map[string]string{
 	"replyError.RetryAfterMs": "How long to wait before trying again.",
 	"replyError.Fields":       "The texts of the rules that failed, by field.",
 	"replyError.Details":      "The facts of the message as data.",
+
+	"answerContent.Spans": "A new message needs at least one span, whose text may be empty. An edit needs none.",
 }

@@ -42,13 +42,27 @@ func compareAPI(t *testing.T, was, is map[string]any) {
 	}
 }
 
-// correctedSchemas lists differences where a release has described its own answers wrongly.
+// correctedSchemas lists differences where a release has described its own requests or answers wrongly.
 var correctedSchemas = []string{
 	"AuditChangeDto.after.type is <nil>, was object",
 	"AuditChangeDto.before.type is <nil>, was object",
 	"ImportDto.found.type is [array null], was array",
 	"StartCommunityDto.categories.type is [array null], was array",
 	"StartCommunityDto.channels.type is [array null], was array",
+
+	// The releases refused requests without these fields too.
+	"AutoModSettingsDto.kind is required by only one version",
+	"AutoModSettingsDto.name is required by only one version",
+	"ChoiceDto.name is required by only one version",
+	"CommandDefinitionDto.name is required by only one version",
+	"CreateMessageSpanDto.type is required by only one version",
+	"FieldValueDto.customId is required by only one version",
+	"ModalDto.customId is required by only one version",
+	"ModalDto.fields is required by only one version",
+	"ModalDto.title is required by only one version",
+	"OptionValueDto.name is required by only one version",
+	"PushSubscriptionKeys.auth is required by only one version",
+	"PushSubscriptionKeys.p256dh is required by only one version",
 }
 
 // websocketNamePattern matches the names of an operation on websockets, which are in its description.

@@ -1439,7 +1439,7 @@ export interface ActionRow {
 export interface ActionRowInput {
   /** the row stands above this embed, counted from 1; 0: below the message */
   beforeEmbed?: number;
-  components?: ComponentInput[];
+  components: ComponentInput[];
   /** means something only to the bot */
   id?: number;
 }
@@ -1577,6 +1577,7 @@ export interface AnswerContent {
   attachments?: string[];
   rich?: RichContent | null;
   silent?: boolean;
+  /** A new message needs at least one span, whose text may be empty. An edit needs none. */
   spans?: SpanInput[];
 }
 
@@ -1644,8 +1645,8 @@ export interface ApplicationAnswer {
 
 /** Has a question as it was asked. */
 export interface ApplicationAnswerInput {
-  answer?: string;
-  question?: string;
+  answer: string;
+  question: string;
 }
 
 /** Says what has become of the applications of a request. It leaves out those that weren't open. */
@@ -1865,14 +1866,16 @@ export interface AutoModBlock {
 
 /** A rule of a community. */
 export interface AutoModRule {
-  /** only younger accounts are checked; 0: all */
+  /** only younger accounts are checked; 0: all; NEW_ACCOUNTS needs it */
   accountAgeHours?: number;
   alert?: boolean;
   /** exceptions: words, or sites for LINKS and INVITES */
   allowed?: string[];
+  /** a rule needs `block`, `alert` or `timeoutSeconds` */
   block?: boolean;
   /** otherwise bots and webhooks are exempt */
   checkBots?: boolean;
+  /** absent: the rule is off */
   enabled: boolean;
   /** those outside the caller's list are neither shown nor changed */
   exemptChannelIds?: string[];
@@ -1881,10 +1884,10 @@ export interface AutoModRule {
   explanation?: string;
   id: string;
   kind: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
-  /** The most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS also allows three times as many copies anywhere, and messages that notify people who don't answer. */
+  /** The most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS also allows three times as many copies anywhere, and messages that notify people who don't answer. Both kinds need it. */
   limit?: number;
   name: string;
-  /** regular expressions in the syntax of RE2 */
+  /** regular expressions in the syntax of RE2; WORDS needs these or `words` */
   patterns?: string[];
   /** REPEATS with `block` moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE */
   removeCopies?: boolean;
@@ -1902,25 +1905,27 @@ export interface AutoModRule {
 
 /** What a rule catches and what happens then. Fields that the kind doesn't use are dropped. */
 export interface AutoModSettings {
-  /** only younger accounts are checked; 0: all */
+  /** only younger accounts are checked; 0: all; NEW_ACCOUNTS needs it */
   accountAgeHours?: number;
   alert?: boolean;
   /** exceptions: words, or sites for LINKS and INVITES */
   allowed?: string[];
+  /** a rule needs `block`, `alert` or `timeoutSeconds` */
   block?: boolean;
   /** otherwise bots and webhooks are exempt */
   checkBots?: boolean;
+  /** absent: the rule is off */
   enabled?: boolean;
   /** those outside the caller's list are neither shown nor changed */
   exemptChannelIds?: string[];
   exemptRoleIds?: string[];
   /** for the sender of a blocked message */
   explanation?: string;
-  kind?: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
-  /** The most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS also allows three times as many copies anywhere, and messages that notify people who don't answer. */
+  kind: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
+  /** The most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS also allows three times as many copies anywhere, and messages that notify people who don't answer. Both kinds need it. */
   limit?: number;
-  name?: string;
-  /** regular expressions in the syntax of RE2 */
+  name: string;
+  /** regular expressions in the syntax of RE2; WORDS needs these or `words` */
   patterns?: string[];
   /** REPEATS with `block` moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE */
   removeCopies?: boolean;
@@ -2089,7 +2094,7 @@ export interface BotCommand {
   botId: string;
   /** absent: global, for all communities and DMs of the bot */
   communityId?: string;
-  /** only of the type CHAT */
+  /** the type CHAT needs it, and the others have none */
   description?: string;
   /** translations by locale */
   descriptions?: Record<string, string>;
@@ -2104,6 +2109,7 @@ export interface BotCommand {
   notInDms?: boolean;
   onlyInDms?: boolean;
   options?: CommandOption[];
+  /** by default CHAT */
   type: "CHAT" | "USER" | "MESSAGE";
   updatedAt: string;
 }
@@ -2454,13 +2460,15 @@ export interface CheckSSOProvider {
 export interface Choice {
   name: string;
   names?: Record<string, string>;
+  /** needed in an option of the type INTEGER or NUMBER */
   value: string;
 }
 
 /** A value that a bot offers for an option. */
 export interface ChoiceInput {
-  name?: string;
+  name: string;
   names?: Record<string, string>;
+  /** needed in an option of the type INTEGER or NUMBER */
   value?: string;
 }
 
@@ -2585,13 +2593,13 @@ export interface ClusterNode {
 export interface CommandDefinition {
   /** a user must have every permission of the community */
   adminsOnly?: boolean;
-  /** only of the type CHAT */
+  /** the type CHAT needs it, and the others have none */
   description?: string;
   /** translations by locale */
   descriptions?: Record<string, string>;
   /** Keeps what a bot has sent and the other fields don't give back, so that it reads what it wrote. */
   discord?: DiscordCommandFieldsInput | null;
-  name?: string;
+  name: string;
   /** translations by locale, such as "de" */
   names?: Record<string, string>;
   /** permissions that a user must have in the channel */
@@ -2599,6 +2607,7 @@ export interface CommandDefinition {
   notInDms?: boolean;
   onlyInDms?: boolean;
   options?: CommandOptionInput[];
+  /** by default CHAT */
   type?: "CHAT" | "USER" | "MESSAGE";
 }
 
@@ -2630,18 +2639,18 @@ export interface CommandOptionInput {
   channelTypes?: string[];
   /** the only allowed values */
   choices?: ChoiceInput[];
-  description?: string;
+  description: string;
   descriptions?: Record<string, string>;
   maxLength?: number | null;
   maxValue?: number | null;
   minLength?: number | null;
   minValue?: number | null;
-  name?: string;
+  name: string;
   names?: Record<string, string>;
   /** of a subcommand or group */
   options?: CommandOptionInput[];
   required?: boolean;
-  type?: "SUBCOMMAND" | "GROUP" | "STRING" | "INTEGER" | "BOOLEAN" | "USER" | "CHANNEL" | "ROLE" | "MENTIONABLE" | "NUMBER" | "ATTACHMENT";
+  type: "SUBCOMMAND" | "GROUP" | "STRING" | "INTEGER" | "BOOLEAN" | "USER" | "CHANNEL" | "ROLE" | "MENTIONABLE" | "NUMBER" | "ATTACHMENT";
 }
 
 export interface CommandsChanged {
@@ -2896,7 +2905,7 @@ export interface CompleteCommand {
 export interface Component {
   /** TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all */
   channelTypes?: string[];
-  /** unique in the message or modal; a link has none */
+  /** unique in the message or modal; a link has none, and all others need it */
   customId?: string;
   defaultValues?: DefaultValue[];
   disabled?: boolean;
@@ -2904,7 +2913,7 @@ export interface Component {
   emoji?: string;
   /** means something only to the bot */
   id?: number;
-  /** of a button */
+  /** of a button, which needs it or an emoji */
   label?: string;
   /** of a text input; by default 4,000 */
   maxLength?: number;
@@ -2915,13 +2924,14 @@ export interface Component {
   minValues?: number;
   /** a text input, or a select menu in a modal, may stay empty */
   optional?: boolean;
-  /** only for the type STRING_SELECT */
+  /** only for the type STRING_SELECT, which needs them */
   options?: SelectOption[];
   /** of a select menu or a text input */
   placeholder?: string;
+  /** Buttons and text inputs need a style, and select menus have none. */
   style?: "PRIMARY" | "SECONDARY" | "SUCCESS" | "DANGER" | "LINK" | "SHORT" | "PARAGRAPH";
   type: "BUTTON" | "STRING_SELECT" | "USER_SELECT" | "ROLE_SELECT" | "MENTIONABLE_SELECT" | "CHANNEL_SELECT" | "TEXT_INPUT";
-  /** what a button of the style LINK opens */
+  /** what a button of the style LINK opens; it needs one */
   url?: string;
   /** the initial text of a text input */
   value?: string;
@@ -2931,7 +2941,7 @@ export interface Component {
 export interface ComponentInput {
   /** TEXT, VOICE, FORUM, CATEGORY or THREAD; empty: all */
   channelTypes?: string[];
-  /** unique in the message or modal; a link has none */
+  /** unique in the message or modal; a link has none, and all others need it */
   customId?: string;
   defaultValues?: DefaultValueInput[];
   disabled?: boolean;
@@ -2939,7 +2949,7 @@ export interface ComponentInput {
   emoji?: string;
   /** means something only to the bot */
   id?: number;
-  /** of a button */
+  /** of a button, which needs it or an emoji */
   label?: string;
   /** of a text input; by default 4,000 */
   maxLength?: number;
@@ -2950,13 +2960,14 @@ export interface ComponentInput {
   minValues?: number | null;
   /** a text input, or a select menu in a modal, may stay empty */
   optional?: boolean;
-  /** only for the type STRING_SELECT */
+  /** only for the type STRING_SELECT, which needs them */
   options?: SelectOptionInput[];
   /** of a select menu or a text input */
   placeholder?: string;
+  /** Buttons and text inputs need a style, and select menus have none. */
   style?: "PRIMARY" | "SECONDARY" | "SUCCESS" | "DANGER" | "LINK" | "SHORT" | "PARAGRAPH";
-  type?: "BUTTON" | "STRING_SELECT" | "USER_SELECT" | "ROLE_SELECT" | "MENTIONABLE_SELECT" | "CHANNEL_SELECT" | "TEXT_INPUT";
-  /** what a button of the style LINK opens */
+  type: "BUTTON" | "STRING_SELECT" | "USER_SELECT" | "ROLE_SELECT" | "MENTIONABLE_SELECT" | "CHANNEL_SELECT" | "TEXT_INPUT";
+  /** what a button of the style LINK opens; it needs one */
   url?: string;
   /** the initial text of a text input */
   value?: string;
@@ -3424,7 +3435,7 @@ export interface DefaultValue {
 /** A user, role or channel that is selected at the start. */
 export interface DefaultValueInput {
   id?: string;
-  type?: "USER" | "ROLE" | "CHANNEL";
+  type: "USER" | "ROLE" | "CHANNEL";
 }
 
 export interface DeleteAlias {
@@ -4035,12 +4046,14 @@ export interface Factors {
 /** What a user has entered into a field of a modal: one text, or the selected values. */
 export interface FieldValue {
   customId: string;
+  /** needed unless the field may stay empty */
   values: string[];
 }
 
 /** What a user has entered into a field of a modal: one text, or the selected values. */
 export interface FieldValueInput {
-  customId?: string;
+  customId: string;
+  /** needed unless the field may stay empty */
   values?: string[];
 }
 
@@ -4163,6 +4176,7 @@ export interface Forum {
 
 /** A label for the posts of a forum. */
 export interface ForumTag {
+  /** absent in a request: a new tag */
   id: string;
   /** only members with MANAGE_THREADS can add it to a post or remove it */
   moderated: boolean;
@@ -4171,10 +4185,11 @@ export interface ForumTag {
 
 /** A label for the posts of a forum. */
 export interface ForumTagInput {
+  /** absent in a request: a new tag */
   id?: string;
   /** only members with MANAGE_THREADS can add it to a post or remove it */
   moderated?: boolean;
-  name?: string;
+  name: string;
 }
 
 export interface ForwardMessage {
@@ -6057,8 +6072,9 @@ export interface ModalField {
   id?: number;
   /** a Discord bot has sent it as an action row, and expects one back */
   isRow?: boolean;
+  /** needed with a component */
   label?: string;
-  /** Markdown */
+  /** Markdown; needed without a component */
   text?: string;
 }
 
@@ -6070,16 +6086,17 @@ export interface ModalFieldInput {
   id?: number;
   /** a Discord bot has sent it as an action row, and expects one back */
   isRow?: boolean;
+  /** needed with a component */
   label?: string;
-  /** Markdown */
+  /** Markdown; needed without a component */
   text?: string;
 }
 
 /** A form with which a bot answers an interaction. */
 export interface ModalInput {
-  customId?: string;
-  fields?: ModalFieldInput[];
-  title?: string;
+  customId: string;
+  fields: ModalFieldInput[];
+  title: string;
 }
 
 /** The answer to an action of a moderator. */
@@ -6444,14 +6461,16 @@ export interface OptionValue {
   name: string;
   /** set by the server */
   type?: string;
+  /** needed unless the option is focused or takes an empty text */
   value: string;
 }
 
 /** The value of an option of a command. */
 export interface OptionValueInput {
-  name?: string;
+  name: string;
   /** set by the server */
   type?: string;
+  /** needed unless the option is focused or takes an empty text */
   value?: string;
 }
 
@@ -6536,10 +6555,10 @@ export interface Override {
   allow: string[];
   /** names of permissions */
   deny: string[];
-  /** only for ROLE */
+  /** only for ROLE, which needs it */
   roleId: string | null;
   targetType: "EVERYONE" | "ROLE" | "MEMBER";
-  /** only for MEMBER */
+  /** only for MEMBER, which needs it */
   userId: string | null;
 }
 
@@ -6549,10 +6568,10 @@ export interface OverrideInput {
   allow?: string[];
   /** names of permissions */
   deny?: string[];
-  /** only for ROLE */
+  /** only for ROLE, which needs it */
   roleId?: string | null;
-  targetType?: "EVERYONE" | "ROLE" | "MEMBER";
-  /** only for MEMBER */
+  targetType: "EVERYONE" | "ROLE" | "MEMBER";
+  /** only for MEMBER, which needs it */
   userId?: string | null;
 }
 
@@ -6782,7 +6801,7 @@ export interface PollAnswer {
 export interface PollAnswerInput {
   /** as in a Reaction */
   emoji?: string;
-  text?: string;
+  text: string;
 }
 
 /** The votes of a poll so far. */
@@ -7611,7 +7630,7 @@ export interface Repeat {
 
 /** A recurrence rule. What it leaves open follows from `start` of Schedule. */
 export interface RepeatInput {
-  frequency?: "daily" | "weekly" | "monthly" | "yearly";
+  frequency: "daily" | "weekly" | "monthly" | "yearly";
   /** 2 is every other time */
   interval?: number;
   /** the last day on which an occurrence can start, such as 2027-05-18; absent: no end */
@@ -7962,11 +7981,11 @@ export interface RoleMapping {
 /** Gives a role of the instance or of a community to users with a value in a claim. */
 export interface RoleMappingInput {
   /** dots separate the names of nested claims */
-  claim?: string;
+  claim: string;
   /** of the role; ignored in requests */
   communityId?: string | null;
-  roleId?: string;
-  value?: string;
+  roleId: string;
+  value: string;
 }
 
 /** Names the members whom `role.assignMany` has changed. */
@@ -8207,9 +8226,9 @@ export interface ScheduleInput {
   end?: string;
   repeat?: RepeatInput | null;
   /** of the first occurrence, such as 2027-03-28T20:00 */
-  start?: string;
+  start: string;
   /** such as Europe/Paris */
-  timeZone?: string;
+  timeZone: string;
 }
 
 /** Takes place in a voice channel or at a location. Its description is Markdown, and its other texts are plain. */
@@ -8392,8 +8411,8 @@ export interface SelectOptionInput {
   description?: string;
   /** as in a Reaction */
   emoji?: string;
-  label?: string;
-  value?: string;
+  label: string;
+  value: string;
 }
 
 /** A new message for a channel or a DM. Set either `channelId` or `directMessageGroupId`. */
@@ -8845,13 +8864,14 @@ export interface SpanInput {
   italic?: boolean;
   /** the text has no format, although it may look like Markdown */
   literal?: boolean;
-  /** for ROLE_MENTION */
+  /** needed for ROLE_MENTION */
   roleId?: string | null;
   /** for SPECIAL_MENTION: "here" or "channel" */
   specialKind?: string | null;
   strikethrough?: boolean;
+  /** needed for PLAINTEXT, CODE_BLOCK, EMOJI and ROLE_MENTION */
   text?: string | null;
-  type?: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
+  type: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
   /** for USER_MENTION */
   userId?: string | null;
 }
@@ -9207,8 +9227,8 @@ export interface SubscriptionKeys {
 
 /** The keys with which the server encrypts push messages for a browser, in base64url. */
 export interface SubscriptionKeysInput {
-  auth?: string;
-  p256dh?: string;
+  auth: string;
+  p256dh: string;
 }
 
 /** The answer {"success":true}. */

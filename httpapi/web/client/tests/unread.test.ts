@@ -350,7 +350,7 @@ test("a user who follows a channel marks it about every ten seconds, and with a 
   isAttentive.value = false;
   await answer("receipt.mark", {});
   const marks = socket.requests("receipt.mark");
-  assert.deepEqual([marks[0].d.lastReadMessageId, marks.at(-1)?.d.lastReadMessageId], ["m2", "m16"]);
+  assert.deepEqual([marks[0]?.d.lastReadMessageId, marks.at(-1)?.d.lastReadMessageId], ["m2", "m16"]);
   assert.deepEqual(
     marks.map(({ id }) => !!id),
     [false, false, true],
