@@ -14,6 +14,8 @@ import (
 const (
 	compressedMark  = 0xff // begins a compressed body, and no CBOR value
 	minCompressible = 200  // bytes
+
+	noticesType = "*notices" // the Envelope.Type of *protocol.AddedNotifications, which holds the event of several users
 )
 
 var eventDictionary = s2.MakeDict([]byte(protocol.EventDictionary), nil)

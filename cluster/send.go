@@ -119,7 +119,7 @@ func (o *outgoingMessage) envelopeFor(n *Node, key actorKey, m *Member) (*wirepb
 		o.encoded = env
 	}
 	body := o.encoded.Body
-	if o.encoded.Type == eventType {
+	if o.encoded.Type == eventType || o.encoded.Type == noticesType {
 		if o.compressed == nil {
 			o.compressed = compress(body)
 		}

@@ -30,6 +30,9 @@ type Caller struct {
 	// AcceptsCompressedPages is true for a native client that can read a CompressedPage.
 	AcceptsCompressedPages bool `cbor:",omitempty"`
 
+	// EndsTyping is true if a new message brings along the Typing with Sent that has preceded it.
+	EndsTyping bool `cbor:",omitempty"`
+
 	// Profile is shared by all requests of the user, so don't change it. It is nil for webhooks.
 	Profile *SenderProfile `cbor:",omitempty"`
 

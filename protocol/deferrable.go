@@ -1,5 +1,9 @@
 package protocol
 
+import (
+	"slices"
+)
+
 // Deferrable is implemented by messages between nodes for which nobody may be waiting.
 type Deferrable interface {
 	// CanWait reports whether the message and its answer may each wait a fifth of a second, to share a write with another
@@ -15,6 +19,11 @@ func (*RosterChanged) CanWait() bool { return true }
 
 // CanWait implements Deferrable.
 func (*PauseChannel) CanWait() bool { return true }
+
+// CanWait implements Deferrable. Alerts reach every node with a member, and come with every message.
+func (m *AddedNotifications) CanWait() bool {
+	return !slices.ContainsFunc(m.Items, func(n AddedNotification) bool { return !IsAlertID(n.ID) })
+}
 
 // CanWait implements Deferrable.
 func (m *Heartbeat) CanWait() bool { return m.IsRoutine }

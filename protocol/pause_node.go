@@ -14,13 +14,16 @@ type PauseChannel struct {
 	After Serial `json:"a"` // the event that the node didn't need; a pause that UnpauseChannel has overtaken is ignored
 }
 
-// UnpauseChannel ends a pause. The answer is *Unpaused, or *Done if there was none.
+// UnpauseChannel ends a pause. The answer is *Unpaused, or *Done if the actor isn't running.
 type UnpauseChannel struct {
 	Node string `json:"n"`
 }
 
-// Unpaused means that the node may have missed events until now.
-type Unpaused struct{}
+// Unpaused means that the node gets all later events.
+type Unpaused struct {
+	Last     SeqMark       `json:"l"` // the newest message that was published since the activation's first pause
+	QuietFor time.Duration `json:"q"` // the node has missed no event in this time
+}
 
 // AwaitUnpaused asks a relay to answer with *Done when the pauses of these topics that it's ending have ended.
 type AwaitUnpaused struct {

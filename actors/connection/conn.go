@@ -72,6 +72,7 @@ type conn struct {
 
 	// Native protocol only.
 	frameBucketFullAt int64 // rate limit for the client's frames: the time (socket.Now) when its token bucket is full again
+	heldTyping        *heldTyping
 	windows           map[protocol.CommunityID]*memberWindow
 }
 
@@ -186,6 +187,7 @@ func (c *conn) stop(ctx actor.Context) {
 
 // onSocketClosed parks the session if its client may return, and ends it otherwise.
 func (c *conn) onSocketClosed(err error) {
+	c.stopAwaitingFocus()
 	c.socketClosed = true
 	c.removeAllWindows()
 	if client := gatewayClient(c.codec); client != nil {

@@ -159,11 +159,19 @@ func (c *conn) awaitFocus(id int64, focus *protocol.Focus) {
 	c.pendingFocuses++
 	c.server.cfg.Relay.SetFocus(c.socket, c.caller, *focus, func() {
 		c.post(func(c *conn) {
-			c.pendingFocuses--
+			c.pendingFocuses = max(c.pendingFocuses-1, 0)
 			c.replyOK(id)
 			c.startRequests()
 		})
 	})
+}
+
+// stopAwaitingFocus runs when the socket closes. On a single node, the delayed requests would have started by then.
+func (c *conn) stopAwaitingFocus() {
+	if c.pendingFocuses > 0 {
+		c.pendingFocuses = 0
+		c.startRequests()
+	}
 }
 
 // decodeFocus returns the channels that a client shows, and the community if it names one.
@@ -258,9 +266,7 @@ func (native) sendResult(c *conn, r *request, result any) {
 		c.socket.SendBinaryReply(rookeryws.EncodePage(r.id, page))
 		return
 	}
-	sendsMessage := r.op == &protocol.MessageSend.Operation || r.op == &protocol.DirectSend.Operation ||
-		r.op == &protocol.ThreadReply.Operation
-	if m, ok := result.(*protocol.Message); ok && sendsMessage {
+	if m, ok := result.(*protocol.Message); ok && r.sendsMessage() {
 		result = &protocol.Sent{ID: m.ID, Seq: m.Seq, SentAt: m.SentAt}
 	}
 	if roster, ok := result.(*encodedRoster); ok && c.wantsDittos {

@@ -22,6 +22,10 @@ type request struct {
 	isSent     bool          // the command is on its way to its actor, so later requests need not wait
 }
 
+func (r *request) sendsMessage() bool {
+	return r.op == &protocol.MessageSend.Operation || r.op == &protocol.DirectSend.Operation || r.op == &protocol.ThreadReply.Operation
+}
+
 // orderGroup names the requests that keep their order: those for one kind of actor. It is "" if the order is free.
 func (r *request) orderGroup() protocol.Kind {
 	switch {
@@ -76,6 +80,7 @@ func (c *conn) startOperation(r *request) {
 	caller := *c.caller
 	caller.CountsReactions = c.wantsReactionCounts || !r.wantsReply
 	caller.AcceptsCompressedPages = c.wantsCompression
+	caller.EndsTyping = c.takeHeldTyping(r)
 	waitAndSend := c.starterOf(r)(r.op, caller, protocol.Input{Body: body, WantsNoReply: !r.wantsReply}, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})
@@ -138,6 +143,7 @@ func (c *conn) clientError(r *request, err error) *protocol.Error {
 
 // dropWaitingRequests removes the requests that have not started. They get no answer, because the socket closes.
 func (c *conn) dropWaitingRequests() {
+	c.stopAwaitingFocus()
 	c.requests = slices.DeleteFunc(c.requests, func(r *request) bool {
 		if !r.started {
 			c.reduceBacklog(r.weight)

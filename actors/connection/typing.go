@@ -1,7 +1,9 @@
 package connection
 
 import (
+	"bytes"
 	"encoding/json"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/overload"
 	"github.com/rookery-chat/rookery/protocol"
@@ -38,6 +40,43 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 		if active && c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision { // otherwise the name may be old
 			typing.Profile = c.caller.Profile
 		}
-		c.server.cfg.Relay.Typing(c.socket, c.caller, protocol.Topic{Kind: kind, ID: id}, typing)
+		c.publishHeldTyping()
+		c.heldTyping = &heldTyping{protocol.Topic{Kind: kind, ID: id}, typing}
+		if node := c.server.cfg.Node; typing.Sent && node.IsClustered() && node.View().LowestRevision() >= 9 {
+			time.AfterFunc(maxTypingHold, func() { c.post((*conn).publishHeldTyping) })
+		} else {
+			c.publishHeldTyping()
+		}
 	}
+}
+
+// heldTyping is the end of an indicator, which waits for its message so that both travel to another node as one.
+type heldTyping struct {
+	topic protocol.Topic
+	protocol.Typing
+}
+
+const maxTypingHold = 200 * time.Millisecond
+
+func (c *conn) publishHeldTyping() {
+	if held := c.heldTyping; held != nil {
+		c.heldTyping = nil
+		c.server.cfg.Relay.Typing(c.socket, c.caller, held.topic, held.Typing)
+	}
+}
+
+// takeHeldTyping reports whether a request is the message that the held indicator waits for.
+func (c *conn) takeHeldTyping(r *request) bool {
+	held := c.heldTyping
+	if held == nil || !r.sendsMessage() {
+		return false
+	}
+	place := protocol.AnyID(held.topic.ID)
+	if held.Thread != nil {
+		place = protocol.AnyID(*held.Thread)
+	}
+	if bytes.Contains(r.body, []byte(place.String())) {
+		c.heldTyping = nil
+	}
+	return c.heldTyping == nil
 }

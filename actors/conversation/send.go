@@ -160,6 +160,10 @@ func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome,
 	}
 	out := s.addMessage(t, m, parent)
 	out.MessagesWhenStored = actions
+	if t.Caller.EndsTyping {
+		end, _ := s.publishTyping(t, &protocol.Typing{User: t.Caller.UserID, Conn: t.Caller.Conn, Sent: true, Thread: m.ParentMessageID})
+		out.Events = append(end.Events, out.Events...)
+	}
 	if !d.forwardOf.IsZero() {
 		out.Rows = append(out.Rows, &persistence.ForwardRow{Message: m.ID, Source: d.forwardOf})
 	}

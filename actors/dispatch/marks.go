@@ -14,6 +14,7 @@ const (
 	markInterval = 500 * time.Millisecond
 	// Existing clients clear their unread count on the echo, also of a message that has arrived since their mark.
 	echoedMarkInterval = 50 * time.Millisecond
+	oneWayMarkInterval = 1500 * time.Millisecond // with the 8 s until a channel stores it, less than the 10 s that a crash may lose
 	maxMarksPerBatch   = 500
 )
 
@@ -39,6 +40,8 @@ const (
 	markOneWay
 )
 
+var markIntervals = [...]time.Duration{markWithEcho: echoedMarkInterval, markWithReply: markInterval, markOneWay: oneWayMarkInterval}
+
 type markBatch struct {
 	request   protocol.MarkReads
 	onReplies []func(any, error)
@@ -50,18 +53,21 @@ func (c *call) collectableMark() *protocol.Command[protocol.MarkRead] {
 	if !isMark || mark.Invalid != nil || mark.Req.ChannelID == nil || mark.Req.DirectMessageGroupID != nil {
 		return nil
 	}
-	isPlainMember := !c.caller.Owner && !c.caller.IsProgram()
-	if runsHere := c.d.cfg.RunsHere; !isPlainMember || runsHere == nil || runsHere(c.kind, c.actorID) {
+	if c.caller.Owner || c.caller.IsProgram() || c.d.cfg.RunsHere == nil {
+		return nil
+	}
+	if c.d.cfg.RunsHere(c.kind, c.actorID) && c.kindOf(mark) != markOneWay {
 		return nil
 	}
 	return mark
 }
 
 func (c *call) kindOf(mark *protocol.Command[protocol.MarkRead]) markKind {
-	switch {
+	switch message := mark.Req.LastReadMessageID; {
 	case mark.Req.WantsEcho():
 		return markWithEcho
-	case c.input.WantsNoReply && c.d.HasRevision(9):
+	// The channel drops a one-way mark unless it has the message in memory.
+	case c.input.WantsNoReply && c.d.HasRevision(9) && c.d.messages.Contains(message) && time.Since(message.Time()) < time.Minute:
 		return markOneWay
 	}
 	return markWithReply
@@ -91,11 +97,7 @@ func (m *markCollector) add(key batchKey, mark *protocol.Command[protocol.MarkRe
 }
 
 func (m *markCollector) startInterval(key batchKey) {
-	interval := markInterval
-	if key.kind == markWithEcho {
-		interval = echoedMarkInterval
-	}
-	time.AfterFunc(interval, func() {
+	time.AfterFunc(markIntervals[key.kind], func() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		if hadMarks := m.send(key); hadMarks {

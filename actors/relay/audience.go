@@ -19,6 +19,7 @@ type audience struct {
 	hasListeners atomic.Bool           // not all members are silent; the front reads it
 
 	lastDelivered      protocol.SeqMark // the last message
+	lastOfPause        protocol.SeqMark // the last message before a pause ended; clients may have it from a page
 	createdAt          protocol.Instant
 	recent             []*delivery      // latest events of the topic, oldest first, see recent.go
 	expiredUpTo        uint64           // position of the last event that was removed from recent

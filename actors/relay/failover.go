@@ -117,6 +117,10 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 		}
 		audience.repairedUpTo = s.audiences.lastPosition // withdraw each message only once, because its author may resend it
 		s.abortHoldersOfUnseen(audience, m.event)
+		if last := audience.lastOfPause; last.Epoch < nextEpoch && last.Seq > lastStoredSeq { // unseen, so it can't be withdrawn
+			s.abortListeners(audience, false /* alsoWaiting */)
+		}
+		audience.lastOfPause = protocol.SeqMark{}
 		if audience.hasMissedFirstMessage(m.event) {
 			s.abortAudience(audience.topic)
 		}

@@ -212,6 +212,10 @@ func (f *front) fanout(m *protocol.Fanout) {
 			d = f.newDelivery(m)
 		}
 		f.ctx.Send(s.pid, d)
+		if m.EndsPauses() { // silent subscribers may listen again, so no pause must begin until the shard knows
+			s.joinsSent++
+			f.ctx.Send(s.pid, &shardTask{run: func(s *shard) { s.ref.joinsHandled.Add(1) }})
+		}
 	}
 }
 

@@ -48,11 +48,13 @@ func (s *subscriber) updateSections(repeat bool) {
 
 // waitAgain lets a passive subscriber receive another "unread" event for a channel that its user has read.
 func (s *shard) waitAgain(sub *subscriber, channel protocol.Topic) {
-	if j, isMember := sub.joinedTo(channel); isMember && j.audience.sectionOf(j.memberIndex) == sectionSilent {
+	if j, isMember := sub.joinedTo(channel); isMember && j.isSilent() {
 		j.audience.moveTo(j.memberIndex, sectionWaiting)
 		s.need([]protocol.Topic{channel}, false /* isPatient */, nil)
 	}
 }
+
+func (j joinedAudience) isSilent() bool { return j.audience.sectionOf(j.memberIndex) == sectionSilent }
 
 func (r *audience) sectionOf(i uint32) section {
 	switch {
@@ -166,7 +168,6 @@ func (s *shard) announceDeletion(d *delivery, now int64) (visits uint64) {
 	}
 	r.sectionEnds[sectionWaiting] = uint32(len(r.members))
 	r.hasListeners.Store(true)
-	s.need(d.topics, false /* isPatient */, nil)
 	return uint64(len(passive))
 }
 

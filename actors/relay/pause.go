@@ -13,7 +13,8 @@ import (
 // (passive.go): the channel's actor then leaves it out, and the front drops what still arrives.
 //
 // Whatever makes a session need the channel ends the pause: a login, a focus, a join, a read mark or a deletion. The first three
-// wait for the actor's answer, so the session misses no later event. After the other two, its client counts anyway.
+// wait for the actor's answer, so the session misses no later event. After a read mark its client counts, and the actor ends all
+// pauses itself with a deletion.
 const (
 	unneededBeforePause = 3           // events in a row; a pause and its end cost as many messages
 	pauseRepeatAfter    = time.Second // if events keep arriving: the actor may have forgotten the pause
@@ -27,6 +28,8 @@ const (
 type pause struct {
 	unneeded int
 	at       int64 // socket.Now() of the last unneeded event, and later of the last request to the actor
+
+	wasRequested bool
 
 	isEnding bool
 	isLate   bool // a waiter has lost its patience
@@ -92,6 +95,7 @@ func (f *front) canPause() bool { return f.relay.node.View().LowestRevision() >=
 
 func (f *front) requestPause(unneeded *protocol.Fanout, p *pause) {
 	if p.at = socket.Now(); f.canPause() {
+		p.wasRequested = true
 		node, channel := f.relay.node, unneeded.Topics[0].Place().ID()
 		node.Send(string(protocol.KindChannel), channel.String(), &protocol.PauseChannel{Node: node.ID(), After: unneeded.Serial})
 	}
@@ -133,27 +137,28 @@ func (f *front) unpause(topics []protocol.Topic) {
 }
 
 func (f *front) requestUnpause(channel protocol.Topic, p *pause) {
-	if !f.canPause() { // the actors have forgotten all pauses when the older node joined
-		f.endPause(channel, p, &protocol.Done{})
+	if !p.wasRequested {
+		f.endPause(channel, p, &protocol.Done{}, 0)
 		return
 	}
-	r, id := f.relay, channel.Place().ID().String()
+	r, id, began := f.relay, channel.Place().ID().String(), time.Now()
 	r.node.AskAsync(string(protocol.KindChannel), id, &protocol.UnpauseChannel{Node: r.node.ID()}, unpauseTimeout, func(answer any, _ error) {
-		r.post(frontTask(func(f *front) { f.endPause(channel, p, answer) }))
+		r.post(frontTask(func(f *front) { f.endPause(channel, p, answer, time.Since(began)) }))
 	})
 }
 
 // endPause handles the answer of the channel's actor. Without one, the pause goes on.
-func (f *front) endPause(channel protocol.Topic, p *pause, answer any) {
-	_, wasPaused := answer.(*protocol.Unpaused)
-	hasFailed, mayHaveMissed := answer == nil, wasPaused && p.isLate
+func (f *front) endPause(channel protocol.Topic, p *pause, answer any, waited time.Duration) {
+	unpaused, isRunning := answer.(*protocol.Unpaused)
+	hasFailed := answer == nil && f.canPause() // an older node knows no pauses
+	mayHaveMissed := isRunning && p.isLate && unpaused.QuietFor < waited
 	f.onAudiences(channel, func(s *shard, r *audience) {
 		r.lastDelivered = protocol.SeqMark{} // it may be from before the pause
+		if isRunning {
+			r.lastOfPause = unpaused.Last
+		}
 		if hasFailed || mayHaveMissed {
-			s.abortSubscribers([]protocol.Topic{channel}, func(sub *subscriber) bool {
-				j, _ := sub.joinedTo(channel)
-				return r.sectionOf(j.memberIndex) != sectionSilent && (hasFailed || !sub.isWaitingToResume())
-			})
+			s.abortListeners(r, hasFailed)
 		}
 	})
 	for _, w := range p.waiters {
@@ -161,9 +166,17 @@ func (f *front) endPause(channel protocol.Topic, p *pause, answer any) {
 			w.finish()
 		}
 	}
-	if *p = (pause{unneeded: p.unneeded, at: p.at}); !hasFailed {
+	if *p = (pause{unneeded: p.unneeded, at: p.at, wasRequested: p.wasRequested}); !hasFailed {
 		delete(f.relay.pauses, channel)
 	}
+}
+
+// abortListeners ends the sessions that aren't silent in a channel. Those that wait to resume have missed nothing yet.
+func (s *shard) abortListeners(r *audience, alsoWaiting bool) {
+	s.abortSubscribers([]protocol.Topic{r.topic}, func(sub *subscriber) bool {
+		j, _ := sub.joinedTo(r.topic)
+		return !j.isSilent() && (alsoWaiting || !sub.isWaitingToResume())
+	})
 }
 
 // awaitUnpaused calls onDone when no pause of the topics is ending anymore, or after unpausePatience unless isPatient.
@@ -198,6 +211,17 @@ func (s *shard) need(topics []protocol.Topic, isPatient bool, onDone func()) {
 	} else if onDone != nil {
 		onDone()
 	}
+}
+
+// listenedTopics returns the topics in which the subscriber isn't silent.
+func (s *subscriber) listenedTopics() []protocol.Topic {
+	topics := make([]protocol.Topic, 0, len(s.joined))
+	for _, j := range s.joined {
+		if !j.isSilent() {
+			topics = append(topics, j.audience.topic)
+		}
+	}
+	return topics
 }
 
 // expirePauses forgets the pauses that the actors have long forgotten too.

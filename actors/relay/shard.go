@@ -270,7 +270,7 @@ func (s *shard) subscribe(m *subscribe) {
 		}
 	}
 	s.relay.node.AwaitInterest(keysOf(m.topics), m.toResume, onEnd)
-	s.need(m.topics, m.toResume, onEnd)
+	s.need(sub.listenedTopics(), m.toResume, onEnd)
 }
 
 // open implements Relay.Open.

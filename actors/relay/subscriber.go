@@ -155,7 +155,9 @@ func (s *subscriber) newestMessages() map[string]protocol.SeqMark {
 	}
 	for _, j := range s.joined {
 		stream, newest := j.audience.topic.String(), j.audience.newestMessage()
-		if m := marks[stream]; newest.Epoch > m.Epoch || newest.Epoch == m.Epoch && newest.Seq > m.Seq {
+		if j.isSilent() { // the channel may be paused, and then the mark is old
+			delete(marks, stream)
+		} else if m := marks[stream]; newest.Epoch > m.Epoch || newest.Epoch == m.Epoch && newest.Seq > m.Seq {
 			marks[stream] = newest
 		}
 	}

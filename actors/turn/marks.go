@@ -1,11 +1,9 @@
 package turn
 
 import (
-	"context"
 	"errors"
 	"sync/atomic"
 
-	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,24 +32,12 @@ func (a *activation[S]) serveMarks(batch *protocol.MarkReads, reply replyFunc) {
 	}
 }
 
-// passMarkOn sends a one-way mark to its user's actor, if the channel has granted it. Any goroutine may call it.
+// passMarkOn sends a one-way mark to its user's actor, if the channel has granted and will store it.
 func (a *activation[S]) passMarkOn(mark protocol.ReadMark, answer any) {
-	grant, isGranted := answer.(*protocol.ReadGrant)
-	if !isGranted {
-		return
+	if grant, isGranted := answer.(*protocol.ReadGrant); isGranted && grant.Pending != nil {
+		a.env.Node.Send(string(protocol.KindUser), mark.User.String(), &protocol.AdvanceReadPosition{
+			In: grant.In, Message: mark.Message, Seq: grant.Seq, SentAt: grant.SentAt, Pending: grant.Pending,
+			WithoutEcho: mark.Conn, IsOneWay: true,
+		})
 	}
-	m := &protocol.AdvanceReadPosition{
-		In: grant.In, Message: mark.Message, Seq: grant.Seq, SentAt: grant.SentAt, Pending: grant.Pending, WithoutEcho: mark.Conn, IsOneWay: true,
-	}
-	workers.Go(func() {
-		var err error
-		if isInMemory := m.Seq != 0; !isInMemory {
-			ctx, cancel := context.WithTimeout(context.Background(), askTimeout)
-			defer cancel()
-			m.Seq, m.SentAt, err = a.env.DB.PositionOfMessage(ctx, m.Message, m.In)
-		}
-		if err == nil {
-			a.env.Node.Send(string(protocol.KindUser), mark.User.String(), m)
-		}
-	})
 }

@@ -13,6 +13,9 @@ type pauses struct {
 	until   map[string]time.Time // by node
 	view    cluster.View         // in which they began
 	endedAt uint64               // activation.eventCount when the last one ended
+
+	lastMessage protocol.SeqMark
+	skippedAt   time.Time // when an event last left out a node
 }
 
 func (a *activation[S]) pause(m *protocol.PauseChannel) {
@@ -28,28 +31,33 @@ func (a *activation[S]) pause(m *protocol.PauseChannel) {
 	a.pauses.until[m.Node] = time.Now().Add(protocol.PauseTime)
 }
 
-func (a *activation[S]) unpause(m *protocol.UnpauseChannel) (answer any) {
+func (a *activation[S]) unpause(m *protocol.UnpauseChannel) *protocol.Unpaused {
 	if a.pauses == nil {
 		a.pauses = &pauses{}
 	}
-	a.pauses.endedAt = a.eventCount
-	if _, wasPaused := a.pauses.until[m.Node]; !wasPaused {
-		return &protocol.Done{}
-	}
-	delete(a.pauses.until, m.Node)
-	return &protocol.Unpaused{}
+	p := a.pauses
+	p.endedAt = a.eventCount
+	delete(p.until, m.Node)
+	return &protocol.Unpaused{Last: p.lastMessage, QuietFor: time.Since(p.skippedAt)}
 }
 
 // applyPauses returns the nodes that don't get the event that is being published.
 func (a *activation[S]) applyPauses(e *protocol.Event) map[string]time.Time {
-	switch p := a.pauses; {
-	case p == nil:
-	case e.EndsPauses():
-		p.until, p.endedAt = nil, a.eventCount
-	case e.IsPausable() && a.env.Node.View().IsSame(p.view):
-		return p.until
+	p := a.pauses
+	if p == nil {
+		return nil
 	}
-	return nil
+	if !e.Message.IsZero() {
+		p.lastMessage = protocol.SeqMark{Epoch: e.Epoch, Seq: e.Seq}
+	}
+	if e.EndsPauses() {
+		p.until, p.endedAt = nil, a.eventCount
+	}
+	if len(p.until) == 0 || !e.IsPausable() || !a.env.Node.View().IsSame(p.view) {
+		return nil
+	}
+	p.skippedAt = time.Now()
+	return p.until
 }
 
 // awaitUnpaused returns when the channels that sockets have joined send their events to the nodes of these sockets.

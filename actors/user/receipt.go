@@ -48,7 +48,7 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	if m.IsOneWay && m.Pending != nil && m.Pending.At <= s.receiptsForgottenAt { // marking as unread may have overtaken it
+	if m.IsOneWay && m.Pending.At <= s.receiptsForgottenAt { // marking as unread may have overtaken it
 		return turn.Outcome{}, nil
 	}
 	p := s.findPosition(m.In)
@@ -91,7 +91,7 @@ func (s *State) markReadBehind(t turn.Turn, m *protocol.AdvanceReadPosition) tur
 
 // eventsOfMark returns the event for the user's devices, unless none needs it.
 func (s *State) eventsOfMark(t turn.Turn, m *protocol.AdvanceReadPosition, receipt protocol.ReadReceiptUpdated) []protocol.Event {
-	if len(s.sockets) == 1 && s.sockets[0].Conn == m.WithoutEcho && s.isSettled(t.Now) {
+	if len(s.sockets) == 1 && s.sockets[0].Conn == m.WithoutEcho && (m.IsOneWay || s.isSettled(t.Now)) {
 		return nil
 	}
 	event := s.toDevices(protocol.EventReadReceiptUpdated.With(receipt))

@@ -41,7 +41,7 @@ func runSpread(ctx context.Context, args []string) {
 	var run spreadRun
 	flags.StringVar(&run.binary, "rookery", "bin/rookery", "the server's binary")
 	against := flags.String("against", "", "an older binary to measure too")
-	shapeList := flags.String("shapes", "communities,passive", "also friends, which is passive with that template, and channel")
+	shapeList := flags.String("shapes", "communities,passive", "also friends, which is communities with that template, and channel")
 	nodeList := flags.String("nodes", "1,2,4,8", "sizes of the cluster; the gain needs 1 among them")
 	flags.IntVar(&run.people, "people", peoplePerNode, "people online per node")
 	rate := flags.Float64("rate", 0, "messages per second and node (default 10, and 0.625 for the shape channel)")

@@ -12,8 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load/crowd"
 )
 
-// chatWarmUp lets the first typing indicators pass, which all start at once, and lets nodes pause the channels that they don't show.
-const chatWarmUp = 4 * time.Second
+// chatWarmUp lets the first typing indicators pass, which all start at once.
+const chatWarmUp = 3 * time.Second
 
 // spreadCrowd is the cluster and the people of a spreadRun.
 type spreadCrowd struct {
@@ -44,7 +44,7 @@ func (r spreadRun) measure(ctx context.Context) messageCost {
 }
 
 // arrive connects the people, and gets past what happens only once: a conversation's first message makes it unread for those who
-// don't show it, and a person's first read mark is stored at once.
+// don't show it, their nodes pause it, and a person's first read mark is stored at once.
 func (c *spreadCrowd) arrive(ctx context.Context, visits []crowd.Visit) {
 	c.crowd = c.newCrowd()
 	c.people = make([]*crowd.Person, len(visits))
@@ -71,7 +71,9 @@ func (c *spreadCrowd) arrive(ctx context.Context, visits []crowd.Visit) {
 	channels := len(authors) - len(c.inDMs)/2
 	c.readers = (1-c.dmShare())*float64(len(c.inChannels)/channels) + 2*c.dmShare()
 	for _, author := range authors {
-		check(author.Say(ctx, 0 /* typing time */))
+		for range 4 { // enough for a pause
+			check(author.Say(ctx, 0 /* typing time */))
+		}
 	}
 	marksCtx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()

@@ -27,7 +27,7 @@ type shape struct {
 var shapes = []shape{
 	{"communities", 10, inCommunities("", roomSize)},
 	{"passive", 10, inCommunities("", roomSize/5)},
-	{"friends", 10, inCommunities("FRIENDS", roomSize/5)},
+	{"friends", 10, inCommunities("FRIENDS", roomSize)},
 	{"channel", 0.625, (*crowdCluster).seedChannel},
 }
 

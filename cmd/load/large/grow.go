@@ -39,7 +39,7 @@ func (p *Postgres) Grow(ctx context.Context, community string, size Size) (a Add
 			return a, fmt.Errorf("%.200s: %w", statement, err)
 		}
 	}
-	if err := p.index(ctx); err != nil {
+	if err := p.index(ctx, size); err != nil {
 		return a, err
 	}
 	if _, err := p.Admin.Exec(ctx, `VACUUM ANALYZE`); err != nil {
@@ -52,7 +52,7 @@ func (p *Postgres) Grow(ctx context.Context, community string, size Size) (a Add
 }
 
 // index prepares searches, which a server would do in the background.
-func (p *Postgres) index(ctx context.Context) error {
+func (p *Postgres) index(ctx context.Context, size Size) error {
 	db, err := persistence.Open(ctx, persistence.Config{URL: p.URL()})
 	if err != nil {
 		return err
@@ -62,6 +62,13 @@ func (p *Postgres) index(ctx context.Context) error {
 		if count, err = db.FoldMissingNames(ctx); err != nil {
 			return err
 		}
+	}
+	if size.Messages == 0 { // then it also works with the schema of the previous release
+		return nil
+	}
+	const markAllDue = `INSERT INTO search_due (context_id) SELECT id FROM channel UNION ALL SELECT id FROM direct_message_group`
+	if _, err := p.Admin.Exec(ctx, markAllDue); err != nil {
+		return err
 	}
 	var workers errgroup.Group
 	for range 2 {

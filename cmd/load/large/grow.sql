@@ -77,8 +77,6 @@ SELECT gen_random_uuid(), user_id, 'USER_MENTION', id, channel_id, author_id, no
 ) AS n;
 
 DROP TABLE meter.post, meter.read;
-CREATE TABLE IF NOT EXISTS search_due (context_id uuid); -- release 1.1.0 lacks it
-INSERT INTO search_due (context_id) SELECT id FROM channel UNION ALL SELECT id FROM direct_message_group;
 
 RESET session_replication_role;
 ANALYZE

@@ -102,4 +102,13 @@ func TestClusterEndsTypingForOlderClients(t *testing.T) {
 			}
 		}
 	}
+	// The end travels with a message that follows at once.
+	where := map[string]any{"channelId": scene.vars["general"], "sent": true}
+	clients[2].call(3, "typing.start", where)
+	clients[2].send(map[string]any{"op": "typing.stop", "d": where})
+	where["spans"], where["attachments"] = []map[string]string{{"type": "PLAINTEXT", "text": "done"}}, []string{}
+	clients[2].call(4, "message.send", where)
+	for _, reader := range clients[:2] {
+		reader.awaitFrame("the end", func(f frame) bool { return f.Ev == "userTyping" && strings.Contains(string(f.D), `"isTyping":false`) })
+	}
 }
