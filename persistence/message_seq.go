@@ -23,9 +23,29 @@ var (
 		return query(bisection(column, `(`+PositionTime+`, m.seq) < ($2, $3)`) + ` SELECT max(low) + 1 FROM bisection`)
 	})
 
-	selectRange         = forChannelsAndGroups(func(column string) string { return rangeWhere(column, `m.parent_message_id IS NULL`) })
-	selectRangeOfThread = forChannelsAndGroups(func(column string) string { return rangeWhere(column, `m.parent_message_id = $5 AND `+threadVisible) })
+	selectRange            = forChannelsAndGroups(func(column string) string { return rangeWhere(column, `m.parent_message_id IS NULL`) })
+	selectRangeWithReplies = forChannelsAndGroups(func(column string) string { return rangeWhere(column, threadVisible) })
+	selectRangeOfThread    = forChannelsAndGroups(func(column string) string { return rangeWhere(column, `m.parent_message_id = $5 AND `+threadVisible) })
 )
+
+// selectLatest has the IDs of channels in $1, and those of groups in $2.
+var selectLatest = query(latestIn("channel_id", "$1") + ` UNION ALL ` + latestIn("direct_message_group_id", "$2"))
+
+func latestIn(column, ids string) string {
+	return `SELECT last.* FROM unnest(` + ids + `::uuid[]) AS place (id), LATERAL (
+		SELECT m.channel_id, m.direct_message_group_id, m.seq, m.sent_at FROM message m
+		WHERE m.` + column + ` = place.id AND m.deleted_at IS NULL AND ` + threadVisible + ` ORDER BY m.seq DESC LIMIT 1) AS last`
+}
+
+// LatestMessages reads the newest message of each conversation among the topics.
+func (db *DB) LatestMessages(ctx context.Context, topics []protocol.Topic) ([]protocol.LatestMessage, error) {
+	ids := map[protocol.TopicKind][]protocol.AnyID{}
+	for _, t := range topics {
+		ids[t.Kind] = append(ids[t.Kind], t.ID)
+	}
+	return listRows(ctx, db, "read the latest messages", pgx.RowToStructByPos[protocol.LatestMessage], selectLatest,
+		ids[protocol.TopicKindChannel], ids[protocol.TopicKindGroup])
+}
 
 // rangeWhere returns a query for the $3 matching messages before the seq $2, and the $4 from it on.
 func rangeWhere(column, condition string) string {
@@ -49,6 +69,9 @@ func (db *DB) MessageRange(ctx context.Context, in protocol.Place, req protocol.
 	}
 	if req.ParentMessageID != nil {
 		return db.listNumbered(ctx, selectRangeOfThread.forPlace(in), in.ID(), seq, req.Older, req.Newer, req.ParentMessageID)
+	}
+	if req.Replies {
+		return db.listNumbered(ctx, selectRangeWithReplies.forPlace(in), in.ID(), seq, req.Older, req.Newer)
 	}
 	return db.listNumbered(ctx, selectRange.forPlace(in), in.ID(), seq, req.Older, req.Newer)
 }

@@ -21,6 +21,29 @@ type ListMessageRange struct {
 
 	Older int `json:"older" rule:"optional,min=0,atMost=100,int"` // how many messages before the position
 	Newer int `json:"newer" rule:"optional,min=0,atMost=100,int"` // how many messages after the position
+
+	Replies bool `json:"replies,omitempty" rule:"optional,bool"` // includes the replies in all threads of the conversation
+}
+
+// NeededRevision implements RevisionDependent.
+func (r ListMessageRange) NeededRevision() Revision { return revision9If(r.Replies) }
+
+// ListLatestMessages returns the position of the newest message or thread reply in each conversation that the caller may read. After
+// an outage, it shows which conversations need message.range.
+type ListLatestMessages struct{}
+
+// LatestMessages is the answer to ListLatestMessages.
+type LatestMessages struct {
+	At            Instant         `json:"at"`            // the server's time before it has looked
+	Conversations []LatestMessage `json:"conversations"` // those without messages are left out
+}
+
+// LatestMessage is the newest message or thread reply of a channel or DM.
+type LatestMessage struct {
+	ChannelID            *ChannelID `json:"channelId,omitempty"`
+	DirectMessageGroupID *GroupID   `json:"directMessageGroupId,omitempty"`
+	Seq                  int64      `json:"seq"`
+	SentAt               Instant    `json:"sentAt"`
 }
 
 // NumberedMessages is the answer to FindMessages and ListMessageRange.
@@ -37,6 +60,9 @@ type NumberedMessage struct {
 
 // Operations that read messages with their seqs.
 var (
+	MessageLatest = Define[ListLatestMessages, LatestMessages](Operation{
+		Name: "message.latest", Method: "GET", Path: "/api/latest-messages", Home: KindEdge,
+	})
 	MessageFind = DefineGranted[FindMessages, SeqGrant, NumberedMessages](Operation{
 		Name: "message.find", Method: "POST", Path: "/api/messages/find", Status: 200,
 		Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionReadMessage,

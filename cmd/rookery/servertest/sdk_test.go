@@ -26,7 +26,7 @@ func TestSDK(t *testing.T) {
 	t.Parallel()
 	project := newSDKProject(t)
 	for name, test := range map[string]func(*testing.T, sdkProject){
-		"example": testSDKExample, "tour": testSDKTour, "terminal": testSDKTerminal,
+		"example": testSDKExample, "tour": testSDKTour, "terminal": testSDKTerminal, "bot": testSDKBot,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -35,7 +35,8 @@ func TestSDK(t *testing.T) {
 	}
 }
 
-// testSDKExample runs the example of the package's README while its connection, its token and its node fail.
+// testSDKExample runs the example of the package's README while its connection, its token and its node fail. Its runtime
+// can't decompress.
 func testSDKExample(t *testing.T, project sdkProject) {
 	database := pgtest.URL(t)
 	survivor := joinCluster(t, database, nil)
@@ -70,7 +71,7 @@ func testSDKExample(t *testing.T, project sdkProject) {
 		"correct horse battery", load.Password, "general", channelName).Replace(blocks[0]))
 	project.write(t, "readme.ts", strings.Join(blocks, ""))
 	project.compile(t, "example.ts", "readme.ts")
-	example := project.start(t, "example.js")
+	example := project.start(t, "--import", "data:text/javascript,delete globalThis.DecompressionStream", "example.js")
 
 	sent := 0
 	send := func(count int) {

@@ -20,6 +20,13 @@ var readsByPost = []*protocol.Operation{
 	&protocol.UserAcquaintances.Operation,
 }
 
+// idempotent are changes whose second execution succeeds and changes nothing.
+var idempotent = []string{
+	"command.set", "community.mute", "dm.close", "dm.mute", "dm.pin", "message.edit", "nickname.set", "nickname.setOwn",
+	"notification.setOverride", "override.set", "poll.vote", "presence.online", "presence.set", "reaction.add", "reaction.remove",
+	"receipt.mark", "receipt.markCommunity", "receipt.markUnread", "saved.set", "scheduledEvent.setInterest", "typing.start", "typing.stop",
+}
+
 func clientOperations() string {
 	var reads, nonces strings.Builder
 	for _, op := range socketOperations() {
@@ -30,7 +37,7 @@ func clientOperations() string {
 			fmt.Fprintf(&nonces, "  %q: [\"%s\"],\n", op.Name, strings.Join(fields, `", "`))
 		}
 	}
-	return fmt.Sprintf(operationsTemplate, &reads, &nonces)
+	return fmt.Sprintf(operationsTemplate, &reads, strings.Join(idempotent, "\",\n  \""), &nonces)
 }
 
 // nonceFields returns nil for interactions: their nonce only names the answer.
@@ -49,9 +56,16 @@ func nonceFields(op *protocol.Operation) []string {
 }
 
 const operationsTemplate = "// Written by `make web` from the operations table. Do not edit.\n" + `
+import type { Operations } from "./types.js";
+
 /** The operations without an effect. */
 export const reads: ReadonlySet<string> = new Set([
 %s]);
+
+/** The changes that do no harm if the server executes them twice. */
+export const idempotent: ReadonlySet<keyof Operations> = new Set<keyof Operations>([
+  "%s",
+]);
 
 /** The operations that the server executes once for each nonce: the field for that, and the one that marks a retry. */
 export const nonceFields: Readonly<Record<string, string[] | undefined>> = {

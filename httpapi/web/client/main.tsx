@@ -15,13 +15,12 @@ import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
 import { prefetchConversations } from "./state/prefetch";
 import { onReconnect } from "./state/reconnect";
-import { keepAccessTokenFresh, reloadFailedImages } from "./wire/access";
-import { watchNetwork } from "./wire/connection";
+import { reloadFailedImages } from "./wire/access";
+import { keepConnectionAlive } from "./wire/connection";
 import { serviceWorker } from "./wire/secure";
 
-watchNetwork();
+keepConnectionAlive();
 watchIdleness();
-keepAccessTokenFresh();
 listenForNotifications();
 void start().then(() => serviceWorker?.register("/worker.js").catch(() => undefined)); // the worker is optional
 prefetchConversations();

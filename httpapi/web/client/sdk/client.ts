@@ -1,4 +1,6 @@
+import { AccountFeed, type AccountFeedOptions, type AccountPosition } from "./account-feed.js";
 import { askInBrowser, type OpenBrowser } from "./browser-login.js";
+import { failAt } from "./call-site.js";
 import { type Cancel, systemClock } from "./clock.js";
 import { Connection } from "./connection.js";
 import { Failure, failureFrom } from "./failure.js";
@@ -8,12 +10,21 @@ import { EventHandlers } from "./handlers.js";
 import { fetchFrom, longTimeoutMs, replyOf } from "./http.js";
 import { maxFocus } from "./limits.js";
 import { type Credentials, Login, type LoginOptions, type SavedLogin, unauthenticated } from "./login.js";
-import { nonceFields, reads } from "./operations.js";
+import { idempotent, nonceFields, reads } from "./operations.js";
 import { type PagedOperation, pagesOf } from "./paging.js";
 import { Refusals } from "./refusal.js";
 import { retry, waitFor } from "./retry.js";
 import type { ConnectionState } from "./socket.js";
-import type { Events, Operations, PublicUser, SendMessage, Sent, File as StoredFile, Tokens } from "./types.js";
+import type {
+  CreateDirect,
+  Events,
+  Operations,
+  PublicUser,
+  SendMessage,
+  Sent,
+  File as StoredFile,
+  Tokens,
+} from "./types.js";
 import { Uploader, type UploadOptions } from "./upload.js";
 import { newUuid } from "./uuid.js";
 
@@ -32,13 +43,18 @@ export interface ClientOptions extends LoginOptions {
     url: string,
     protocols: string[],
   ) => unknown;
-  /** Gets what a handler or `saveLogin` throws. Without it, that's an uncaught exception. */
+  /**
+   * Gets what a handler or `saveLogin` throws, and the end of the login if no request, loop or `onState` learns of it.
+   * Without it, that's an uncaught exception.
+   */
   onError?: (error: unknown) => void;
 }
 
 /** A request can be left out if all its fields can. */
 type Request<K extends keyof Operations> =
   Record<string, never> extends Operations[K]["in"] ? [request?: Operations[K]["in"]] : [request: Operations[K]["in"]];
+
+const endsLogin: (keyof Operations)[] = ["session.logout", "account.delete", "account.erase"];
 
 const defaultName = "rookery-client";
 /** How long the first connection may take, in ms. */
@@ -138,7 +154,7 @@ export class Client {
 
   /**
    * Calls an operation. It waits for a connection, and for as long as the server asks it to. If the answer is lost, it
-   * repeats only reads and new messages. Any other request then fails with the code "offline", and may have had its effect.
+   * repeats what is safe to repeat. Any other request then fails with the code "offline", and may have had its effect.
    */
   async call<K extends keyof Operations>(op: K, ...[request]: Request<K>): Promise<Operations[K]["out"]> {
     return this.#call(this.#current(), op, request ?? {});
@@ -169,21 +185,52 @@ export class Client {
     const connection = this.#current();
     const range = (request: object) => this.#call(connection, "message.range", request, Infinity, options.signal);
     const feed = new Feed({ handlers: this.#handlers, userId: this.#userId, range }, idOf(where));
-    const beginning = feed.begin(options); // now, and not when the loop asks for the first message
+    const setFocus = (isReading: boolean) => this.#setFocus(connection, feed, isReading ? where.channelId : undefined);
+    return this.#loop(connection, feed, feed.begin(options), options.signal, setFocus);
+  }
+
+  /**
+   * Like `messages`, for all channels and DMs that the account may read, and with the replies in threads. Each conversation
+   * keeps its order. Store `position()` after a message, to continue there in the next run. It needs Rookery 1.2.
+   */
+  allMessages(options: AccountFeedOptions = {}): AsyncGenerator<FeedMessage, void> & { position(): AccountPosition } {
+    if (this.#options.mode === "focused") throw new TypeError('allMessages needs the mode "all".');
+    const connection = this.#current();
+    const feed = new AccountFeed({
+      handlers: this.#handlers,
+      userId: this.#userId,
+      range: (request) =>
+        this.#call(connection, "message.range", { ...request, replies: true }, Infinity, options.signal),
+      latest: () => this.#call(connection, "message.latest", {}, Infinity, options.signal),
+    });
+    return Object.assign(this.#loop(connection, feed, feed.begin(options.after), options.signal), {
+      position: feed.position,
+    });
+  }
+
+  /** A feed begins now, and not when the loop asks for the first message. */
+  #loop(
+    connection: Connection,
+    feed: Feed | AccountFeed,
+    beginning: Promise<void>,
+    callers?: AbortSignal,
+    onReading?: (isReading: boolean) => void,
+  ): AsyncGenerator<FeedMessage, void> {
+    const fail = failAt("messages");
     beginning.catch(() => undefined);
-    return (async function* (client) {
-      const task = connection.beginTask(options.signal);
+    return (async function* () {
+      const task = connection.beginTask(callers);
       try {
         await beginning;
-        client.#setFocus(connection, feed, where.channelId);
+        onReading?.(true);
         yield* feed.read(task.signal);
       } catch (failure) {
-        if (!options.signal?.aborted && (failure as Failure).code !== "closed") throw failure;
+        if (!callers?.aborted && (failure as Failure).code !== "closed") fail(failure);
       } finally {
         task.end();
-        client.#setFocus(connection, feed, undefined);
+        onReading?.(false);
       }
-    })(this);
+    })();
   }
 
   /** Requests the pages of a list, one for each turn of the loop. The last one may be empty. */
@@ -200,7 +247,7 @@ export class Client {
       deadline = undefined;
       options.onPartStored?.();
     };
-    return connection.run(options.signal, (signal) => {
+    const uploading = connection.run(options.signal, (signal) => {
       const { upload } = new Uploader(async ({ path, method, body, isLong, progress }) => {
         const response = await this.#fetch(
           connection,
@@ -214,6 +261,7 @@ export class Client {
       const attempt = () => upload(file, { ...options, resourceType, key, onPartStored });
       return retry(attempt, this.#refusals, { isSafe: true, deadline: () => (deadline ??= this.#deadline()), signal });
     });
+    return uploading.catch(failAt("file.upload"));
   }
 
   /** Sends a REST request with the login, such as a download from `/api/file/ID`. It throws if the server refuses it. */
@@ -221,7 +269,7 @@ export class Client {
     const connection = this.#current();
     const isSafe = (init.method ?? "GET").toUpperCase() === "GET";
     const deadline = this.#deadline();
-    return connection.run(init.signal, (signal) => {
+    const fetching = connection.run(init.signal, (signal) => {
       const attempt = async () => {
         const response = await this.#fetch(connection, path, { ...init, signal }, isSafe ? undefined : longTimeoutMs);
         if (response.status >= 400) throw await failureFrom(response);
@@ -229,6 +277,7 @@ export class Client {
       };
       return retry(attempt, this.#refusals, { isSafe, deadline: () => deadline, signal });
     });
+    return fetching.catch(failAt(`${init.method ?? "GET"} ${path.split("?")[0]}`));
   }
 
   async #call<K extends keyof Operations>(
@@ -243,8 +292,9 @@ export class Client {
     const fields = nonceFields[op] ?? [];
     const { nonce, clientNonce } = request as SendMessage;
     const first = fields[0] && !nonce && !clientNonce ? { ...request, [fields[0]]: newUuid() } : request;
-    const isSafe = reads.has(op) || fields.length > 0;
-    const reply = await connection.run(callers, (signal) => {
+    const isSafe = reads.has(op) || idempotent.has(op) || fields.length > 0 || (op === "dm.create" && isPair(request));
+    connection.isEndExpected ||= endsLogin.includes(op);
+    const calling = connection.run(callers, (signal) => {
       const attempt = async (isRetry: boolean) => {
         const isDelayed = fields.includes("delayed") && (isRetry || connection.state !== "online");
         await connection.whenOnline(deadline, signal);
@@ -252,6 +302,7 @@ export class Client {
       };
       return retry(attempt, this.#refusals, { isSafe, deadline: () => deadline, signal });
     });
+    const reply = await calling.catch(failAt(op));
     onAcknowledged?.();
     if (op === "account.password") await connection.login.adopt(reply as Tokens); // it has ended the old login
     return reply;
@@ -283,6 +334,7 @@ export class Client {
       onState: (state) => {
         for (const handler of this.#stateHandlers) handler(state);
       },
+      onUnnoticedEnd: (failure) => this.#stateHandlers.size > 0 || this.#report(failure),
       report: (error) => this.#report(error),
     });
   }
@@ -327,3 +379,6 @@ function idOf({ channelId, directMessageGroupId }: Conversation): Conversation {
     throw new TypeError("A conversation needs channelId or directMessageGroupId.");
   return channelId ? { channelId } : { directMessageGroupId };
 }
+
+/** Two users have only one DM, but each request for a group makes another. */
+const isPair = ({ userIds, isGroup }: Partial<CreateDirect>) => userIds?.length === 1 && !isGroup;

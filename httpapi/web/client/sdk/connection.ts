@@ -1,6 +1,7 @@
 import { type Cancel, systemClock } from "./clock.js";
 import { Failure } from "./failure.js";
 import type { EventHandlers } from "./handlers.js";
+import { keepAlive } from "./keep-alive.js";
 import { type Login, unauthenticated } from "./login.js";
 import type { Refusals } from "./refusal.js";
 import { waitFor } from "./retry.js";
@@ -15,21 +16,23 @@ export interface ConnectionSetup {
   hello: Environment["hello"];
   newWebSocket(url: string, protocols: string[]): WebSocket;
   onState(state: ConnectionState): void;
+  /** The login has ended, and no request or loop has failed because of it. */
+  onUnnoticedEnd(failure: Failure): void;
   report(error: unknown): void;
 }
-
-const renewalCheckMs = 60_000;
 
 /** A Socket from a login until the program closes it or the login ends. */
 export class Connection {
   readonly socket: Socket;
   readonly login: Login;
+  /** Whether the program has asked the server to end the login. */
+  isEndExpected = false;
 
   readonly #setup: ConnectionSetup;
   readonly #tasks = new Set<AbortController>();
   readonly #waiters = new Set<() => void>();
   #state: ConnectionState = "closed";
-  #cancelRenewal?: Cancel;
+  #stopKeepingAlive?: Cancel;
   /** Why the connection has ended. */
   #end?: Failure;
   /** The program's last report, which is repeated after each reconnect. */
@@ -82,11 +85,10 @@ export class Connection {
     return work(signal).finally(end);
   }
 
-  /** The socket needs no new tokens, but a login expires without them. */
   open() {
     if (this.#end) throw this.#end;
     this.socket.connect();
-    this.#cancelRenewal = systemClock.every(renewalCheckMs, this.login.token.renewIfDue);
+    this.#stopKeepingAlive = keepAlive(this.socket, this.login.token, this.#setup.refusals);
   }
 
   close(reason = new Failure("closed", 400, "The client is closed.")) {
@@ -131,11 +133,18 @@ export class Connection {
     if (state === "online" && this.#presence) this.#repeatPresence(this.#presence);
     if (state === "online") for (const done of this.#waiters) done();
     if (state === "ended") {
-      this.#end = new Failure("unauthorized", 401, "The login has ended.", unauthenticated);
+      this.#end = new Failure(
+        "unauthorized",
+        401,
+        "The login has ended, or the bot's token was reset.",
+        unauthenticated,
+      );
       void this.login.forget();
+      if (this.#tasks.size === 0 && !this.isEndExpected) this.#setup.onUnnoticedEnd(this.#end);
     }
     if (this.#end) {
-      this.#cancelRenewal?.();
+      this.#stopKeepingAlive?.();
+      this.login.stopFollowingTabs();
       for (const task of this.#tasks) task.abort(this.#end);
     }
     if (hasChanged) queueMicrotask(() => this.#setup.onState(state)); // a handler may call the Socket, which isn't done yet

@@ -21,6 +21,8 @@ export class Failure extends Error implements FailureFacts {
   readonly errorCode?: Reason;
   readonly details: ErrorDetails;
   readonly retryAfterMs: number;
+  /** The operation that has failed, such as "reaction.add". */
+  operation?: string;
 
   constructor(code: string, status: number, message: string, facts: Partial<FailureFacts> = {}) {
     super(message);

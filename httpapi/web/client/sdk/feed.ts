@@ -54,6 +54,10 @@ export class Feed {
   #epoch?: number;
   /** The seq up to which all is delivered. */
   #position = 0;
+  /** The messages that `begin` has loaded. */
+  #first: Entry[] = [];
+  /** The seq of the last message that the program has got. */
+  lastDelivered = 0;
   /** The last delivered messages, the oldest first. */
   readonly #recent = new Map<string, { seq: number; sentAt: string }>();
   /** The messages up to this seq count as delivered, although they aren't in `#recent`. */
@@ -69,33 +73,70 @@ export class Feed {
     if (!(last >= 0 && last <= pageSize && (after ?? 0) >= 0))
       throw new RangeError(`last must be from 0 to ${pageSize}, and after must be a seq.`);
     const { messages, lastSeq } = await this.#range({ seq: Number.MAX_SAFE_INTEGER, older: last });
-    const oldest = messages.at(-1);
-    this.#floor = this.#position = Math.min(lastSeq, after ?? (oldest ? oldest.seq - 1 : lastSeq));
+    const oldest = after === undefined ? messages.at(-1) : undefined;
+    this.beginAfter(oldest ? oldest.seq - 1 : Math.min(lastSeq, after ?? lastSeq));
+    if (oldest) [this.#first, this.#position] = [messages.reverse(), messages.at(-1)?.seq ?? 0];
+  }
+
+  /** Begins at a known place. The feed isn't stale until it learns of a later message. */
+  beginAfter(seq: number) {
+    this.#floor = this.#position = this.lastDelivered = seq;
+    this.#isStale = false;
+  }
+
+  /** Catches up, unless the conversation's newest message is delivered. */
+  compareWith({ seq, sentAt }: { seq: number; sentAt: string }) {
+    if (seq < this.#floor && this.#recent.size === 0 && this.isIdle) this.beginAfter(seq); // the server may be restored from a backup
+    const isLatest = (known: { seq: number; sentAt: string }) => known.seq === seq && known.sentAt === sentAt;
+    if (seq > this.#floor && ![...this.#recent.values()].some(isLatest)) this.#invalidate();
+  }
+
+  /** Takes the event of a message. Without content, it only takes up a seq. */
+  add({ ep, seq }: Frame, content?: Omit<Entry, "seq">) {
+    if (seq === undefined) return;
+    if (ep !== this.#epoch || this.#waiting.length >= maxWaiting) this.#invalidate();
+    this.#epoch = ep;
+    this.#waiting.push({ seq, ...content });
+    this.#wake?.();
+  }
+
+  get isIdle() {
+    return !this.#isStale && this.#waiting.length === 0;
   }
 
   /** Fails with the signal's reason when that aborts. */
   async *read(signal: AbortSignal): AsyncGenerator<FeedMessage, never> {
     const cancels = this.#listen();
+    this.#isStale = true; // nothing has listened since `begin`
     try {
       for (;;) {
-        for await (const { seq, message, sender } of this.#next(signal)) {
-          signal.throwIfAborted();
-          if (this.#remember(seq, message)) yield { ...message, seq, sender };
-        }
+        if (this.isIdle) await waitFor((done) => this.#wakeWith(done), signal);
+        yield* this.step(signal);
       }
     } finally {
       for (const cancel of cancels) cancel();
     }
   }
 
-  async *#next(signal: AbortSignal): AsyncGenerator<Entry> {
+  /** Delivers one event, or all that is missing. */
+  async *step(signal: AbortSignal): AsyncGenerator<FeedMessage, void> {
+    for await (const { seq, message, sender } of this.#next()) {
+      signal.throwIfAborted();
+      if (!this.#remember(seq, message)) continue;
+      this.lastDelivered = seq;
+      yield { ...message, seq, sender };
+    }
+  }
+
+  async *#next(): AsyncGenerator<Entry> {
+    yield* this.#first.splice(0);
     if (this.#isStale) {
       this.#isStale = false;
       return yield* this.#catchUp();
     }
     const event = this.#waiting.shift();
-    if (!event) await waitFor((done) => this.#wakeWith(done), signal);
-    else if (event.seq > this.#position + 1) this.#isStale = true;
+    if (!event) return;
+    if (event.seq > this.#position + 1) this.#isStale = true;
     else if (event.seq > this.#position) {
       this.#position = event.seq;
       if ("message" in event) yield event;
@@ -149,14 +190,8 @@ export class Feed {
   #listen() {
     const { on, onResync } = this.#source.handlers;
     const id = this.#where.channelId ?? this.#where.directMessageGroupId;
-    const stream = `${this.#where.channelId ? "channel" : "dm"}:${id}`;
-    const add = ({ ch, ep, seq }: Frame, content?: Omit<Entry, "seq">) => {
-      if (ch !== stream || seq === undefined) return;
-      if (ep !== this.#epoch || this.#waiting.length >= maxWaiting) this.#invalidate();
-      this.#epoch = ep;
-      this.#waiting.push({ seq, ...content });
-      this.#wake?.();
-    };
+    const stream = streamOf(this.#where);
+    const add = (frame: Frame, content?: Omit<Entry, "seq">) => frame.ch === stream && this.add(frame, content);
     // If the user has lost access, catching up fails and ends the feed.
     const checkMember = ({ userId }: { userId: string }) => userId === this.#source.userId && this.#invalidate();
     return [
@@ -190,6 +225,9 @@ export class Feed {
     return this.#source.range({ ...this.#where, ...request });
   }
 }
+
+export const streamOf = ({ channelId, directMessageGroupId }: Conversation) =>
+  channelId ? `channel:${channelId}` : `dm:${directMessageGroupId}`;
 
 /** A message that a crash has lost gets another ID when its author sends it again, but keeps its clientNonce. */
 const keyOf = ({ id, authorId, clientNonce }: Message) => (clientNonce ? `${authorId} ${clientNonce}` : id);

@@ -1,3 +1,5 @@
+export type { AccountFeedOptions, AccountPosition } from "./account-feed.js";
+
 import type { Span } from "./types.js";
 
 export type { OpenBrowser } from "./browser-login.js";

@@ -4,6 +4,15 @@ import { dictionary } from "./dictionary.js";
 const size = dictionary.length;
 const dictionaryBlock = Uint8Array.of(0, size, size >> 8, ~size, ~size >> 8, ...new TextEncoder().encode(dictionary));
 
+/** Some runtimes lack DecompressionStream, or its format "deflate-raw". */
+export const canInflate = (() => {
+  try {
+    return !!new DecompressionStream("deflate-raw");
+  } catch {
+    return false;
+  }
+})();
+
 /** Decompresses raw DEFLATE, which may refer to the protocol's dictionary. */
 export async function inflate(compressed: Uint8Array): Promise<string> {
   const input = new Uint8Array(dictionaryBlock.length + compressed.length);

@@ -1,11 +1,11 @@
-import { systemClock } from "./clock.js";
 import { Failure, offline } from "./failure.js";
 import { fetchFrom, replyOf } from "./http.js";
-import { AccessToken } from "./token.js";
+import { renewedFrom } from "./renewal.js";
+import type { AccessToken } from "./token.js";
 import type { Tokens } from "./types.js";
 import { newUuid } from "./uuid.js";
 
-/** What lets a program log in again without the password. Keep it as secret as one, and use it in one place only. */
+/** What lets a program log in again without the password. Keep it as secret as one. Tabs may share it, but processes may not. */
 export interface SavedLogin {
   refreshToken: string;
   retryKey?: string;
@@ -29,9 +29,12 @@ export interface LoginOptions {
 
 /** The tokens of one login, without cookies. */
 export class Login {
-  readonly token = new AccessToken(systemClock, (timeout) => this.#refresh(timeout));
+  readonly token: AccessToken;
 
   readonly #url: URL;
+  readonly #headers: Record<string, string> = { "X-Client-Type": "app" };
+  /** The tabs that have loaded the same login pass each new refresh token on to each other. */
+  readonly #tabs?: BroadcastChannel & { unref?(): void };
   readonly #options: LoginOptions;
   /** A bot has none. */
   #saved?: SavedLogin;
@@ -41,6 +44,26 @@ export class Login {
   constructor(url: URL, options: LoginOptions) {
     this.#url = url;
     this.#options = options;
+    if (options.name) this.#headers["X-Device-Name"] = encodeURIComponent(options.name);
+    this.token = renewedFrom({
+      origin: url.origin,
+      init: { headers: this.#headers },
+      exchange: (refresh, timeout) => inTurn(url.origin, timeout, () => this.#exchange(refresh)),
+    });
+    if (typeof BroadcastChannel === "undefined") return;
+    this.#tabs = new BroadcastChannel(`rookery-login ${url.origin}`);
+    this.#tabs.unref?.(); // or Node.js would never exit
+    this.#tabs.onmessage = ({ data }) => this.#follow(data);
+  }
+
+  #follow({ from, to }: { from: string; to?: SavedLogin }) {
+    if (from !== this.#saved?.refreshToken) return;
+    this.#saved = to;
+    if (to?.refreshToken !== from) void this.#options.saveLogin?.(to); // this tab may have a storage of its own
+  }
+
+  stopFollowingTabs() {
+    if (this.#tabs) this.#tabs.onmessage = null;
   }
 
   begin(credentials: Credentials) {
@@ -55,7 +78,7 @@ export class Login {
       return this.token.renew();
     }
     const route = "ticket" in credentials ? "second-factor" : "codeVerifier" in credentials ? "desktop/token" : "login";
-    await this.adopt(await this.#post(route, credentials));
+    await this.adopt(await replyOf(await this.#send(route, credentials)));
   }
 
   /** Continues with the tokens of a new login. */
@@ -83,19 +106,16 @@ export class Login {
   }
 
   /** The key is saved first. If the answer is lost, even in a crash, the retry then doesn't look like a stolen token. */
-  async #refresh(timeout: AbortSignal): Promise<string> {
+  async #exchange(refresh: (body: SavedLogin) => Promise<Tokens>): Promise<Tokens> {
     if (!this.#saved) throw new Failure("unauthorized", 401, "The server refuses the token.", unauthenticated);
     const request = { refreshToken: this.#saved.refreshToken, retryKey: this.#saved.retryKey ?? newUuid() };
     await this.#save(request);
-    const tokens = await this.#post("refresh", request, timeout).catch(async (failure: Failure) => {
-      if (timeout.aborted) throw offline();
-      if (failure.status !== 401) throw failure;
-      if (!failure.errorCode) throw new Failure("offline", 0, failure.message); // only the server can end a login, no proxy
-      await this.forget();
+    const tokens = await refresh(request).catch(async (failure: Failure) => {
+      if (failure.status === 401) await this.forget();
       throw failure;
     });
     await this.#keep(tokens);
-    return tokens.accessToken;
+    return tokens;
   }
 
   #keep({ refreshToken }: Tokens) {
@@ -104,25 +124,33 @@ export class Login {
   }
 
   async #save(login: SavedLogin | undefined) {
+    if (this.#saved) this.#tabs?.postMessage({ from: this.#saved.refreshToken, to: login });
     this.#saved = login;
     await this.#options.saveLogin?.(login);
   }
 
-  async #post(route: string, body: object, signal?: AbortSignal): Promise<Tokens> {
-    return replyOf(await this.#send(route, body, signal));
-  }
-
-  #send(route: string, body: object, signal?: AbortSignal) {
-    const headers = new Headers({ "Content-Type": "application/json", "X-Client-Type": "app" });
-    if (this.#options.name) headers.set("X-Device-Name", encodeURIComponent(this.#options.name));
+  #send(route: string, body: object) {
+    const headers = new Headers({ "Content-Type": "application/json", ...this.#headers });
     if (route === "logout") headers.set("Authorization", `Bearer ${this.token.current()}`);
-    return fetchFrom(new URL(`/api/auth/${route}`, this.#url), {
-      method: "POST",
-      headers,
-      body: JSON.stringify(body),
-      signal,
-    });
+    return fetchFrom(new URL(`/api/auth/${route}`, this.#url), { method: "POST", headers, body: JSON.stringify(body) });
   }
+}
+
+type Locks = { request<T>(name: string, options: { signal: AbortSignal }, run: () => Promise<T>): Promise<T> };
+
+/** Lets one tab renew at a time. Only pages on HTTPS and localhost have locks. */
+async function inTurn<T>(origin: string, signal: AbortSignal, renew: () => Promise<T>): Promise<T> {
+  const locks = (globalThis as { navigator?: { locks?: Locks } }).navigator?.locks;
+  if (!locks) return renew();
+  let hasBegun = false;
+  const begin = () => {
+    hasBegun = true;
+    return renew();
+  };
+  return locks.request(`rookery-login ${origin}`, { signal }, begin).catch((reason: unknown) => {
+    if (hasBegun) throw reason;
+    return signal.aborted ? Promise.reject(offline()) : renew(); // a page without storage gets no locks
+  });
 }
 
 export const unauthenticated = { errorCode: "UNAUTHENTICATED" } as const;

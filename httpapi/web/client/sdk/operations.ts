@@ -1,5 +1,7 @@
 // Written by `make web` from the operations table. Do not edit.
 
+import type { Operations } from "./types.js";
+
 /** The operations without an effect. */
 export const reads: ReadonlySet<string> = new Set([
   "account.factors",
@@ -98,6 +100,7 @@ export const reads: ReadonlySet<string> = new Set([
   "message.aroundInGroup",
   "message.find",
   "message.get",
+  "message.latest",
   "message.list",
   "message.listGroup",
   "message.range",
@@ -222,6 +225,32 @@ export const reads: ReadonlySet<string> = new Set([
   "webhook.get",
   "webhook.list",
   "webhook.listInCommunity",
+]);
+
+/** The changes that do no harm if the server executes them twice. */
+export const idempotent: ReadonlySet<keyof Operations> = new Set<keyof Operations>([
+  "command.set",
+  "community.mute",
+  "dm.close",
+  "dm.mute",
+  "dm.pin",
+  "message.edit",
+  "nickname.set",
+  "nickname.setOwn",
+  "notification.setOverride",
+  "override.set",
+  "poll.vote",
+  "presence.online",
+  "presence.set",
+  "reaction.add",
+  "reaction.remove",
+  "receipt.mark",
+  "receipt.markCommunity",
+  "receipt.markUnread",
+  "saved.set",
+  "scheduledEvent.setInterest",
+  "typing.start",
+  "typing.stop",
 ]);
 
 /** The operations that the server executes once for each nonce: the field for that, and the one that marks a retry. */

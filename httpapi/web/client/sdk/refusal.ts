@@ -35,6 +35,9 @@ export class Refusals {
     this.#show = show;
   }
 
+  /** Whether a refusal that is shown is still being waited out. */
+  isWaiting = () => this.#retryAt > this.#clock.now();
+
   /**
    * Call it only for a request that will be retried. Returns the wait in ms: at least what the server has asked for, and
    * random, so that its clients don't all return at once. It's 0 if the server has named no time.

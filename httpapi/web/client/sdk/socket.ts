@@ -3,6 +3,7 @@ import { parseFrame } from "./ditto.js";
 import { Failure, type FailureFacts, offline } from "./failure.js";
 import type { Frame } from "./frame.js";
 import type { EventHandlers } from "./handlers.js";
+import { canInflate } from "./inflate.js";
 import { NewestAnswers } from "./newest-answers.js";
 import { Pacer } from "./pacer.js";
 import { StreamPositions } from "./positions.js";
@@ -88,6 +89,9 @@ const acknowledgeInterval = 10_000;
 const longestSilence = 40_000;
 /** The server must answer a ping or a request within this time, in ms. */
 const replyTimeout = 5000;
+/** A large reply on a slow link looks like a dead link. So after a timeout, the client waits this many times as long. */
+const patienceGrowth = 12;
+const longestPatience = 600_000;
 
 /**
  * A session with the server, which outlives its websockets. deploy/docs/native-protocol.md describes it. The public
@@ -115,7 +119,8 @@ export class Socket {
   /** Whether the token was renewed since the client was last online. */
   #hasNewToken = false;
   #lastFrameAt = 0;
-  #frameCount = 0;
+  /** How long a ping may wait behind replies, in ms. */
+  #patience = replyTimeout;
 
   #queuedEvents: Frame[] = [];
   #lastHandledAt = 0;
@@ -217,22 +222,38 @@ export class Socket {
     if (this.#status.state.value === "waiting") this.connect();
   };
 
+  /** Gives up the websocket, which may belong to another network, and connects at once. */
+  reconnect = () => {
+    this.#dropTransport();
+    this.retryNow();
+  };
+
   /**
    * Sends a ping, and connects again when no frame arrives in time. A connection can break without a close event, above
    * all when a device sleeps or changes its network.
    */
   ping = () => {
-    const pinged = this.#transport;
-    if (this.#cancelPingTimeout || !pinged) return;
-    const framesBefore = this.#frameCount;
+    if (this.#cancelPingTimeout || !this.#transport) return;
     this.#sendIfOnline({ op: "ping" });
-    this.#cancelPingTimeout = this.#clock.after(replyTimeout, () => {
+    const awaitsReplies = this.#state === "online" && this.#requests.size > 0;
+    this.#cancelPingTimeout = this.#clock.after(awaitsReplies ? this.#patience : replyTimeout, () => {
       this.#cancelPingTimeout = undefined;
-      if (this.#transport !== pinged || this.#frameCount > framesBefore) return;
-      this.#handleClose(1006, ""); // the browser reports the close only much later
-      pinged.close();
+      if (awaitsReplies) this.#patience = Math.min(this.#patience * patienceGrowth, longestPatience);
+      this.#dropTransport();
     });
   };
+
+  #dropTransport() {
+    const transport = this.#transport;
+    if (!transport) return;
+    this.#handleClose(1006, ""); // the browser reports the close only much later
+    transport.close();
+  }
+
+  #stopAwaitingPong() {
+    this.#cancelPingTimeout?.();
+    this.#cancelPingTimeout = undefined;
+  }
 
   #setState(state: ConnectionState) {
     this.#state = state;
@@ -287,7 +308,7 @@ export class Socket {
       passive: true,
       reactions: "counts",
       dittos: true,
-      compressedPages: true,
+      compressedPages: canInflate,
       messageEndsTyping: true,
       figures: false, // omits the unread counts, which start.get returns
     };
@@ -297,11 +318,14 @@ export class Socket {
   }
 
   #handleFrame(frame: Frame) {
-    this.#frameCount++;
+    const isPrompt = !this.#cancelPingTimeout;
+    this.#stopAwaitingPong();
     this.#lastFrameAt = this.#clock.now();
     if (frame.id !== undefined) {
       this.#handleQueuedEvents(); // the server has sent them before the reply
-      return this.#requests.handleReply(frame);
+      this.#requests.handleReply(frame);
+      if (isPrompt && this.#requests.size === 0) this.#patience = replyTimeout;
+      return;
     }
     switch (frame.ev) {
       case "ready": // a new session
@@ -378,6 +402,7 @@ export class Socket {
 
   #handleClose(code: number, reason: string) {
     this.#transport = undefined;
+    this.#stopAwaitingPong();
     this.#isPipelining = false;
     this.#pacer.reset();
     this.#requests.fail("commands");

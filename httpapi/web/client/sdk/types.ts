@@ -502,6 +502,8 @@ export interface Operations {
   "message.forward": { in: ForwardMessage; out: Message };
   /** Returns a message by its ID. Needs the permission READ_MESSAGE. */
   "message.get": { in: GetMessage; out: Message };
+  /** Returns the position of the newest message or thread reply in each conversation that the caller may read. After an outage, it shows which conversations need message.range. */
+  "message.latest": { in: Record<string, never>; out: LatestMessages };
   /** Returns a page of a channel's message history, the newest first. Needs the permission READ_MESSAGE. */
   "message.list": { in: ListMessages; out: MessagePage };
   /** Returns a page of the messages of a DM or group DM, newest first. Needs the permission READ_MESSAGE. */
@@ -5099,6 +5101,22 @@ export interface LastReadMessage {
   lastReadMessageId: string | null;
 }
 
+/** The newest message or thread reply of a channel or DM. */
+export interface LatestMessage {
+  channelId?: string;
+  directMessageGroupId?: string;
+  sentAt: string;
+  seq: number;
+}
+
+/** The answer to `message.latest`. */
+export interface LatestMessages {
+  /** the server's time before it has looked */
+  at: string;
+  /** those without messages are left out */
+  conversations: LatestMessage[];
+}
+
 export interface LeaveChannel {
   channelId: string;
 }
@@ -5394,6 +5412,8 @@ export interface ListMessageRange {
   /** how many messages before the position */
   older?: number | null;
   parentMessageId?: string | null;
+  /** includes the replies in all threads of the conversation */
+  replies?: boolean | null;
   sentAt?: string | null;
   /** The position is just before the first message whose seq is at least `seq`. With `sentAt`, it is before the first message that was sent later, or at that time with such a seq. */
   seq?: number | null;

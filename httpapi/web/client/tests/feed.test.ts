@@ -17,11 +17,12 @@ class World {
   epoch = 1;
   count = 0;
   requests = 0;
+  downloaded = 0;
   isConnected = true;
   readonly received: string[] = [];
   readonly #end = new AbortController();
 
-  async begin() {
+  async begin(last = 0) {
     const range = async (request: ListMessageRange) => {
       const { seq = 0, older = 0, newer = 0 } = request as Record<string, number>;
       this.requests++;
@@ -29,12 +30,13 @@ class World {
       const after = this.stored.filter((entry) => entry.seq >= seq);
       const messages = [...(older ? before.slice(-older) : []), ...after.slice(0, newer)].reverse();
       const answer = { messages, lastSeq: this.lastSeq };
+      this.downloaded += messages.length;
       await settle();
       return answer;
     };
     const feed = new Feed({ handlers: this.handlers, userId: "me", range }, { channelId: "c" });
     this.seqAtBegin = this.lastSeq;
-    await feed.begin({});
+    await feed.begin({ last });
     void (async () => {
       for await (const { clientNonce = "" } of feed.read(this.#end.signal)) this.received.push(clientNonce);
     })().catch((reason) => assert.equal(reason, this.#end.signal.reason));
@@ -147,4 +149,13 @@ test("a message that is sent again after a crash arrives again only for a progra
     world.end();
     assert.deepEqual(world.received, handlesDeletions ? ["m0", "m0"] : ["m0"]);
   }
+});
+
+test("the last messages are downloaded once", async () => {
+  const world = new World();
+  for (let i = 0; i < 60; i++) world.send();
+  await world.begin(50);
+  await world.catchUp();
+  world.end();
+  assert.deepEqual([world.received.length, world.received[0], world.downloaded], [50, "m10", 51]);
 });

@@ -3,8 +3,10 @@ import { test } from "node:test";
 import { batch, signal } from "@preact/signals";
 import { Failure } from "../sdk/failure";
 import { EventHandlers } from "../sdk/handlers";
+import { keepAlive } from "../sdk/keep-alive";
 import { Refusals } from "../sdk/refusal";
 import { type ConnectionState, Socket, type TransportListener } from "../sdk/socket";
+import { AccessToken } from "../sdk/token";
 import { FakeClock } from "./fake-clock";
 
 // This file does not import ./browser: a Socket needs nothing of a browser.
@@ -370,6 +372,48 @@ test("the client leaves a connection that is silent, sooner if it expects a fram
     silent.end(4004);
     assert.equal(world.state, "connecting");
   }
+});
+
+test("a reply that takes longer than a ping may arrives on the next connection, and patience ends with a prompt one", async () => {
+  const world = await online();
+  const page = outcomeOf(world.socket.read("user.profile", {}));
+  const first = world.peer;
+  world.clock.advance(16_000);
+  assert.ok(world.peer !== first);
+  await world.peer.open();
+  world.peer.emit(resumed);
+  const second = world.peer;
+  const answer = () => second.emit({ id: second.requests("user.profile").at(-1)?.id, ok: null });
+  world.clock.advance(50_000); // 400 KB at 64 kbit/s
+  answer();
+  assert.deepEqual([await page, world.peer], ["ok", second]);
+
+  void world.socket.read("user.profile", {});
+  answer();
+  void outcomeOf(world.socket.read("user.profile", {}));
+  world.clock.advance(16_000);
+  assert.ok(world.peer !== second);
+});
+
+test("the client resumes at once on another network", async () => {
+  const page = new EventTarget();
+  const connection = Object.assign(new EventTarget(), { type: "wifi" });
+  Object.assign(globalThis, { addEventListener: page.addEventListener.bind(page) });
+  Object.defineProperty(globalThis, "navigator", { value: { connection }, configurable: true });
+  const world = await online();
+  const stop = keepAlive(
+    world.socket,
+    new AccessToken(world.clock, async () => ""),
+    new Refusals(world.clock, () => 0),
+  );
+  const connectionsAfter = (target: EventTarget, name: string) =>
+    target.dispatchEvent(new Event(name)) && world.peers.length;
+  assert.equal(connectionsAfter(connection, "change"), 1, "only the speed has changed");
+  connection.type = "cellular";
+  assert.equal(connectionsAfter(connection, "change"), 2);
+  assert.equal(connectionsAfter(page, "online"), 3);
+  assert.ok((await world.peer.open()).resume);
+  stop();
 });
 
 test("without a connection a read waits, and a command fails", async () => {

@@ -1,12 +1,13 @@
 import { batch, signal } from "@preact/signals";
 import { systemClock } from "../sdk/clock";
 import { EventHandlers } from "../sdk/handlers";
+import { keepAlive } from "../sdk/keep-alive";
 import { type ConnectionState, Socket, type Transport, type TransportListener } from "../sdk/socket";
 import { subprotocols, transportOf } from "../sdk/websocket";
-import { accessToken, accessTokenReady, renewAccessToken } from "./access";
+import { token } from "./access";
 import { handshakeFailed, handshakeSucceeded, socketPath } from "./handshake";
 import { pendingWork } from "./pending-work";
-import { latestRefusal, refusals } from "./refusal";
+import { refusals } from "./refusal";
 
 // The page's connection to the server: one Socket, with the browser as its environment.
 
@@ -19,7 +20,7 @@ const handlers = new EventHandlers((error) => reportError(error));
 const socket = new Socket({
   clock: systemClock,
   open: openWebSocket,
-  token: { current: accessToken, ready: accessTokenReady, renew: renewAccessToken },
+  token,
   handlers,
   refusals,
   status: { state: connectionState, retryAt, userId: connectedUserId, isReplaying },
@@ -56,15 +57,4 @@ function openWebSocket(listener: TransportListener): Transport {
   return transportOf(webSocket, { ...listener, opened }, (error) => reportError(error));
 }
 
-/** Checks the connection whenever the network changes or the user returns to the page. */
-export function watchNetwork() {
-  const check = () => {
-    if ((latestRefusal.peek()?.retryAt ?? 0) <= Date.now()) retryNow();
-    socket.ping();
-  };
-  addEventListener("offline", socket.ping);
-  addEventListener("online", check);
-  document.addEventListener("visibilitychange", () => {
-    if (!document.hidden) check();
-  });
-}
+export const keepConnectionAlive = () => keepAlive(socket, token, refusals);

@@ -45,8 +45,24 @@ cutAfter = "message.send";
 const sent = await owner.send(general, "**once**");
 cutAfter = "user.profile";
 assert.equal((await owner.call("user.profile")).id, me.id);
-cutAfter = "reaction.add";
-await assert.rejects(owner.call("reaction.add", { messageId: sent.id, emoji: "👍" }), { code: "offline" });
+cutAfter = "message.pin";
+await assert.rejects(owner.call("message.pin", { messageId: sent.id }), { code: "offline" });
+const repeated: Client["call"] = (op, ...request) => {
+  cutAfter = op;
+  return owner.call(op, ...request);
+};
+const reaction = { messageId: sent.id, emoji: "👍" };
+await repeated("reaction.add", reaction);
+assert.equal((await owner.call("message.get", { id: sent.id })).reactions[0]?.userIds.length, 1);
+await repeated("reaction.remove", reaction);
+await repeated("receipt.mark", { ...general, lastReadMessageId: sent.id });
+await repeated("receipt.markUnread", { ...general, messageId: sent.id });
+await repeated("receipt.markCommunity", { communityId });
+await repeated("message.edit", { id: sent.id, spans: [{ type: "PLAINTEXT", text: "**once**" }] });
+await assert.rejects(owner.call("reaction.add", { ...reaction, messageId: communityId }), {
+  operation: "reaction.add",
+  stack: /^Error: reaction\.add: .*tour\.js:\d+/s,
+});
 await owner.send({ ...general, parentMessageId: sent.id }, "in a thread");
 assert.equal((await owner.call("message.get", { id: sent.id })).replyCount, 1);
 await assert.rejects(owner.send(general, ""), { status: 400 });
@@ -61,7 +77,7 @@ assert.deepEqual([textOf(await next(feed)), textOf(await next(feed))], ["**once*
 assert.equal(textOf(await next(owner.messages(general, { after: sent.seq }))), "notes");
 
 // A bot, in mode "focused"
-const { bot: account, token } = await owner.call("bot.create", { name: "Tour" });
+let { bot: account, token } = await owner.call("bot.create", { name: "Tour" });
 await owner.call("bot.add", { communityId, botId: account.user.id, actions: ["READ_CHANNEL", "READ_MESSAGE"] });
 const errors: unknown[] = [];
 const bot = new Client({ url, mode: "focused", onError: (error) => errors.push(error) });
@@ -81,13 +97,13 @@ const registration = { username: "ada", password, code: invite };
 await owner.call("user.register", registration);
 const ada = new Client({ url });
 const { id: adaId } = await ada.logIn(registration);
-const dm = { directMessageGroupId: (await owner.call("dm.create", { userIds: [adaId] })).id };
+const dm = { directMessageGroupId: (await repeated("dm.create", { userIds: [adaId] })).id };
+assert.equal((await owner.call("dm.list")).length, 1);
 const dmFeed = ada.messages(dm, { last: 5 });
 await owner.send(dm, "hello");
 const hello = await next(dmFeed);
 await ada.send(hello, "hello yourself");
 assert.equal(textOf(await next(dmFeed)), "hello yourself");
-await owner.call("message.pin", { messageId: sent.id });
 
 async function count<Page>(pages: AsyncIterable<Page>, entriesOf: (page: Page) => unknown[]) {
   let entries = 0;
@@ -103,7 +119,40 @@ assert.equal(await count(owner.pages("pin.list", general), all), 1);
 await owner.call("moderation.ban", { communityId, userId: adaId });
 assert.equal(await count(owner.pages("moderation.bans", { communityId, limit }), all), 1);
 
+// All conversations, from a stored position
+const earlier = owner.allMessages();
+await owner.send(general, "before the pause");
+assert.equal(textOf(await next(earlier)), "before the pause");
+const after = JSON.parse(JSON.stringify(earlier.position()));
+await earlier.return();
+await owner.send({ ...general, parentMessageId: sent.id }, "a reply");
+await owner.send(general, "a message");
+const later = owner.allMessages({ after });
+assert.deepEqual([textOf(await next(later)), textOf(await next(later))], ["a reply", "a message"]);
+await later.return();
+
+// Two tabs with one stored login
+let stored: SavedLogin | undefined;
+const tabs = [1, 2].map(() => new Client({ url, saveLogin: (login) => void (stored = login) }));
+await tabs[0]?.logIn({ username: "owner", password });
+await tabs[1]?.logIn(stored as SavedLogin);
+const realNow = Date.now;
+for (const [turn, tab] of [...tabs, ...tabs].entries()) {
+  const before = stored?.refreshToken;
+  Date.now = () => realNow() + (turn + 1) * 3600_000; // the token is due
+  await tab.fetch("/api/users/profile");
+  assert.ok(stored && stored.refreshToken !== before);
+  await tab.call("user.profile");
+}
+Date.now = realNow;
+for (const tab of tabs) tab.close();
+
 // The end of a login
+let onError: ClientOptions["onError"];
+const unnoticed = new Promise((resolve) => (onError = resolve));
+await new Client({ url, onError }).logIn({ botToken: token });
+({ token } = await owner.call("bot.resetToken", { botId: account.user.id }));
+assert.match(`${await unnoticed}`, /token was reset/);
 const leaving = new Client({ url, WebSocket: UnsteadySocket });
 await leaving.logIn({ botToken: token });
 leaving.onState((state) => state === "waiting" && leaving.close());

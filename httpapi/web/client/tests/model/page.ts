@@ -11,8 +11,7 @@ export async function boot() {
     ...(await import("../../state/draft")),
     ...(await import("../../state/outbox")),
   };
-  client.watchNetwork();
-  client.keepAccessTokenFresh();
+  client.keepConnectionAlive();
   void client.start();
   return client;
 }
