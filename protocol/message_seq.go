@@ -61,7 +61,7 @@ type NumberedMessage struct {
 // Operations that read messages with their seqs.
 var (
 	MessageLatest = Define[ListLatestMessages, LatestMessages](Operation{
-		Name: "message.latest", Method: "GET", Path: "/api/latest-messages", Home: KindEdge,
+		Name: "message.latest", Method: "GET", Path: "/api/latest-messages", Home: KindEdge, Rate: RateBurst, Revision: 9,
 	})
 	MessageFind = DefineGranted[FindMessages, SeqGrant, NumberedMessages](Operation{
 		Name: "message.find", Method: "POST", Path: "/api/messages/find", Status: 200,

@@ -322,6 +322,8 @@ func (env *environment) receiveTopic(id string, ctx actor.Context) {
 			}
 		}
 		cluster.Reply(ctx, reply)
+	case *protocol.UnpauseChannel:
+		cluster.Reply(ctx, &protocol.Done{})
 	case *protocol.Typing:
 		env.update(func() { env.typing = append(env.typing, *m) })
 	}

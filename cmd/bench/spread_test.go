@@ -3,6 +3,7 @@
 package main
 
 import (
+	"math"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -29,18 +30,23 @@ func measureEightNodes(t *testing.T, binary string, s shape, people int) (cost m
 	return cost
 }
 
-// TestTrafficBetweenNodes limits the cost of a message, which is far higher if each envelope is written at once and
+// TestTrafficBetweenNodes limits the cost of a message, which is far higher without pauses, or if each envelope is written at once and
 // uncompressed. The short version keeps the rate of messages, because envelopes can share a write only if there are enough of them.
 func TestTrafficBetweenNodes(t *testing.T) {
 	testenv.Part(t, "network")
-	limits := map[string]struct{ writes, bytes float64 }{"communities": {25, 30_000}, "channels": {25, 19_000}, "channel": {105, 50_000}}
+	limits := map[string]struct{ messages, writes, bytes float64 }{
+		"passive": {19, 16, 9_000}, "friends": {36, 25, 22_000}, "channel": {math.Inf(1), 105, 50_000},
+	}
 	binary, people := testenv.Server(t), testenv.Size(60, peoplePerNode)
-	for _, s := range parseShapes("communities,channels,channel")[:testenv.Size(1, 3)] {
+	for _, s := range parseShapes("passive,friends,channel")[:testenv.Size(1, 3)] {
 		t.Run(s.name, func(t *testing.T) {
 			cost := measureEightNodes(t, binary, s, people)
 			printSpread([]messageCost{cost}, nil)
 			if polls := cost.byType["*askPresence"].Messages; testenv.IsSoak() && polls > 0 { // without a warm-up, people still arrive
 				t.Errorf("%.0f requests for member lists that haven't changed", polls)
+			}
+			if got, limit := cost.perMessage(cost.nodeMessages), limits[s.name].messages; got > limit {
+				t.Errorf("%.1f messages between nodes per message, want at most %.0f", got, limit)
 			}
 			if got, limit := cost.perMessage(cost.wire.writes), limits[s.name].writes; got > limit {
 				t.Errorf("%.1f writes per message, want at most %.0f", got, limit)

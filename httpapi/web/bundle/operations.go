@@ -20,11 +20,11 @@ var readsByPost = []*protocol.Operation{
 	&protocol.UserAcquaintances.Operation,
 }
 
-// idempotent are changes whose second execution succeeds and changes nothing.
+// idempotent are changes whose second execution has the same result, apart from times such as editedAt.
 var idempotent = []string{
 	"command.set", "community.mute", "dm.close", "dm.mute", "dm.pin", "message.edit", "nickname.set", "nickname.setOwn",
-	"notification.setOverride", "override.set", "poll.vote", "presence.online", "presence.set", "reaction.add", "reaction.remove",
-	"receipt.mark", "receipt.markCommunity", "receipt.markUnread", "saved.set", "scheduledEvent.setInterest", "typing.start", "typing.stop",
+	"notification.setOverride", "poll.vote", "presence.online", "presence.set", "reaction.add", "reaction.remove",
+	"receipt.mark", "receipt.markUnread", "saved.set", "scheduledEvent.setInterest",
 }
 
 func clientOperations() string {

@@ -1,4 +1,4 @@
-import type { Cancel } from "./clock.js";
+import { type Cancel, systemClock } from "./clock.js";
 import { Failure } from "./failure.js";
 import { type Conversation, Feed, type FeedMessage, type FeedSource, streamOf } from "./feed.js";
 import type { Frame } from "./frame.js";
@@ -29,6 +29,8 @@ type Content = { message: Message; sender?: Sender };
 
 /** Messages of different conversations can overtake each other by this much, in ms. */
 const longestOvertaking = 10_000;
+/** Comparing also drops the conversations that the account has lost, and advances `since` while all is quiet. */
+const compareInterval = 5 * 60_000;
 
 /** A Feed for each conversation of the account. After an outage, one request shows which of them must catch up. */
 export class AccountFeed {
@@ -84,6 +86,8 @@ export class AccountFeed {
     const { on, onResync } = this.#source.handlers;
     const cancels = [
       this.#listen((frame, content) => this.#add(frame, content)),
+      systemClock.every(compareInterval, () => this.#invalidate()),
+      on("channelDeleted", () => this.#invalidate()),
       on("gap", () => this.#invalidate()),
       onResync(() => this.#invalidate()),
     ];

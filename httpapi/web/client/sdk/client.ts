@@ -110,7 +110,9 @@ export class Client {
 
   /** Logs in and connects. An earlier connection closes, and its requests and `messages` fail with the code "replaced". */
   async logIn(credentials: Credentials): Promise<PublicUser> {
-    if (!credentials) throw new Failure("unauthorized", 401, "There is no login.", unauthenticated);
+    if (!credentials || ("botToken" in credentials && !credentials.botToken))
+      throw new Failure("unauthorized", 401, "There is no login or token.", unauthenticated);
+    const fail = failAt("logIn");
     this.#connection?.close(new Failure("replaced", 400, "The client has logged in again."));
     const connection = this.#newConnection();
     this.#connection = connection;
@@ -128,7 +130,7 @@ export class Client {
       });
     } catch (failure) {
       connection.close();
-      throw failure;
+      return fail(failure);
     }
   }
 
@@ -323,7 +325,10 @@ export class Client {
     const saveLogin = this.#guarded(
       (saved?: SavedLogin) => this.#connection?.login === login && this.#options.saveLogin?.(saved),
     );
-    const login: Login = new Login(this.#url, { name: this.#options.name, saveLogin });
+    const login: Login = new Login(this.#url, {
+      name: this.#options.name,
+      saveLogin: this.#options.saveLogin && saveLogin,
+    });
     return new Connection({
       url: this.#url,
       login,

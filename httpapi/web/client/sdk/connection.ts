@@ -144,7 +144,7 @@ export class Connection {
     }
     if (this.#end) {
       this.#stopKeepingAlive?.();
-      this.login.stopFollowingTabs();
+      void this.login.stopFollowingTabs();
       for (const task of this.#tasks) task.abort(this.#end);
     }
     if (hasChanged) queueMicrotask(() => this.#setup.onState(state)); // a handler may call the Socket, which isn't done yet

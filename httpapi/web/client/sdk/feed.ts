@@ -34,7 +34,9 @@ export interface FeedSource {
   range(request: ListMessageRange): Promise<NumberedMessages>;
 }
 
-const pageSize = 100;
+const maxLast = 100;
+/** A slow link must carry a page within a minute. */
+const pageSize = 25;
 /** A reader that is slower than this many events reads on from the server. */
 const maxWaiting = 100;
 /** How many delivered messages are remembered. */
@@ -70,8 +72,8 @@ export class Feed {
 
   /** Finds the place where the feed begins. */
   async begin({ last = 0, after }: FeedOptions) {
-    if (!(last >= 0 && last <= pageSize && (after ?? 0) >= 0))
-      throw new RangeError(`last must be from 0 to ${pageSize}, and after must be a seq.`);
+    if (!(last >= 0 && last <= maxLast && (after ?? 0) >= 0))
+      throw new RangeError(`last must be from 0 to ${maxLast}, and after must be a seq.`);
     const { messages, lastSeq } = await this.#range({ seq: Number.MAX_SAFE_INTEGER, older: last });
     const oldest = after === undefined ? messages.at(-1) : undefined;
     this.beginAfter(oldest ? oldest.seq - 1 : Math.min(lastSeq, after ?? lastSeq));

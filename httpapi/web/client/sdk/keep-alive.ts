@@ -28,7 +28,7 @@ export function keepAlive(socket: Socket, token: AccessToken, refusals: Refusals
   const network = browser.navigator?.connection;
   let networkType = network?.type;
   listen(globalThis as object, "offline", socket.ping);
-  listen(globalThis as object, "online", () => check(socket.reconnect));
+  listen(globalThis as object, "online", () => check(socket.isAwaitingPong() ? socket.reconnect : socket.retryNow));
   listen(document, "visibilitychange", () => document?.hidden || check(socket.retryNow));
   listen(network, "change", () => {
     check(network?.type === networkType ? socket.retryNow : socket.reconnect); // it also reports each new estimate of the speed

@@ -34,7 +34,7 @@ export class Login {
   readonly #url: URL;
   readonly #headers: Record<string, string> = { "X-Client-Type": "app" };
   /** The tabs that have loaded the same login pass each new refresh token on to each other. */
-  readonly #tabs?: BroadcastChannel & { unref?(): void };
+  #tabs?: BroadcastChannel & { unref?(): void };
   readonly #options: LoginOptions;
   /** A bot has none. */
   #saved?: SavedLogin;
@@ -50,20 +50,23 @@ export class Login {
       init: { headers: this.#headers },
       exchange: (refresh, timeout) => inTurn(url.origin, timeout, () => this.#exchange(refresh)),
     });
-    if (typeof BroadcastChannel === "undefined") return;
+    if (!options.saveLogin || typeof BroadcastChannel === "undefined") return;
     this.#tabs = new BroadcastChannel(`rookery-login ${url.origin}`);
     this.#tabs.unref?.(); // or Node.js would never exit
     this.#tabs.onmessage = ({ data }) => this.#follow(data);
   }
 
-  #follow({ from, to }: { from: string; to?: SavedLogin }) {
+  #follow({ from, to }: { from: string; to: SavedLogin }) {
     if (from !== this.#saved?.refreshToken) return;
     this.#saved = to;
-    if (to?.refreshToken !== from) void this.#options.saveLogin?.(to); // this tab may have a storage of its own
+    if (to.refreshToken !== from) void this.#options.saveLogin?.(to); // this tab may have a storage of its own
   }
 
-  stopFollowingTabs() {
-    if (this.#tabs) this.#tabs.onmessage = null;
+  /** The other tabs still get the result of a renewal that is under way. */
+  async stopFollowingTabs() {
+    await this.token.ready().catch(() => undefined);
+    this.#tabs?.close();
+    this.#tabs = undefined;
   }
 
   begin(credentials: Credentials) {
@@ -110,12 +113,17 @@ export class Login {
     if (!this.#saved) throw new Failure("unauthorized", 401, "The server refuses the token.", unauthenticated);
     const request = { refreshToken: this.#saved.refreshToken, retryKey: this.#saved.retryKey ?? newUuid() };
     await this.#save(request);
-    const tokens = await refresh(request).catch(async (failure: Failure) => {
-      if (failure.status === 401) await this.forget();
+    try {
+      const tokens = await refresh(request);
+      await this.#keep(tokens);
+      return tokens;
+    } catch (failure) {
+      if ((failure as Failure).status !== 401) throw failure;
+      // Another tab may have changed the password meanwhile, and passed the new login on.
+      if (this.#saved && this.#saved.refreshToken !== request.refreshToken) return this.#exchange(refresh);
+      await this.forget();
       throw failure;
-    });
-    await this.#keep(tokens);
-    return tokens;
+    }
   }
 
   #keep({ refreshToken }: Tokens) {
@@ -124,7 +132,7 @@ export class Login {
   }
 
   async #save(login: SavedLogin | undefined) {
-    if (this.#saved) this.#tabs?.postMessage({ from: this.#saved.refreshToken, to: login });
+    if (this.#saved && login) this.#tabs?.postMessage({ from: this.#saved.refreshToken, to: login });
     this.#saved = login;
     await this.#options.saveLogin?.(login);
   }

@@ -238,19 +238,15 @@ export const idempotent: ReadonlySet<keyof Operations> = new Set<keyof Operation
   "nickname.set",
   "nickname.setOwn",
   "notification.setOverride",
-  "override.set",
   "poll.vote",
   "presence.online",
   "presence.set",
   "reaction.add",
   "reaction.remove",
   "receipt.mark",
-  "receipt.markCommunity",
   "receipt.markUnread",
   "saved.set",
   "scheduledEvent.setInterest",
-  "typing.start",
-  "typing.stop",
 ]);
 
 /** The operations that the server executes once for each nonce: the field for that, and the one that marks a retry. */

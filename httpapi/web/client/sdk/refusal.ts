@@ -35,7 +35,7 @@ export class Refusals {
     this.#show = show;
   }
 
-  /** Whether a refusal that is shown is still being waited out. */
+  /** Whether a refusal is still being waited out. */
   isWaiting = () => this.#retryAt > this.#clock.now();
 
   /**
@@ -48,8 +48,9 @@ export class Refusals {
     if (!reason) return asked;
     const ms = asked + this.#random() * Math.min(asked, longestJitterMs);
     const retryAt = this.#clock.now() + ms;
-    if (retryAt > this.#retryAt && this.#show) {
-      this.#retryAt = retryAt;
+    const isLatest = retryAt > this.#retryAt;
+    if (isLatest) this.#retryAt = retryAt;
+    if (isLatest && this.#show) {
       this.#show({ reason, retryAt });
       this.#cancelEnd?.();
       this.#cancelEnd = this.#clock.after(ms + lingerMs, () => {

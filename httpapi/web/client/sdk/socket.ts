@@ -89,9 +89,8 @@ const acknowledgeInterval = 10_000;
 const longestSilence = 40_000;
 /** The server must answer a ping or a request within this time, in ms. */
 const replyTimeout = 5000;
-/** A large reply on a slow link looks like a dead link. So after a timeout, the client waits this many times as long. */
-const patienceGrowth = 12;
-const longestPatience = 600_000;
+/** A large reply on a slow link looks like a dead link. So after a timeout the client waits as long as the server does. */
+const slowReplyTimeout = 60_000;
 
 /**
  * A session with the server, which outlives its websockets. deploy/docs/native-protocol.md describes it. The public
@@ -228,6 +227,8 @@ export class Socket {
     this.retryNow();
   };
 
+  isAwaitingPong = () => !!this.#cancelPingTimeout;
+
   /**
    * Sends a ping, and connects again when no frame arrives in time. A connection can break without a close event, above
    * all when a device sleeps or changes its network.
@@ -238,7 +239,7 @@ export class Socket {
     const awaitsReplies = this.#state === "online" && this.#requests.size > 0;
     this.#cancelPingTimeout = this.#clock.after(awaitsReplies ? this.#patience : replyTimeout, () => {
       this.#cancelPingTimeout = undefined;
-      if (awaitsReplies) this.#patience = Math.min(this.#patience * patienceGrowth, longestPatience);
+      if (awaitsReplies) this.#patience = slowReplyTimeout;
       this.#dropTransport();
     });
   };

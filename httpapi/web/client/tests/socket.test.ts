@@ -411,6 +411,9 @@ test("the client resumes at once on another network", async () => {
   assert.equal(connectionsAfter(connection, "change"), 1, "only the speed has changed");
   connection.type = "cellular";
   assert.equal(connectionsAfter(connection, "change"), 2);
+  await world.peer.open();
+  world.peer.emit(resumed);
+  assert.equal(connectionsAfter(page, "offline"), 2);
   assert.equal(connectionsAfter(page, "online"), 3);
   assert.ok((await world.peer.open()).resume);
   stop();

@@ -57,7 +57,6 @@ assert.equal((await owner.call("message.get", { id: sent.id })).reactions[0]?.us
 await repeated("reaction.remove", reaction);
 await repeated("receipt.mark", { ...general, lastReadMessageId: sent.id });
 await repeated("receipt.markUnread", { ...general, messageId: sent.id });
-await repeated("receipt.markCommunity", { communityId });
 await repeated("message.edit", { id: sent.id, spans: [{ type: "PLAINTEXT", text: "**once**" }] });
 await assert.rejects(owner.call("reaction.add", { ...reaction, messageId: communityId }), {
   operation: "reaction.add",
