@@ -25,7 +25,9 @@ var (
 
 	selectRange            = forChannelsAndGroups(func(column string) string { return rangeWhere(column, `m.parent_message_id IS NULL`) })
 	selectRangeWithReplies = forChannelsAndGroups(func(column string) string { return rangeWhere(column, threadVisible) })
-	selectRangeOfThread    = forChannelsAndGroups(func(column string) string { return rangeWhere(column, `m.parent_message_id = $5 AND `+threadVisible) })
+	selectRangeOfThread    = forChannelsAndGroups(func(column string) string {
+		return rangeWhere(column, `m.parent_message_id = $5 AND `+threadVisible)
+	})
 )
 
 // selectLatest has the IDs of channels in $1, and those of groups in $2.

@@ -25,7 +25,7 @@ const (
 	// rosterPollInterval is the time after which a sharedRoster is updated if it may not learn of all changes.
 	rosterPollInterval = 10 * time.Second
 	// profileLifetime is the age at which names and their order are read again, because some changes have no event.
-	// That happens with the next update, which a list that nobody opens or changes gets only after maxRosterInterval.
+	// That happens with the next update, which a list that no one opens or changes gets only after maxRosterInterval.
 	profileLifetime    = time.Minute
 	maxRosterInterval  = 30 * time.Minute
 	maxReadersPerQuery = 500 // bounds a turn of the community, and its answer to about 3 MB

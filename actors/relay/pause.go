@@ -142,7 +142,8 @@ func (f *front) requestUnpause(channel protocol.Topic, p *pause) {
 		return
 	}
 	r, id, began := f.relay, channel.Place().ID().String(), time.Now()
-	r.node.AskAsync(string(protocol.KindChannel), id, &protocol.UnpauseChannel{Node: r.node.ID()}, unpauseTimeout, func(answer any, _ error) {
+	request := &protocol.UnpauseChannel{Node: r.node.ID()}
+	r.node.AskAsync(string(protocol.KindChannel), id, request, unpauseTimeout, func(answer any, _ error) {
 		r.post(frontTask(func(f *front) { f.endPause(channel, p, answer, time.Since(began)) }))
 	})
 }

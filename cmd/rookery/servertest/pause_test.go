@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -64,8 +65,7 @@ func (s *pauseScene) say() (text string) {
 	s.sent++
 	text = fmt.Sprintf("message %d.", s.sent)
 	var sent struct{ ID string }
-	body := map[string]any{"channelId": s.channel, "spans": []map[string]string{{"type": "PLAINTEXT", "text": text}}, "attachments": []string{}}
-	s.owner.call("POST", "/api/messages", body, &sent)
+	s.owner.call("POST", "/api/messages", load.MessageBody(s.channel, text), &sent)
 	s.last = sent.ID
 	return text
 }
@@ -183,9 +183,11 @@ func TestReadMarkWithoutReplyTravelsOneWay(t *testing.T) {
 	s := newPauseScene(t)
 	s.say()
 	for i, reader := range s.readers {
+		reader.awaitEvent("unread")
 		phone := dialNative(t, s.nodes[1-i], s.phones[i].api.Token)
 		phone.awaitEvent("ready")
-		reader.send(map[string]any{"op": "receipt.mark", "d": map[string]any{"channelId": s.channel, "lastReadMessageId": s.last, "echo": false}})
+		mark := map[string]any{"channelId": s.channel, "lastReadMessageId": s.last, "echo": false}
+		reader.send(map[string]any{"op": "receipt.mark", "d": mark})
 		if f := phone.awaitEvent("readReceiptUpdated"); !strings.Contains(string(f.D), s.last) {
 			t.Errorf("the other device got %s", f.D)
 		}

@@ -49,7 +49,8 @@ func testSDKBot(t *testing.T, project sdkProject) {
 	user.call("POST", "/api/threads/"+missed[0]+"/replies", map[string]any{"parentMessageId": missed[0], "spans": lucky}, &reply)
 	user.call("POST", "/api/direct-messages", map[string]any{"userIds": []string{account.User.ID}}, &dm)
 	user.call("POST", "/api/messages", directMessageBody(dm.ID, "lucky"), &direct)
-	user.call("POST", "/api/channels", map[string]any{"name": "new", "communityId": owner.Community, "type": "TEXT", "isPrivate": false}, &channel)
+	newChannel := map[string]any{"name": "new", "communityId": owner.Community, "type": "TEXT", "isPrivate": false}
+	user.call("POST", "/api/channels", newChannel, &channel)
 	user.channel = channel.ID
 	missed = append(missed, reply.ID, direct.ID, user.say("lucky"))
 	balancer.target.Store(n)

@@ -37,6 +37,8 @@ export class PendingRequests {
     return this.#byId.size;
   }
 
+  hasAnyOf = (ops: string[]) => [...this.#byId.values()].some(({ frame }) => ops.includes(frame.op));
+
   /** Sends a request and waits for its reply. */
   add<T>(op: string, payload: unknown, attemptsLeft: number): Promise<T> {
     return new Promise((resolve, reject) => {

@@ -89,8 +89,19 @@ const acknowledgeInterval = 10_000;
 const longestSilence = 40_000;
 /** The server must answer a ping or a request within this time, in ms. */
 const replyTimeout = 5000;
-/** A large reply on a slow link looks like a dead link. So after a timeout the client waits as long as the server does. */
+/**
+ * A large reply on a slow link looks like a dead link. So the client waits as long as the server does if the link has
+ * answered just before a page, and after a timeout.
+ */
 const slowReplyTimeout = 60_000;
+const pageOperations = [
+  "message.list",
+  "message.listGroup",
+  "message.range",
+  "message.around",
+  "dm.messages",
+  "thread.list",
+];
 
 /**
  * A session with the server, which outlives its websockets. deploy/docs/native-protocol.md describes it. The public
@@ -285,6 +296,7 @@ export class Socket {
     // The server would close the connection because of such a frame.
     if (isLarger(JSON.stringify(payload), this.#maxFrameBytes - envelopeBytes))
       return Promise.reject(new Failure("too_large", 413, "The request is too large."));
+    if (pageOperations.includes(op)) this.#sendIfOnline({ op: "ping" });
     return this.#requests.add(op, payload, attempts);
   }
 
@@ -319,15 +331,16 @@ export class Socket {
   }
 
   #handleFrame(frame: Frame) {
-    const isPrompt = !this.#cancelPingTimeout;
     this.#stopAwaitingPong();
     this.#lastFrameAt = this.#clock.now();
     if (frame.id !== undefined) {
       this.#handleQueuedEvents(); // the server has sent them before the reply
       this.#requests.handleReply(frame);
-      if (isPrompt && this.#requests.size === 0) this.#patience = replyTimeout;
+      if (this.#requests.size === 0) this.#patience = replyTimeout;
       return;
     }
+    const precedesReplies = frame.ev === "pong" || frame.ev === "ready" || frame.ev === "resumed";
+    if (precedesReplies && this.#requests.hasAnyOf(pageOperations)) this.#patience = slowReplyTimeout;
     switch (frame.ev) {
       case "ready": // a new session
         this.#resetEventNumbers();

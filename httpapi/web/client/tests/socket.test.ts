@@ -374,7 +374,7 @@ test("the client leaves a connection that is silent, sooner if it expects a fram
   }
 });
 
-test("a reply that takes longer than a ping may arrives on the next connection, and patience ends with a prompt one", async () => {
+test("a reply that takes longer than a ping may arrives on the next connection, and the patience ends with it", async () => {
   const world = await online();
   const page = outcomeOf(world.socket.read("user.profile", {}));
   const first = world.peer;
@@ -388,11 +388,24 @@ test("a reply that takes longer than a ping may arrives on the next connection, 
   answer();
   assert.deepEqual([await page, world.peer], ["ok", second]);
 
-  void world.socket.read("user.profile", {});
-  answer();
   void outcomeOf(world.socket.read("user.profile", {}));
   world.clock.advance(16_000);
   assert.ok(world.peer !== second);
+});
+
+test("the client waits for a slow page if the link has answered just before it", async () => {
+  for (const isAlive of [true, false]) {
+    const world = await online();
+    const { peer } = world;
+    void outcomeOf(world.socket.read("message.range", {}));
+    assert.deepEqual(
+      peer.sent.slice(-2).map(({ op }) => op),
+      ["ping", "message.range"],
+    );
+    if (isAlive) peer.emit({ ev: "pong" });
+    world.clock.advance(50_000);
+    assert.equal(world.peer === peer, isAlive);
+  }
 });
 
 test("the client resumes at once on another network", async () => {
