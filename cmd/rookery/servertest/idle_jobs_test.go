@@ -51,7 +51,9 @@ func TestIdleJobsReadLittle(t *testing.T) {
 		cost, err := g.postgres.Take(t.Context())
 		g.check(err)
 		for _, s := range cost.Statements {
-			if isOfRunJob := strings.HasPrefix(s.SQL, "SELECT state = "); s.Buffers > maxBuffers && !isOfRunJob {
+			// The queue's own statements add up with the time that has passed, and with the jobs that were due meanwhile.
+			isOfQueue := strings.HasPrefix(s.SQL, "SELECT state = ") || strings.HasPrefix(s.SQL, "-- name: ")
+			if s.Buffers > maxBuffers && !isOfQueue {
 				t.Errorf("%s reads %.0f buffers in %.0f calls of %.300s", kind, s.Buffers, s.Calls, s.SQL)
 			}
 		}

@@ -132,7 +132,10 @@ await later.return();
 
 // Two tabs with one stored login
 let stored: SavedLogin | undefined;
-const tabs = [1, 2].map(() => new Client({ url, saveLogin: (login) => void (stored = login) }));
+const store = (login?: SavedLogin) => {
+  stored = login;
+};
+const tabs = [1, 2].map(() => new Client({ url, saveLogin: store }));
 await tabs[0]?.logIn({ username: "owner", password });
 await tabs[1]?.logIn(stored as SavedLogin);
 const realNow = Date.now;
@@ -148,7 +151,9 @@ for (const tab of tabs) tab.close();
 
 // The end of a login
 let onError: ClientOptions["onError"];
-const unnoticed = new Promise((resolve) => (onError = resolve));
+const unnoticed = new Promise((resolve) => {
+  onError = resolve;
+});
 await new Client({ url, onError }).logIn({ botToken: token });
 ({ token } = await owner.call("bot.resetToken", { botId: account.user.id }));
 assert.match(`${await unnoticed}`, /token was reset/);
