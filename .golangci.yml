@@ -65,7 +65,7 @@ linters:
         source: 'fmt\.Fprint' # a terminal that is gone can't be told
       - linters: [errcheck]
         source: 'fmt\.Fprintf?\((hash|sum),' # writing to a hash never fails
-      - path: ^protocol/(alias|file|reminder|user)\.go$
+      - path: ^protocol/(alias|component|file|reminder|span|user)\.go$
         linters: [lll]
         source: 'json:"resourceType"|enum:"(message,eventSoon|BUTTON,|PLAINTEXT,)|rule:"(name,groupName|trim,username)' # a struct tag can't be wrapped
       - path: ^protocol/id\.go$

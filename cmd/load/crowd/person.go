@@ -67,6 +67,7 @@ type Person struct {
 	showsMembers   bool
 	turnedUnread   bool                 // the channel, while the tab was hidden or closed
 	newest, read   string               // ids of the channel's newest message, and of the last one that was marked as read
+	reported       string               // like read, for marks without a reply
 	known, missing map[string]knowledge // by user; known includes missing, which is not requested yet
 	unneeded       knowledge            // of any user
 }
@@ -96,7 +97,7 @@ func (c *Crowd) Connect(ctx context.Context, v Visit) (*Person, error) {
 	}
 	p := &Person{crowd: c, visit: v, socket: s, known: map[string]knowledge{v.User: profile}, missing: map[string]knowledge{}}
 	p.receipts = throttle{delay: 250 * time.Millisecond, interval: time.Second, run: p.markRead}
-	p.laterReceipts = throttle{delay: 250 * time.Millisecond, interval: 8*time.Second + mathrand.N(4*time.Second), run: p.markRead}
+	p.laterReceipts = throttle{delay: 250 * time.Millisecond, interval: 8*time.Second + mathrand.N(4*time.Second), run: p.reportProgress}
 	p.userLookups = throttle{delay: 10 * time.Millisecond, interval: 250 * time.Millisecond, run: p.lookUpUsers}
 	go s.read(p.handleEvent)
 	return p, nil
@@ -241,33 +242,33 @@ func (p *Person) handleMessage(frame []byte) {
 	p.need(author, everything)
 }
 
-// markRead sends a read receipt, if the person sees a message that has none.
+// markRead sends a read receipt, if the person sees a message that has none with a reply.
 func (p *Person) markRead() {
-	p.mu.Lock()
-	message, isDue := p.newest, !p.hidden && p.newest != "" && p.newest != p.read
-	if isDue {
-		p.read = message
-	}
-	p.mu.Unlock()
-	switch mark := p.visit.inConversation(fields{"lastReadMessageId": message, "echo": false}); {
-	case !isDue:
-	case p.visit.Group != "":
-		delete(mark, "echo")
+	if mark := p.nextMark(&p.read); mark != nil {
 		_, _ = p.socket.request("receipt.mark", mark)
-	default:
+	}
+}
+
+// reportProgress is markRead without a reply, for a person who follows a channel.
+func (p *Person) reportProgress() {
+	if mark := p.nextMark(&p.reported); mark != nil {
 		p.socket.notify("receipt.mark", mark)
 	}
 }
 
-// confirmRead repeats the mark of a channel with a reply, as the client does when its user stops following it.
-func (p *Person) confirmRead() {
+// nextMark returns nil unless the person sees a newer message than *last.
+func (p *Person) nextMark(last *string) fields {
 	p.mu.Lock()
-	message := p.newest
-	p.read = message
-	p.mu.Unlock()
-	if message != "" {
-		_, _ = p.socket.request("receipt.mark", p.visit.inConversation(fields{"lastReadMessageId": message, "echo": false}))
+	defer p.mu.Unlock()
+	if p.hidden || p.newest == "" || p.newest == *last || p.newest == p.read {
+		return nil
 	}
+	*last = p.newest
+	mark := p.visit.inConversation(fields{"lastReadMessageId": p.newest})
+	if p.visit.Group == "" {
+		mark["echo"] = false
+	}
+	return mark
 }
 
 // ShowMembers opens the member list, and returns when it has loaded.
@@ -297,7 +298,7 @@ func (p *Person) ShowMembers() error {
 // Hide puts the tab into the background, where the person reads nothing. It skips the 30 seconds for which the client
 // keeps the channel in focus.
 func (p *Person) Hide() {
-	p.confirmRead()
+	p.markRead()
 	p.mu.Lock()
 	p.hidden = true
 	showsMembers := p.showsMembers

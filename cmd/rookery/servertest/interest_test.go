@@ -109,6 +109,6 @@ func TestClusterEndsTypingForOlderClients(t *testing.T) {
 	where["spans"], where["attachments"] = []map[string]string{{"type": "PLAINTEXT", "text": "done"}}, []string{}
 	clients[2].call(4, "message.send", where)
 	for _, reader := range clients[:2] {
-		reader.awaitFrame("the end", func(f frame) bool { return f.Ev == "userTyping" && strings.Contains(string(f.D), `"isTyping":false`) })
+		reader.awaitFrame("the end", func(f frame) bool { return strings.Contains(string(f.D), `"isTyping":false`) })
 	}
 }

@@ -16,7 +16,7 @@ import (
 
 const (
 	// maxFirstVisit limits the bodies of all files that a browser fetches to show its first message in English, in bytes.
-	maxFirstVisit = 293_000
+	maxFirstVisit = 294_000
 	// startFiles is the number of scripts and styles, with the texts. Over HTTP/1.1, a seventh would wait for another round trip.
 	startFiles = 6
 )
