@@ -47,7 +47,9 @@ func (p *Person) loadPage(wantedDetails string, startReply []byte) error {
 		if bytes.Contains(details, position) || bytes.Contains(startReply, position) {
 			p.read = p.newest
 		}
-		p.receipts.trigger()
+		if p.read != p.newest {
+			p.receipts.trigger()
+		}
 	}
 	for _, author := range loaded.authors {
 		if len(details) > 0 {

@@ -152,7 +152,6 @@ func countRequests(t *testing.T, frames []string) map[string]int {
 	for _, frame := range frames {
 		var request struct {
 			Op string
-			ID int
 			D  map[string]any
 		}
 		if err := json.Unmarshal([]byte(frame), &request); err != nil {
@@ -169,9 +168,6 @@ func countRequests(t *testing.T, frames []string) map[string]int {
 		case "ack", "ping": // only the clock decides whether they are sent
 		case "typing.start", "presence.multi": // the clock decides how often
 			counts[key] = 1
-		case "receipt.mark":
-			counts[key]++
-			counts[fmt.Sprint("of these, with a reply: ", request.ID != 0)]++
 		default:
 			counts[key]++
 		}
