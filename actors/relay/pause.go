@@ -20,8 +20,8 @@ const (
 	pauseRepeatAfter    = time.Second // if events keep arriving: the actor may have forgotten the pause
 
 	unpauseTimeout = 10 * time.Second // longer than it takes to replace a node that hangs
-	// unpausePatience is how long a session waits, unless it resumes. If the answer shows that it missed events, it reconnects.
-	unpausePatience = time.Second
+	// maxUnpauseWait is how long a session waits, unless it resumes. If the answer shows that it missed events, it reconnects.
+	maxUnpauseWait = time.Second
 )
 
 // pause is the state of a channel whose latest events were unneeded.
@@ -32,7 +32,7 @@ type pause struct {
 	wasRequested bool
 
 	isEnding bool
-	isLate   bool // a waiter has lost its patience
+	isLate   bool // a session has stopped waiting
 	waiters  []*unpauseWaiter
 }
 
@@ -180,7 +180,7 @@ func (s *shard) abortListeners(r *audience, alsoWaiting bool) {
 	})
 }
 
-// awaitUnpaused calls onDone when no pause of the topics is ending anymore, or after unpausePatience unless isPatient.
+// awaitUnpaused calls onDone when no pause of the topics is ending anymore, or after maxUnpauseWait unless isPatient.
 func (f *front) awaitUnpaused(topics []protocol.Topic, isPatient bool, onDone func()) {
 	w := &unpauseWaiter{onDone: onDone}
 	var awaited []*pause
@@ -198,7 +198,7 @@ func (f *front) awaitUnpaused(topics []protocol.Topic, isPatient bool, onDone fu
 			}
 			w.finish()
 		})
-		time.AfterFunc(unpausePatience, func() { f.relay.post(giveUp) })
+		time.AfterFunc(maxUnpauseWait, func() { f.relay.post(giveUp) })
 	}
 }
 

@@ -64,7 +64,7 @@ export class Login {
 
   /** The other tabs still get the result of a renewal that is under way. */
   async stopFollowingTabs() {
-    await this.token.ready().catch(() => undefined);
+    await this.token.ready().catch(() => undefined); // its callers get the failure
     this.#tabs?.close();
     this.#tabs = undefined;
   }

@@ -130,7 +130,7 @@ export class Socket {
   #hasNewToken = false;
   #lastFrameAt = 0;
   /** How long a ping may wait behind replies, in ms. */
-  #patience = replyTimeout;
+  #pongTimeout = replyTimeout;
 
   #queuedEvents: Frame[] = [];
   #lastHandledAt = 0;
@@ -248,9 +248,9 @@ export class Socket {
     if (this.#cancelPingTimeout || !this.#transport) return;
     this.#sendIfOnline({ op: "ping" });
     const awaitsReplies = this.#state === "online" && this.#requests.size > 0;
-    this.#cancelPingTimeout = this.#clock.after(awaitsReplies ? this.#patience : replyTimeout, () => {
+    this.#cancelPingTimeout = this.#clock.after(awaitsReplies ? this.#pongTimeout : replyTimeout, () => {
       this.#cancelPingTimeout = undefined;
-      if (awaitsReplies) this.#patience = slowReplyTimeout;
+      if (awaitsReplies) this.#pongTimeout = slowReplyTimeout;
       this.#dropTransport();
     });
   };
@@ -336,11 +336,11 @@ export class Socket {
     if (frame.id !== undefined) {
       this.#handleQueuedEvents(); // the server has sent them before the reply
       this.#requests.handleReply(frame);
-      if (this.#requests.size === 0) this.#patience = replyTimeout;
+      if (this.#requests.size === 0) this.#pongTimeout = replyTimeout;
       return;
     }
     const precedesReplies = frame.ev === "pong" || frame.ev === "ready" || frame.ev === "resumed";
-    if (precedesReplies && this.#requests.hasAnyOf(pageOperations)) this.#patience = slowReplyTimeout;
+    if (precedesReplies && this.#requests.hasAnyOf(pageOperations)) this.#pongTimeout = slowReplyTimeout;
     switch (frame.ev) {
       case "ready": // a new session
         this.#resetEventNumbers();

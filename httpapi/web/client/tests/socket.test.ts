@@ -374,7 +374,7 @@ test("the client leaves a connection that is silent, sooner if it expects a fram
   }
 });
 
-test("a reply that takes longer than a ping may arrives on the next connection, and the patience ends with it", async () => {
+test("a reply that takes longer than a ping may arrives on the next connection, and the longer timeout ends with it", async () => {
   const world = await online();
   const page = outcomeOf(world.socket.read("user.profile", {}));
   const first = world.peer;
