@@ -120,9 +120,12 @@ func serverProcessOf(c *pgx.Conn) int32 {
 	return process
 }
 
+const poolerRemedy = "set pool_mode=session in PgBouncer, or connect to Postgres directly"
+
 // checkPooler returns an error if a pooler between this process and Postgres may use another session for each
 // transaction. Leases, settings, prepared statements and the notifications of the job queue need one session for each
-// connection. The check recognizes such a pooler when the same server process serves two open connections.
+// connection. A pooler that prefers the session it used last gives two connections the same one. A pooler that rotates
+// its sessions gives one connection several.
 func checkPooler(ctx context.Context, pool *pgxpool.Pool) error {
 	if pool.Config().MaxConns < 2 { // the check needs two connections at the same time
 		return nil
@@ -134,12 +137,17 @@ func checkPooler(ctx context.Context, pool *pgxpool.Pool) error {
 	defer first.Release()
 	second, err := pool.Acquire(ctx)
 	if err != nil {
-		return fmt.Errorf("connect to database: %w", err)
+		return fmt.Errorf("open a second database connection (check max_connections, and PgBouncer's default_pool_size): %w", err)
 	}
 	defer second.Release()
-	if serverProcessOf(first.Conn()) == serverProcessOf(second.Conn()) {
-		return errors.New("connect to database: the connection pooler in front of Postgres shares sessions; " +
-			"set pool_mode=session in PgBouncer, or connect to Postgres itself")
+	process := serverProcessOf(first.Conn())
+	for range 4 { // a rotation can return to the same session by chance
+		if err := applySessionSettings(ctx, first.Conn()); err != nil { // reads the server process again
+			return fmt.Errorf("connect to database: %w", err)
+		}
+		if process != serverProcessOf(first.Conn()) || process == serverProcessOf(second.Conn()) {
+			return errors.New("connect to database: the connection pooler in front of Postgres shares sessions; " + poolerRemedy)
+		}
 	}
 	return nil
 }

@@ -99,9 +99,9 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	if err != nil {
 		return nil, OneLine(fmt.Errorf("open database pool: %w", err))
 	}
-	err = checkServer(ctx, db.pool)
+	err = checkPooler(ctx, db.pool) // first, because shared sessions break prepared statements
 	if err == nil {
-		err = checkPooler(ctx, db.pool)
+		err = checkServer(ctx, db.pool)
 	}
 	if err == nil && cfg.IsClustered {
 		db.referee, err = openReferee(ctx, pc, db.processTag)

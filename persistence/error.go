@@ -73,6 +73,9 @@ func TranslateError(err error, operation string) error {
 		if pe.Code == codeBadText {
 			return protocol.BadRequest(protocol.ReasonValidationFailed, "Text must not contain null characters")
 		}
+		if pe.Code == "26000" || pe.Code == "42P05" { // a prepared statement is missing, or exists already
+			err = fmt.Errorf("%w; %s", err, poolerRemedy)
+		}
 	}
 	return OneLine(fmt.Errorf("%s: %w", operation, err))
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/freeport"
@@ -25,10 +26,11 @@ type Bouncer struct {
 }
 
 // New starts a PgBouncer in front of the server at databaseURL, and stops it when the test ends. mode is the pool_mode,
-// which says how long a client keeps a server connection: "session", "transaction" or "statement".
-func New(t testing.TB, databaseURL, mode string) *Bouncer {
+// which says how long a client keeps a server connection: "session", "transaction" or "statement". settings are more
+// lines for its configuration file.
+func New(t testing.TB, databaseURL, mode string, settings ...string) *Bouncer {
 	t.Helper()
-	return start(t, databaseURL, mode, "*")
+	return start(t, databaseURL, mode, "*", settings...)
 }
 
 // NewForDatabase is like New with the mode "session", but this PgBouncer refuses connections to all other databases.
@@ -37,7 +39,7 @@ func NewForDatabase(t testing.TB, databaseURL, name string) *Bouncer {
 	return start(t, databaseURL, "session", name)
 }
 
-func start(t testing.TB, databaseURL, mode, database string) *Bouncer {
+func start(t testing.TB, databaseURL, mode, database string, settings ...string) *Bouncer {
 	t.Helper()
 	target, err := url.Parse(databaseURL)
 	if err != nil {
@@ -49,13 +51,13 @@ func start(t testing.TB, databaseURL, mode, database string) *Bouncer {
 	}
 	b := &Bouncer{t: t, addr: addr, url: *target}
 	b.url.Host = addr
-	b.configure(target, mode, database)
+	b.configure(target, mode, database, settings)
 	t.Cleanup(b.Kill)
 	b.Start()
 	return b
 }
 
-func (b *Bouncer) configure(target *url.URL, mode, database string) {
+func (b *Bouncer) configure(target *url.URL, mode, database string, settings []string) {
 	b.t.Helper()
 	host, port, err := net.SplitHostPort(b.addr)
 	if err != nil {
@@ -75,7 +77,7 @@ auth_type = plain
 auth_file = ` + usersFile + `
 pool_mode = ` + mode + `
 default_pool_size = 50
-`
+` + strings.Join(settings, "\n") + "\n"
 	if os.Geteuid() == 0 { // PgBouncer refuses to run as root
 		config += "user = nobody\n"
 	}
