@@ -191,3 +191,32 @@ func (r *Registration) End(ctx context.Context) error {
 	_, err := r.db.pool.Exec(ctx, deleteRegistration, r.db.processTag)
 	return TranslateError(err, "end the server's registration")
 }
+
+// clockRemark begins the remark that follows the name of a server while its clock is wrong.
+const clockRemark = ": its clock is "
+
+var (
+	storeClockRemark = query(`
+		UPDATE server_registration SET name = split_part(name, '` + clockRemark + `', 1) || $2
+		FROM set_config('synchronous_commit', 'off', true) WHERE process_tag = $1`)
+
+	selectClockRemarks = query(`
+		SELECT coalesce(array_agg(name ORDER BY name), '{}') FROM server_registration
+		WHERE strpos(name, '` + clockRemark + `') > 0 AND heartbeat_at BETWEEN now() - $1::interval AND now() + $1::interval`)
+)
+
+// ReportClock stores a result of ClockAhead in this server's registration. Zero means that the clocks agree.
+func (db *DB) ReportClock(ctx context.Context, ahead time.Duration) error {
+	remark := ""
+	if ahead > 0 {
+		remark = clockRemark + ahead.String() + " behind the Postgres clock"
+	} else if ahead < 0 {
+		remark = clockRemark + ahead.Abs().String() + " ahead of the Postgres clock"
+	}
+	return db.exec(ctx, "report this server's clock", storeClockRemark, db.processTag, remark)
+}
+
+// WrongClocks describes each running server that has reported a difference, beginning with its name.
+func (db *DB) WrongClocks(ctx context.Context) ([]string, error) {
+	return readValueOrZero[[]string](ctx, db, "read the servers' clocks", selectClockRemarks, RegistrationTimeout)
+}

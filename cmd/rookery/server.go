@@ -175,7 +175,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 // startPeriodic starts the tasks that every node repeats. Some of them load the actors that have unfinished work after a
 // node failure. Otherwise such an actor would be loaded only by its next request.
 func (s *server) startPeriodic(ctx context.Context) {
-	checkClock := watchClock(s.log, s.db.ClockAhead)
+	checkClock := watchClock(s.log, s.db.ClockAhead, s.db.ReportClock)
 	checkClock(ctx)
 	countSockets := func() int { return s.socketPoller.Stats().Open }
 	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}

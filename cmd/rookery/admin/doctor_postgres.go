@@ -47,10 +47,14 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	e.checkRights(ctx, db, &d)
 	e.checkConnections(db.Connections(), &d)
 	e.checkPasskeys(ctx, db)
+	wrongClocks, _ := db.WrongClocks(ctx) // fails in a new database
+	for _, node := range wrongClocks {
+		e.problem("clock", "let NTP set the clocks of that node and Postgres; the node checks again every minute", "node %s", node)
+	}
 	if difference := d.ClockAhead.Abs(); difference > maxClockDifference {
 		e.problem("clock", "let NTP set the clocks of both machines", "the Postgres clock differs by %v from this machine's",
 			difference.Round(time.Millisecond))
-	} else {
+	} else if len(wrongClocks) == 0 {
 		e.ok("clock", "the Postgres clock matches this machine's")
 	}
 	keys := e.Push
