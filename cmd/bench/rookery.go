@@ -45,7 +45,7 @@ func startServer(ctx context.Context, binary, data string, flags ...string) *ser
 	args := []string{"serve", "--voice", "off", "--listen", s.addr, "--profile-listen", s.debugAddr,
 		"--data", data, "--rate-limits", "off", "--log-level", "warn", "--log-format", "json"}
 	// A binary of an older release has no link previews, and would refuse the flag.
-	if help, _ := exec.CommandContext(ctx, binary, "serve", "--help").Output(); strings.Contains(string(help), "--link-previews") {
+	if exec.CommandContext(ctx, binary, "serve", "--link-previews", "off", "--help").Run() == nil {
 		args = append(args, "--link-previews", "off")
 	}
 	s.cmd = exec.CommandContext(ctx, binary, append(args, flags...)...)

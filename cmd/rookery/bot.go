@@ -14,7 +14,7 @@ import (
 func botCommand() *cli.Command {
 	return &cli.Command{Name: "bot", Usage: "run a bot that was written for Discord", Commands: []*cli.Command{{
 		Name: "run", Usage: "run an unchanged Node.js, Python or Go bot against a Rookery server", ArgsUsage: "-- COMMAND...",
-		Description:  "Leads the bot's connections for Discord to the server. Give the bot a token from Settings → Bots, in its usual way.",
+		Description:  "Redirects the bot from Discord to the server. Replace its Discord token with one from Settings → Bots.",
 		Flags:        []cli.Flag{&cli.StringFlag{Name: "server", Usage: "`URL` of the Rookery server"}},
 		StopOnNthArg: new(1), HideHelpCommand: true, Action: runBot,
 	}}}

@@ -100,65 +100,60 @@ type config struct {
 //	s.Text(field, flag, environment variable, default, help text)
 //	s.Secret(field, flag, environment variable, help text)
 //
-// The help shows the words in backquotes as the placeholder for the value: --listen host:port.
+// The help shows the words in backquotes as the placeholder for the value: --listen host:port. Each group is
+// a section of serve --help-all and of the manual's settings.md.
 func (c *config) define(s *settings.Set) {
+	s.Group("Clients")
 	s.Text(&c.listen, "listen", "ROOKERY_LISTEN", "127.0.0.1:3000", "`host:port` to listen on for clients")
 	s.Text(&c.publicURL, "public-url", "ROOKERY_PUBLIC_URL", "",
 		"public `URL` of this server, such as https://chat.example.com (default: taken from each request)")
-	c.https.define(s)
-	s.Text(&c.data, "data", "ROOKERY_DATA", "./data", "`directory` for the embedded Postgres and generated secrets")
-	s.Secret(&c.databaseURL, "database-url", "DATABASE_URL",
-		"`URL` of Postgres 14 or newer; each node opens 20 connections, or ?pool_max_conns=N (default: embedded Postgres)")
-	s.Secret(&c.replicaURL, "database-replica-url", "ROOKERY_DATABASE_REPLICA_URL",
-		"`URL` of up to 8 streaming replicas of --database-url, with comma-separated hosts, for searches and exports "+
-			"(default: none)")
-	s.Secret(&c.redisURL, "redis-url", "REDIS_URL",
-		"`URL` of a Redis server or Redis Cluster node, to share rate limits between nodes (default: limits per node)")
-	c.defineCluster(s)
-	s.OnOff(&c.rateLimits, "rate-limits", "ROOKERY_RATE_LIMITS", "on", "`on or off`: enforce rate limits")
+	s.Text(&c.trustProxy, "trust-proxy", "TRUST_PROXY", "",
+		"reverse `proxies` trusted to set X-Forwarded-For: a number of hops, loopback, networks, true or false")
 	s.Text(&c.corsOrigin, "cors-origin", "CORS_ORIGIN", "",
 		"comma-separated `origins` that browsers can call this server from "+
 			"(default: http://localhost:5173 if only this machine can reach the server)")
 	s.Text(&c.setupAccess, "setup-access", "ROOKERY_SETUP_ACCESS", string(httpapi.SetupLocal),
 		"`who` can create the first owner without the setup link: local (visitors on a private network), "+
 			"anyone, or link (no one)")
-	s.Text(&c.trustProxy, "trust-proxy", "TRUST_PROXY", "",
-		"proxies trusted to set X-Forwarded-For: number of `hops`, loopback, networks, true or false")
-	s.Text(&c.trustNetworks, "trusted-networks", "ROOKERY_TRUSTED_NETWORKS", "",
-		"comma-separated `networks` without rate limits per IP address, such as a school's")
-	s.OnOff(&c.apiDocs, "api-docs", "ROOKERY_API_DOCS", defaultDocs(),
-		"`on or off`: serve the API reference at /api-docs, with its OpenAPI and AsyncAPI documents; $ENABLE_SWAGGER also works")
+	s.Bool(&c.secureCookies, "secure-cookies", "ROOKERY_SECURE_COOKIES", os.Getenv("NODE_ENV") == "production",
+		"mark cookies Secure, for clients that use HTTPS")
 	s.Text(&c.web, "web", "ROOKERY_WEB", "",
 		"`directory` of a prebuilt web client, or off (default: built-in client)")
-	s.Text(&c.logLevel, "log-level", "ROOKERY_LOG_LEVEL", "info", "log `level`: debug, info, warn or error")
-	s.Text(&c.logFormat, "log-format", "ROOKERY_LOG_FORMAT", "text", "log `format`: text or json")
-	s.Text(&c.profileListen, "profile-listen", "ROOKERY_PROFILE_LISTEN", "",
-		"`host:port` for Go profiles; keep it private (default: disabled)")
-	c.monitoring.define(s)
+	s.OnOff(&c.apiDocs, "api-docs", "ROOKERY_API_DOCS", defaultDocs(),
+		"`on or off`: serve the API reference at /api-docs, with its OpenAPI and AsyncAPI documents; $ENABLE_SWAGGER also works")
+	s.OnOff(&c.rateLimits, "rate-limits", "ROOKERY_RATE_LIMITS", "on", "`on or off`: enforce rate limits")
+	s.Text(&c.trustNetworks, "trusted-networks", "ROOKERY_TRUSTED_NETWORKS", "",
+		"comma-separated `networks` that are exempt from the rate limits per IP address, such as a school's")
+	s.Duration(&c.resumeWindow, "resume-window", "ROOKERY_RESUME_WINDOW", 2*time.Minute,
+		"`time` a disconnected client has to reconnect without missing events; 0 disables")
+	s.Int(&c.resumeMemory, "resume-memory", "ROOKERY_RESUME_MEMORY", 64,
+		"`MiB` of recent events that each node keeps for clients that reconnect, from 1 to 65536")
+	s.Bool(&c.debugPanel, "debug-panel", "ADMIN_DEBUG_PANEL", false,
+		"let server owners send events through /api/debug")
+
+	s.Group("HTTPS")
+	c.https.define(s)
+
+	s.Group("Data")
+	s.Text(&c.data, "data", "ROOKERY_DATA", "./data", "`directory` for the embedded Postgres, uploads, backups and generated secrets")
+	s.Secret(&c.databaseURL, "database-url", "DATABASE_URL",
+		"`URL` of your own Postgres, version 14 or newer (default: embedded Postgres)")
+	s.Secret(&c.replicaURL, "database-replica-url", "ROOKERY_DATABASE_REPLICA_URL",
+		"`URL` of up to 8 streaming replicas of --database-url, with comma-separated hosts, for searches and exports "+
+			"(default: none)")
 	s.Text(&c.filesDir, "files", "FILE_UPLOAD_DEST", "",
 		"`directory` for uploaded files, which all nodes must share (default: uploads in the data directory)")
 	s.Secret(&c.blobURL, "blob-url", "ROOKERY_BLOB_URL",
 		"`URL` of a bucket for uploaded files, instead of --files: s3://, azblob:// or gs://")
 	s.Text(&c.refusedTypes, "refuse-files", "ROOKERY_REFUSE_FILES", "",
 		"comma-separated media `types` that no one can upload, such as application/x-msdownload or video/*")
-	c.backup.define(s)
-	c.outbound.define(s)
-	c.discord.define(s)
-	c.defineEmail(s)
-	c.defineVoice(s)
-	c.defineReplay(s)
 	s.Int(&c.writeQueue, "write-queue", "ROOKERY_WRITE_QUEUE", 100_000,
 		"maximum `rows` waiting to be written to Postgres before clients get errors and must retry")
-	s.Duration(&c.resumeWindow, "resume-window", "ROOKERY_RESUME_WINDOW", 2*time.Minute,
-		"`time` a disconnected client has to reconnect without missing events; 0 disables")
-	s.Int(&c.resumeMemory, "resume-memory", "ROOKERY_RESUME_MEMORY", 64,
-		"`MiB` of recent events that each node keeps for clients that reconnect, from 1 to 65536; the busiest channels lose theirs first")
-	s.Bool(&c.debugPanel, "debug-panel", "ADMIN_DEBUG_PANEL", false,
-		"let server owners send events through /api/debug")
-	s.Bool(&c.privatePush, "push-private", "ROOKERY_PUSH_PRIVATE", false,
-		"allow push services at private addresses, for tests")
-	s.Bool(&c.secureCookies, "secure-cookies", "ROOKERY_SECURE_COOKIES", os.Getenv("NODE_ENV") == "production",
-		"mark cookies Secure, for clients that use HTTPS")
+
+	s.Group("Backups")
+	c.backup.define(s)
+
+	s.Group("Keys")
 	s.Secret(&c.jwtSecret, "jwt-secret", "JWT_SECRET", "`key` that signs access tokens (default: generated)")
 	s.Secret(&c.jwtRefreshSecret, "jwt-refresh-secret", "JWT_REFRESH_SECRET",
 		"`key` that signs refresh tokens (default: generated); changing it logs everyone out")
@@ -169,6 +164,34 @@ func (c *config) define(s *settings.Set) {
 	s.Secret(&c.vapidPrivate, "vapid-private-key", "VAPID_PRIVATE_KEY", "private `key` for Web Push (default: generated)")
 	s.Text(&c.vapidSubject, "vapid-subject", "VAPID_SUBJECT", "",
 		"contact `URL` for push services: https or mailto, with a public host name (default: the public URL)")
+
+	s.Group("Email")
+	c.defineEmail(s)
+
+	s.Group("Cluster")
+	c.defineCluster(s)
+	s.Secret(&c.redisURL, "redis-url", "REDIS_URL",
+		"`URL` of a Redis server or Redis Cluster node, to share rate limits between nodes (default: limits per node)")
+
+	s.Group("Voice and replays")
+	c.defineVoice(s)
+	c.defineReplay(s)
+
+	s.Group("Link previews and GIFs")
+	c.outbound.define(s)
+
+	s.Group("Logs and profiles")
+	s.Text(&c.logLevel, "log-level", "ROOKERY_LOG_LEVEL", "info", "log `level`: debug, info, warn or error")
+	s.Text(&c.logFormat, "log-format", "ROOKERY_LOG_FORMAT", "text", "log `format`: text or json")
+	c.monitoring.define(s)
+	s.Text(&c.profileListen, "profile-listen", "ROOKERY_PROFILE_LISTEN", "",
+		"`host:port` for Go profiles and /debug/stats; keep it private (default: disabled)")
+
+	c.discord.define(s)
+	s.Bool(&c.privatePush, "push-private", "ROOKERY_PUSH_PRIVATE", false,
+		"allow push services at private addresses, for tests")
+	// Only tests need these, to reach their fake services and to wait less.
+	s.Hide("discord-url", "discord-cdn-url", "discord-media-url", "push-private", "voice-reconcile-interval", "replay-segment-length")
 }
 
 func (c *config) defineCluster(s *settings.Set) {

@@ -21,7 +21,7 @@ func newConfig() *config {
 
 // withOwnConfig adds the settings of the server to a command. They come only from its flags, variables and --config.
 func withOwnConfig(command cli.Command, run configuredAction) *cli.Command {
-	return withSettings(command, (*config).requireLastDatabase, run)
+	return withSettings(command, (*config).requireLastDatabase, run, commonSettings...)
 }
 
 // withNextConfig is withOwnConfig for a command that says whether and how the server would start.
@@ -43,13 +43,11 @@ func withConfig(command cli.Command, run configuredAction, flagsInHelp ...string
 }
 
 // withSettings returns a command that reads the settings, lets complete fill in others, validates them and calls run.
-// Its help lists only the settings named in flagsInHelp, or all settings if flagsInHelp is empty.
+// Its help lists only the settings named in flagsInHelp.
 func withSettings(command cli.Command, complete func(*config, context.Context) error, run configuredAction,
 	flagsInHelp ...string) *cli.Command {
 	c := newConfig()
-	if len(flagsInHelp) > 0 {
-		c.settings.ShowOnly(flagsInHelp...)
-	}
+	c.settings.ShowOnly(flagsInHelp...)
 	command.Flags = append(command.Flags, c.settings.Flags()...)
 	command.Action = func(ctx context.Context, command *cli.Command) error {
 		takesArguments := command.ArgsUsage != ""

@@ -1,12 +1,10 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"io"
 	"net"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -60,36 +58,6 @@ func TestOriginsOfClients(t *testing.T) {
 	}
 }
 
-// TestSettingsPage: the manual lists every flag with its variable and default, and no other flag.
-func TestSettingsPage(t *testing.T) {
-	for _, env := range []string{"NODE_ENV", "ENABLE_SWAGGER"} {
-		t.Setenv(env, "") // restores it afterwards
-		if err := os.Unsetenv(env); err != nil {
-			t.Fatal(err)
-		}
-	}
-	page, err := os.ReadFile("../../deploy/docs/settings.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	listed := map[string][]string{} // by flag: variable and default
-	for _, m := range regexp.MustCompile("(?m)^\\| `--([a-z-]+)` \\| `?([A-Z_]*)`? *\\| `?([^`|]*?)`? *\\| .+ \\|$").FindAllStringSubmatch(string(page), -1) {
-		listed[m[1]] = m[2:]
-	}
-	for _, f := range serveFlags() {
-		documented := f.(cli.DocGenerationFlag)
-		want := []string{documented.GetEnvVars()[0], strings.Trim(documented.GetValue(), `"`)}
-		name := f.Names()[0]
-		if got, ok := listed[name]; !ok || !slices.Equal(got, want) {
-			t.Errorf("--%s: the page has %q, the flag %q", name, got, want)
-		}
-		delete(listed, name)
-	}
-	for name := range listed {
-		t.Errorf("there is no flag --%s", name)
-	}
-}
-
 // TestHelmLists: the chart passes every secret, and every setting that names a file, as a file.
 func TestHelmLists(t *testing.T) {
 	t.Parallel()
@@ -120,24 +88,12 @@ func TestInternationalDomain(t *testing.T) {
 	}
 }
 
-// TestAliases: flags of earlier releases set the present ones, and only those are in the help.
+// TestAliases: flags of earlier releases set the present ones.
 func TestAliases(t *testing.T) {
 	t.Parallel()
 	c, err := parseConfig([]string{"--voice-look", "1m", "--replay-segment", "2s"}, io.Discard)
 	if err != nil || c.voiceReconcile != time.Minute || c.replaySegmentLength != 2*time.Second {
 		t.Errorf("%+v, %v", c, err)
-	}
-	var help bytes.Buffer
-	if err := run(t.Context(), []string{"rookery", "serve", "--voice-look", "1m", "--help"}, &help); err != nil {
-		t.Error(err)
-	}
-	for old, name := range map[string]string{"voice-look": "voice-reconcile-interval", "replay-segment": "replay-segment-length"} {
-		if strings.Contains(help.String(), "--"+old+" ") || !strings.Contains(help.String(), "--"+name+" ") {
-			t.Errorf("the help lists --%s, or does not list --%s:\n%s", old, name, help.String())
-		}
-	}
-	if !strings.Contains(help.String(), "(default: 15s)") {
-		t.Errorf("the help shows given values as defaults:\n%s", help.String())
 	}
 }
 

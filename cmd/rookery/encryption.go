@@ -81,7 +81,7 @@ func keyFileForBackup(ctx context.Context, cfg *config, db *persistence.DB) (str
 
 func resetEncryptionKeyCommand() *cli.Command {
 	return withConfig(cli.Command{
-		Name: "reset-encryption-key", Usage: "give up the secrets of a lost encryption key, so that the server starts again",
+		Name: "reset-encryption-key", Usage: "discard the secrets encrypted with a lost key, so that the server can start",
 		Flags: []cli.Flag{&cli.BoolFlag{Name: "yes", Usage: "confirm that the key is lost"}},
 	}, resetEncryptionKey, "data", "database-url")
 }

@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 	_ "time/tzdata" // users choose time zones for do-not-disturb, and some containers have no time zone database
 
@@ -41,9 +40,10 @@ func main() {
 
 // run executes a command line. args[0] is the name of the program.
 func run(ctx context.Context, args []string, out io.Writer) error {
-	// Make the help show only the first name of each flag. The other names are aliases from earlier releases.
-	cli.FlagNamePrefixer = func(names []string, placeholder string) string {
-		return strings.TrimSpace("--" + names[0] + " " + placeholder) // "--name value", or only "--name"
+	configureHelp()
+	args = newConfig().settings.JoinSwitches(args)
+	if len(args) > 1 && args[1] == "help" { // as in "rookery help serve"
+		args[1] = "--help"
 	}
 	root := &cli.Command{
 		Name: "rookery", Usage: "a self-hosted community chat server", Version: version, Writer: out,
@@ -54,20 +54,20 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 		// Without this handler, package cli prints errors and ends the process.
 		ExitErrHandler: func(context.Context, *cli.Command, error) {},
 	}
-	return root.Run(ctx, newConfig().settings.JoinSwitches(args)) //nolint:wrapcheck // the commands have already wrapped their errors
+	return root.Run(ctx, args) //nolint:wrapcheck // the commands have already wrapped their errors
 }
 
 // commands returns all subcommands. withConfig(command, action, flagsInHelp...) returns a command that accepts all settings
-// of the server. If flagsInHelp are given, its help lists only those.
+// of the server. Its help lists only flagsInHelp.
 func commands() []*cli.Command {
 	list := []*cli.Command{
-		withOwnConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve),
-		withNextConfig(cli.Command{
+		withHelpAll(withOwnConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve)),
+		withHelpAll(withNextConfig(cli.Command{
 			Name: "config", Usage: "print the settings that serve would use, as a configuration file",
-		}, printConfig),
+		}, printConfig, "data")),
 		withSettings(cli.Command{
 			Name: "postgres-url", Usage: "print the URL of a data directory's embedded Postgres",
-		}, (*config).findDataDir, postgresURL),
+		}, (*config).findDataDir, postgresURL, "data"),
 		backupCommand(),
 		restoreCommand(),
 		endCopyCommand(),
@@ -76,7 +76,7 @@ func commands() []*cli.Command {
 		importCommand(),
 		botCommand(),
 		loadTestCommand(),
-		{Name: "sfu", Usage: "run the media server that serve starts as a child process", Action: serveMedia},
+		{Name: "sfu", Usage: "run the media server that serve starts as a child process", Hidden: true, Action: serveMedia},
 		{Name: "version", Usage: "print the version and the database schema", Action: printVersion},
 	}
 	list = append(list, adminCommands()...)
@@ -100,7 +100,7 @@ func acceptYes(command *cli.Command) {
 // noCommand runs if the command line names no known command. It prints the help, or returns an error for a wrong name.
 func noCommand(_ context.Context, root *cli.Command) error {
 	name := root.Args().First()
-	if name == "" || name == "help" {
+	if name == "" {
 		return cli.ShowRootCommandHelp(root) //nolint:wrapcheck // only writing the output can fail
 	}
 	if known := cli.SuggestCommand(root.Commands, name); known != "" {

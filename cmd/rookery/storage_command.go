@@ -18,7 +18,7 @@ import (
 
 func storageCommand() *cli.Command {
 	return &cli.Command{
-		Name: "storage", Usage: "decide which database may delete uploaded files", Action: admin.NoSubcommand,
+		Name: "storage", Usage: "claim the file storage for this server, or delete orphaned files", Action: admin.NoSubcommand,
 		Commands: []*cli.Command{
 			withStorage(cli.Command{
 				Name: "claim", Usage: "hand the file storage over to this server's database, so that only it deletes files there",

@@ -46,7 +46,7 @@ func (c *config) defineVoice(s *settings.Set) {
 		"LiveKit API `key` (default: generated for the built-in media server)")
 	s.Secret(&c.livekitSecret, "livekit-api-secret", "LIVEKIT_API_SECRET", "LiveKit API `secret`")
 	s.Text(&c.mediaAddress, "media-address", "ROOKERY_MEDIA_ADDRESS", "",
-		"`name or IP address` at which browsers reach this machine for voice "+
+		"DNS name or IP `address` at which browsers reach this machine for voice "+
 			"(default: the --listen address, or this machine's first address)")
 	s.Text(&c.mediaLANAddress, "media-lan-address", "ROOKERY_MEDIA_LAN_ADDRESS", "",
 		"`IP address` of a container's host in the local network, for calls from that network")

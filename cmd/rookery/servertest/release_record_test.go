@@ -227,13 +227,16 @@ func recordDescription(t *testing.T, dir string, n *node) {
 // These patterns match parts of the help of a command.
 var (
 	helpSubcommands = regexp.MustCompile(`(?m)^COMMANDS:\n((?:.+\n)+)`)
-	helpSetting     = regexp.MustCompile(`(?m)^ +(--[a-z0-9-]+)|\[(\$[A-Z0-9_]+)\]$`)
+	helpSetting     = regexp.MustCompile(`(?m)^   (--[a-z0-9-]+)|\[(\$[A-Z0-9_]+)\]$`)
 )
 
 // describeCommand returns a line with the flags and variables of a command, and one for each of its subcommands.
 func describeCommand(t *testing.T, command ...string) string {
 	t.Helper()
 	help, err := exec.Command(testenv.Server(t), slices.Concat(command, []string{"--help"})...).Output()
+	if bytes.HasSuffix(help, []byte("--help-all\n")) {
+		help, err = exec.Command(testenv.Server(t), slices.Concat(command, []string{"--help-all"})...).Output()
+	}
 	if err != nil {
 		t.Fatalf("help of %v: %v", command, err)
 	}
@@ -246,7 +249,9 @@ func describeCommand(t *testing.T, command ...string) string {
 	lines := strings.Join(words, " ") + "\n"
 	if list := helpSubcommands.FindStringSubmatch(string(help)); list != nil {
 		for line := range strings.Lines(list[1]) {
-			lines += describeCommand(t, slices.Concat(command, strings.Fields(line)[:1])...)
+			if !strings.HasPrefix(line, "    ") { // not the rest of a wrapped line
+				lines += describeCommand(t, slices.Concat(command, strings.Fields(line)[:1])...)
+			}
 		}
 	}
 	return lines

@@ -13,6 +13,7 @@ type Set struct {
 	all        []*setting
 	configPath string // path of the configuration file; empty: none
 	file       *file  // its content; nil until a setting needs it
+	group      string // of the settings that are defined next
 }
 
 // setting describes one setting. Its value is stored through the pointer that was passed to Text, Int and so on.
@@ -24,6 +25,7 @@ type setting struct {
 	hasOptionalValue bool   // the flag alone means true
 	origin           string // where the value came from, such as "$ROOKERY_LISTEN"; empty: the command line or the default
 
+	group  string // heading in the output of PrintHelp; empty: not listed there
 	flag   cli.Flag
 	hidden *bool // the flag's field Hidden
 }
@@ -36,7 +38,7 @@ func New() *Set {
 	s := &Set{}
 	s.flags = []cli.Flag{&cli.StringFlag{
 		Name: "config", Destination: &s.configPath, Sources: cli.EnvVars(configVariable),
-		Usage: "TOML configuration `file`, whose keys are the names of these flags",
+		Usage: "TOML configuration `file`, whose keys are the flags in rookery serve --help-all",
 	}}
 	return s
 }
@@ -104,7 +106,7 @@ func (s *Set) OnOff(value *string, name, variable, defaultValue, usage string) {
 }
 
 func add[T, C any, V cli.ValueCreator[T, C]](s *Set, item *setting, flag *cli.FlagBase[T, C, V]) {
-	item.flag, item.hidden = flag, &flag.Hidden
+	item.group, item.flag, item.hidden = s.group, flag, &flag.Hidden
 	s.all = append(s.all, item)
 	s.flags = append(s.flags, flag)
 }
@@ -115,12 +117,4 @@ func (s *Set) find(name string) *setting {
 		return s.all[i]
 	}
 	return nil
-}
-
-// ShowOnly hides all flags from the help, except --config and the named ones. Hidden flags still work. It is for commands
-// that read all settings of the server, but for which only a few matter.
-func (s *Set) ShowOnly(names ...string) {
-	for _, item := range s.all {
-		*item.hidden = !slices.Contains(names, item.name)
-	}
 }
