@@ -21,10 +21,10 @@
 //
 // A Scheduler writes archives of format 2, which lack files/. Each database has its own series in the destination:
 //
-//	rookery-SERIES/NAME.tar.zst   written last
+//	rookery-SERIES/NAME.tar.zst   written after its files and its list
 //	rookery-SERIES/NAME.files     the checksum, size and path of each of its files
 //	rookery-SERIES/files/ab/...   the pool: each file once, as a hard link if possible
-//	rookery-SERIES/check.json     which share of the pool the next backup rereads, and the files known to be damaged
+//	rookery-SERIES/check.json     what the next backup rereads, the checksums of the archives, and what is known to be damaged
 //
 // With Source.Recipients, the archive and each pooled file are age files, and the names are NAME.tar.zst.age, NAME.files-ID
 // and files-ID/. Each list of keys has its own pool, so one private key opens all of a backup. The list of files stays in the

@@ -8,12 +8,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"filippo.io/age"
+
+	"github.com/rookery-chat/rookery/persistence/textfile"
 )
 
 const (
@@ -31,13 +33,11 @@ var (
 	ErrWrongKey = errors.New("the private key in --identity doesn't open this backup: use the key that was set when it was made")
 )
 
-func hasPrivateKey(text string) bool {
-	return strings.Contains(strings.ToUpper(text), "AGE-SECRET-KEY-")
-}
+var privateKey = regexp.MustCompile(`(?i)AGE-SECRET-KEY-[A-Z0-9-]+`)
 
 // ParseRecipients reads public keys that are separated by commas or white space. Its errors never quote the text.
 func ParseRecipients(text string) ([]age.Recipient, error) {
-	if hasPrivateKey(text) {
+	if privateKey.MatchString(text) {
 		return nil, errors.New("has a private key, which must stay off the server: make a new pair with age-keygen, " +
 			"and set its public key, which begins with age1")
 	}
@@ -60,17 +60,20 @@ func ParseRecipients(text string) ([]age.Recipient, error) {
 
 // ReadIdentities reads the private keys in a file from age-keygen. Its errors never quote a key.
 func ReadIdentities(name string) ([]age.Identity, error) {
-	if hasPrivateKey(name) {
+	if privateKey.MatchString(name) {
 		return nil, errors.New("name the file that has the private key, and not the key itself")
 	}
-	file, err := os.Open(name)
+	text, err := textfile.Read(name)
 	if err != nil {
 		return nil, err
 	}
-	defer file.Close()
-	identities, err := age.ParseIdentities(file)
-	if err != nil {
+	keys := privateKey.FindAllString(strings.ReplaceAll(string(text), "\x00", ""), -1) // UTF-16 may lack its byte order mark
+	if len(keys) == 0 {
 		return nil, fmt.Errorf("%s must be a file from age-keygen, with a line that begins with AGE-SECRET-KEY-", name)
+	}
+	identities, err := age.ParseIdentities(strings.NewReader(strings.ToUpper(strings.Join(keys, "\n"))))
+	if err != nil {
+		return nil, fmt.Errorf("a private key in %s is incomplete or has a typo", name)
 	}
 	return identities, nil
 }

@@ -341,6 +341,32 @@ func TestParseRecipients(t *testing.T) {
 	}
 }
 
+func TestKeyFilesAsPeopleSaveThem(t *testing.T) {
+	key := newKey()
+	file := "# public key: " + key.Recipient().String() + "\r\n" + key.String() + "\r\n"
+	wide := strings.Join(strings.Split(file, ""), "\x00")
+	for _, row := range []struct{ text, problem string }{
+		{text: key.String() + " \n"},
+		{text: "\t" + key.String() + "\u00a0"},
+		{text: `"` + strings.ToLower(key.String()) + `"`},
+		{text: "\ufeff" + file},
+		{text: "\xff\xfe" + wide + "\x00"},
+		{text: "\xfe\xff\x00" + wide},
+		{text: wide + "\x00"},
+		{text: key.String()[:60], problem: "incomplete"},
+		{text: key.Recipient().String(), problem: "must be a file from age-keygen"},
+	} {
+		name := filepath.Join(t.TempDir(), "key.txt")
+		if err := os.WriteFile(name, []byte(row.text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		keys, err := backup.ReadIdentities(name)
+		if row.problem == "" && fmt.Sprint(keys) != "["+key.String()+"]" || !strings.Contains(fmt.Sprint(err), row.problem) {
+			t.Errorf("%q: %d keys, %v", row.text, len(keys), err)
+		}
+	}
+}
+
 func FuzzParseRecipients(f *testing.F) {
 	f.Add(newKey().Recipient().String() + ", #")
 	f.Fuzz(func(t *testing.T, text string) {

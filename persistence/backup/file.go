@@ -92,7 +92,7 @@ func (c *creator) addFiles(ctx context.Context) error {
 	copied := &counter{ctx: ctx, report: c.Progress, step: stepFiles, total: c.fileBytes} // reports the bytes written to it
 	missing := &partWriter{folder: missingFolder, suffix: ".txt", store: c.archive.add}   // writes missing/000001.txt and so on
 	add := func(ctx context.Context, f storedFile) error {
-		err := c.addFile(ctx, f, copied)
+		err := whileBusy(ctx, func() error { return c.addFile(ctx, f, copied) })
 		if errors.Is(err, blob.ErrNotFound) {
 			c.mu.Lock()
 			defer c.mu.Unlock()

@@ -57,16 +57,20 @@ func (s series) write(ctx context.Context, source Source, name string, previous 
 		}
 	}
 	source.pool = p
+	archiveSum, listSum := sha256.New(), sha256.New()
 	err = s.destination.Write(ctx, s.archivePath(name), func(archive io.Writer) error {
 		return s.destination.Write(ctx, s.listPath(name), func(list io.Writer) (err error) {
-			p.list = list
-			if summary, err = Create(ctx, source, archive); err != nil {
-				return err
-			}
-			return s.endCheck(ctx, p.check, summary)
+			p.list = io.MultiWriter(list, listSum)
+			summary, err = Create(ctx, source, io.MultiWriter(archive, archiveSum))
+			return err
 		})
 	})
-	return summary, err
+	if err != nil {
+		return nil, err
+	}
+	return summary, s.endCheck(ctx, p.check, map[string]string{
+		s.archivePath(name): hex.EncodeToString(archiveSum.Sum(nil)), s.listPath(name): hex.EncodeToString(listSum.Sum(nil)),
+	}, summary)
 }
 
 func (p *pool) remember(f pooledFile) error {
@@ -170,7 +174,7 @@ func (p *pool) store(ctx context.Context, original storedFile, isRight, isStored
 	file, isLocal := p.blobs.LocalPath(original.StorageType, f.path)
 	if isStored(f) || p.keyID == "" && isLocal && p.destination.Link(file, p.poolPath(f.path)) {
 		if err = f.copy(ctx, io.Discard, content, isRight); err == nil && p.keyID != "" {
-			f.encryptedChecksum, err = p.readChecksum(ctx, f.path)
+			f.encryptedChecksum, _, err = p.readChecksum(ctx, p.poolPath(f.path))
 		}
 		return f, err
 	}

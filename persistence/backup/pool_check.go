@@ -27,10 +27,15 @@ const (
 type checkState struct {
 	NextShare uint32   `json:"nextShare"`
 	Damaged   []string `json:"damaged"` // paths; each backup checks them again
+
+	Checksums      map[string]string `json:"checksums"`      // of the archives and lists, by their path in the destination
+	LastChecked    string            `json:"lastChecked"`    // the name of a backup
+	DamagedBackups []string          `json:"damagedBackups"` // names; each backup checks them again
 }
 
 // poolCheck is the check of one backup. It is safe for concurrent use.
 type poolCheck struct {
+	previous           checkState
 	firstShare, shares uint32
 	wasDamaged         map[string]bool
 
@@ -42,7 +47,7 @@ type poolCheck struct {
 type checkResult int
 
 const (
-	isIntact checkResult = iota
+	wasIntact checkResult = iota
 	isRepaired
 	isDamaged
 )
@@ -50,7 +55,7 @@ const (
 // beginCheck chooses the files to check, given the sizes of those in the pool.
 func (s series) beginCheck(ctx context.Context, sizes map[string]int64) (*poolCheck, error) {
 	state, err := s.readCheckState(ctx)
-	c := &poolCheck{firstShare: state.NextShare % checkShares, shares: sharesToCheck(sizes), wasDamaged: map[string]bool{}}
+	c := &poolCheck{previous: state, firstShare: state.NextShare % checkShares, shares: sharesToCheck(sizes), wasDamaged: map[string]bool{}}
 	for _, path := range state.Damaged {
 		c.wasDamaged[path] = true
 	}
@@ -97,11 +102,16 @@ func (c *poolCheck) count(path string, result checkResult) {
 	}
 }
 
-// endCheck adds the result to the summary, and stores the state for the next backup.
-func (s series) endCheck(ctx context.Context, c *poolCheck, summary *Summary) error {
-	summary.Checked, summary.Repaired, summary.Damaged = c.checked, c.repaired, int64(len(c.damaged))
+// endCheck checks the earlier archives, adds the result to the summary, and stores the state for the next backup. written has
+// the checksums of the new archive and its list.
+func (s series) endCheck(ctx context.Context, c *poolCheck, written map[string]string, summary *Summary) error {
 	slices.Sort(c.damaged)
-	state := checkState{NextShare: (c.firstShare + c.shares) % checkShares, Damaged: c.damaged}
+	state := checkState{NextShare: (c.firstShare + c.shares) % checkShares, Damaged: c.damaged, Checksums: written}
+	if err := s.checkArchives(ctx, c.previous, &state); err != nil {
+		return err
+	}
+	summary.Checked, summary.Repaired, summary.Damaged = c.checked, c.repaired, int64(len(c.damaged))
+	summary.DamagedBackups = state.DamagedBackups
 	return s.destination.Write(ctx, s.folder+checkStateName, func(w io.Writer) error { return json.NewEncoder(w).Encode(state) })
 }
 
@@ -112,19 +122,23 @@ func (p *pool) keep(ctx context.Context, original storedFile, recorded pooledFil
 		if !p.check.isDue(recorded.path) {
 			return recorded, nil
 		}
-		sum, err := p.readChecksum(ctx, recorded.path)
-		if err != nil && p.destination.Dir() == "" && !errors.Is(err, blob.ErrNotFound) {
-			return recorded, ctx.Err() // a disk that can't read a file has lost it, but a bucket may be unreachable or have archived it
+		isIntact, err := p.isIntact(ctx, recorded)
+		if ctx.Err() != nil || blob.IsArchived(err) {
+			return recorded, ctx.Err()
 		}
-		if err == nil && sum == p.storedChecksum(recorded) {
-			p.check.count(recorded.path, isIntact)
+		if isIntact {
+			p.check.count(recorded.path, wasIntact)
 			return recorded, nil
 		}
 	}
 	repaired, err := p.store(ctx, original, original.matches(recorded), func(pooledFile) bool { return false })
 	if err == nil {
-		p.check.count(recorded.path, isRepaired)
-		return repaired, nil
+		result := isDamaged // if the destination takes the file, but doesn't give it back
+		if isIntact, _ := p.isIntact(ctx, repaired); isIntact {
+			result = isRepaired
+		}
+		p.check.count(recorded.path, result)
+		return repaired, ctx.Err()
 	}
 	if _, exists := p.sizes[recorded.path]; ctx.Err() != nil || !exists && !errors.Is(err, errChanged) {
 		return recorded, err // as for a new file
@@ -133,22 +147,28 @@ func (p *pool) keep(ctx context.Context, original storedFile, recorded pooledFil
 	return recorded, nil
 }
 
-// storedChecksum returns the checksum of the bytes in the pool.
-func (p *pool) storedChecksum(f pooledFile) [sha256.Size]byte {
+// isIntact reads a file in the pool without decrypting it.
+func (p *pool) isIntact(ctx context.Context, f pooledFile) (bool, error) {
+	want := f.checksum
 	if p.keyID != "" {
-		return f.encryptedChecksum
+		want = f.encryptedChecksum
 	}
-	return f.checksum
+	sum, _, err := p.readChecksum(ctx, p.poolPath(f.path))
+	return err == nil && sum == want, err
 }
 
-// readChecksum reads a file in the pool without decrypting it.
-func (p *pool) readChecksum(ctx context.Context, path string) (checksum [sha256.Size]byte, err error) {
-	file, _, err := p.destination.Open(ctx, p.poolPath(path))
-	if err != nil {
-		return checksum, err
-	}
-	defer file.Close()
-	sum := sha256.New()
-	_, err = io.Copy(io.MultiWriter(sum, &counter{ctx: ctx}), file)
-	return checksumOf(sum), err
+// readChecksum reads an entry of the destination.
+func (s series) readChecksum(ctx context.Context, path string) (sum [sha256.Size]byte, size int64, err error) {
+	err = whileBusy(ctx, func() error {
+		file, _, err := s.destination.Open(ctx, path)
+		if err != nil {
+			return err
+		}
+		defer file.Close()
+		hash := sha256.New()
+		size, err = io.Copy(io.MultiWriter(hash, &counter{ctx: ctx}), file)
+		sum = checksumOf(hash)
+		return err
+	})
+	return sum, size, err
 }

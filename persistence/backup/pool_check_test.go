@@ -13,6 +13,7 @@ import (
 	"filippo.io/age"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 const setSmallChecksum = `UPDATE file SET checksum = encode(sha256('small'), 'hex') WHERE size = 5`
@@ -70,6 +71,28 @@ func TestCheckRepairs(t *testing.T) {
 			s.must(os.Remove(pooled))
 			if s.expectCheck(2, 0, 0); s.await(nil).LastAttempt.MissingFiles != 1 {
 				t.Error("a file that the operator has given up must count as missing")
+			}
+		})
+	}
+}
+
+func TestDamagedEarlierBackup(t *testing.T) {
+	testenv.Part(t, "packages")
+	t.Parallel()
+	for name, recipients := range map[string][]age.Recipient{"plain": nil, "encrypted": {newKey().Recipient()}} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newScheduled(t, t.TempDir()).encryptedTo(recipients...)
+			first := s.night().LastAttempt.Name
+			for _, entry := range s.expectEntries(first+".*", 2) {
+				for _, want := range []protocol.BackupHealth{protocol.BackupFailed, protocol.BackupOK} { // the second flip undoes the first
+					s.flipLastByte(entry)
+					status := s.await(s.Start(t.Context(), true))
+					b := status.LastAttempt
+					if status.Health != want || !b.IsStored || strings.Contains(b.Error, first) != (want == protocol.BackupFailed) {
+						t.Errorf("%s: got %s and %+v, want %s", entry, status.Health, b, want)
+					}
+				}
 			}
 		})
 	}

@@ -32,7 +32,7 @@ func (a *Archive) readPool(ctx context.Context, step string, use func(context.Co
 		err := a.series.eachFile(ctx, a.name, func(f pooledFile) error {
 			return t.start(f.size, func() error {
 				defer progress.add(1)
-				err := use(ctx, f)
+				err := whileBusy(ctx, func() error { return use(ctx, f) })
 				if !errors.Is(err, errLost) {
 					return err
 				}

@@ -47,7 +47,6 @@ func (a *Archive) restoreEntries(ctx context.Context, storage *blob.Restorer) er
 	progress := &counter{report: a.progress, step: stepRestoreFiles, total: a.checked.files}
 	return runTransfers(ctx, func(ctx context.Context, t *transfers) error {
 		store := func(name string, checksum [sha256.Size]byte, content io.Reader) error {
-			defer progress.add(1)
 			isNeeded, err := storage.Needs(ctx, name, checksum)
 			if isNeeded {
 				err = storage.Write(ctx, name, content)
@@ -62,6 +61,7 @@ func (a *Archive) restoreEntries(ctx context.Context, storage *blob.Restorer) er
 			case !isStoragePath(name):
 				return restoreFileError(name, errNoStoragePath)
 			case e.size > maxBufferedFile:
+				defer progress.add(1)
 				checksum := a.checked.largeFiles[e.name]
 				return store(name, checksum, newCheckedReader(e.content, checksum))
 			}
@@ -69,7 +69,10 @@ func (a *Archive) restoreEntries(ctx context.Context, storage *blob.Restorer) er
 			if _, err := io.ReadFull(e.content, content); err != nil {
 				return err
 			}
-			return t.start(e.size, func() error { return store(name, sha256.Sum256(content), bytes.NewReader(content)) })
+			return t.start(e.size, func() error {
+				defer progress.add(1)
+				return whileBusy(ctx, func() error { return store(name, sha256.Sum256(content), bytes.NewReader(content)) })
+			})
 		})
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
@@ -112,8 +113,12 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, plan Pl
 		warning = errors.Join(warning, fmt.Errorf("%w: check that the file storage is mounted", err))
 	}
 	if summary.Damaged > 0 {
-		warning = errors.Join(warning, fmt.Errorf("%d of the uploads can't be repaired: %s in the destination names the damaged files",
-			summary.Damaged, s.folder+checkStateName))
+		warning = errors.Join(warning, fmt.Errorf("%d of the uploads can't be repaired, because their copy is damaged or unreadable: "+
+			"%s in the destination names them", summary.Damaged, s.folder+checkStateName))
+	}
+	if len(summary.DamagedBackups) > 0 {
+		warning = errors.Join(warning, fmt.Errorf("these earlier backups are damaged or unreadable: %s; check the destination, "+
+			"and delete their files from %s there", strings.Join(summary.DamagedBackups, ", "), s.folder))
 	}
 	if err := s.prune(ctx, plan.keepAfterBackup); err != nil {
 		warning = errors.Join(warning, fmt.Errorf("older backups could not be deleted: %w", err))

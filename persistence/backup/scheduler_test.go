@@ -5,15 +5,10 @@ import (
 	"errors"
 	"io"
 	"log/slog"
-	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -22,7 +17,6 @@ import (
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
-	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -277,38 +271,6 @@ func TestDamagedPool(t *testing.T) {
 		}
 		s.night() // stores them again
 	}
-}
-
-func TestRequestsToBucket(t *testing.T) {
-	testenv.Part(t, "packages")
-	bucket, _ := s3test.Start(t)
-	bucket, endpoint, _ := strings.Cut(bucket, "endpoint=")
-	target, _ := url.Parse(endpoint)
-	var requests atomic.Int64
-	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		requests.Add(1)
-		if r.Method == http.MethodDelete {
-			w.WriteHeader(http.StatusForbidden)
-			return
-		}
-		httputil.NewSingleHostReverseProxy(target).ServeHTTP(w, r)
-	}))
-	defer proxy.Close()
-	s := newScheduled(t, bucket+"endpoint="+proxy.URL)
-	for range 50 {
-		s.upload([]byte("unchanged"))
-	}
-	s.night()
-	requests.Store(0)
-	if s.await(s.Check(t.Context())); requests.Load() > 0 {
-		t.Errorf("%d requests while idle", requests.Load())
-	}
-	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 20+53 /* a small pool is checked whole */ {
-		t.Errorf("%d requests for %+v", requests.Load(), status.LastAttempt)
-	}
-	s.expectWarning("could not be deleted")
-	restored, _ := restoreFrom(t, s.to, "", persistence.RestoreOptions{})
-	expectSame(t, "content", restored.content(), s.content())
 }
 
 func TestOptionsWithOldestArchive(t *testing.T) {

@@ -2,10 +2,13 @@ package backup
 
 import (
 	"context"
+	"math/rand/v2"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/semaphore"
 
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -16,6 +19,8 @@ const (
 	bytesPerSlot    = 2 << 20
 	maxSlotsPerFile = 8
 )
+
+const maxBusyPause = 16 * time.Second
 
 // transfers works on many files at a time.
 type transfers struct {
@@ -51,4 +56,20 @@ func (t *transfers) start(size int64, transfer func() error) error {
 		return transfer()
 	})
 	return nil
+}
+
+// whileBusy repeats a transfer that a bucket has refused for now, up to four times. The file keeps its slots while it
+// waits, so the more the bucket refuses, the fewer files are in flight.
+func whileBusy(ctx context.Context, transfer func() error) error {
+	for pause := 2 * time.Second; ; pause *= 2 {
+		err := transfer()
+		if !blob.IsBusy(err) || pause > maxBusyPause {
+			return err
+		}
+		select {
+		case <-time.After(pause/2 + rand.N(pause/2)):
+		case <-ctx.Done():
+			return err
+		}
+	}
 }

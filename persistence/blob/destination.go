@@ -79,7 +79,7 @@ func OpenDestination(ctx context.Context, address Address) (*Destination, error)
 	folder := strings.Trim(u.Path, "/")
 	u.Path = ""
 	skipOptionalChecksums(u)
-	bucket, err := cloudblob.OpenBucket(ctx, u.String())
+	bucket, err := openURL(ctx, u.String())
 	if err != nil {
 		return nil, errors.New(strings.ReplaceAll(err.Error(), u.String(), address.String()))
 	}

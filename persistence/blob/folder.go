@@ -31,7 +31,7 @@ func folderOf(bucketURL *url.URL) string {
 
 // openInFolder opens a bucket's folder, which is empty or ends with a slash.
 func openInFolder(ctx context.Context, bucketURL *url.URL, folder string) (*cloudblob.Bucket, error) {
-	bucket, err := cloudblob.OpenBucket(ctx, bucketURL.String())
+	bucket, err := openURL(ctx, bucketURL.String())
 	if err != nil || folder == "" {
 		return bucket, err
 	}

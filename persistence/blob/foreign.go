@@ -7,8 +7,6 @@ import (
 	"io"
 	"net/url"
 
-	cloudblob "gocloud.dev/blob"
-
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -25,7 +23,7 @@ func OpenForeignBucket(ctx context.Context, address string) (*ForeignBucket, err
 		return nil, errors.New("the address of the bucket must be a URL that begins with s3://") // err could reveal a secret
 	}
 	skipOptionalChecksums(bucketURL)
-	bucket, err := cloudblob.OpenBucket(ctx, bucketURL.String())
+	bucket, err := openURL(ctx, bucketURL.String())
 	if err != nil {
 		return nil, fmt.Errorf("open bucket: %w", err)
 	}

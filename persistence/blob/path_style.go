@@ -3,7 +3,6 @@ package blob
 import (
 	"cmp"
 	"fmt"
-	"net"
 	"net/url"
 	"os"
 )
@@ -22,7 +21,7 @@ func customEndpoint(bucket *url.URL) string {
 
 func mayNeedPathStyle(bucket *url.URL) bool {
 	endpoint, err := url.Parse(customEndpoint(bucket))
-	if err != nil || endpoint.Host == "" || net.ParseIP(endpoint.Hostname()) != nil { // an IP address implies the path style
+	if err != nil || endpoint.Host == "" {
 		return false
 	}
 	q := bucket.Query()

@@ -9,9 +9,12 @@ import (
 
 	cloudblob "gocloud.dev/blob"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -52,7 +55,7 @@ func (b *Store) CheckRoom(storageType string, size int64) error {
 }
 
 type writer struct {
-	blob      *cloudblob.Writer
+	blob      io.WriteCloser
 	content   io.Writer // writes to blob
 	abort     context.CancelFunc
 	err       error  // of a Write
@@ -65,10 +68,13 @@ func (b *Store) newWriter(ctx context.Context, storageType, path string) (*write
 		return nil, err
 	}
 	ctx, abort := context.WithCancel(ctx)
-	blob, err := bucket.NewWriter(ctx, path, &cloudblob.WriterOptions{
+	options := &cloudblob.WriterOptions{
 		ContentType: "application/octet-stream", BufferSize: uploadPartSize, MaxConcurrency: uploadConcurrency,
-	})
-	if err != nil {
+	}
+	var blob io.WriteCloser
+	if storageType == protocol.StorageAzure {
+		blob = startUpload(ctx, bucket, path, options)
+	} else if blob, err = bucket.NewWriter(ctx, path, options); err != nil {
 		abort()
 		return nil, persistence.OneLine(fmt.Errorf("write blob: %w", err))
 	}
@@ -100,3 +106,22 @@ func (w *writer) Close() error {
 	_ = persistence.SyncPath(filepath.Dir(w.localPath)) // syncs the file's name; fails where directories cannot be synced
 	return nil
 }
+
+// pipedUpload replaces the writer of gocloud.dev 0.47 for Azure, which panics if an upload fails during Close.
+type pipedUpload struct {
+	*io.PipeWriter
+	result func() error
+}
+
+func startUpload(ctx context.Context, bucket *cloudblob.Bucket, path string, options *cloudblob.WriterOptions) pipedUpload {
+	content, pipe := io.Pipe()
+	var upload errgroup.Group
+	upload.Go(func() (err error) {
+		defer func() { content.CloseWithError(err) }()
+		defer panics.Recover(&err)
+		return bucket.Upload(ctx, path, content, options)
+	})
+	return pipedUpload{pipe, upload.Wait}
+}
+
+func (u pipedUpload) Close() error { return cmp.Or(u.PipeWriter.Close(), u.result()) }

@@ -1,0 +1,31 @@
+package blob
+
+import (
+	"context"
+	"regexp"
+
+	cloudblob "gocloud.dev/blob"
+)
+
+// ConfigureClient adjusts the client of each bucket that is opened. Package buckets sets it.
+var ConfigureClient = func(*cloudblob.Bucket) {}
+
+func openURL(ctx context.Context, bucketURL string) (*cloudblob.Bucket, error) {
+	bucket, err := cloudblob.OpenBucket(ctx, bucketURL)
+	if err == nil {
+		ConfigureClient(bucket)
+	}
+	return bucket, err
+}
+
+// These read the text of an error, because its type would link the libraries of Amazon, Google and Microsoft.
+var (
+	busyStatus   = regexp.MustCompile(`(StatusCode:|Error|response code|RESPONSE) (429|503)\b`)
+	archivedCode = regexp.MustCompile(`InvalidObjectState|BlobArchived`)
+)
+
+// IsBusy reports whether a bucket has asked for fewer requests, or is unavailable for the moment.
+func IsBusy(err error) bool { return err != nil && busyStatus.MatchString(err.Error()) }
+
+// IsArchived reports whether a blob can't be read because it is in an archive storage class.
+func IsArchived(err error) bool { return err != nil && archivedCode.MatchString(err.Error()) }
