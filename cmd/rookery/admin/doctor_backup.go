@@ -82,12 +82,13 @@ func (e *examination) checkStoredBackups(s protocol.BackupStatus) {
 		if b := s.Stored[0]; b.RepairedFiles+b.DamagedFiles > 0 {
 			e.note(subject, "check the destination's disk, and run rookery backup verify",
 				result, b.CheckedFiles, b.RepairedFiles, b.DamagedFiles)
-		} else {
+		} else if b.Error == "" {
 			e.ok(subject, "the last backup has checked %s and found no damage", pluralize(int(b.CheckedFiles), "stored file"))
 		}
 	}
 	if s.IsDataFolder && s.NextAt != nil {
-		e.note(subject, "set --backup-to to another disk or a bucket", "backups in %s don't protect against losing the disk", s.Destination)
+		e.note(subject, "set --backup-to to another disk or a bucket", "backups in %s can bring back deleted data, but don't "+
+			"protect against losing the disk; and they share each upload with the server, so a damaged upload is lost", s.Destination)
 	}
 	if last := s.LastSuccess; last != nil && last.MissingFiles > 0 {
 		e.note(subject, "check that the file storage is mounted", "the last backup lacks %d of %d files", last.MissingFiles, last.Files)
