@@ -12,8 +12,8 @@ import (
 func TestCodeTours(t *testing.T) {
 	t.Parallel()
 	for page, pattern := range map[string]string{
-		"docs/architecture.md":     `(?m)^func (\(.*?\) )?%s\b`,
-		"docs/adding-a-feature.md": `\b%s\b`,
+		"docs/contributing/architecture.md":     `(?m)^func (\(.*?\) )?%s\b`,
+		"docs/contributing/adding-a-feature.md": `\b%s\b`,
 	} {
 		text, err := os.ReadFile(page)
 		rows := regexp.MustCompile("\\| `(\\S+/\\S+\\.\\w+)` \\| `([\\w.]+)` \\|").FindAllStringSubmatch(string(text), -1)

@@ -3,7 +3,7 @@ package docs
 
 import "embed"
 
-// Files are the pages and their pictures.
+// Files are the pages and their pictures, except those for contributors.
 //
 //go:embed *.md images members moderators
 var Files embed.FS

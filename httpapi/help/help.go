@@ -75,6 +75,9 @@ var files = sync.OnceValue(func() map[string][]byte {
 	for folder, index := range indexes {
 		all[urlOf(folder)] = all[index.URL]
 	}
+	for _, former := range []string{"adding-a-feature", "architecture", "development", "translating"} {
+		all[urlOf(former)] = all[indexes["."].URL] // says where they are
+	}
 	all["/help"] = all[indexes["members"].URL]
 	return all
 })

@@ -108,6 +108,19 @@ func TestEveryPage(t *testing.T) {
 	}
 }
 
+func TestManualStaysShort(t *testing.T) {
+	t.Parallel()
+	words := 0
+	for name, source := range sources {
+		if path.Ext(name) == ".md" {
+			words += len(bytes.Fields(source))
+		}
+	}
+	if t.Log(words, "words"); words > 60_000 {
+		t.Error("the manual is too long: a rare case belongs in its error message, or in a comment beside its code")
+	}
+}
+
 func TestResolve(t *testing.T) {
 	t.Parallel()
 	for destination, want := range map[string]string{
@@ -117,6 +130,7 @@ func TestResolve(t *testing.T) {
 		"#vote":                    "#vote",
 		"https://example.com/a.md": "https://example.com/a.md",
 		"../../compose.yaml":       "",
+		"../contributing/a.md":     "",
 	} {
 		if got := string(page{folder: "members"}.resolve(destination)); got != want {
 			t.Errorf("%s leads to %q, want %q", destination, got, want)

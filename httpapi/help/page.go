@@ -114,7 +114,7 @@ func (p page) resolve(destination string) []byte {
 	switch name := path.Join(p.folder, destination); {
 	case strings.HasPrefix(destination, "#") || strings.Contains(destination, ":"):
 		return []byte(destination)
-	case strings.HasPrefix(name, "../"):
+	case strings.HasPrefix(name, "../") || strings.HasPrefix(name, "contributing/"):
 		return nil
 	default:
 		return []byte(urlOf(name))

@@ -13,7 +13,7 @@ export function LanguageSettings() {
   useEffect(syncLanguage, []); // no event reports a change on another device
   const hint = (
     <>
-      {text.account.languageHint} {text.account.machineTranslationNote} <HelpLink to="translating" />
+      {text.account.languageHint} {text.account.machineTranslationNote} <HelpLink to="members/appearance" />
     </>
   );
   return (
