@@ -31,7 +31,8 @@ func (r *placeReader) addEmoji(location string, e emoji) (importer.Key, error) {
 	return key, r.out.Add(location, record)
 }
 
-// addInlineEmoji passes on the custom emoji in the text of m, and returns them.
+// addInlineEmoji passes on the custom emoji in the text of m, and returns them. DiscordChatExporter lists them from
+// version 2.44 on. Older exports have only the emoji of reactions.
 func (r *placeReader) addInlineEmoji(location string, m *message) (list []emoji, err error) {
 	eachOf(m.InlineEmoji, maxEmoji, r.invalidElementReporter(m.ID, "an emoji"), func(e emoji) {
 		if err == nil && isID(e.ID) {
