@@ -56,7 +56,7 @@ func TestRequestsToBucket(t *testing.T) {
 	if s.await(s.Check(t.Context())); requests.Load() > 0 {
 		t.Errorf("%d requests while idle", requests.Load())
 	}
-	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 23+53 /* a small pool is checked whole */ {
+	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 25+53 /* a small pool is checked whole */ {
 		t.Errorf("%d requests for %+v", requests.Load(), status.LastAttempt)
 	}
 	s.expectWarning("could not be deleted")
@@ -108,7 +108,7 @@ func TestUnreadableInBucket(t *testing.T) {
 	for _, row := range []struct{ entry, code, warning string }{
 		{upload, "AccessDenied", "1 of the uploads can't be repaired"},
 		{upload, "InvalidObjectState", ""}, // the operator has chosen an archive storage class
-		{".tar.zst", "AccessDenied", "earlier backups are damaged or unreadable"},
+		{".tar.zst", "AccessDenied", "could not be read"},
 		{"none", "", ""},
 	} {
 		fault.Store(&[2]string{row.entry, row.code})

@@ -47,8 +47,6 @@ type Summary struct {
 	Checked  int64
 	Repaired int64 // were damaged, and have been copied again
 	Damaged  int64 // could not be repaired
-	// DamagedBackups are the earlier backups whose archive or list has changed, or can't be read.
-	DamagedBackups []string
 
 	// UnknownTables are not part of the schema, so Restore omits them. Restore and Verify set this field.
 	UnknownTables []string

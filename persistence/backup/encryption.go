@@ -71,9 +71,13 @@ func ReadIdentities(name string) ([]age.Identity, error) {
 	if len(keys) == 0 {
 		return nil, fmt.Errorf("%s must be a file from age-keygen, with a line that begins with AGE-SECRET-KEY-", name)
 	}
-	identities, err := age.ParseIdentities(strings.NewReader(strings.ToUpper(strings.Join(keys, "\n"))))
-	if err != nil {
-		return nil, fmt.Errorf("a private key in %s is incomplete or has a typo", name)
+	var identities []age.Identity
+	for _, key := range keys {
+		parsed, _ := age.ParseIdentities(strings.NewReader(strings.ToUpper(key))) // a comment may quote part of a key
+		identities = append(identities, parsed...)
+	}
+	if len(identities) == 0 {
+		return nil, fmt.Errorf("the private key in %s is incomplete or has a typo", name)
 	}
 	return identities, nil
 }

@@ -349,6 +349,7 @@ func TestKeyFilesAsPeopleSaveThem(t *testing.T) {
 		{text: key.String() + " \n"},
 		{text: "\t" + key.String() + "\u00a0"},
 		{text: `"` + strings.ToLower(key.String()) + `"`},
+		{text: "# was AGE-SECRET-KEY-1QQ...\n" + file},
 		{text: "\ufeff" + file},
 		{text: "\xff\xfe" + wide + "\x00"},
 		{text: "\xfe\xff\x00" + wide},

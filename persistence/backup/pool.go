@@ -36,24 +36,24 @@ type pool struct {
 	check     *poolCheck
 }
 
-// write stores a backup. previous is the last complete one, or zero.
-func (s series) write(ctx context.Context, source Source, name string, previous Stored) (summary *Summary, err error) {
+// write stores a backup. previous is the last complete one, or zero. The caller ends the check.
+func (s series) write(ctx context.Context, source Source, name string, previous Stored) (summary *Summary, c *poolCheck, err error) {
 	p := &pool{series: s, blobs: source.Blobs, recipients: source.Recipients, recorded: map[string]pooledFile{}}
 	if p.storedSize, err = encryptedSizes(source.Recipients); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if p.sizes, err = s.destination.Sizes(ctx, s.poolPath("")); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if p.check, err = s.beginCheck(ctx, p.sizes); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if previous.Name != "" {
 		p.continues, p.wasPlain = previous.KeyID == s.keyID, previous.KeyID == ""
 		earlier := s.withKeyID(previous.KeyID)
 		err := cmp.Or(earlier.checkRoomForArchive(previous.Name), earlier.eachFile(ctx, previous.Name, p.remember), p.checkRoomForNewKeys())
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
 	source.pool = p
@@ -66,11 +66,12 @@ func (s series) write(ctx context.Context, source Source, name string, previous 
 		})
 	})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return summary, s.endCheck(ctx, p.check, map[string]string{
-		s.archivePath(name): hex.EncodeToString(archiveSum.Sum(nil)), s.listPath(name): hex.EncodeToString(listSum.Sum(nil)),
-	}, summary)
+	summary.Checked, summary.Repaired, summary.Damaged = p.check.checked, p.check.repaired, int64(len(p.check.damaged))
+	p.check.checksums[s.archivePath(name)] = hex.EncodeToString(archiveSum.Sum(nil))
+	p.check.checksums[s.listPath(name)] = hex.EncodeToString(listSum.Sum(nil))
+	return summary, p.check, nil
 }
 
 func (p *pool) remember(f pooledFile) error {

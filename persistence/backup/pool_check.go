@@ -5,8 +5,10 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"hash/crc32"
 	"io"
+	"maps"
 	"slices"
 	"sync"
 
@@ -28,14 +30,15 @@ type checkState struct {
 	NextShare uint32   `json:"nextShare"`
 	Damaged   []string `json:"damaged"` // paths; each backup checks them again
 
-	Checksums      map[string]string `json:"checksums"`      // of the archives and lists, by their path in the destination
-	LastChecked    string            `json:"lastChecked"`    // the name of a backup
-	DamagedBackups []string          `json:"damagedBackups"` // names; each backup checks them again
+	Checksums     map[string]string `json:"checksums"`     // of the archives and lists, by their path in the destination
+	LastChecked   string            `json:"lastChecked"`   // the name of a backup
+	FailedBackups []string          `json:"failedBackups"` // names of damaged or unreadable ones; each backup checks them again
 }
 
 // poolCheck is the check of one backup. It is safe for concurrent use.
 type poolCheck struct {
 	previous           checkState
+	checksums          map[string]string // those of previous, and of the new backup
 	firstShare, shares uint32
 	wasDamaged         map[string]bool
 
@@ -56,6 +59,7 @@ const (
 func (s series) beginCheck(ctx context.Context, sizes map[string]int64) (*poolCheck, error) {
 	state, err := s.readCheckState(ctx)
 	c := &poolCheck{previous: state, firstShare: state.NextShare % checkShares, shares: sharesToCheck(sizes), wasDamaged: map[string]bool{}}
+	c.checksums = maps.Collect(maps.All(state.Checksums))
 	for _, path := range state.Damaged {
 		c.wasDamaged[path] = true
 	}
@@ -102,17 +106,16 @@ func (c *poolCheck) count(path string, result checkResult) {
 	}
 }
 
-// endCheck checks the earlier archives, adds the result to the summary, and stores the state for the next backup. written has
-// the checksums of the new archive and its list.
-func (s series) endCheck(ctx context.Context, c *poolCheck, written map[string]string, summary *Summary) error {
+// endCheck checks the archives, and stores the state for the next backup.
+func (s series) endCheck(ctx context.Context, c *poolCheck) error {
 	slices.Sort(c.damaged)
-	state := checkState{NextShare: (c.firstShare + c.shares) % checkShares, Damaged: c.damaged, Checksums: written}
-	if err := s.checkArchives(ctx, c.previous, &state); err != nil {
-		return err
+	state := checkState{NextShare: (c.firstShare + c.shares) % checkShares, Damaged: c.damaged, Checksums: c.checksums}
+	warning := s.checkArchives(ctx, c.previous, &state)
+	err := s.destination.Write(ctx, s.folder+checkStateName, func(w io.Writer) error { return json.NewEncoder(w).Encode(state) })
+	if err != nil {
+		return errors.Join(warning, fmt.Errorf("the result of its check could not be stored: %w", err))
 	}
-	summary.Checked, summary.Repaired, summary.Damaged = c.checked, c.repaired, int64(len(c.damaged))
-	summary.DamagedBackups = state.DamagedBackups
-	return s.destination.Write(ctx, s.folder+checkStateName, func(w io.Writer) error { return json.NewEncoder(w).Encode(state) })
+	return warning
 }
 
 // keep lists a file again that the previous backup has recorded, after a check if it is due or has the wrong size. A file
@@ -140,7 +143,7 @@ func (p *pool) keep(ctx context.Context, original storedFile, recorded pooledFil
 		p.check.count(recorded.path, result)
 		return repaired, ctx.Err()
 	}
-	if _, exists := p.sizes[recorded.path]; ctx.Err() != nil || !exists && !errors.Is(err, errChanged) {
+	if _, exists := p.sizes[recorded.path]; ctx.Err() != nil || blob.IsBusy(err) || !exists && !errors.Is(err, errChanged) {
 		return recorded, err // as for a new file
 	}
 	p.check.count(recorded.path, isDamaged)

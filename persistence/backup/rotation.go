@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
@@ -96,7 +95,7 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, plan Pl
 		warning = errVanished
 	}
 	stopPings := pingUntilStopped(ctx, s.lock.Check)
-	summary, err := target.write(ctx, source, name, Stored{Name: previous.Name, KeyID: s.found.keyID(previous.Name)})
+	summary, check, err := target.write(ctx, source, name, Stored{Name: previous.Name, KeyID: s.found.keyID(previous.Name)})
 	stopPings()
 	if full, ok := errors.AsType[*disk.FullError](err); ok { // after other errors, the next attempt continues with the stored files
 		err = fmt.Errorf("the backup doesn't fit in %s: %d MB are free, and copies of uploads must leave %d MB, the archive %d MB",
@@ -116,13 +115,12 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, plan Pl
 		warning = errors.Join(warning, fmt.Errorf("%d of the uploads can't be repaired, because their copy is damaged or unreadable: "+
 			"%s in the destination names them", summary.Damaged, s.folder+checkStateName))
 	}
-	if len(summary.DamagedBackups) > 0 {
-		warning = errors.Join(warning, fmt.Errorf("these earlier backups are damaged or unreadable: %s; check the destination, "+
-			"and delete their files from %s there", strings.Join(summary.DamagedBackups, ", "), s.folder))
-	}
 	if err := s.prune(ctx, plan.keepAfterBackup); err != nil {
 		warning = errors.Join(warning, fmt.Errorf("older backups could not be deleted: %w", err))
 	}
+	stopPings = pingUntilStopped(ctx, s.lock.Check)
+	warning = errors.Join(warning, s.endCheck(ctx, check))
+	stopPings()
 	if warning != nil {
 		return summary, fmt.Errorf("the backup is stored, but %w", warning)
 	}
@@ -190,7 +188,7 @@ func (s *ownSeries) deleteIn(ctx context.Context, folder string, paths []string)
 		if err := s.lock.Check(ctx); err != nil {
 			return err
 		}
-		if err := s.destination.Delete(ctx, folder+path); err != nil {
+		if err := whileBusy(ctx, func() error { return s.destination.Delete(ctx, folder+path) }); err != nil {
 			return err
 		}
 	}

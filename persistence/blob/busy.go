@@ -7,8 +7,11 @@ import (
 	cloudblob "gocloud.dev/blob"
 )
 
-// ConfigureClient adjusts the client of each bucket that is opened. Package buckets sets it.
-var ConfigureClient = func(*cloudblob.Bucket) {}
+// Package buckets sets these, to make the providers' clients repeat requests.
+var (
+	ConfigureClient = func(*cloudblob.Bucket) {}
+	ConfigureUpload func(as func(any) bool) error
+)
 
 func openURL(ctx context.Context, bucketURL string) (*cloudblob.Bucket, error) {
 	bucket, err := cloudblob.OpenBucket(ctx, bucketURL)

@@ -70,6 +70,7 @@ func (b *Store) newWriter(ctx context.Context, storageType, path string) (*write
 	ctx, abort := context.WithCancel(ctx)
 	options := &cloudblob.WriterOptions{
 		ContentType: "application/octet-stream", BufferSize: uploadPartSize, MaxConcurrency: uploadConcurrency,
+		BeforeWrite: ConfigureUpload,
 	}
 	var blob io.WriteCloser
 	if storageType == protocol.StorageAzure {

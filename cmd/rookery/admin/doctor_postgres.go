@@ -47,7 +47,10 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	e.checkRights(ctx, db, &d)
 	e.checkConnections(db.Connections(), &d)
 	e.checkPasskeys(ctx, db)
-	wrongClocks, _ := db.WrongClocks(ctx) // fails in a new database
+	wrongClocks, err := db.WrongClocks(ctx)
+	if err != nil && !persistence.IsUndefinedTable(err) {
+		e.note("clock", "see the Postgres log", "the clocks of the nodes were not checked: %s", firstLine(err))
+	}
 	for _, node := range wrongClocks {
 		e.problem("clock", "let NTP set the clocks of that node and Postgres; the node checks again every minute", "node %s", node)
 	}

@@ -15,19 +15,31 @@ import (
 )
 
 const (
+	googleAttempts = 8  // in about 6 seconds
 	s3Attempts     = 6  // in about 3 seconds
 	s3BusyAttempts = 10 // in about 9 seconds
 )
 
-func init() { blob.ConfigureClient = configureRetries }
+// Each request outlasts a busy moment of the bucket. Microsoft's client does that by default.
+func init() { blob.ConfigureClient, blob.ConfigureUpload = retryInS3, retryUploadToGoogle }
 
-// configureRetries lets each request outlast a busy moment of the bucket. Microsoft's client does that by default.
-func configureRetries(bucket *cloudblob.Bucket) {
-	if google := (*storage.Client)(nil); bucket.As(&google) {
-		google.SetRetry(storage.WithPolicy(storage.RetryAlways)) // by default, it never repeats an upload or a deletion
+// retryUploadToGoogle counts the attempts itself, because Google's client repeats an upload either never or forever.
+func retryUploadToGoogle(as func(any) bool) error {
+	if object := (**storage.ObjectHandle)(nil); as(&object) {
+		failures := 0
+		*object = (*object).Retryer(storage.WithPolicy(storage.RetryAlways), storage.WithErrorFunc(func(err error) bool {
+			if failures++; err == nil { // a part has arrived
+				failures = 0
+			}
+			return failures < googleAttempts && storage.ShouldRetry(err)
+		}))
 	}
-	if amazon := (*s3.Client)(nil); bucket.As(&amazon) {
-		*amazon = *s3.New(amazon.Options(), func(o *s3.Options) { o.Retryer = retry.NewStandard(s3Retries) }) // URLs have no such option
+	return nil
+}
+
+func retryInS3(bucket *cloudblob.Bucket) {
+	if client := (*s3.Client)(nil); bucket.As(&client) {
+		*client = *s3.New(client.Options(), func(o *s3.Options) { o.Retryer = retry.NewStandard(s3Retries) }) // URLs have no such option
 	}
 }
 

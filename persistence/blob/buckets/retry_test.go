@@ -48,6 +48,7 @@ func TestUploadOutlastsBusyBucket(t *testing.T) {
 	}{
 		{url: "gs://rookery", status: 503, refusals: 1},
 		{url: "gs://rookery", status: 429, refusals: 1},
+		{url: "gs://rookery", status: 503, refusals: googleAttempts, wantsBusy: true},
 		{url: amazon, status: 503, refusals: 4},
 		{url: amazon, status: 429, refusals: 1},
 		{url: amazon, status: 503, refusals: s3BusyAttempts, wantsBusy: true},
