@@ -1,6 +1,6 @@
 // Command bench measures how much processor time and memory the server needs. It compares most results with those of a
-// simpler program on the same machine, and prints all results with their goals in one table. deploy/docs/benchmark.md lists
-// the commands, their options and the present figures. If a result misses its goal, bench still succeeds.
+// simpler program on the same machine, and prints all results with their goals in one table. deploy/docs/benchmark.md has
+// the present figures. If a result misses its goal, bench still succeeds.
 //
 // # Processes
 //
