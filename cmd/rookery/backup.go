@@ -219,6 +219,9 @@ func printSummary(out io.Writer, headline string, s *backup.Summary) error {
 		fmt.Fprintln(out, "warning: the storage already had files, so the restored server deletes none there: "+
 			"if it replaces the old server, run rookery storage claim with the same settings")
 	}
+	if s.NeedsEncryptionKey {
+		fmt.Fprintln(out, "the restored server also needs its --encryption-key, which is in no backup, and isn't the key for --identity")
+	}
 	for _, table := range s.UnknownTables {
 		fmt.Fprintf(out, "table %s is not part of Rookery and was skipped\n", table)
 	}

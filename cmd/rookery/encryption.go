@@ -22,7 +22,7 @@ type encryptionConfig struct{ key, previousKey string }
 
 func (c *encryptionConfig) define(s *settings.Set) {
 	s.Secret(&c.key, "encryption-key", "ROOKERY_ENCRYPTION_KEY",
-		"`key` of at least 32 random characters that encrypts secrets in the database (default: generated)")
+		"`key` of at least 32 random characters for secrets in the database; keep a copy, as backups lack it (default: generated)")
 	s.Secret(&c.previousKey, "previous-encryption-key", "ROOKERY_PREVIOUS_ENCRYPTION_KEY",
 		"the old `key`, for the first start after you change or remove --encryption-key")
 }

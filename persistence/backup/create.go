@@ -52,6 +52,8 @@ type Summary struct {
 	UnknownTables []string
 	// NeedsClaim means that Restore has found files in the storage, which therefore stays another database's.
 	NeedsClaim bool
+	// NeedsEncryptionKey means that the operator's own key protects the secrets in the rows. Restore and Verify set this field.
+	NeedsEncryptionKey bool
 }
 
 // copySettings are the settings of a transaction that copies rows. The text of a value depends on the first four, and

@@ -168,8 +168,9 @@ func TestLostKeySettingExposesNothing(t *testing.T) {
 	t.Parallel()
 	s := newScheduled(t, t.TempDir()).encryptedTo(newKey().Recipient())
 	s.goodNight()
-	for _, server := range []scheduled{s, s.schedule(t.TempDir())} {
-		unset := server.scheduleWith(backup.Plan{Destination: blob.Address(server.to), HasNoKeySetting: true})
+	for _, server := range []scheduled{s, s.schedule(t.TempDir())} { // the second has also lost --backup-to
+		plan := backup.Plan{Destination: blob.Address(server.to), IsDataFolder: server.to != s.to, HasNoKeySetting: true}
+		unset := server.scheduleWith(plan)
 		if unset.CheckDestination(); !strings.Contains(unset.await(nil).DestinationProblem, "--backup-encrypt-to") {
 			t.Error("there is no warning before the next backup")
 		}

@@ -29,12 +29,17 @@ func (a *Archive) load(ctx context.Context, db *persistence.DB, beforeCommit fun
 		if err := l.copyTables(ctx); err != nil {
 			return err
 		}
+		if err := tx.QueryRow(ctx, selectHasKeyIn, persistence.KeyInSetting).Scan(&a.NeedsEncryptionKey); err != nil {
+			return err
+		}
 		if err := beforeCommit(tx); err != nil {
 			return err
 		}
 		return l.completeSchema(ctx)
 	})
 }
+
+const selectHasKeyIn = `SELECT coalesce((SELECT value::jsonb ->> 'location' = $1 FROM instance_secret WHERE name = 'encryption'), false)`
 
 type loader struct {
 	tx             pgx.Tx

@@ -36,6 +36,12 @@ func Probe(ctx context.Context, address blob.Address) string {
 
 // probe uses the folder of the series if it exists, because a copy of it may belong to another user.
 func (p Plan) probe(ctx context.Context, state persistence.BackupState) error {
+	switch {
+	case p.IsDataFolder && state.BacksUpToDataFolder: // only a lost setting can be wrong with it
+		return p.checkKeySetting(state)
+	case p.IsDataFolder:
+		return nil
+	}
 	destination, err := blob.OpenDestination(ctx, p.Destination)
 	if err != nil {
 		return err
@@ -112,10 +118,10 @@ func publicText(err error) string {
 	return strings.ToValidUTF8(blob.RedactURLs(persistence.OneLine(err).Error()), "?")
 }
 
-// CheckDestination probes the operator's destination, keeps the result for the status, and logs each change.
+// CheckDestination probes the destination, keeps the result for the status, and logs each change.
 func (s *Scheduler) CheckDestination() {
 	defer panics.Log(s.log, "check of the backup destination")
-	if s.plan.Destination == "" || s.plan.IsDataFolder {
+	if s.plan.Destination == "" {
 		return
 	}
 	ctx, cancel := context.WithTimeout(s.lifetime, probeTimeout)

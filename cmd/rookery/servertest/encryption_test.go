@@ -4,6 +4,7 @@ import (
 	"encoding/base32"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -59,7 +60,10 @@ func TestEncryptedSecretSurvives(t *testing.T) {
 		archive := filepath.Join(t.TempDir(), "archive.tar.zst")
 		runCommand(t, "backup", "--data", from.data, archive)
 		database = pgtest.Empty(t).Pool().Config().ConnString()
-		runCommand(t, "restore", "--data", t.TempDir(), "--database-url", database, archive)
+		out := runCommand(t, "restore", "--data", t.TempDir(), "--database-url", database, archive)
+		if strings.Contains(out, "needs its --encryption-key") != slices.Contains(from.args, "--encryption-key") {
+			t.Errorf("restore is wrong about the key:\n%s", out)
+		}
 	}
 	stop := func(n *node) {
 		t.Helper()
