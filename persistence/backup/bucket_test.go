@@ -56,7 +56,7 @@ func TestRequestsToBucket(t *testing.T) {
 	if s.await(s.Check(t.Context())); requests.Load() > 0 {
 		t.Errorf("%d requests while idle", requests.Load())
 	}
-	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 25+53 /* a small pool is checked whole */ {
+	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 26+53 /* a small pool is checked whole */ {
 		t.Errorf("%d requests for %+v", requests.Load(), status.LastAttempt)
 	}
 	s.expectWarning("could not be deleted")
@@ -91,6 +91,19 @@ func TestThrottledBucket(t *testing.T) {
 	inBucket.mustRestore(archive)
 	limit.SetLimit(rate.Inf)
 	expectSame(t, "into the bucket", inBucket.content(), s.content())
+}
+
+func TestBucketDropsArchive(t *testing.T) {
+	testenv.Part(t, "packages")
+	s := newScheduled(t, faultyBucket(t, func(r *http.Request) (int, string) {
+		if r.Method == http.MethodPut && strings.HasSuffix(r.URL.Path, ".tar.zst") {
+			return http.StatusOK, ""
+		}
+		return 0, ""
+	}))
+	if status := s.night(); status.Health != protocol.BackupFailed || !strings.Contains(status.LastAttempt.Error, "doesn't have it") {
+		t.Errorf("got %s and %+v", status.Health, status.LastAttempt)
+	}
 }
 
 func TestUnreadableInBucket(t *testing.T) {

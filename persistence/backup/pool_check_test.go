@@ -94,6 +94,9 @@ func TestDamagedEarlierBackup(t *testing.T) {
 					}
 				}
 			}
+			s.must(os.Remove(s.expectEntries(first+".files*", 1)[0]))
+			s.expectWarning(first + " has lost")
+			s.goodNight()
 		})
 	}
 }

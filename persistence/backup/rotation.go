@@ -78,6 +78,12 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, plan Pl
 	if err := plan.checkKeySetting(s.state); err != nil {
 		return nil, err
 	}
+	var warning error
+	for _, b := range s.state.Runs {
+		if b.IsStored && len(s.found[b.Name]) > 0 && !s.found.isComplete(b.Name) {
+			warning = errors.Join(warning, fmt.Errorf("backup %s has lost its archive or file list, so the rest was deleted", b.Name))
+		}
+	}
 	_ = s.deleteBackups(ctx, keepAll) // what interrupted backups have left; prune tries again, and reports the error
 	target := s.withKeyID(keyIDOf(source.Recipients))
 	// The empty list keeps a clone from deleting files that this backup has stored, but not listed yet.
@@ -88,7 +94,6 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, plan Pl
 		return nil, err
 	}
 	var previous protocol.Backup
-	var warning error
 	if len(s.stored) > 0 {
 		previous = s.stored[0]
 	} else if s.location == s.state.Location && newestStored(s.state) != nil {
@@ -107,6 +112,9 @@ func (s *ownSeries) add(ctx context.Context, source Source, name string, plan Pl
 	}
 	if err != nil {
 		return nil, err
+	}
+	if found, err := s.contents(ctx); err == nil && !found.isComplete(name) {
+		return nil, errors.New("the destination has accepted the backup, but doesn't have it")
 	}
 	if err := summary.CheckMissing(min(previous.MissingFiles, summary.Files-1)); err != nil {
 		warning = errors.Join(warning, fmt.Errorf("%w: check that the file storage is mounted", err))

@@ -1,13 +1,17 @@
 package buckets
 
 import (
+	"errors"
+	"io"
 	"math/rand/v2"
 	"net/http"
 	"time"
 
 	"cloud.google.com/go/storage"
+	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/ratelimit"
 	"github.com/aws/aws-sdk-go-v2/aws/retry"
+	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	cloudblob "gocloud.dev/blob"
 
@@ -18,6 +22,8 @@ const (
 	googleAttempts = 8  // in about 6 seconds
 	s3Attempts     = 6  // in about 3 seconds
 	s3BusyAttempts = 10 // in about 9 seconds
+
+	s3AnswerTimeout = 3 * time.Minute // on a slow link, an upload can still be in the socket's buffer for much of this time
 )
 
 // Each request outlasts a busy moment of the bucket. Microsoft's client does that by default.
@@ -39,13 +45,20 @@ func retryUploadToGoogle(as func(any) bool) error {
 
 func retryInS3(bucket *cloudblob.Bucket) {
 	if client := (*s3.Client)(nil); bucket.As(&client) {
-		*client = *s3.New(client.Options(), func(o *s3.Options) { o.Retryer = retry.NewStandard(s3Retries) }) // URLs have no such option
+		*client = *s3.New(client.Options(), func(o *s3.Options) { // URLs have no such options
+			o.Retryer = retry.NewStandard(s3Retries)
+			if sender, ok := o.HTTPClient.(*awshttp.BuildableClient); ok {
+				o.HTTPClient = sender.WithTransportOptions(func(t *http.Transport) { t.ResponseHeaderTimeout = s3AnswerTimeout })
+			}
+		})
 	}
 }
 
 func s3Retries(o *retry.StandardOptions) {
 	o.MaxAttempts, o.RateLimiter = s3BusyAttempts, ratelimit.None
-	o.Retryables = append(o.Retryables, retry.RetryableHTTPStatusCode{Codes: map[int]struct{}{http.StatusTooManyRequests: {}}})
+	o.Retryables = append(o.Retryables, retry.IsErrorRetryableFunc(func(err error) aws.Ternary {
+		return aws.BoolTernary(blob.IsBusy(err) || errors.Is(err, io.ErrUnexpectedEOF)) // also status 429, and a truncated listing
+	}))
 	o.Backoff = retry.BackoffDelayerFunc(func(attempt int, err error) (time.Duration, error) {
 		if attempt >= s3Attempts && !blob.IsBusy(err) {
 			return 0, err
