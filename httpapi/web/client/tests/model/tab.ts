@@ -4,7 +4,11 @@ import { fakeStorage } from "../fake-storage";
 import type { Device } from "./device";
 import type { boot, Client } from "./page";
 
-const script = new Script(`${readFileSync(new URL("page.js", import.meta.url), "utf8")}; page`);
+// A context for each tab would take most of the time, and gigabytes. So the page gets its globals as parameters.
+const builtIns = new Script("Object.getOwnPropertyNames(globalThis)").runInNewContext({}) as string[];
+const onlyInNode = Object.getOwnPropertyNames(globalThis).filter((name) => !builtIns.includes(name));
+const source = `${readFileSync(new URL("page.js", import.meta.url), "utf8")}; return page`;
+let loadPage: ((globals: object) => { boot: typeof boot }) | undefined;
 
 /** Runs the client with globals of its own, which lead to a simulated device. */
 export class Tab {
@@ -23,7 +27,13 @@ export class Tab {
 
   async open() {
     this.#device.tabs.add(this);
-    this.client = await (script.runInNewContext(this.#globals()) as { boot: typeof boot }).boot();
+    const globals = this.#globals();
+    const names = new Set([...Object.keys(globals), ...onlyInNode]);
+    loadPage ??= new Function(
+      "globalThis",
+      `"use strict"; var { ${[...names]} } = globalThis; ${source}`,
+    ) as NonNullable<typeof loadPage>;
+    this.client = await loadPage(globals).boot();
     return this;
   }
 
