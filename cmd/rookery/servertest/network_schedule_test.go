@@ -139,25 +139,26 @@ func (s *schedule) restartPenalized() {
 }
 
 // awaitHealthyGroup waits until the ready nodes reach each other and Postgres, and serve every channel. After a single fault,
-// no larger group may be possible.
+// it also waits until no larger group is possible: when Postgres restarts, the nodes get ready one by one.
 func (s *schedule) awaitHealthyGroup(mustBeLargest bool) (ready []host) {
 	s.t.Helper()
-	await(s.t, "the ready nodes reach each other and Postgres, and serve every channel", func() bool {
+	mustBeLargest = mustBeLargest && !slices.ContainsFunc(s.rules, func(r firewallRule) bool { return r.filter == dropGossip })
+	await(s.t, "enough nodes are ready, reach each other and Postgres, and serve every channel", func() bool {
 		pause(s.t.Context(), 200*time.Millisecond) // nodes log each probe that fails
 		ready = slices.DeleteFunc(slices.Clone(s.hosts), func(h host) bool { return s.down[h] || !isReady(s.t, s.nodes[h]) })
-		return len(ready) > 0 && s.isHealthy(ready) && s.history.serves(ready)
+		return len(ready) > 0 && s.isHealthy(ready) && (!mustBeLargest || s.isLargest(ready)) && s.history.serves(ready)
 	})
-	if !mustBeLargest || slices.ContainsFunc(s.rules, func(r firewallRule) bool { return r.filter == dropGossip }) {
-		return ready
-	}
+	return ready
+}
+
+func (s *schedule) isLargest(ready []host) bool {
 	for subset := range 1 << len(s.hosts) {
 		group := slices.DeleteFunc(slices.Clone(s.hosts), func(h host) bool { return subset>>h&1 == 0 })
 		if len(group) > len(ready) && s.isHealthy(group) {
-			s.t.Errorf("only %v are ready, although %v reach each other and Postgres", ready, group)
-			break
+			return false
 		}
 	}
-	return ready
+	return true
 }
 
 // isHealthy reports whether these nodes run, and reach each other and Postgres. They may do without gossip.

@@ -20,7 +20,8 @@ import (
 // TestOverload measures what a node with one core can carry, and then offers it three times as much.
 func TestOverload(t *testing.T) {
 	testenv.Part(t, "long")
-	o := &overloadRun{liveEvent: newLiveEvent(t, 2000, 500, variablePrefix+"GOMAXPROCS=1"), outcomes: map[string]*overloadOutcome{}}
+	event := newLiveEvent(t, 2000, 500, variablePrefix+"GOMAXPROCS=1", defaultGOGC)
+	o := &overloadRun{liveEvent: event, outcomes: map[string]*overloadOutcome{}}
 	for _, p := range o.people {
 		p.Hide()
 	}
