@@ -68,7 +68,8 @@ var (
 	selectExpiringGroups = query(`
 		SELECT NULL::uuid, c.id, ` + tooOldBefore(`CASE WHEN c.deleted_at IS NULL THEN i.message_retention_days END`, "direct_message_group_id") + `
 		FROM direct_message_group c CROSS JOIN instance_settings i
-		WHERE c.id > coalesce($1, '00000000-0000-0000-0000-000000000000'::uuid) ORDER BY c.id LIMIT $3`)
+		WHERE (SELECT message_retention_days FROM instance_settings) IS NOT NULL
+			AND c.id > coalesce($1, '00000000-0000-0000-0000-000000000000'::uuid) ORDER BY c.id LIMIT $3`)
 
 	// Each of deleteOldLogs deletes up to $2 entries that, at the time $1, are older than their log retention period.
 	deleteOldLogs = []string{deleteOldCommunityLogs("moderation_log"), deleteOldCommunityLogs("audit_entry"), query(`
@@ -88,7 +89,7 @@ func deleteOldCommunityLogs(table string) string {
 			) AS l WHERE least(i.log_retention_days, co.log_retention_days) IS NOT NULL LIMIT $2)`)
 }
 
-// ExpiringPlaces lists a page of all conversations, with or without old messages: first the channels, then the groups.
+// ExpiringPlaces lists a page of conversations, with or without old messages: first the channels, then the groups if they expire.
 func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after protocol.Place, limit int) ([]ExpiringPlace, error) {
 	if after.Group.IsZero() { // there may be more channels
 		list, err := listRows(ctx, db, "look for channels with old messages", scanStruct[ExpiringPlace], selectExpiringChannels,

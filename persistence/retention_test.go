@@ -59,7 +59,9 @@ func TestRetentionPeriods(t *testing.T) {
 				days[last] = 0
 			}
 		}
-		if len(days) != len(c.Channels)+1 || days[protocol.InChannel(channel)] != tt.wantChannel || days[protocol.InGroup(group)] != tt.wantGroup {
+		_, listsGroup := days[protocol.InGroup(group)]
+		if listsGroup != (tt.instance != nil) || len(days) < len(c.Channels) ||
+			days[protocol.InChannel(channel)] != tt.wantChannel || days[protocol.InGroup(group)] != tt.wantGroup {
 			t.Errorf("%+v: %v", tt, days)
 		}
 	}
