@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"fmt"
+	"sync"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -50,9 +51,13 @@ func (c *watchedCommunity) checkChange(change accessChange) {
 	change.apply()
 	now := c.sights()
 	c.countTransitions(before, now)
+	var readers sync.WaitGroup // each refusal of a file takes dispatch.StoreTimeout
 	for _, m := range c.members {
-		c.checkAnswers(m, storedSurfaces, now)
-		c.checkFiles(m, now)
+		readers.Go(func() { c.checkAnswers(m, storedSurfaces, now) })
+		readers.Go(func() { c.checkFiles(m, now) })
+	}
+	readers.Wait()
+	for _, m := range c.members {
 		c.checkCategories(m, now)
 		c.checkExport(m, now)
 		c.checkCalendarFeed(m, now)
