@@ -152,6 +152,18 @@ func TestMissedEventsTooLargeToKeep(t *testing.T) {
 	}
 }
 
+// Conversations publish new notifications, and package notice their withdrawals, so the two have no order.
+func TestWithdrawalOvertakesNotification(t *testing.T) {
+	n := startNode(t, Config{ResumeWindow: time.Minute})
+	first := n.connect(socket.SocketIO)
+	first.open()
+	first.reconnect()
+	user, id := first.caller.UserID, protocol.NewRandomID[protocol.AnyID]()
+	n.publish(&protocol.NotificationsWithdrawn{Items: []protocol.WithdrawnNotification{{User: user, ID: id}}})
+	n.publish(&protocol.AddedNotifications{Tail: []byte(`"read":false}`), Items: []protocol.AddedNotification{{User: user, ID: id}}})
+	expectMissed(t, first.take(""), "notificationRead")
+}
+
 // Two sockets of a session receive the same notification, and the client sees it once. The marks of notifications do
 // not accumulate from socket to socket.
 func TestNotificationsArriveOnce(t *testing.T) {

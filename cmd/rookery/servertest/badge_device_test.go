@@ -24,7 +24,7 @@ type device struct {
 	mu            sync.Mutex
 	conversations map[string]*deviceConversation // by conversation id
 	notifications map[string]unreadNotification
-	readEarly     map[string]bool // notifications whose read event came before their own
+	read          map[string]bool // by notification id
 	problems      []string
 	changed       chan struct{}
 }
@@ -108,8 +108,7 @@ func (d *device) onEvent(name string, payload json.RawMessage) {
 			conversation.readBefore = m.LastReadMessageID
 		}
 	case "newNotification":
-		if d.readEarly[m.NotificationID] {
-			delete(d.readEarly, m.NotificationID)
+		if d.read[m.NotificationID] {
 			break
 		}
 		if _, known := d.notifications[m.NotificationID]; known {
@@ -117,11 +116,11 @@ func (d *device) onEvent(name string, payload json.RawMessage) {
 		}
 		d.notifications[m.NotificationID] = unreadNotification{m.NotificationID, m.Type, m.ChannelID, m.DirectMessageGroupID, m.MessageID}
 	case "notificationRead":
-		if _, known := d.notifications[m.NotificationID]; !known {
-			// The two events come from different nodes, so a notification that is read at once can be
-			// read before it is new. The stock client then shows one notification too many.
-			d.readEarly[m.NotificationID] = true
+		// This event can overtake newNotification, which the relay then drops. The stock client then counts one too few.
+		if d.read[m.NotificationID] {
+			d.problems = append(d.problems, "read twice: "+string(payload))
 		}
+		d.read[m.NotificationID] = true
 		delete(d.notifications, m.NotificationID)
 	default:
 		return
@@ -240,9 +239,6 @@ func (d *device) diffFromFresh(t *testing.T) (differences string) {
 		if b.unread > 0 {
 			differences += fmt.Sprintf("\n%s: %+v, a new client shows none", id, b)
 		}
-	}
-	if n := len(d.readEarly); n > 0 {
-		differences += fmt.Sprintf("\n%d read events without their notification", n)
 	}
 	if notifications != count {
 		differences += fmt.Sprintf("\n%d notifications, a new client shows %d", notifications, count)

@@ -41,7 +41,7 @@ func newBadgeSimulation(t *testing.T, stage *stage) *badgeSimulation {
 		user := &badgeUser{name: name, id: c.scene.vars[name], token: stage.token(t, c.scene.id(name), newID()), rejoined: map[string]bool{}}
 		for i, n := range stage.nodes {
 			d := &device{name: fmt.Sprint(name, " ", i), user: user.id, api: n.api().WithToken(user.token), changed: make(chan struct{}, 1)}
-			d.conversations, d.notifications, d.readEarly = map[string]*deviceConversation{}, map[string]unreadNotification{}, map[string]bool{}
+			d.conversations, d.notifications, d.read = map[string]*deviceConversation{}, map[string]unreadNotification{}, map[string]bool{}
 			if _, err := d.connect(t, n); err != nil {
 				t.Fatalf("%s: %v", d.name, err)
 			}
