@@ -10,9 +10,9 @@ SOAK_ONLY_PARTS := long repeat
 # Only the command line chooses a part, not the environment.
 PART :=
 
-GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
+GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
 GOTESTSUM := gotest.tools/gotestsum@v1.13.0
-GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.10.0
+GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.11.0
 # Other flags of a release, such as -trimpath, would keep make from sharing the build cache with plain go commands.
 RELEASE_TAGS := $(shell grep ^-tags deploy/package/goflags)
 SERVER_FLAGS := $(RELEASE_TAGS) -ldflags '-s -w'

@@ -95,7 +95,7 @@ func (d discordExchange) ReceiveForm(
 	defer release()
 	fields = map[string]string{}
 	err = d.x.readParts(maxParts+protocol.MaxAttachments, func(part *multipart.Part, body *pacedReader) error {
-		if part.FileName() == "" {
+		if fileName(part) == "" {
 			value, err := readField(part, body, limit)
 			fields[part.FormName()] = string(charsets.Decode([]byte(value), part.Header.Get("Content-Type")))
 			limit -= int64(len(value))
@@ -105,7 +105,7 @@ func (d discordExchange) ReceiveForm(
 			return errManyFiles
 		}
 		body.budget = protocol.MaxUpload + maxPartHeaders
-		file, err := d.store(purpose, part.FileName(), part.Header.Get("Content-Type"), part)
+		file, err := d.store(purpose, fileName(part), part.Header.Get("Content-Type"), part)
 		files = append(files, file)
 		return asStorageError(err) // store has translated it already
 	})

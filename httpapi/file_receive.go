@@ -7,6 +7,7 @@ import (
 	"hash"
 	"io"
 	"log/slog"
+	"mime"
 	"mime/multipart"
 	"time"
 
@@ -137,7 +138,7 @@ func (w storageWriter) Write(p []byte) (int, error) {
 
 // receivePart reads one part of the form: the file or another field. body is the reader from which the part comes.
 func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
-	if part.FileName() == "" { // not the file
+	if fileName(part) == "" { // not the file
 		value, err := readField(part, body, maxFieldSize)
 		u.fields[part.FormName()] = value
 		return err
@@ -146,9 +147,15 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	if part.FormName() != fileFieldName || u.hasFile {
 		return errUnexpectedField
 	}
-	u.hasFile, u.name = true, filecheck.CleanName(part.FileName())
+	u.hasFile, u.name = true, filecheck.CleanName(fileName(part))
 	body.budget = protocol.MaxUpload + maxPartHeaders
 	return u.receiveContent(part, part.Header.Get("Content-Type"))
+}
+
+// fileName also reads a name in several pieces (RFC 2231), which Part.FileName ignores. It's empty if the part is no file.
+func fileName(part *multipart.Part) string {
+	_, params, _ := mime.ParseMediaType(part.Header.Get("Content-Disposition"))
+	return params["filename"]
 }
 
 // readField reads a part of at most limit bytes.

@@ -20,7 +20,9 @@ jobs:
         with: {fetch-depth: 0, persist-credentials: false}
       # Without the cache, nothing from another run gets into a release.
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-        with: {go-version: "1.26", check-latest: true, cache: false}
+        with: {go-version: "1.27", check-latest: true, cache: false}
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with: {node-version: "26", package-manager-cache: false}
       - run: make release
       - name: Draft the release
         run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes dist/*

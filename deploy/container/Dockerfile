@@ -1,5 +1,5 @@
 # The image for linux/amd64 and linux/arm64, with an embedded Postgres. See deploy/docs/install.md for how to build it.
-FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.26 AS build
+FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.27 AS build
 ARG TARGETARCH
 WORKDIR /src
 COPY go.mod go.sum ./

@@ -35,7 +35,7 @@ network browser            | nft /usr/sbin/nft                     | nftables
 network bots media browser | ip /usr/sbin/ip                 | iproute2
 packaging                  | systemd-nspawn                        | systemd-container
 '
-oldest_node=20
+oldest_node=26
 wanted=$*
 
 is_installed() {
@@ -67,7 +67,7 @@ check_node() {
 	local version
 	version=$(node --version)
 	[[ $version =~ ^v([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge $oldest_node ] && return 0
-	echo "Please install Node.js $oldest_node or newer: this machine has ${version:-none}. Debian 12's package is too old." >&2
+	echo "Please install Node.js $oldest_node or newer: this machine has ${version:-none}. Debian's package is too old." >&2
 	return 1
 }
 

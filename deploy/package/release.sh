@@ -19,9 +19,3 @@ done
 deploy/package/pack-client.sh "$version" dist
 (cd dist && sha256sum -- * >SHA256SUMS)
 ls -l dist
-
-go_version=$(go env GOVERSION)
-fixed_go=go1.26.9
-if ! printf '%s\n' "$fixed_go" "$go_version" | sort -CV; then
-	echo "warning: $go_version has known vulnerabilities in its HTTP/2 server; build releases with $fixed_go or newer" >&2
-fi

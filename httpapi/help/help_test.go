@@ -132,7 +132,7 @@ func TestResolve(t *testing.T) {
 		"../../compose.yaml":       "",
 		"../contributing/a.md":     "",
 	} {
-		if got := string(page{folder: "members"}.resolve(destination)); got != want {
+		if got := (page{folder: "members"}).resolve(destination); got != want {
 			t.Errorf("%s leads to %q, want %q", destination, got, want)
 		}
 	}

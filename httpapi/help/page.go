@@ -5,19 +5,18 @@ import (
 	"path"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	table "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/renderer/html"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	table "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
 
-var markdown = goldmark.New(
-	goldmark.WithExtensions(extension.Table),
-	goldmark.WithParserOptions(parser.WithAutoHeadingID()),
-	goldmark.WithRendererOptions(html.WithUnsafe()), // for <a id>, which keeps the anchor of a former heading
+var (
+	markdown = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID())
+	// WithUnsafe is for <a id>, which keeps the anchor of a former heading.
+	renderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()), html.WithUnsafe())
 )
 
 // page is a Markdown file of the manual. It begins with its title.
@@ -28,7 +27,7 @@ type page struct {
 }
 
 func parsePage(name string, source []byte) page {
-	return page{urlOf(name), path.Dir(name), source, markdown.Parser().Parse(text.NewReader(source))}
+	return page{urlOf(name), path.Dir(name), source, markdown.Parse(source)}
 }
 
 func (p page) isIndex() bool {
@@ -47,20 +46,19 @@ func (p page) render() []byte {
 	}
 	for node := p.document.FirstChild(); node != nil; node = node.NextSibling() {
 		if heading, ok := node.(*ast.Heading); ok && heading.Level == 2 {
-			v.Sections = append(v.Sections, link{anchorOf(heading), p.plainText(heading)})
+			v.Sections = append(v.Sections, link{p.anchorOf(heading), p.plainText(heading)})
 		}
 	}
 	p.rewriteLinks(p.document)
 	var body strings.Builder
-	_ = markdown.Renderer().Render(&body, p.source, p.document)
+	_ = renderer.Render(&body, p.source, p.document)
 	v.Body = template.HTML(body.String()) // #nosec G203 -- embedded, not input
 	return v.render()
 }
 
-func anchorOf(heading *ast.Heading) string {
-	attribute, _ := heading.AttributeString("id")
-	id, _ := attribute.([]byte)
-	return "#" + string(id)
+func (p page) anchorOf(heading *ast.Heading) string {
+	id, _ := heading.Attribute("id")
+	return "#" + id.Value(p.source)
 }
 
 // plainText returns the text of a node without markup, on one line.
@@ -70,17 +68,19 @@ func (p page) plainText(root ast.Node) string {
 		if !entering || node.Kind() == ast.KindImage {
 			return ast.WalkSkipChildren, nil
 		}
-		if node.Type() == ast.TypeBlock {
+		if _, isBlock := node.(ast.BlockNode); isBlock {
 			plain.WriteByte(' ')
 		}
 		switch node := node.(type) {
 		case *ast.Text:
-			plain.Write(node.Value(p.source))
+			plain.WriteString(node.Value.Value(p.source))
 			if node.SoftLineBreak() {
 				plain.WriteByte(' ')
 			}
-		case *ast.CodeBlock, *ast.FencedCodeBlock:
-			plain.Write(node.Lines().Value(p.source))
+		case *ast.CodeSpan:
+			plain.WriteString(node.Value.Value(p.source))
+		case *ast.CodeBlock:
+			plain.Write(node.Value.Bytes(p.source))
 		case *table.TableCell:
 			plain.WriteString("· ")
 		}
@@ -97,26 +97,30 @@ func (p page) rewriteLinks(parent ast.Node) {
 		p.rewriteLinks(node)
 		switch node := node.(type) {
 		case *ast.Image:
-			node.Destination = p.resolve(string(node.Destination))
+			p.rewrite(&node.Destination)
 		case *ast.Link:
-			if node.Destination = p.resolve(string(node.Destination)); node.Destination == nil {
+			if p.rewrite(&node.Destination); node.Destination.IsEmpty() {
 				for node.HasChildren() {
-					parent.InsertBefore(parent, node, node.FirstChild())
+					parent.InsertBefore(node, node.FirstChild())
 				}
-				parent.RemoveChild(parent, node)
+				parent.RemoveChild(node)
 			}
 		}
 	}
 }
 
-// resolve returns the URL that a link on the page leads to, or nil for a file outside the manual.
-func (p page) resolve(destination string) []byte {
+func (p page) rewrite(destination *text.SingleLineValue) {
+	*destination = text.NewSingleLineValueFromString(p.resolve(destination.Value(p.source)), text.IdentityDecoder)
+}
+
+// resolve returns the URL that a link on the page leads to, which is empty for a file outside the manual.
+func (p page) resolve(destination string) string {
 	switch name := path.Join(p.folder, destination); {
 	case strings.HasPrefix(destination, "#") || strings.Contains(destination, ":"):
-		return []byte(destination)
+		return destination
 	case strings.HasPrefix(name, "../") || strings.HasPrefix(name, "contributing/"):
-		return nil
+		return ""
 	default:
-		return []byte(urlOf(name))
+		return urlOf(name)
 	}
 }

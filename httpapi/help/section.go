@@ -4,7 +4,7 @@ import (
 	"path"
 	"sync"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // The weights of a term in a section. In the text alone, a term weighs less than 1, however often it occurs.
@@ -61,7 +61,7 @@ func (p page) sections() []*section {
 			return all
 		default:
 			current = new(*current)
-			current.Anchor, current.Heading, current.words = anchorOf(heading), p.plainText(heading), nil
+			current.Anchor, current.Heading, current.words = p.anchorOf(heading), p.plainText(heading), nil
 			all = append(all, current)
 		}
 	}

@@ -79,7 +79,7 @@ func (p sdkProject) compile(t *testing.T, arguments ...string) {
 // start runs a script. Its errors are among its lines.
 func (p sdkProject) start(t *testing.T, arguments ...string) *libraryBot {
 	t.Helper()
-	cmd := exec.Command("node", append([]string{"--experimental-websocket", "--no-warnings"}, arguments...)...)
+	cmd := exec.Command("node", append([]string{"--no-warnings"}, arguments...)...)
 	cmd.Dir, cmd.SysProcAttr = string(p), endWithTests(syscall.SIGKILL)
 	output, err := cmd.StdoutPipe()
 	if err != nil {

@@ -46,7 +46,7 @@ func TestMarksEqualFreshLoad(t *testing.T) {
 	}
 	script := filepath.Join(scripts, "marks.model.mjs")
 	node := testenv.Program(t, "node")
-	if out, err := exec.CommandContext(ctx, node, "--experimental-websocket", script, string(scene)).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(ctx, node, script, string(scene)).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 }

@@ -1,6 +1,6 @@
 module tour
 
-go 1.24
+go 1.27.0
 
 require github.com/bwmarrin/discordgo v0.29.0
 
