@@ -76,5 +76,7 @@ linters:
       - path: _test\.go
         linters: [staticcheck]
         text: ws\.ReadFrame is deprecated # it trusts the peer; in tests that is our own server
+      - linters: [staticcheck]
+        text: 'SA1019: .*(age\.(GenerateX25519Identity|ParseRecipients)|s2\.Dict)' # operators' keys and the nodes' format must keep working
 formatters:
   enable: [gofmt]

@@ -98,7 +98,7 @@ func postgresPID(dir string) (int, error) {
 // stop shuts the server down and waits until it has exited.
 func (s *server) stop() {
 	_ = s.cmd.Process.Signal(syscall.SIGTERM)
-	<-s.exited
+	<-s.exited //nolint:errcheck // the measurement is over
 }
 
 // get writes the body of a response to w.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/bluenviron/mediacommon/v2/pkg/codecs/mpeg4audio"
 	"github.com/bluenviron/mediacommon/v2/pkg/formats/mpegts"
+	"github.com/bluenviron/mediacommon/v2/pkg/formats/mpegts/codecs"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 )
@@ -118,7 +119,7 @@ func (c *transportConverter) demux(input io.Reader) (*transportSegment, error) {
 // other than H.264 and AAC. The callbacks copy the data, because the reader reuses its buffer.
 func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.Track, content *transportSegment) error {
 	switch codec := track.Codec.(type) {
-	case *mpegts.CodecH264:
+	case *codecs.H264:
 		if content.hasVideo {
 			return fmt.Errorf("%w: two video tracks", ErrTransport)
 		}
@@ -136,10 +137,10 @@ func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.T
 			content.video, content.end = append(content.video, frame), ticks
 			return nil
 		})
-	case *mpegts.CodecMPEG4Audio:
-		isSupported := codec.SampleRate == fmp4.AudioRate && (codec.ChannelCount == 1 || codec.ChannelCount == 2)
+	case *codecs.MPEG4Audio:
+		isSupported := codec.SampleRate == fmp4.AudioRate && (codec.ChannelConfig == 1 || codec.ChannelConfig == 2)
 		if !isSupported || content.aac != nil { // a second audio track is refused too
-			return fmt.Errorf("%w: audio of %d Hz with %d channels", ErrTransport, codec.SampleRate, codec.ChannelCount)
+			return fmt.Errorf("%w: audio of %d Hz with channel configuration %d", ErrTransport, codec.SampleRate, codec.ChannelConfig)
 		}
 		aac, err := codec.Marshal()
 		if err != nil {

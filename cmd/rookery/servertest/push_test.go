@@ -14,7 +14,6 @@ import (
 	"encoding/pem"
 	"fmt"
 	"io"
-	"math/big"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -85,10 +84,13 @@ func (b *pushBrowser) verifySignature(r *http.Request) error {
 		}
 	}
 	point, err := base64.RawURLEncoding.DecodeString(key)
-	if err != nil || len(point) != 65 {
-		return fmt.Errorf("the public key %q has no 65 bytes: %w", key, err)
+	if err != nil {
+		return err
 	}
-	public := &ecdsa.PublicKey{Curve: elliptic.P256(), X: new(big.Int).SetBytes(point[1:33]), Y: new(big.Int).SetBytes(point[33:])}
+	public, err := ecdsa.ParseUncompressedPublicKey(elliptic.P256(), point)
+	if err != nil {
+		return err
+	}
 	_, err = jwt.Parse(token, func(*jwt.Token) (any, error) { return public, nil }, jwt.WithValidMethods([]string{"ES256"}),
 		jwt.WithAudience("https://"+r.Host), jwt.WithSubject(push.DefaultSubject), jwt.WithExpirationRequired())
 	return err
