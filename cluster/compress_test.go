@@ -23,7 +23,7 @@ func TestCompressedEventsArriveWhole(t *testing.T) {
 	piece := rapid.OneOf(rapid.String(), rapid.SampledFrom(strings.SplitAfter(protocol.EventDictionary, `":"`)))
 	testenv.Check(t, func(t *rapid.T) {
 		payload := strings.Repeat(strings.Join(rapid.SliceOf(piece).Draw(t, "pieces"), ""), rapid.IntRange(1, 1000).Draw(t, "repeats"))
-		outgoing := outgoingMessage{value: &protocol.Fanout{Event: protocol.Event{Payload: []byte(payload)}}}
+		outgoing := outgoingMessage{value: &protocol.Fanout{Payload: []byte(payload)}}
 		env := must(outgoing.envelopeFor(nil, actorKey{}, &Member{}))
 		if got, err := decode(env); err != nil || string(got.(*protocol.Fanout).Payload) != payload {
 			t.Fatalf("got %v, %v", got, err)

@@ -18,9 +18,8 @@ func situationOf(members string) *situation {
 	s := &situation{connectedFor: time.Hour, isLost: map[string]bool{}}
 	for member := range strings.FieldsSeq(members) {
 		id, unreachable, _ := strings.Cut(member, ">")
-		s.nodes = append(s.nodes, row{reportAge: reportsSettle, NodeRecord: protocol.NodeRecord{
-			ID: id, Name: id, Address: id + ":2", GossipAddress: id + ":1", IsMember: true, Unreachable: strings.Split(unreachable, ""),
-		}})
+		s.nodes = append(s.nodes, row{reportAge: reportsSettle,
+			ID: id, Name: id, Address: id + ":2", GossipAddress: id + ":1", IsMember: true, Unreachable: strings.Split(unreachable, "")})
 	}
 	return s
 }
@@ -132,7 +131,7 @@ func TestTakeoverAfterCrash(t *testing.T) {
 		s := situationOf("a b")
 		s.nodes[0].silence, s.nodes[1].silence, s.connectedFor = c.silence, c.silence, c.connectedFor
 		for _, id := range c.restarted {
-			s.nodes = append(s.nodes, row{NodeRecord: protocol.NodeRecord{ID: "new", GossipAddress: s.node(id).GossipAddress}})
+			s.nodes = append(s.nodes, row{ID: "new", GossipAddress: s.node(id).GossipAddress})
 		}
 		if got := idsOf(s.decideAfterCrash()); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)

@@ -35,8 +35,8 @@ type manyTypes struct {
 func TestRegistryRoundTrip(t *testing.T) {
 	user, channel := protocol.NewID[protocol.AnyID](), protocol.NewRandomID[protocol.ChannelID]()
 	full := manyTypes{
-		FieldError: protocol.FieldError{Field: "f", Rule: "r", Message: "m"},
-		ID:         protocol.UserID(user), Parent: &channel,
+		Field: "f", Rule: "r", Message: "m",
+		ID: protocol.UserID(user), Parent: &channel,
 		At:   time.Date(2026, 11, 22, 20, 45, 1, 123456789, time.FixedZone("", 3600)),
 		Wait: time.Minute + 1, Raw: json.RawMessage(`{"a":[1,null]}`), Bytes: []byte{0, 255}, Empty: []string{},
 		Scores: map[protocol.UserID]int{protocol.UserID(user): 7}, Names: map[string][]protocol.Code{"x": {protocol.CodeConflict}},

@@ -23,7 +23,7 @@ func TestTraffic(t *testing.T) {
 		t.Fatal(err)
 	}
 	const events, size = 5, 10_000
-	event := &protocol.Fanout{Event: protocol.Event{Name: "newMessage", Payload: make([]byte, size)}}
+	event := &protocol.Fanout{Name: "newMessage", Payload: make([]byte, size)}
 	_, _ = rand.Read(event.Payload) // so that it can't be compressed
 	for range events {
 		a.SendToNodes([]string{a.ID(), b.ID()}, "relay", event)

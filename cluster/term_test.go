@@ -75,7 +75,7 @@ func TestConfirmAfterLoss(t *testing.T) {
 
 // Only a node that runs and can't reach the members keeps them from serving without the referee.
 func TestRival(t *testing.T) {
-	member := row{NodeRecord: protocol.NodeRecord{ID: "member", GossipAddress: "a", IsMember: true}}
+	member := row{ID: "member", GossipAddress: "a", IsMember: true}
 	for name, c := range map[string]struct {
 		out  protocol.NodeRecord
 		want bool

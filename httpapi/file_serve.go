@@ -220,7 +220,7 @@ type fileWriter struct {
 }
 
 func newFileWriter(x *exchange, size int64) *fileWriter {
-	return &fileWriter{pacedWriter: pacedWriter{w: x.w, rc: http.NewResponseController(x.w)}, response: x.w, size: size}
+	return &fileWriter{w: x.w, rc: http.NewResponseController(x.w), response: x.w, size: size}
 }
 
 func (w *fileWriter) Header() http.Header { return w.response.Header() }

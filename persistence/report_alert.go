@@ -54,7 +54,7 @@ func raidSubject(raid protocol.AnyID) string { return "raid " + raid.String() }
 func (a Alert) OnlyCounted() Alert {
 	hit := *a.AutoMod
 	hit.Text, hit.Matched = "", ""
-	return Alert{RaiseAlert: protocol.RaiseAlert{Channel: a.Channel, AutoMod: &hit}, Count: a.Count}
+	return Alert{Channel: a.Channel, AutoMod: &hit, Count: a.Count}
 }
 
 // After returns the alert merged with an earlier one, which may be zero. A hit in another channel is only counted, because

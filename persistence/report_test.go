@@ -13,8 +13,8 @@ import (
 // reportByAda reports a new direct message.
 func (s *claimScene) reportByAda(accused protocol.UserID, at protocol.Instant) error {
 	_, err := s.db.AddComplaint(s.t.Context(), persistence.NewComplaint{
-		Complaint: protocol.Complaint{ReporterID: &s.ada, Category: "spam", CreatedAt: at},
-		Message:   protocol.NewID[protocol.MessageID](), Accused: accused,
+		ReporterID: &s.ada, Category: "spam", CreatedAt: at,
+		Message: protocol.NewID[protocol.MessageID](), Accused: accused,
 	})
 	return err
 }

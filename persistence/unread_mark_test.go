@@ -57,7 +57,7 @@ func TestMarkUnread(t *testing.T) {
 	want("marked", 2, 2)
 	mark(5, protocol.ReadPosition{}, 1) // although it is the user's own message: after MarkUnread at least one message counts
 	mark(1, protocol.ReadPosition{}, 4)
-	want("the user has sent a message that is not stored yet", 0, 5, persistence.UnstoredReceipt{In: in, ReadPosition: protocol.ReadPosition{Message: ids[5], Seq: 6, At: 1}})
+	want("the user has sent a message that is not stored yet", 0, 5, persistence.UnstoredReceipt{In: in, Message: ids[5], Seq: 6, At: 1})
 	if readers, err := r.db.Readers(t.Context(), in, 5, 1, r.user); err != nil || len(readers) != 1 {
 		t.Errorf("readers of the last message = %+v, %v", readers, err)
 	}

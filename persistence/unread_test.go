@@ -88,7 +88,7 @@ func TestUnread(t *testing.T) {
 		}
 	}
 	want(3, 1) // messages 1, 5 and 6
-	want(2, 1, persistence.UnstoredReceipt{In: in, ReadPosition: protocol.ReadPosition{Seq: 2, At: 1}})
+	want(2, 1, persistence.UnstoredReceipt{In: in, Seq: 2, At: 1})
 
 	read := func(seq int64, markNotifications bool) persistence.AdvanceResult {
 		t.Helper()
@@ -109,8 +109,8 @@ func TestUnread(t *testing.T) {
 	if a := read(1, false); a.Moved || a.Seq != 5 || a.Receipt.LastReadAt != 1_800_000_000_005 {
 		t.Errorf("back = %+v", a)
 	}
-	want(1, 1, persistence.UnstoredReceipt{In: in, ReadPosition: protocol.ReadPosition{Seq: 3, At: 1}}) // older than the stored one
-	if a := read(6, true); !a.Moved || a.MarkedNotifications != 2 {                                     // without replies and dismissed notifications
+	want(1, 1, persistence.UnstoredReceipt{In: in, Seq: 3, At: 1})  // older than the stored one
+	if a := read(6, true); !a.Moved || a.MarkedNotifications != 2 { // without replies and dismissed notifications
 		t.Errorf("with notifications = %+v", a)
 	}
 	want(0, 0)

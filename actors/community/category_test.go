@@ -119,8 +119,8 @@ func TestLayout(t *testing.T) {
 	}
 	loose, _ := w.s.channelNamed("x")
 	wantError(t, move("x", &b, "")().err, errChannelNameTaken)
-	wantError(t, w.update(admin, protocol.UpdateChannel{ID: loose.ID, Name: ptr("y")}).err, errChannelNameTaken)
-	if err := w.update(admin, protocol.UpdateChannel{ID: loose.ID, Name: ptr("x")}).err; err != nil {
+	wantError(t, w.update(admin, protocol.UpdateChannel{ID: loose.ID, Name: new("y")}).err, errChannelNameTaken)
+	if err := w.update(admin, protocol.UpdateChannel{ID: loose.ID, Name: new("x")}).err; err != nil {
 		t.Errorf("keeping the name: %v", err)
 	}
 	if r := w.run(w.s.deleteCategory(w.turn(admin), protocol.DeleteCategory{ID: b})); r.err != nil || w.flatList() != "/x /general /y /x-2 /v /x" {

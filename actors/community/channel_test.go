@@ -173,8 +173,6 @@ func (w *world) update(by protocol.Caller, req protocol.UpdateChannel) result {
 	return w.run(w.s.updateChannel(w.turn(by), req))
 }
 
-func ptr[T any](v T) *T { return &v }
-
 // payload decodes the payload of an event.
 func payload[P any](t *testing.T, e protocol.Event) P {
 	t.Helper()
@@ -189,7 +187,7 @@ func TestUpdateChannel(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	news := w.newChannel(admin, "news", protocol.ChannelText, public)
-	r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: ptr("old news"), Position: ptr(7)})
+	r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: new("old news"), Position: new(7)})
 	want := news
 	want.Name, want.Position = "old news", 7
 	if r.err != nil || *r.reply.(*protocol.Channel) != want || len(r.asks) != 0 {
@@ -199,19 +197,19 @@ func TestUpdateChannel(t *testing.T) {
 	if p := payload[protocol.ChannelChanged](t, e); e.Name != "channelUpdated" || p.Channel != want || e.Topics[0] != protocol.CommunityTopic(w.s.id) {
 		t.Errorf("event = %+v", e)
 	}
-	if r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: ptr("old news")}); r.err != nil {
+	if r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: new("old news")}); r.err != nil {
 		t.Errorf("its own name: %v", r.err)
 	}
-	wantError(t, w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: ptr("general")}).err, errChannelNameTaken)
+	wantError(t, w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: new("general")}).err, errChannelNameTaken)
 
-	unknown := protocol.UpdateChannel{ID: newChannelID(), Name: ptr("x")}
+	unknown := protocol.UpdateChannel{ID: newChannelID(), Name: new("x")}
 	lease := w.newInstanceOwner("olga")
 	wantError(t, w.update(lease, unknown).err, errNoChannel)
 	wantError(t, w.update(admin, unknown).err, protocol.ErrForbidden)
 
 	t.Run("slow mode reaches the channel before the reply", func(t *testing.T) {
 		w.askAccess(news.ID, admin)
-		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, SlowmodeSeconds: ptr(30)})
+		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, SlowmodeSeconds: new(30)})
 		if r.err != nil || !slices.Equal(r.trace, []string{"channelUpdated", "AccessChanged"}) {
 			t.Fatalf("result = %+v", r)
 		}
@@ -229,7 +227,7 @@ func TestMakePrivate(t *testing.T) {
 	w.promote(mod, "Moderator")
 	lease := w.newInstanceOwner("olga")
 
-	r := w.update(mod, protocol.UpdateChannel{ID: news.ID, IsPrivate: ptr(true)})
+	r := w.update(mod, protocol.UpdateChannel{ID: news.ID, IsPrivate: new(true)})
 	if r.err != nil || !slices.Equal(r.trace, []string{"channelDeleted", "channelUpdated", "AccessChanged"}) {
 		t.Fatalf("order = %v, %v", r.trace, r.err)
 	}
@@ -256,13 +254,13 @@ func TestMakePrivate(t *testing.T) {
 	t.Run("managers outside get the event", func(t *testing.T) {
 		boss := w.newMember(admin, "boss")
 		w.promote(boss, "Moderator")
-		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: ptr("secrets")})
+		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: new("secrets")})
 		if want := []protocol.Topic{topic, protocol.UserTopic(boss.UserID)}; !slices.Equal(r.events[0].Topics, want) {
 			t.Errorf("topics = %v, want %v", r.events[0].Topics, want)
 		}
 	})
 	t.Run("public again", func(t *testing.T) {
-		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, IsPrivate: ptr(false)})
+		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, IsPrivate: new(false)})
 		if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "channelUpdated"}) {
 			t.Fatalf("order = %v, %v", r.trace, r.err)
 		}
@@ -274,7 +272,8 @@ func TestMakePrivate(t *testing.T) {
 		}
 	})
 	t.Run("by an instance owner without membership", func(t *testing.T) {
-		if r := w.update(lease, protocol.UpdateChannel{ID: news.ID, IsPrivate: ptr(true)}); r.err != nil || len(r.moveSockets[0].Except) != 2 {
+		r := w.update(lease, protocol.UpdateChannel{ID: news.ID, IsPrivate: new(true)})
+		if r.err != nil || len(r.moveSockets[0].Except) != 2 {
 			t.Errorf("result = %+v", r)
 		}
 		if w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, lease.UserID) != 0 {
@@ -283,7 +282,7 @@ func TestMakePrivate(t *testing.T) {
 	})
 	t.Run("not acknowledged", func(t *testing.T) {
 		w.answer = func(turn.Ask) turn.Answer { return turn.Answer{Err: protocol.ErrDeadline} }
-		r := w.update(admin, protocol.UpdateChannel{ID: w.s.channels[0].ID, IsPrivate: ptr(true)})
+		r := w.update(admin, protocol.UpdateChannel{ID: w.s.channels[0].ID, IsPrivate: new(true)})
 		wantError(t, r.err, errUnacknowledged)
 		if len(r.events) != 2 || r.events[0].Name != "channelDeleted" || r.events[1].Name != "channelUpdated" {
 			t.Errorf("events = %v", r.trace)

@@ -134,7 +134,7 @@ func TestUpdateCommunity(t *testing.T) {
 		return w.run(w.s.updateCommunity(w.turn(admin), req))
 	}
 	avatar, next := w.newFile(admin, "COMMUNITY_AVATAR"), w.newFile(admin, "COMMUNITY_AVATAR")
-	r := update(protocol.UpdateCommunity{Name: ptr("Eyrie"), Description: protocol.To("high"), Avatar: protocol.To(avatar.String())})
+	r := update(protocol.UpdateCommunity{Name: new("Eyrie"), Description: protocol.To("high"), Avatar: protocol.To(avatar.String())})
 	if r.err != nil || r.reply.(*protocol.Community).Name != "Eyrie" {
 		t.Fatalf("result = %+v", r)
 	}
@@ -168,7 +168,8 @@ func TestUpdateCommunity(t *testing.T) {
 		})
 	}
 	w.exec(`INSERT INTO community (id, name) VALUES (gen_random_uuid(), 'Taken')`)
-	wantError(t, update(protocol.UpdateCommunity{Name: ptr("Taken")}).err, protocol.Conflict(protocol.ReasonCommunityNameTaken, "Duplicate community name"))
+	wantError(t, update(protocol.UpdateCommunity{Name: new("Taken")}).err,
+		protocol.Conflict(protocol.ReasonCommunityNameTaken, "Duplicate community name"))
 }
 
 func TestDeleteCommunity(t *testing.T) {

@@ -31,7 +31,7 @@ func TestHoldAfterReports(t *testing.T) {
 	report := func(subject byte, reporters ...protocol.Caller) {
 		for _, by := range reporters {
 			changes, err := w.db.AddComplaint(t.Context(), persistence.NewComplaint{
-				Complaint: protocol.Complaint{ReporterID: &by.UserID, Category: "spam", CreatedAt: w.now},
+				ReporterID: &by.UserID, Category: "spam", CreatedAt: w.now,
 				Community: w.s.id, Accused: mia.UserID, Message: protocol.MessageID{subject},
 			})
 			if err != nil {

@@ -64,7 +64,7 @@ func TestAddMember(t *testing.T) {
 	})
 	t.Run("general is private", func(t *testing.T) {
 		c, _ := w.s.channelNamed(generalChannel)
-		w.mustSucceed(w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: ptr(true)}))
+		w.mustSucceed(w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: new(true)}))
 		if a := w.askAccess(c.ID, w.newMember(admin, "ned")); !a.Actions.IsEmpty() {
 			t.Error("a new member has access to a private channel")
 		}

@@ -55,7 +55,7 @@ func TestRandomOperations(t *testing.T) {
 				w.reload()
 			}
 		case 6:
-			w.update(by, protocol.UpdateChannel{ID: channel, IsPrivate: ptr(random.IntN(2) == 0), Position: ptr(random.IntN(4))})
+			w.update(by, protocol.UpdateChannel{ID: channel, IsPrivate: new(random.IntN(2) == 0), Position: new(random.IntN(4))})
 		case 7:
 			w.run(w.s.moveChannelUp(w.turn(by), protocol.MoveChannelUp{ID: channel}))
 		case 8:

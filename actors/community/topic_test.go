@@ -180,9 +180,9 @@ func TestTopicsChangeDuringInvalidation(t *testing.T) {
 			if !w.isInTopic(mia, c.ID) {
 				t.Error("a member is not in the room of a public channel")
 			}
-			w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: ptr(true)})
+			w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: new(true)})
 		})
-		r := w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: ptr(false)})
+		r := w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: new(false)})
 		if r.err != nil || len(r.events) != 0 {
 			t.Errorf("events %v about a channel that is private again, %v", names(r), r.err)
 		}
@@ -303,7 +303,7 @@ func TestRandomChangesOfTopics(t *testing.T) {
 			}
 			w.updateRole(instanceOwner, role.ID, "", actions...)
 		case 7:
-			w.update(instanceOwner, protocol.UpdateChannel{ID: at, IsPrivate: ptr(random.IntN(2) == 0)})
+			w.update(instanceOwner, protocol.UpdateChannel{ID: at, IsPrivate: new(random.IntN(2) == 0)})
 		case 8:
 			w.run(w.s.createChannel(w.turn(target), protocol.CreateChannel{
 				ID: newChannelID(), Name: fmt.Sprintf("c%d", i), CommunityID: w.s.id,

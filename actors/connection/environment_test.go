@@ -412,10 +412,8 @@ func token(u protocol.UserID) string { return "token-" + u.String() }
 // message is the event newMessage of a channel.
 func message(c protocol.ChannelID, seq int64, payload string) protocol.Fanout {
 	return protocol.Fanout{
-		Event: protocol.Event{
-			Name: "newMessage", Topics: []protocol.Topic{protocol.ChannelTopic(c)}, Payload: json.RawMessage(payload),
-			Stream: protocol.ChannelTopic(c), Epoch: 3, Seq: seq,
-		},
+		Name: "newMessage", Topics: []protocol.Topic{protocol.ChannelTopic(c)}, Payload: json.RawMessage(payload),
+		Stream: protocol.ChannelTopic(c), Epoch: 3, Seq: seq,
 	}
 }
 

@@ -131,7 +131,7 @@ func TestNativeEvents(t *testing.T) {
 	c, _ := hello(t, env.nodes[0], u)
 	env.publish(message(ch, 42, `{"m":1}`))
 	c.expect(`{"n":1,"ev":"newMessage","ch":"channel:` + ch.String() + `","ep":3,"seq":42,"d":{"m":1}}`)
-	env.publish(protocol.Fanout{Event: protocol.Event{Name: "hint", Topics: []protocol.Topic{protocol.UserTopic(u), protocol.ChannelTopic(ch)}}})
+	env.publish(protocol.Fanout{Name: "hint", Topics: []protocol.Topic{protocol.UserTopic(u), protocol.ChannelTopic(ch)}})
 	c.expect(`{"n":2,"ev":"hint"}`)
 }
 

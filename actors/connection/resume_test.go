@@ -302,12 +302,12 @@ func TestFocus(t *testing.T) {
 	env.publish(message(first, 1, `"first"`))
 	c.expect(newMessage(3, first, 1, `"first"`))
 	c.expect(fmt.Sprintf(`{"n":4,"ev":"unread","ch":"channel:%s","d":{"lastSeq":3,"unread":2,"mentions":1}}`, second))
-	typing := protocol.Fanout{Event: protocol.Event{Name: "userTyping", Topics: []protocol.Topic{protocol.ChannelTopic(second)}, Payload: []byte(`{}`)}}
+	typing := protocol.Fanout{Name: "userTyping", Topics: []protocol.Topic{protocol.ChannelTopic(second)}, Payload: []byte(`{}`)}
 	env.publish(typing) // not received
 	// The client now shows the second channel.
 	c.send(fmt.Sprintf(`{"id":1,"op":"focus","d":{"channels":["%s"]}}`, second))
 	c.expect(`{"id":1,"ok":null}`)
-	env.sendToRelays(&protocol.Fanout{Event: protocol.Event{Name: "mark", Topics: []protocol.Topic{protocol.UserTopic(u)}}})
+	env.sendToRelays(&protocol.Fanout{Name: "mark", Topics: []protocol.Topic{protocol.UserTopic(u)}})
 	c.expect(`{"n":5,"ev":"mark"}`)
 	env.publish(typing)
 	c.expect(`{"n":6,"ev":"userTyping","d":{}}`)
@@ -446,7 +446,7 @@ func TestWindows(t *testing.T) {
 	}
 	c, _ := hello(t, env.nodes[0], u)
 	publish := func(name string) string {
-		env.publish(protocol.Fanout{Event: protocol.Event{Name: name, Topics: []protocol.Topic{topic}}})
+		env.publish(protocol.Fanout{Name: name, Topics: []protocol.Topic{topic}})
 		return name
 	}
 	id := community.String()

@@ -145,7 +145,7 @@ func TestRosterIsShared(t *testing.T) {
 		rt.list.status = "away"
 	})
 
-	rt.publish(protocol.Fanout{Event: protocol.Event{Name: "userProfileUpdated", Topics: []protocol.Topic{protocol.CommunityTopic(rt.community)}}})
+	rt.publish(protocol.Fanout{Name: "userProfileUpdated", Topics: []protocol.Topic{protocol.CommunityTopic(rt.community)}})
 	for _, c := range clients {
 		c.expectAnyOrder(`{"n":1,"ev":"userProfileUpdated"}`, rt.bothRows(false))
 	}

@@ -178,7 +178,7 @@ func TestSocketIORevocation(t *testing.T) {
 	a.next()
 	var session protocol.SessionID
 	copy(session[:], "session-a")
-	env.sendToRelays(&protocol.CloseSockets{User: u, Logins: protocol.Logins{Only: []protocol.SessionID{session}}, Reason: "logout"})
+	env.sendToRelays(&protocol.CloseSockets{User: u, Only: []protocol.SessionID{session}, Reason: "logout"})
 	a.expect(`41`)
 	a.expectClose(0)
 	b.send(`420["presenceOnline"]`)
@@ -242,7 +242,7 @@ func TestSubscribeAll(t *testing.T) {
 	env.publish(message(second, 1, `{"m":2}`))
 	c.expect(`42["newMessage",{"m":2}]`)
 	env.publish(message(first, 2, `{"m":3}`)) // the user is no longer a member
-	env.publish(protocol.Fanout{Event: protocol.Event{Name: "end", Topics: []protocol.Topic{protocol.UserTopic(u)}}})
+	env.publish(protocol.Fanout{Name: "end", Topics: []protocol.Topic{protocol.UserTopic(u)}})
 	c.expect(`42["end"]`)
 }
 

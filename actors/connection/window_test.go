@@ -43,7 +43,7 @@ func TestWindowOfAQuietCommunity(t *testing.T) {
 	env.update(func() { env.onlineMembers = []protocol.UserID{a, b, other} })
 	c.expect(fmt.Sprintf(`{"ev":"presence.window","d":{"communityId":"%s","online":["%s","%s"],"offline":[]}}`, community, a, b))
 	env.update(func() { shown[0] = other })
-	env.publish(protocol.Fanout{Event: protocol.Event{Name: "userKicked", Topics: []protocol.Topic{protocol.CommunityTopic(community)}}})
+	env.publish(protocol.Fanout{Name: "userKicked", Topics: []protocol.Topic{protocol.CommunityTopic(community)}})
 	c.expect(`{"n":1,"ev":"userKicked"}`)
 	c.expect(fmt.Sprintf(`{"ev":"memberWindow","d":{"communityId":"%s","count":2,"rows":[{"index":0,"row":{"userId":"%s"}}]}}`, community, other))
 	c.expect(fmt.Sprintf(`{"ev":"presence.window","d":{"communityId":"%s","online":["%s"],"offline":["%s"]}}`, community, other, a))
@@ -143,8 +143,8 @@ func TestWindowChangesWhileItOpens(t *testing.T) {
 			c.send(window)
 		}
 		<-reading
-		env.publish(protocol.Fanout{Event: protocol.Event{Name: "userKicked", Topics: []protocol.Topic{topic}}})
-		env.publish(protocol.Fanout{Event: protocol.Event{Name: "mark", Topics: []protocol.Topic{protocol.UserTopic(u)}}})
+		env.publish(protocol.Fanout{Name: "userKicked", Topics: []protocol.Topic{topic}})
+		env.publish(protocol.Fanout{Name: "mark", Topics: []protocol.Topic{protocol.UserTopic(u)}})
 		c.expect(`{"n":1,"ev":"userKicked"}`)
 		c.expect(`{"n":2,"ev":"mark"}`) // now the connection knows of the change
 		close(release)
@@ -171,7 +171,10 @@ func TestWindowOfAFocusedClient(t *testing.T) {
 	}
 	publishOnline := func() {
 		for _, id := range []protocol.CommunityID{other, watched} {
-			env.publish(protocol.Fanout{Event: protocol.Event{Name: "userOnline", Topics: []protocol.Topic{protocol.CommunityTopic(id)}, Payload: []byte(`"` + id.String() + `"`)}})
+			env.publish(protocol.Fanout{
+				Name: "userOnline", Topics: []protocol.Topic{protocol.CommunityTopic(id)},
+				Payload: []byte(`"` + id.String() + `"`),
+			})
 		}
 	}
 	publishOnline() // not received
@@ -186,6 +189,6 @@ func TestWindowOfAFocusedClient(t *testing.T) {
 	c.expect(fmt.Sprintf(`{"n":1,"ev":"userOnline","d":"%s"}`, watched))
 	window(2, 0, `null`)
 	publishOnline()
-	env.sendToRelays(&protocol.Fanout{Event: protocol.Event{Name: "mark", Topics: []protocol.Topic{protocol.UserTopic(u)}}})
+	env.sendToRelays(&protocol.Fanout{Name: "mark", Topics: []protocol.Topic{protocol.UserTopic(u)}})
 	c.expect(`{"n":2,"ev":"mark"}`)
 }

@@ -200,7 +200,7 @@ func (env *environment) publish(texts ...string) {
 	for _, text := range texts {
 		env.serial++
 		env.tellRelay(&protocol.Fanout{
-			Event:  protocol.Event{Name: "test", Topics: []protocol.Topic{env.channel}, Payload: json.RawMessage(`"` + text + `"`)},
+			Name: "test", Topics: []protocol.Topic{env.channel}, Payload: json.RawMessage(`"` + text + `"`),
 			Serial: protocol.Serial{From: 1, N: env.serial},
 		})
 	}

@@ -44,7 +44,7 @@ func TestStoreContent(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer blobs.Close()
-	s := &importer.Store{Target: importer.Target{DB: pgtest.New(t), Blobs: blobs, RefusedTypes: []string{"application/pdf"}}}
+	s := &importer.Store{DB: pgtest.New(t), Blobs: blobs, RefusedTypes: []string{"application/pdf"}}
 	withComment := jpegImage[:2] + "\xff\xfe\x00\x08secret" + jpegImage[2:]
 	withoutHeight := strings.Replace(jpegImage, "\x08\x00\x02\x00\x03", "\x08\x00\x00\x00\x03", 1)
 	const movie = "\x00\x00\x00\x10ftypmp42\x00\x00\x00\x00\x00\x00\x00\x13moov\x00\x00\x00\x0b"
@@ -98,7 +98,7 @@ func TestHEICIsImportedAsImage(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer blobs.Close()
-	s := &importer.Store{Target: importer.Target{DB: pgtest.New(t), Blobs: blobs}}
+	s := &importer.Store{DB: pgtest.New(t), Blobs: blobs}
 	c, err := s.StoreContent(t.Context(), photo, "", protocol.FileAttachment, "photo")
 	if err != nil || c.FileType != "IMAGE" || c.Height != 1000 || c.Checksum == c.OriginalChecksum {
 		t.Errorf("%+v, %v", c, err)

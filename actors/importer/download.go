@@ -145,7 +145,7 @@ func (w *recordWriter) retryDownloads() error {
 		}
 		files := make([]*fileCopy, len(list))
 		for i, f := range list {
-			files[i], after = &fileCopy{File: File{Name: f.Name, Path: f.Path}, id: f.ID, resource: f.Resource}, f.ID
+			files[i], after = &fileCopy{Name: f.Name, Path: f.Path, id: f.ID, resource: f.Resource}, f.ID
 		}
 		if err := w.prefetch(files); err != nil {
 			return err

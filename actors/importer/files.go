@@ -224,7 +224,7 @@ func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, 
 		}
 		files.Rows = append(files.Rows, r)
 		if text := optionalText("alt text", f.AltText, protocol.MaxFileDescription, &r.Changes); text != nil {
-			altTexts.Rows = append(altTexts.Rows, &Row{Location: entry.Location, Kind: "alt texts", Row: importdb.Row{Values: []*string{r.Values[0], text}}})
+			altTexts.Rows = append(altTexts.Rows, &Row{Location: entry.Location, Kind: "alt texts", Values: []*string{r.Values[0], text}})
 		}
 		a := &Row{Location: entry.Location, Kind: kindAttachment}
 		// The id, and then the columns of importdb.Attachments.

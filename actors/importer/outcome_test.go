@@ -32,7 +32,7 @@ func TestFailureAfterImport(t *testing.T) {
 		{truncatedExport{exportOf(onDay(1, 0))}, nil, "only a part of the export was imported"},
 		{exportOf(onDay(2, 0)), fullDisk{}, "the report file is incomplete: no space left"},
 	} {
-		o := importcli.Command{Options: importer.Options{DB: to.DB, Details: c.details}, Out: io.Discard}
+		o := importcli.Command{DB: to.DB, Details: c.details, Out: io.Discard}
 		job, err := o.NewJob(t.Context(), c.from)
 		if err == nil {
 			err = o.Run(t.Context(), to, job)

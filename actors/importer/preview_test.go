@@ -19,7 +19,7 @@ import (
 func dryRun(t *testing.T, to importer.Target, from importer.Source) (string, error) {
 	t.Helper()
 	var out bytes.Buffer
-	o := importcli.Command{Options: importer.Options{DB: to.DB}, Out: &out, DryRun: true}
+	o := importcli.Command{DB: to.DB, Out: &out, DryRun: true}
 	job, err := o.NewJob(t.Context(), from)
 	if err == nil {
 		err = o.Run(t.Context(), importer.Target{DB: to.DB}, job)

@@ -29,8 +29,8 @@ func TestOpenChannels(t *testing.T) {
 		wantPublic []string
 	}{
 		{importcli.Command{}, nil},
-		{importcli.Command{Options: importer.Options{OpenChannels: true}, DryRun: true}, nil},
-		{importcli.Command{Options: importer.Options{OpenChannels: true}}, []string{"imported"}},
+		{importcli.Command{OpenChannels: true, DryRun: true}, nil},
+		{importcli.Command{OpenChannels: true}, []string{"imported"}},
 	} {
 		var out bytes.Buffer
 		c.options.Out = &out

@@ -104,7 +104,7 @@ func newExport() *export {
 func run(t *testing.T, to importer.Target, from importer.Source) string {
 	t.Helper()
 	var out bytes.Buffer
-	o := importcli.Command{Options: importer.Options{DB: to.DB}, Out: &out, Status: os.Stderr}
+	o := importcli.Command{DB: to.DB, Out: &out, Status: os.Stderr}
 	job, err := o.NewJob(t.Context(), from)
 	if err == nil {
 		err = o.Run(t.Context(), to, job)

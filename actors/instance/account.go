@@ -106,7 +106,7 @@ func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outc
 	}, func(_ turn.Turn, ended []persistence.EndedSessions) (turn.Outcome, error) {
 		var out turn.Outcome
 		for _, e := range ended {
-			m := &protocol.EndSessions{Logins: protocol.Logins{Only: e.Sessions}, Reason: protocol.EndRevoked}
+			m := &protocol.EndSessions{Only: e.Sessions, Reason: protocol.EndRevoked}
 			if len(e.Sessions) == 0 { // the account is banned; with an empty list, m ends all logins
 				m.Reason = protocol.EndAccountBanned
 			}

@@ -248,8 +248,8 @@ func (fs *focusState) restoreUnread(list []protocol.OutOfFocusCount, now int64) 
 	for _, u := range list {
 		if !fs.shows(u.Topic) && !fs.passive {
 			fs.unread[u.Topic] = &unread{
-				UnreadOutOfFocus: protocol.UnreadOutOfFocus{LastSeq: u.LastSeq, Unread: u.Unread, Mentions: u.Mentions},
-				sentAt:           now - updateInterval,
+				LastSeq: u.LastSeq, Unread: u.Unread, Mentions: u.Mentions,
+				sentAt: now - updateInterval,
 			}
 		}
 	}

@@ -208,5 +208,5 @@ func newCommunity() protocol.Topic {
 }
 
 func event(name string, topics ...protocol.Topic) *protocol.Fanout {
-	return &protocol.Fanout{Event: protocol.Event{Name: name, Topics: topics}}
+	return &protocol.Fanout{Name: name, Topics: topics}
 }

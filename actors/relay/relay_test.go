@@ -119,15 +119,15 @@ func TestCloseSocketsReachesTheRightLogins(t *testing.T) {
 	c.open()
 	user, own, other := c.caller.UserID, c.caller.Session, protocol.NewID[protocol.SessionID]()
 	for _, m := range []*protocol.CloseSockets{
-		{User: user, Logins: protocol.Logins{Only: []protocol.SessionID{other}}, Reason: "another login"},
-		{User: user, Logins: protocol.Logins{Except: own}, Reason: "all but this login"},
+		{User: user, Only: []protocol.SessionID{other}, Reason: "another login"},
+		{User: user, Except: own, Reason: "all but this login"},
 		{User: protocol.NewID[protocol.UserID](), Reason: "another user"},
 	} {
 		n.publish(m)
 	}
 	for _, m := range []*protocol.CloseSockets{
-		{User: user, Logins: protocol.Logins{Only: []protocol.SessionID{other, own}}, Reason: "both logins"},
-		{User: user, Logins: protocol.Logins{Except: other}, Reason: "all but another login"},
+		{User: user, Only: []protocol.SessionID{other, own}, Reason: "both logins"},
+		{User: user, Except: other, Reason: "all but another login"},
 		{User: user, Reason: "all logins"},
 	} {
 		n.publish(m)

@@ -77,7 +77,7 @@ func (s *Service) replaceBotToken(ctx context.Context, id, owner protocol.UserID
 	token, hash := protocol.NewBotToken(id, int64(snowflake))
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), replaceTokenTimeout)
 	defer cancel()
-	endOthers := &protocol.EndSessions{Logins: protocol.Logins{Except: hash.Session()}, Reason: protocol.EndRevoked}
+	endOthers := &protocol.EndSessions{Except: hash.Session(), Reason: protocol.EndRevoked}
 	_, err = s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), id.String(), &protocol.SetBotToken{Hash: hash})
 	if err == nil || protocol.HasReason(err, protocol.ReasonNotConfirmed) {
 		_, endErr := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), id.String(), endOthers)

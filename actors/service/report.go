@@ -34,8 +34,8 @@ func (s *Service) reportMessage(c command[protocol.ReportMessage]) (protocol.Non
 		return protocol.None{}, err
 	}
 	complaint := persistence.NewComplaint{
-		Complaint: protocol.Complaint{Category: c.Req.Category, Comment: c.Req.Comment},
-		Channel:   m.ChannelID, Message: m.ID, Accused: protocol.ValueOr(m.AuthorID, protocol.UserID{}), OfThreadName: c.Req.ThreadName,
+		Category: c.Req.Category, Comment: c.Req.Comment,
+		Channel: m.ChannelID, Message: m.ID, Accused: protocol.ValueOr(m.AuthorID, protocol.UserID{}), OfThreadName: c.Req.ThreadName,
 	}
 	if complaint.Evidence, err = s.copyMessage(c, m); err != nil {
 		return protocol.None{}, err
@@ -96,7 +96,7 @@ func (s *Service) reportUser(c command[protocol.ReportUser]) (protocol.None, err
 	}
 	profile.At = now()
 	complaint := persistence.NewComplaint{
-		Complaint: protocol.Complaint{Category: c.Req.Category, Comment: c.Req.Comment}, Accused: c.Req.UserID, Evidence: profile,
+		Category: c.Req.Category, Comment: c.Req.Comment, Accused: c.Req.UserID, Evidence: profile,
 	}
 	if err := s.share(c, c.Caller.UserID, &complaint, c.Req.SharedCommunityID, c.Req.CommunityID != nil); err != nil {
 		return protocol.None{}, err

@@ -34,7 +34,7 @@ func TestAvailability(t *testing.T) {
 	heartbeat := func(after protocol.Instant, idle bool) func() result {
 		return func() result {
 			w.now += after
-			return w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1", Idle: idle}}))
+			return w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: conn, Node: "n1", Idle: idle}))
 		}
 	}
 	choose := func(a protocol.Availability) func() result { return func() result { return w.choose(a) } }

@@ -110,5 +110,5 @@ func (w *world) endLogin(c protocol.ConnID, renewed bool) result {
 func (w *world) park(c protocol.ConnID) {
 	w.t.Helper()
 	sock := w.s.findSocket(c)
-	w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: c, Node: sock.Node, Session: sock.Session, Parked: true}}))
+	w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: c, Node: sock.Node, Session: sock.Session, Parked: true}))
 }

@@ -63,7 +63,7 @@ func (s *State) findPosition(place protocol.Place) *position {
 // advancePosition moves the position in a place forward, and returns it. If there are too many positions, it drops the one
 // that was used longest ago, assuming that Postgres has it by now.
 func (s *State) advancePosition(place protocol.Place, read protocol.ReadPosition) *position {
-	p := position{UnstoredReceipt: persistence.UnstoredReceipt{In: place}}
+	p := position{In: place}
 	if i := slices.IndexFunc(s.positions, func(p position) bool { return p.In == place }); i >= 0 {
 		p = s.positions[i]
 		s.positions = slices.Delete(s.positions, i, i+1)

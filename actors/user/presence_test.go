@@ -60,7 +60,7 @@ func TestPresence(t *testing.T) {
 		lost := w.disconnect(second)
 		// Events of parked sessions do not prolong the grace period.
 		w.disconnect(second)
-		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: first, Node: "n1", Parked: true}}))
+		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: first, Node: "n1", Parked: true}))
 		w.run(w.s.sweepSockets(w.turn(), &sweepTimer{}))
 		w.disconnect(first)
 		r := fireTimer[*gracePeriodTimer](w, lost)
@@ -130,7 +130,7 @@ func TestPresenceRepeats(t *testing.T) {
 	conn, r := w.connect("n1")
 	reports := 0
 	for range 12 { // 6 minutes, in steps of 30 s
-		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1"}}))
+		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: conn, Node: "n1"}))
 		r = fireTimer[*sweepTimer](w, r)
 		reports += len(r.messages)
 		if len(r.events) != 0 {
@@ -180,8 +180,8 @@ func TestOfflineAfterFailover(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.newCommunity("Nest")
-	heartbeat := &protocol.Heartbeat{Connect: protocol.Connect{Conn: protocol.ConnID{1}, Node: "n1"}}
-	parked := &protocol.Heartbeat{Connect: protocol.Connect{Conn: protocol.ConnID{2}, Node: "n1", Parked: true}}
+	heartbeat := &protocol.Heartbeat{Conn: protocol.ConnID{1}, Node: "n1"}
+	parked := &protocol.Heartbeat{Conn: protocol.ConnID{2}, Node: "n1", Parked: true}
 	for _, tt := range []struct {
 		name   string
 		do     func()
@@ -213,7 +213,7 @@ func TestLastSeenWrites(t *testing.T) {
 	}
 	writes := 0
 	for range 22 { // 11 minutes, in steps of 30 s
-		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1"}}))
+		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: conn, Node: "n1"}))
 		last := *w.s.user.LastSeen
 		if r = fireTimer[*sweepTimer](w, r); *w.s.user.LastSeen != last {
 			writes++

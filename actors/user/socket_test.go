@@ -121,7 +121,7 @@ func TestHeartbeat(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	conn, _ := w.connect("n1")
-	heartbeat := &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1", Idle: true}}
+	heartbeat := &protocol.Heartbeat{Conn: conn, Node: "n1", Idle: true}
 	r := w.run(w.s.heartbeat(w.turn(), heartbeat))
 	if c := r.reply.(*protocol.Connected); c.Version != w.s.topicsVersion || c.Topics != nil || len(r.timers)+len(r.asks) != 0 {
 		t.Errorf("heartbeat = %+v", r)
@@ -154,7 +154,7 @@ func TestSweep(t *testing.T) {
 		t.Errorf("sockets of a node that left: %v", w.s.sockets)
 	}
 	w.now += milliseconds(deadAfter)
-	w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: stays, Node: "n1"}}))
+	w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: stays, Node: "n1"}))
 	r = fireTimer[*sweepTimer](w, r)
 	if len(w.s.sockets) != 1 || w.s.findSocket(stays) == nil {
 		t.Errorf("%d sockets, want the one with heartbeats", len(w.s.sockets))
@@ -184,7 +184,7 @@ func TestAccountDeleted(t *testing.T) {
 	}
 	for name, err := range map[string]error{
 		"a new socket": w.run(w.s.connect(w.turn(), &protocol.Connect{Conn: protocol.ConnID{1}, Node: "n1"})).err,
-		"the socket":   w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: first, Node: "n1"}})).err,
+		"the socket":   w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: first, Node: "n1"})).err,
 		"its rooms":    w.run(w.s.syncTopics(w.turn(), &protocol.SyncTopics{Conn: first})).err,
 	} {
 		if !errors.Is(err, errNoUser) {
@@ -210,7 +210,7 @@ func TestEndSessions(t *testing.T) {
 	if n, _ := w.s.countClients(); n != 1 || len(r.timers) != 0 {
 		t.Errorf("%d connected clients, timers %v", n, r.timers)
 	}
-	if r := w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: first, Node: "n1"}})); !errors.Is(r.err, protocol.ErrUnauthorized) {
+	if r := w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Conn: first, Node: "n1"})); !errors.Is(r.err, protocol.ErrUnauthorized) {
 		t.Errorf("a closing socket came back: %v", r.err)
 	}
 	// All logins but one are closed, including unknown ones.

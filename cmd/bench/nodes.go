@@ -213,10 +213,10 @@ func sampleEvent() *protocol.Fanout {
 		eventSize   = 2 * textSize
 		payloadSize = eventSize - eventOverhead // without the bytes that Socket.IO puts around the payload
 	)
-	return &protocol.Fanout{Event: protocol.Event{
+	return &protocol.Fanout{
 		Name: "newMessage", Topics: []protocol.Topic{{Kind: protocol.TopicKindChannel, ID: protocol.AnyID{1}}}, Seq: 1,
 		Payload: payload(0 /* number */, textSize, payloadSize, 0 /* due time */), Message: protocol.MessageID{1},
-	}}
+	}
 }
 
 // loopbackBytes returns how many bytes all programs have sent over the loopback interface. Run bench in a network

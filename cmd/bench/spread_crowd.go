@@ -27,7 +27,7 @@ type spreadCrowd struct {
 }
 
 func (r spreadRun) measure(ctx context.Context) messageCost {
-	c := &spreadCrowd{crowdCluster: crowdCluster{setup: &setup{binary: r.binary, profileDir: r.profileDir}}, run: r}
+	c := &spreadCrowd{setup: &setup{binary: r.binary, profileDir: r.profileDir}, run: r}
 	defer c.discard()
 	progress("%s: creating the database", r)
 	c.install(ctx)

@@ -42,7 +42,7 @@ func (s *Service) enroll(
 	if !isFirst {
 		return &Reply{Body: protocol.BackupCodes{Codes: []string{}}}, nil
 	}
-	s.publishSessionEnd(ctx, r, user, protocol.EndSessions{Logins: protocol.Logins{Except: session}, Reason: protocol.EndRevoked})
+	s.publishSessionEnd(ctx, r, user, protocol.EndSessions{Except: session, Reason: protocol.EndRevoked})
 	return &Reply{Body: protocol.BackupCodes{Codes: codes}}, nil
 }
 

@@ -168,7 +168,7 @@ func (s *Service) publishSessionEnd(ctx context.Context, r *Request, user protoc
 
 // sessionEnd returns the message that closes the sockets of the given sessions.
 func sessionEnd(reason string, sessions ...protocol.SessionID) protocol.EndSessions {
-	return protocol.EndSessions{Logins: protocol.Logins{Only: sessions}, Reason: reason}
+	return protocol.EndSessions{Only: sessions, Reason: reason}
 }
 
 // isNotFound reports whether err is a *protocol.Error with the code NotFound, whatever its text.

@@ -88,7 +88,7 @@ func (s *Service) revokeOtherSessions(ctx context.Context, r *Request) (*Reply, 
 	if err != nil {
 		return nil, err
 	}
-	allButCurrent := protocol.EndSessions{Logins: protocol.Logins{Except: current}, Reason: protocol.EndRevoked}
+	allButCurrent := protocol.EndSessions{Except: current, Reason: protocol.EndRevoked}
 	if err := s.confirmSessionEnd(ctx, r, user, allButCurrent); err != nil {
 		return nil, err
 	}

@@ -87,7 +87,7 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 		return nil, persistence.OneLine(fmt.Errorf("keep deleted files: %w", err))
 	}
 	now := time.Now().UTC().Truncate(time.Second)
-	summary := &Summary{Manifest: Manifest{Format: selfContainedFormat, Release: cmp.Or(source.Release, "dev"), Created: now}}
+	summary := &Summary{Format: selfContainedFormat, Release: cmp.Or(source.Release, "dev"), Created: now}
 	summary.EncryptionKey = source.EncryptionKey
 	if source.pool != nil {
 		summary.Format = pooledFormat

@@ -93,7 +93,7 @@ func (s *Scheduler) DeleteFormer(ctx context.Context, address blob.Address) erro
 			return err
 		}
 		defer destination.Close()
-		former := &ownSeries{series: series{destination: destination, folder: seriesFolder(state)}, lock: lock, state: state}
+		former := &ownSeries{destination: destination, folder: seriesFolder(state), lock: lock, state: state}
 		paths, err := s.listUnlessCurrent(ctx, former)
 		if errors.Is(err, errCurrentDestination) {
 			return errors.Join(err, s.forgetSpelling(ctx, lock, address))

@@ -31,7 +31,7 @@ func TestCheckMissing(t *testing.T) {
 		{files: 1e6, missing: 41, allowed: 40, fails: true},
 		{files: 1e6, missing: 10, allowed: 1},
 	} {
-		s := backup.Summary{Manifest: backup.Manifest{Files: row.files}, Missing: row.missing}
+		s := backup.Summary{Files: row.files, Missing: row.missing}
 		if err := s.CheckMissing(row.allowed); (err != nil) != row.fails {
 			t.Errorf("%+v: %v", row, err)
 		}

@@ -53,7 +53,7 @@ func IsOfAnotherServer(ctx context.Context, db *persistence.DB, name string) (bo
 	if err != nil || manifest.Users() == 0 {
 		return false, nil // it is no archive, such as an empty file from mktemp
 	}
-	owners, err := (&Archive{Summary: Summary{Manifest: manifest}, name: name, file: file}).owners(ctx)
+	owners, err := (&Archive{Manifest: manifest, name: name, file: file}).owners(ctx)
 	if err != nil {
 		return false, fmt.Errorf("read the users in %s: %w", name, err)
 	}

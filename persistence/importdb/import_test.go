@@ -44,9 +44,10 @@ func TestImportBesideActor(t *testing.T) {
 	}
 	defer i.Close()
 	insert := func(day int) (*importdb.Message, error) {
-		m := &importdb.Message{Message: protocol.Message{
-			ID: protocol.NewID[protocol.MessageID](), ChannelID: &channel, SentAt: protocol.InstantOf(time.Date(2024, 6, day, 0, 0, 0, 0, time.UTC)),
-		}}
+		m := &importdb.Message{
+			ID: protocol.NewID[protocol.MessageID](), ChannelID: &channel,
+			SentAt: protocol.InstantOf(time.Date(2024, 6, day, 0, 0, 0, 0, time.UTC)),
+		}
 		return m, i.Store(t.Context(), func(tx pgx.Tx) error { return i.InsertMessages(t.Context(), tx, []*importdb.Message{m}, nil) },
 			func() importdb.Step { return importdb.Step{Name: "messages", Report: []byte("{}")} })
 	}

@@ -19,12 +19,11 @@ func TestImportLeavesOutDeletedNames(t *testing.T) {
 	run(t, db, `INSERT INTO community (id, name) VALUES ($1, 'c')`, protocol.CommunityID{1})
 	run(t, db, `INSERT INTO channel (id, name, community_id) VALUES ($1, 'c', $2)`, channel, protocol.CommunityID{1})
 	run(t, db, `INSERT INTO import_row (kind, id, run_id) VALUES ('app_user', $1, 0)`, deleted)
-	imported := &importdb.Message{Message: protocol.Message{
+	imported := &importdb.Message{
 		ID: protocol.MessageID{1}, ChannelID: &channel, SentAt: protocol.InstantOf(time.Now()),
 		Spans: []protocol.Span{
 			{Type: protocol.SpanUser, Text: new("@Bob"), UserID: &deleted}, {Type: protocol.SpanUser, Text: new("@Stranger"), UserID: &unknown},
-		},
-	}}
+		}}
 	imported.SearchText = protocol.SearchText(imported.Spans)
 	i, err := importdb.Start(t.Context(), db, "test")
 	if err != nil {

@@ -98,7 +98,7 @@ func (i *Import) Unlisted(ctx context.Context, channel protocol.ChannelID, befor
 // It takes the channel's lease like InsertMessages, so that no one replies meanwhile.
 func (i *Import) RemoveMessages(ctx context.Context, tx pgx.Tx, channel protocol.ChannelID, ids []protocol.MessageID,
 	emptied func(*protocol.Message) protocol.Message) (removed int, err error) {
-	inChannel := []*Message{{Message: protocol.Message{ChannelID: &channel}}}
+	inChannel := []*Message{{ChannelID: &channel}}
 	if err := i.takeLeases(ctx, tx, inChannel, map[protocol.Place]persistence.Lease{}); err != nil {
 		return 0, err
 	}

@@ -17,7 +17,7 @@ func TestThumbnailColors(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
 	testenv.Program(t, "ffmpeg")
-	w := &thumbnailWorker{Thumbnails: Thumbnails{FFmpeg: FindFFmpeg()}}
+	w := &thumbnailWorker{FFmpeg: FindFFmpeg()}
 	want := color.RGBA{200, 50, 50, 255}
 	for name, c := range map[string]struct{ matrix, primaries, transfer, pixels string }{
 		"HD":         {"bt709", "bt709", "iec61966-2-1", "yuv420p"},

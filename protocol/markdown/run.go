@@ -75,7 +75,7 @@ func (w *runWriter) node(n Node, indent string, style Style) {
 		w.write(n.Text, style)
 	case CodeBlock:
 		w.endText()
-		w.runs, w.isBetter = append(w.runs, Run{Style: Style{CodeBlock: true}, Text: n.Text}), true
+		w.runs, w.isBetter = append(w.runs, Run{CodeBlock: true, Text: n.Text}), true
 	case Mention:
 		w.endText()
 		w.runs = append(w.runs, Run{Mention: &n})

@@ -143,7 +143,7 @@ type fileComponent struct {
 func (m *apiMessage) addFilesOf(components []fileComponent) {
 	for _, c := range components {
 		if c.File.URL != "" && !slices.ContainsFunc(m.Attachments, func(a apiAttachment) bool { return a.ID == c.File.ID }) {
-			m.Attachments = append(m.Attachments, apiAttachment{Attachment: discord.Attachment{ID: c.File.ID, Filename: c.Name, URL: c.File.URL}})
+			m.Attachments = append(m.Attachments, apiAttachment{ID: c.File.ID, Filename: c.Name, URL: c.File.URL})
 		}
 		m.addFilesOf(c.Components)
 	}

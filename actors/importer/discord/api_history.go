@@ -75,7 +75,7 @@ func (g *Guild) newConverter() *Export {
 	e := &Export{isRemote: true, options: Options{Public: true}, places: map[string]*place{}, roles: map[string]*knownRole{}, profiled: map[membership]bool{}}
 	in := &guild{ID: g.guild.ID.String()}
 	for _, r := range g.guild.Roles {
-		e.roles[r.ID.String()] = &knownRole{role: role{Name: strings.TrimPrefix(r.Name, "@")}, guild: in.ID}
+		e.roles[r.ID.String()] = &knownRole{Name: strings.TrimPrefix(r.Name, "@"), guild: in.ID}
 	}
 	add := func(c *discord.Channel, p place) {
 		p.file = &file{path: locationOf(c), guild: in, channel: channel{ID: c.ID.String(), Name: string(c.Name)}}

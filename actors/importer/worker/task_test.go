@@ -54,7 +54,7 @@ func TestCrashes(t *testing.T) {
 	} {
 		open := func(context.Context, string, string, sources.Options) (sources.Source, error) { panic("defect") }
 		crashing := &task{
-			Worker: &Worker{Config: Config{Dir: t.TempDir(), Open: open}}, log: slog.New(slog.DiscardHandler),
+			Worker: &Worker{Dir: t.TempDir(), Open: open}, log: slog.New(slog.DiscardHandler),
 			ClaimedTask: &importdb.ClaimedTask{State: c.state, Attempts: c.attempts},
 		}
 		_, err := crashing.try(t.Context())

@@ -71,8 +71,8 @@ func (s *Server) Admit(ctx context.Context, bot protocol.Caller, channel protoco
 	if err != nil {
 		return "", err
 	}
-	c := claims{Bot: bot.UserID, Channel: channel, Ticket: ticket}
-	c.ExpiresAt = jwt.NewNumericDate(time.Now().Add(tokenLifetime))
+	c := claims{Bot: bot.UserID, Channel: channel, Ticket: ticket,
+		ExpiresAt: jwt.NewNumericDate(time.Now().Add(tokenLifetime))}
 	token, err := jwt.NewWithClaims(jwt.SigningMethodHS256, c).SignedString(s.cfg.Key())
 	if err != nil {
 		return "", fmt.Errorf("sign the voice token of a bot: %w", err)

@@ -160,7 +160,7 @@ func TestReorder(t *testing.T) {
 	gaps := 0
 	push := func(numbers ...uint16) {
 		for _, n := range numbers {
-			r.push(&rtp.Packet{Header: rtp.Header{SequenceNumber: n}}, func(p *rtp.Packet, gap bool) {
+			r.push(&rtp.Packet{SequenceNumber: n}, func(p *rtp.Packet, gap bool) {
 				got = append(got, p.SequenceNumber)
 				if gap {
 					gaps++

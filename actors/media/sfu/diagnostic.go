@@ -15,8 +15,8 @@ func (s *Server) SignForConnectionTest(room, identity string, expires time.Time)
 	grant.SetCanPublishData(false)
 	grant.SetCanSubscribe(false)
 	signed, err := jwt.NewWithClaims(jwt.SigningMethodHS256, tokenClaims{
-		RegisteredClaims: jwt.RegisteredClaims{Issuer: s.cfg.Key, Subject: identity, ExpiresAt: jwt.NewNumericDate(expires)},
-		ClaimGrants:      auth.ClaimGrants{Video: grant},
+		Issuer: s.cfg.Key, Subject: identity, ExpiresAt: jwt.NewNumericDate(expires),
+		Video: grant,
 	}).SignedString([]byte(*s.secret.Load()))
 	if err != nil {
 		return "", fmt.Errorf("sign the token of a connection test: %w", err)

@@ -44,8 +44,8 @@ func (s *Server) Sign(t Token) (string, error) {
 	}
 	signed, err := jwt.NewWithClaims(jwt.SigningMethodHS256, tokenClaims{
 		// There is no NotBefore, because the clock of the media server may be behind.
-		RegisteredClaims: jwt.RegisteredClaims{Issuer: s.cfg.Key, Subject: t.Identity, ExpiresAt: jwt.NewNumericDate(t.Expires)},
-		ClaimGrants:      auth.ClaimGrants{Name: t.Name, Video: grant, Attributes: map[string]string{ticketAttribute: t.Ticket}},
+		Issuer: s.cfg.Key, Subject: t.Identity, ExpiresAt: jwt.NewNumericDate(t.Expires),
+		Name: t.Name, Video: grant, Attributes: map[string]string{ticketAttribute: t.Ticket},
 	}).SignedString([]byte(*s.secret.Load()))
 	if err != nil {
 		return "", fmt.Errorf("sign a LiveKit token: %w", err)

@@ -10,7 +10,7 @@ import (
 
 func TestFloods(t *testing.T) {
 	t.Parallel()
-	rule := protocol.AutoModRule{AutoModSettings: protocol.AutoModSettings{Kind: protocol.AutoModRepeats, Limit: 3, SkipShort: true}}
+	rule := protocol.AutoModRule{Kind: protocol.AutoModRepeats, Limit: 3, SkipShort: true}
 	varied := func(n int) string {
 		return strings.Repeat("x", n%20) + string(rune('a'+n/20)) + " is what it is really about"
 	}

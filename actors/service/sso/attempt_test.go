@@ -14,8 +14,6 @@ import (
 
 	"github.com/coreos/go-oidc/v3/oidc"
 	"github.com/coreos/go-oidc/v3/oidc/oidctest"
-
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestFaultyProvider has the answers that no correct provider gives. Package servertest has the tests with a real one.
@@ -78,7 +76,7 @@ func TestFaultyProvider(t *testing.T) {
 			if row.isExpired {
 				attempt.Started = time.Unix(longAgo, 0)
 			}
-			provider := Provider{SSOProvider: protocol.SSOProvider{Slug: "test", Issuer: issuer, ClientID: "chat"}}
+			provider := Provider{Slug: "test", Issuer: issuer, ClientID: "chat"}
 			claims, err := NewClient().Finish(t.Context(), provider, attempt, "/sso/test?state=s&code=c")
 			if (err == nil) != (row.wantError == "") || !strings.Contains(fmt.Sprint(err), row.wantError) {
 				t.Fatalf("got error %v, want %q", err, row.wantError)
@@ -98,7 +96,7 @@ func TestIssuerOfDiscoveryURL(t *testing.T) {
 		}))
 		t.Cleanup(server.Close)
 		issuer := NewClient().IssuerOf(t.Context(), server.URL+"/o/chat"+discoveryPath)
-		_, page, err := NewClient().Start(t.Context(), Provider{SSOProvider: protocol.SSOProvider{Issuer: issuer}}, "", true)
+		_, page, err := NewClient().Start(t.Context(), Provider{Issuer: issuer}, "", true)
 		if issuer != server.URL+"/o/chat"+end || err != nil || !strings.Contains(page, "max_age=20") {
 			t.Errorf("issuer %s, login page %s, error %v", issuer, page, err)
 		}

@@ -44,7 +44,7 @@ func (d *Doctor) Report(ctx context.Context) (report protocol.DoctorReport, err 
 func (d *Doctor) examine(ctx context.Context) []finding {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), reportTimeout) // other callers get the result too
 	defer cancel()
-	e := &examination{Settings: Settings{Data: d.dataDir}}
+	e := &examination{Data: d.dataDir}
 	e.checkServer(ctx)
 	if e.server == nil { // the other checks would take this server for stopped
 		e.findings = nil

@@ -25,7 +25,7 @@ type liveEvent struct {
 
 func newLiveEvent(t *testing.T, members, online int, args ...string) *liveEvent {
 	t.Helper()
-	e := &liveEvent{grownScene: grownScene{t: t}}
+	e := &liveEvent{t: t}
 	var err error
 	e.postgres, err = large.StartPostgres(t.Context(), pgtest.Dir(t))
 	e.check(err)

@@ -82,7 +82,7 @@ type meteredCluster struct {
 
 func newMeteredCluster(t *testing.T, args ...string) *meteredCluster {
 	t.Helper()
-	c := &meteredCluster{grownScene: grownScene{t: t}}
+	c := &meteredCluster{t: t}
 	var err error
 	c.postgres, err = large.StartPostgres(t.Context(), pgtest.Dir(t))
 	c.check(err)

@@ -112,8 +112,7 @@ func readFile(path string) *file {
 		err = toml.Unmarshal(text, &content)
 	}
 	if err != nil {
-		var syntax toml.ParseError
-		if errors.As(err, &syntax) {
+		if syntax, ok := errors.AsType[toml.ParseError](err); ok {
 			err = fmt.Errorf("%s, line %d: %s", path, syntax.Position.Line, syntax.Message)
 		}
 		f.errs = append(f.errs, fmt.Errorf("--config: %w", err))

@@ -60,7 +60,7 @@ type movie struct {
 
 // scanMP4 also handles HEIC and AVIF images, to which phones append a video. Package picture cleans the image itself.
 func scanMP4(s *scanner) {
-	m := &movie{scanner: s, framesEnd: s.size, sampleIndex: sampleIndex{tracks: map[int64]*track{}}}
+	m := &movie{scanner: s, framesEnd: s.size, tracks: map[int64]*track{}}
 	var hasMovie, isImage bool
 	for b := range m.boxes("file", span{0, s.size}) {
 		if isImage && b.kind == "ftyp" {

@@ -58,13 +58,13 @@ func (p *Parameters) Equal(o *Parameters) bool {
 func (p *Parameters) description() []byte {
 	sps := p.SPS[0] // has at least 4 bytes, because NewParameters has parsed it
 	entry := &mp4.VisualSampleEntry{
-		SampleEntry: mp4.SampleEntry{AnyTypeBox: mp4.AnyTypeBox{Type: mp4.BoxTypeAvc1()}, DataReferenceIndex: 1},
-		Width:       uint16(p.Width), Height: uint16(p.Height),
+		Type: mp4.BoxTypeAvc1(), DataReferenceIndex: 1,
+		Width: uint16(p.Width), Height: uint16(p.Height),
 		Horizresolution: 0x480000, Vertresolution: 0x480000, // 72 dpi
 		FrameCount: 1, Depth: 0x18, PreDefined3: -1, // standard values: one frame per sample, color without alpha
 	}
 	decoderConfig := &mp4.AVCDecoderConfiguration{
-		AnyTypeBox:           mp4.AnyTypeBox{Type: mp4.BoxTypeAvcC()},
+		Type:                 mp4.BoxTypeAvcC(),
 		ConfigurationVersion: 1, Profile: sps[1], ProfileCompatibility: sps[2], Level: sps[3],
 		Reserved: 0b111111, Reserved2: 0b111, LengthSizeMinusOne: 3, // reserved bits must be set; NAL lengths have 4 bytes
 		NumOfSequenceParameterSets: uint8(len(p.SPS)), SequenceParameterSets: toLibrarySets(p.SPS),

@@ -79,9 +79,9 @@ func (r *TrackRun) encodeTraf(track uint32, dataOffset int) []byte {
 		numbers = append(numbers, s.Duration, uint32(len(s.Data)), flags)
 	}
 	return box(&mp4.Traf{},
-		box(&mp4.Tfhd{FullBox: withFlags(flagOffsetsInMoof), TrackID: track}),            // which track
-		box(&mp4.Tfdt{FullBox: mp4.FullBox{Version: 1}, BaseMediaDecodeTimeV1: r.Start}), // its start time; version 1 has 64 bits
-		tableBox("trun", flagsOfRun, len(r.Samples), numbers),                            // its samples
+		box(&mp4.Tfhd{FullBox: withFlags(flagOffsetsInMoof), TrackID: track}), // which track
+		box(&mp4.Tfdt{Version: 1, BaseMediaDecodeTimeV1: r.Start}),            // its start time; version 1 has 64 bits
+		tableBox("trun", flagsOfRun, len(r.Samples), numbers),                 // its samples
 	)
 }
 

@@ -143,7 +143,7 @@ func audioDescription(channels int, aac []byte) []byte {
 		kind, config = mp4.BoxTypeMp4a(), elementaryStream(aac)
 	}
 	return box(&mp4.AudioSampleEntry{
-		SampleEntry:  mp4.SampleEntry{AnyTypeBox: mp4.AnyTypeBox{Type: kind}, DataReferenceIndex: 1},
+		Type: kind, DataReferenceIndex: 1,
 		ChannelCount: uint16(channels), SampleSize: 16, SampleRate: AudioRate << 16, // a fixed-point number
 	}, config)
 }
