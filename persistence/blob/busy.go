@@ -2,6 +2,7 @@ package blob
 
 import (
 	"context"
+	"net/url"
 	"regexp"
 
 	cloudblob "gocloud.dev/blob"
@@ -13,7 +14,13 @@ var (
 	ConfigureUpload func(as func(any) bool) error
 )
 
+// Openers has, by scheme, what package buckets uses instead of a driver's own way to open a URL.
+var Openers = map[string]func(context.Context, *url.URL) (*cloudblob.Bucket, error){}
+
 func openURL(ctx context.Context, bucketURL string) (*cloudblob.Bucket, error) {
+	if address, err := url.Parse(bucketURL); err == nil && Openers[address.Scheme] != nil {
+		return Openers[address.Scheme](ctx, address)
+	}
 	bucket, err := cloudblob.OpenBucket(ctx, bucketURL)
 	if err == nil {
 		ConfigureClient(bucket)

@@ -7,7 +7,6 @@
 package buckets
 
 import (
-	_ "gocloud.dev/blob/azureblob"
 	_ "gocloud.dev/blob/gcsblob"
 	_ "gocloud.dev/blob/s3blob"
 )
