@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"mime"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -193,17 +192,12 @@ func decode(body []byte, into any) error {
 		return discord.ErrInvalidJSON
 	}
 	if wrongType, isWrongType := errors.AsType[*json.UnmarshalTypeError](err); isWrongType {
-		return discord.Invalid(jsonPath(wrongType.Field), "Must not be a JSON "+wrongType.Value+".")
+		return discord.Invalid(wrongType.Field, "Must not be a JSON "+wrongType.Value+".")
 	}
 	if _, isDescribed := errors.AsType[*discord.Error](err); err != nil && !isDescribed {
 		return discord.Invalid("", err.Error())
 	}
 	return err
-}
-
-// jsonPath removes the names of embedded structs from the path of a field. Only they have capital letters.
-func jsonPath(field string) string {
-	return strings.Join(slices.DeleteFunc(strings.Split(field, "."), func(name string) bool { return name != strings.ToLower(name) }), ".")
 }
 
 // storeImage stores the picture of a field that has the form data:TYPE;base64,CONTENT.

@@ -1,7 +1,5 @@
 package discord
 
-import "encoding/json"
-
 // Embed is a card in a message, or the preview of a link.
 type Embed struct {
 	Type        string        `json:"type,omitempty"` // "rich" unless it is a preview
@@ -21,7 +19,7 @@ type Embed struct {
 // UnmarshalJSON decodes the texts like a String.
 func (e *Embed) UnmarshalJSON(b []byte) error {
 	type Rest Embed // lacks this method
-	return json.Unmarshal(b, &struct {
+	return unmarshalPart(b, &struct {
 		*Rest
 		Title       *String `json:"title"`
 		Description *String `json:"description"`
@@ -38,7 +36,7 @@ type EmbedAuthor struct {
 // UnmarshalJSON decodes the name like a String.
 func (a *EmbedAuthor) UnmarshalJSON(b []byte) error {
 	type Rest EmbedAuthor
-	return json.Unmarshal(b, &struct {
+	return unmarshalPart(b, &struct {
 		*Rest
 		Name *String `json:"name"`
 	}{(*Rest)(a), (*String)(&a.Name)})
@@ -53,7 +51,7 @@ type EmbedFooter struct {
 // UnmarshalJSON decodes the text like a String.
 func (f *EmbedFooter) UnmarshalJSON(b []byte) error {
 	type Rest EmbedFooter
-	return json.Unmarshal(b, &struct {
+	return unmarshalPart(b, &struct {
 		*Rest
 		Text *String `json:"text"`
 	}{(*Rest)(f), (*String)(&f.Text)})
@@ -82,7 +80,7 @@ type EmbedField struct {
 // UnmarshalJSON decodes the texts like a String.
 func (f *EmbedField) UnmarshalJSON(b []byte) error {
 	type Rest EmbedField
-	return json.Unmarshal(b, &struct {
+	return unmarshalPart(b, &struct {
 		*Rest
 		Name  *String `json:"name"`
 		Value *String `json:"value"`

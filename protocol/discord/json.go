@@ -63,7 +63,7 @@ func (o *Optional[T]) UnmarshalJSON(b []byte) error {
 	if _, isString := any(o.Value).(*string); isString {
 		b = quoteScalar(b)
 	}
-	return json.Unmarshal(b, &o.Value)
+	return unmarshalPart(b, &o.Value)
 }
 
 // OrZero returns the value, or the zero value if the field is absent or null.

@@ -30,9 +30,9 @@ func Unmarshal(data []byte, into any) error {
 		return err
 	}
 	if plain := withPlainIntegers(data); plain != nil {
-		return boundedjson.Unmarshal(plain, into)
+		data, err = plain, boundedjson.Unmarshal(plain, into)
 	}
-	return err
+	return withPath(err, data, into)
 }
 
 // withPlainIntegers returns valid JSON with its whole numbers as digits only, or nil if it has them so already.

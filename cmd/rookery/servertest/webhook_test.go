@@ -272,7 +272,7 @@ func TestWebhookRefusals(t *testing.T) {
 		{h.path(), `{"content":"","embeds":[{}]}`, 400, "50006", true},
 		{h.path(), `{"text":"a"}`, 400, "add /slack", true},
 		{h.path(), `{"attachments":[{"title":"a"}]}`, 400, "add /slack", true},
-		{h.path(), `{"embeds":[{"title":[]}]}`, 400, `"errors":{"embeds":{"title":{"_errors"`, true},
+		{h.path(), `{"embeds":[{"title":[]}]}`, 400, `"errors":{"embeds":{"0":{"title":{"_errors"`, true},
 		{h.path(), `{"content":`, 400, "50109", true},
 		{h.path(), `{"content":"` + strings.Repeat("a", 1<<20) + `"}`, 413, "40005", true},
 		{h.path() + "/slack", `{"channel":"a"}`, 400, "no_text", true},
