@@ -3,10 +3,11 @@ package main
 import (
 	"context"
 	"log/slog"
+	"net/url"
+	"os"
+	"regexp"
 	"slices"
 	"time"
-
-	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/httpapi/certificate"
@@ -16,19 +17,21 @@ import (
 const (
 	certificateCheckInterval   = time.Minute
 	certificateWarningInterval = 24 * time.Hour
+
+	reloadRemedy = "renew it; the server reloads the files automatically"
 )
 
 // nextCertificates returns the certificates that a server would load from files. checkCertificates reports unreadable ones.
 func (c *config) nextCertificates() []admin.Certificate {
 	files, _ := certificate.OpenFiles(c.https.tlsCert, c.https.tlsKey, slog.New(slog.DiscardHandler))
-	return append((&httpsPorts{files: files}).certificates(), c.startupCertificates()...)
+	return slices.Concat((&httpsPorts{files: files}).certificates(), c.startupCertificates(), c.databaseCertificates())
 }
 
 // certificates returns those that clients get at the moment.
 func (p *httpsPorts) certificates() []admin.Certificate {
 	switch {
 	case p.files != nil:
-		return describeCertificates("--tls-cert", "renew it; the server reloads the files automatically", p.files.Validity()...)
+		return describeCertificates("--tls-cert", reloadRemedy, p.files.Validity()...)
 	case p.order != nil:
 		return describeCertificates("--domain", "see the log for why its renewal fails", p.order.Validity()...)
 	}
@@ -44,15 +47,22 @@ func (c *config) startupCertificates() (list []admin.Certificate) {
 		list = describeCertificates("--cluster-cert", remedy, chain[0])
 		list = append(list, describeCertificates("issuer of --cluster-cert", remedy, chain[1:]...)...)
 	}
+	return list
+}
+
+// sslcertParameter fits both forms of a connection string. pgx reads the file for each connection, and doesn't reveal its name.
+var sslcertParameter = regexp.MustCompile(`\bsslcert *= *'?([^&'\s]+)`)
+
+func (c *config) databaseCertificates() (list []admin.Certificate) {
 	for _, database := range []struct{ setting, url string }{{"--database-url", c.databaseURL}, {"--database-replica-url", c.replicaURL}} {
 		if database.url == "" {
 			continue
 		}
-		parsed, err := pgconn.ParseConfig(database.url)
-		if err == nil && parsed.TLSConfig != nil && len(parsed.TLSConfig.Certificates) > 0 {
-			chain := certificate.ChainValidity(&parsed.TLSConfig.Certificates[0], nil)
-			list = append(list, describeCertificates("sslcert of "+database.setting, remedy, chain...)...)
+		file := os.Getenv("PGSSLCERT")
+		if match := sslcertParameter.FindStringSubmatch(database.url); match != nil {
+			file, _ = url.PathUnescape(match[1])
 		}
+		list = append(list, describeCertificates("sslcert of "+database.setting, reloadRemedy, certificate.FileValidity(file)...)...)
 	}
 	return list
 }
@@ -67,7 +77,9 @@ func describeCertificates(setting, remedy string, chain ...certificate.Validity)
 // watchCertificates sets s.certificates, and logs those that need renewal until the server stops.
 func (s *server) watchCertificates(https *httpsPorts) {
 	loaded := s.cfg.startupCertificates()
-	s.certificates = func() []admin.Certificate { return slices.Concat(https.certificates(), loaded) }
+	s.certificates = func() []admin.Certificate {
+		return slices.Concat(https.certificates(), loaded, s.cfg.databaseCertificates())
+	}
 	warner := &certificateWarner{log: s.log}
 	warner.check(s.certificates(), time.Now())
 	s.periodic = append(s.periodic, repeat(certificateCheckInterval, func(context.Context) { warner.check(s.certificates(), time.Now()) }))

@@ -6,6 +6,7 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"fmt"
+	"os"
 	"slices"
 	"time"
 )
@@ -82,6 +83,17 @@ func ChainValidity(pair *tls.Certificate, authorities []byte) (chain []Validity)
 		c = candidates[i]
 		candidates = slices.Delete(candidates, i, i+1) // two authorities may have signed each other
 	}
+}
+
+// FileValidity is ChainValidity for the first certificate in a PEM file. It's empty if there is none.
+func FileValidity(name string) []Validity {
+	text, _ := os.ReadFile(name)
+	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
+		if leaf, err := x509.ParseCertificate(block.Bytes); err == nil { // the key may come first
+			return ChainValidity(&tls.Certificate{Certificate: [][]byte{block.Bytes}, Leaf: leaf}, rest)
+		}
+	}
+	return nil
 }
 
 // Validity returns that of the certificate that clients get, and of its issuer. Clients may not need the rest of the file:
