@@ -29,11 +29,13 @@ func faultyBucket(t *testing.T, refuse func(*http.Request) (status int, code str
 	bucket, endpoint, _ := strings.Cut(bucket, "endpoint=")
 	target, _ := url.Parse(endpoint)
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if status, code := refuse(r); status != 0 {
+		switch status, code := refuse(r); status {
+		case 0:
+			httputil.NewSingleHostReverseProxy(target).ServeHTTP(w, r)
+		case http.StatusOK: // without an error in the body, which clients would notice
+		default:
 			http.Error(w, "<Error><Code>"+code+"</Code></Error>", status)
-			return
 		}
-		httputil.NewSingleHostReverseProxy(target).ServeHTTP(w, r)
 	}))
 	t.Cleanup(proxy.Close)
 	return bucket + "endpoint=" + proxy.URL
