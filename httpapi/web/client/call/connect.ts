@@ -30,13 +30,13 @@ export async function connectRoom(
   let hasSignaling = false;
   const watchCandidates = () => {
     hasSignaling = true;
-    const { client } = room.engine; // the library has no event for candidates
-    const addCandidate = client.onTrickle;
-    client.onTrickle = (init, target) => {
+    const { client } = room.engine; // the library can't filter candidates
+    const listeners = client.listeners("trickle");
+    client.removeAllListeners("trickle").on("trickle", (init, target) => {
       const endpoint = endpointOfCandidate(init.candidate);
       if (endpoint && isConnecting(room)) endpoints.push(endpoint);
-      if (!endpoint || accepts(endpoint)) addCandidate?.(init, target);
-    };
+      if (!endpoint || accepts(endpoint)) for (const listener of listeners) listener(init, target);
+    });
   };
   room.once(RoomEvent.SignalConnected, watchCandidates);
   connecting.add(room);

@@ -59,7 +59,7 @@ export function reconnectWhenSilent(room: Room, setState: (state: "connected" | 
 }
 
 /** Makes the library reconnect, unless it's in the middle of an attempt. Unlike joining again, this keeps all tracks. */
-const resume = (room: Room) => room.engine?.client.onClose?.("the network has changed");
+const resume = (room: Room) => room.engine?.client.emit("close", "the network has changed");
 
 async function pathsOf(room: Room) {
   const { publisher, subscriber } = room.engine?.pcManager ?? {};

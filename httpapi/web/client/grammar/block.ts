@@ -21,7 +21,7 @@ export function parseBlocks(lines: string[], context: Context, textLines = 0): N
   const lastBars = lines.findLastIndex((line) => line.includes("||"));
   let start = 0; // of the lines that no rule has taken
   let isInSpoiler = false; // a block would end the spoiler, and reveal its text
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     let found: ReturnType<Rule>;
     if (at >= textLines && !(isInSpoiler && at <= lastBars))
       for (const rule of rules) found ??= rule(lines, at, context);

@@ -150,7 +150,7 @@ export class Feed {
    * must continue from a delivered message, and the feed goes back until one does.
    */
   async *#catchUp(): AsyncGenerator<Entry> {
-    for (let older = 1; ; ) {
+    for (let older = 1; ;) {
       const start = this.#position;
       const { messages, lastSeq } = await this.#range({ seq: start + 1, older, newer: pageSize });
       this.#floor = Math.min(this.#floor, lastSeq); // the server was restored from a backup

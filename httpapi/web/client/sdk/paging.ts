@@ -57,7 +57,7 @@ export async function* pagesOf<K extends PagedOperation>(
   load: (request: In<K>) => Promise<Out<K>>,
 ): AsyncGenerator<Out<K>, void> {
   const next = ((nextPage as Record<string, unknown>)[op] ?? byToken) as (page: Out<K>, of: In<K>) => object | false;
-  for (let request = first; ; ) {
+  for (let request = first; ;) {
     const page = await load(request);
     const fields = next(page, request); // before the caller can change the page
     yield page;

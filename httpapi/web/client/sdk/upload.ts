@@ -87,7 +87,7 @@ export class Uploader {
     if (this.#interrupted.has(file)) size = minPartSize;
     let largest = maxPartSize;
     this.#interrupted.add(file);
-    for (let start = offset; start < file.size; ) {
+    for (let start = offset; start < file.size;) {
       const body = await readPart(file, start, size);
       const began = clock.now();
       const isLong = body.size === file.size && body.size > firstPartSize;

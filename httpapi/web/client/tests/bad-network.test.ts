@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { conditions, Device } from "./model/device";
 import { day, hour, minute, second } from "./model/server";
 import { Tab } from "./model/tab";
@@ -109,7 +109,7 @@ const afterRandomSteps = (check: (user: User) => Promise<void>, runs: number) =>
       }
       await check(user);
     }),
-    { seed, includeErrorInReport: true, numRuns: Math.ceil(runs) },
+    { seed, numRuns: Math.ceil(runs) },
   );
 
 test("the login survives, and each message arrives once and in order, without marking later ones as read", () =>

@@ -1,7 +1,7 @@
 import "./browser";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ownMetadata, parseWatching } from "../call/metadata";
 import { watched } from "../call/watching";
 
@@ -11,13 +11,13 @@ test("the metadata names the watched streams, within the media server's limit", 
   assert.deepEqual(parseWatching(ownMetadata()), watched.value.slice(0, 100));
 });
 
-test("any metadata yields a list of IDs", () => {
+test("any metadata yields a list of IDs", async () => {
   const metadata = fc.oneof(
     fc.string(),
     fc.json(),
     fc.json().map((value) => `{"watching":${value}}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(metadata, (text) => parseWatching(text).every((id) => typeof id === "string")),
     { seed: 1, numRuns: 1000 },
   );

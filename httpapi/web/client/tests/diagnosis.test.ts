@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "./browser";
 import {
   ConnectFailure,
@@ -13,7 +13,7 @@ import {
 } from "../call/diagnosis";
 import { formatReport, type Probe, paths, reportOf } from "../call/test-report";
 
-test("candidates and TURN URLs name their endpoints", () => {
+test("candidates and TURN URLs name their endpoints", async () => {
   const hosts = fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain());
   const property = fc.property(hosts, fc.integer({ min: 1, max: 65535 }), (host, port) => {
     const endpoint = { protocol: "tcp", host, port };
@@ -21,7 +21,7 @@ test("candidates and TURN URLs name their endpoints", () => {
     assert.deepEqual(endpointOfTurnUrl(`turns:${formatEndpoint(endpoint)}?transport=tcp`), endpoint);
     assert.equal(endpointOfTurnUrl(`stun:${formatEndpoint(endpoint)}`), undefined);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
   assert.equal(endpointOfCandidate(""), undefined);
   assert.equal(endpointOfTurnUrl("turns:chat.example")?.port, 5349);
 });

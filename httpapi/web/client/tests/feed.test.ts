@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Feed } from "../sdk/feed";
 import { EventHandlers } from "../sdk/handlers";
 import type { ListMessageRange, Message } from "../sdk/types";
@@ -66,7 +66,7 @@ class World {
   }
 
   async catchUp() {
-    for (let before = -1; before !== this.requests; ) {
+    for (let before = -1; before !== this.requests;) {
       before = this.requests;
       await settle();
       await settle();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "./browser";
 import { asMarkdown } from "../grammar/as-markdown";
 import type { Span } from "../grammar/literal";
@@ -58,11 +58,11 @@ test("a message with flags is shown without Markdown, and edited as Markdown", (
   }
 });
 
-test("an edit keeps the look of formatted words and of literal marks", () => {
+test("an edit keeps the look of formatted words and of literal marks", async () => {
   const word = fc.constantFrom("a", "*", "**x**", "_y_", "`", "||z||", "a_b", ">", "-", "1.", "#", "\\*", ":x:");
   const flags = fc.constantFrom("", "b", "i", "s", "c", "bc");
   const formatted = fc.tuple(word, flags).map(([text, set]) => span(set ? `w${text}w` : text, set));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.constantFrom(" ", "\n"), formatted), { minLength: 1 }), (pairs) => {
       const spans = pairs.flatMap(([space, next]) => [span(space), next]).slice(1);
       const merged = (message: readonly Span[]) => show(parse(message)).replace(/<\/?\w*>|\s/g, "");

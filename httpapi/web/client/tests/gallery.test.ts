@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { gridOf, pageSizeOf, tileGap } from "../call/grid";
 import { countSilence, type Orderable, reorder } from "../call/tile-order";
 
-test("a page fits its area, with tiles that are large enough", () => {
+test("a page fits its area, with tiles that are large enough", async () => {
   const length = fc.integer({ min: 140, max: 4000 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ width: length, height: length }), fc.integer({ min: 1, max: 99 }), (area, people) => {
       const tiles = Math.min(people, pageSizeOf(area));
       const { columns, width, height } = gridOf(tiles, area);
@@ -57,7 +57,7 @@ test("speakers and cameras come first, and move few tiles", () => {
   }
 });
 
-test("an order has everyone once, and stays while nothing changes", () => {
+test("an order has everyone once, and stays while nothing changes", async () => {
   const tile = fc.record({
     key: fc.nat(40).map(String),
     video: fc.constantFrom("stream", "camera", "none"),
@@ -65,7 +65,7 @@ test("an order has everyone once, and stays while nothing changes", () => {
     isPinned: fc.constantFrom(true, false, false, false),
   });
   const calls = fc.uniqueArray(tile, { selector: ({ key }) => key, maxLength: 30, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(calls, calls, fc.integer({ min: 1, max: 25 }), (tiles, previous, pageSize) => {
       const order = reorder(tiles, previous, pageSize);
       assert.ok(order.length === tiles.length && tiles.every((each) => order.includes(each)));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "./browser";
 import cases from "../../../../protocol/markdown/testdata/cases.json";
 import directions from "../../../../protocol/markdown/testdata/directions.json";
@@ -66,8 +66,8 @@ const isBareLink = ({ detail, children }: Node) =>
 const countLetters = (tree?: Node[]) =>
   allNodes(tree).reduce((sum, node) => sum + count(node.text) + (isBareLink(node) ? 0 : count(node.detail)), 0);
 
-test("no letter is lost, links have no mentions, and an excerpt has nothing of a spoiler", () => {
-  fc.assert(
+test("no letter is lost, links have no mentions, and an excerpt has nothing of a spoiler", async () => {
+  await fc.assert(
     fc.property(sources, (source) => {
       const tree = parse(spansOf(source));
       assert.equal(countLetters(tree), count(source), show(tree));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Catalog, compile } from "../text/compile";
 import { matchingTags } from "../text/match";
 import { plain, rich } from "../text/rich";
@@ -57,12 +57,12 @@ test("an English fallback keeps its period in Arabic", () => {
   });
 });
 
-test("values stay text", () => {
+test("values stay text", async () => {
   const value = fc
     .array(fc.constantFrom("{{a}}", "{{b}}", "$&", "<b>", "نور", "0", " "))
     .map((parts) => parts.join(""));
   const write = textOf([{ other: "{{b}}|{{a}}" }], "en");
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, (a, b) => plain(write({ a, b })) === `${b}|${a}`),
     { seed: 1 },
   );

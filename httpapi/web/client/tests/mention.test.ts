@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "./browser";
 import type { Span, SpanInput } from "../sdk/types";
 import { plainText } from "../state/draft";
@@ -102,9 +102,9 @@ test("a chosen mention ends when its name changes, or when it is put into code",
   assert.equal(sent(withText(withText(draft, "hi @Sam`", 8), "`hi @Sam`", 1)), "`hi @Sam`");
 });
 
-test("a draft always has the text of its text box", () => {
+test("a draft always has the text of its text box", async () => {
   const texts = fc.array(fc.constantFrom("@Sam", "@ben", " ", "a", "`", "\n")).map((pieces) => pieces.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(texts, fc.nat(30))), (changes) => {
       let draft = edited;
       for (const [text, cursor] of changes) {

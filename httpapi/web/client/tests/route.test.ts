@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "./browser";
 import { go, parse, pathOf } from "../state/route";
 import { historyPaths } from "./browser";
@@ -18,8 +18,8 @@ test("a path that was made for a page opens this page", () => {
   assert.deepEqual(parse("/join/CODE"), { at: "join", code: "CODE" });
 });
 
-test("every path has a route", () => {
-  fc.assert(
+test("every path has a route", async () => {
+  await fc.assert(
     fc.property(fc.webPath(), (path) => assert.ok(parse(path).at)),
     { seed: 3, numRuns: 1000 },
   );

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Conditions, combine } from "../find/combine";
 import { findNamed, openFilter, parseSearch, periodOf, type TypedSearch } from "../find/typed-filters";
 
@@ -137,7 +137,7 @@ test("filters of one kind are combined or refused, never dropped", () => {
   for (const [old, added, all] of cases) assert.deepEqual(combine(old, added), all);
 });
 
-test("every word, exclusion and filter is kept, in any order", () => {
+test("every word, exclusion and filter is kept, in any order", async () => {
   const word = fc.constantFrom("lemon", "2024", "3d", "é", "東京", "🔥", "e-mail", "in");
   const property = fc.property(fc.array(fc.tuple(fc.constantFrom("", "-", "in:"), word)), (parts) => {
     const after = (prefix: string) => parts.filter((part) => part[0] === prefix).map((part) => part[1]);
@@ -149,5 +149,5 @@ test("every word, exclusion and filter is kept, in any order", () => {
       after("in:").map((value) => ["in", value]),
     );
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });

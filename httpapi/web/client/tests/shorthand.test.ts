@@ -1,7 +1,7 @@
 import "./browser";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expandShorthand, typedReaction } from "../composer/shorthand";
 import { parse } from "../grammar/parse";
 import type { Node } from "../grammar/tree";
@@ -56,7 +56,7 @@ test("/spoiler refuses only what it can't hide", () => {
   for (const text of ["a\\", "a || b"]) assert.ok(spoilerOf(text).isExposed, text);
 });
 
-test("/spoiler neither shows nor loses a word", () => {
+test("/spoiler neither shows nor loses a word", async () => {
   const visible = (nodes: Node[] = []): string =>
     nodes.map(({ type, text = "", children }) => (type === "spoiler" ? "" : text + visible(children))).join("");
   const unit = fc.constantFrom("X", " ", "\n", "||", "|", "*", "`", "```", "\\", "- ", "> ");
@@ -65,5 +65,5 @@ test("/spoiler neither shows nor loses a word", () => {
     assert.equal(plainText(spans).split("X").length, text.split("X").length);
     assert.ok(isExposed || !visible(parse(spans)).includes("X"));
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
 });

@@ -81,7 +81,7 @@ test("parts stay below a proxy's limit", async () => {
   const result = start(file);
   (await creation()).answer(200, { receivedBytes: 0 });
   (await partAt(0)).answer(413, {});
-  for (let receivedBytes = 0; receivedBytes < file.size; ) {
+  for (let receivedBytes = 0; receivedBytes < file.size;) {
     const part = await partAt(receivedBytes);
     assert.ok(part.size <= 128 * 1024);
     receivedBytes += part.size;
@@ -100,7 +100,7 @@ test("parts suit the speed, and neither a slow connection nor slow processing is
     const result = start(fileOf(size));
     (await creation()).answer(200, { receivedBytes: 0 });
     const sizes = [];
-    for (let receivedBytes = 0; receivedBytes < size; ) {
+    for (let receivedBytes = 0; receivedBytes < size;) {
       const part = await partAt(receivedBytes);
       for (let loaded = 0; loaded < part.size; loaded += bytesPerSecond) {
         clock.advance(1000);

@@ -30,7 +30,7 @@ function isWantedAfter(ms: number): Promise<boolean> {
 }
 
 async function sendUntilAdmitted<T>(method: string, path: string, body: unknown): Promise<T> {
-  for (let msLeft = longestWait(method, path); ; ) {
+  for (let msLeft = longestWait(method, path); ;) {
     try {
       return await send<T>(method, path, body);
     } catch (reason) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { checkLanguages } from "../../text/check/languages.mjs";
 import { withFolder } from "./folder.mjs";
 
@@ -119,10 +119,10 @@ test("missing texts are counted, and a plural is one text", () => {
   assert.deepEqual(got, { problems: [], missing: { en: 0, fr: 3 } });
 });
 
-test("any JSON without the placeholder is refused in its own file", () => {
+test("any JSON without the placeholder is refused in its own file", async () => {
   const isRefused = fc.property(fc.jsonValue(), (a) => {
     const { problems } = check("de", named, { a });
     return problems.length > 0 && problems.every((problem) => problem.startsWith("de/client/chat.json: a"));
   });
-  fc.assert(isRefused, { seed: 1 });
+  await fc.assert(isRefused, { seed: 1 });
 });
