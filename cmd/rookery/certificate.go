@@ -1,10 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"net/url"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"time"
@@ -51,16 +53,16 @@ func (c *config) startupCertificates() (list []admin.Certificate) {
 }
 
 // sslcertParameter fits both forms of a connection string. pgx reads the file for each connection, and doesn't reveal its name.
-var sslcertParameter = regexp.MustCompile(`\bsslcert *= *'?([^&'\s]+)`)
+var sslcertParameter = regexp.MustCompile(`\bsslcert *= *(?:'([^']+)|([^&\s]+))`)
 
 func (c *config) databaseCertificates() (list []admin.Certificate) {
 	for _, database := range []struct{ setting, url string }{{"--database-url", c.databaseURL}, {"--database-replica-url", c.replicaURL}} {
 		if database.url == "" {
 			continue
 		}
-		file := os.Getenv("PGSSLCERT")
+		file := cmp.Or(os.Getenv("PGSSLCERT"), filepath.Join(os.Getenv("HOME"), ".postgresql", "postgresql.crt"))
 		if match := sslcertParameter.FindStringSubmatch(database.url); match != nil {
-			file, _ = url.PathUnescape(match[1])
+			file, _ = url.PathUnescape(match[1] + match[2])
 		}
 		list = append(list, describeCertificates("sslcert of "+database.setting, reloadRemedy, certificate.FileValidity(file)...)...)
 	}

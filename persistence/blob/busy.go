@@ -2,8 +2,8 @@ package blob
 
 import (
 	"context"
-	"net/url"
 	"regexp"
+	"strings"
 
 	cloudblob "gocloud.dev/blob"
 )
@@ -14,14 +14,15 @@ var (
 	ConfigureUpload func(as func(any) bool) error
 )
 
-// Openers has, by scheme, what package buckets uses instead of a driver's own way to open a URL.
-var Openers = map[string]func(context.Context, *url.URL) (*cloudblob.Bucket, error){}
+// Openers has those of package buckets, which take the place of a driver's own.
+var Openers cloudblob.URLMux
 
 func openURL(ctx context.Context, bucketURL string) (*cloudblob.Bucket, error) {
-	if address, err := url.Parse(bucketURL); err == nil && Openers[address.Scheme] != nil {
-		return Openers[address.Scheme](ctx, address)
+	openers := cloudblob.DefaultURLMux()
+	if scheme, _, _ := strings.Cut(bucketURL, ":"); Openers.ValidBucketScheme(scheme) {
+		openers = &Openers
 	}
-	bucket, err := cloudblob.OpenBucket(ctx, bucketURL)
+	bucket, err := openers.OpenBucket(ctx, bucketURL)
 	if err == nil {
 		ConfigureClient(bucket)
 	}

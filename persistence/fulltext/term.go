@@ -56,5 +56,5 @@ func AppendTerms(list []Term, folded string) []Term {
 
 // Version is the version of the index. Raise it when a message gets other terms: segments of lower versions are then
 // built again. Segments of version 1 lack the names of files, those of version 2 tell variants of letters apart, and those of
-// version 3 variants of digits.
+// version 3 variants of digits. A new version of Unicode in Go also changes terms: it has more letters and emoji.
 const Version = 4

@@ -3,6 +3,7 @@ package buckets
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/url"
 	"strconv"
 	"strings"
@@ -14,13 +15,18 @@ import (
 	"github.com/rookery-chat/rookery/persistence/blob"
 )
 
-func init() { blob.Openers[azureblob.Scheme] = openAzure }
+func init() { blob.Openers.RegisterBucket(azureblob.Scheme, azureOpener{}) }
 
-// openAzure accepts any domain and protocol, as for Azure Stack or an emulator in another container. The driver allows only
+// azureOpener accepts any domain and protocol, as for Azure Stack or an emulator in another container. The driver allows only
 // Microsoft's clouds and loopback addresses, to guard against untrusted URLs. Ours come from the operator.
-func openAzure(ctx context.Context, address *url.URL) (*cloudblob.Bucket, error) {
+type azureOpener struct{}
+
+func (azureOpener) OpenBucketURL(ctx context.Context, address *url.URL) (*cloudblob.Bucket, error) {
 	defaults, query := azureblob.NewDefaultServiceURLOptions(), address.Query()
 	service, rest := azureService(defaults, query), *address
+	if own := azureService(defaults, nil); defaults.SASToken != "" && !strings.EqualFold(own.Scheme+own.Host, service.Scheme+service.Host) {
+		return nil, errors.New("the URL names another endpoint than the one that AZURE_STORAGE_SAS_TOKEN is for")
+	}
 	query.Del("domain")
 	query.Del("protocol")
 	query.Del("localemu")
@@ -28,19 +34,19 @@ func openAzure(ctx context.Context, address *url.URL) (*cloudblob.Bucket, error)
 	opener := azureblob.URLOpener{
 		ServiceURLOptions: azureblob.ServiceURLOptions{AccountName: defaults.AccountName},
 		MakeClient: func(_ azureblob.ServiceURL, name azureblob.ContainerName) (*container.Client, error) {
-			return azureblob.NewDefaultClient(azureblob.ServiceURL(service), name)
+			return azureblob.NewDefaultClient(azureblob.ServiceURL(service.String()), name)
 		},
 	}
 	return opener.OpenBucketURL(ctx, &rest)
 }
 
-func azureService(defaults *azureblob.ServiceURLOptions, query url.Values) string {
+func azureService(defaults *azureblob.ServiceURLOptions, query url.Values) *url.URL {
 	isSet := func(name string, byDefault bool) bool {
 		value, err := strconv.ParseBool(query.Get(name))
 		return value || err != nil && byDefault
 	}
 	account := cmp.Or(query.Get("storage_account"), defaults.AccountName)
-	service := url.URL{
+	service := &url.URL{
 		Scheme:   cmp.Or(query.Get("protocol"), defaults.Protocol, "https"),
 		Host:     cmp.Or(query.Get("domain"), defaults.StorageDomain, "blob.core.windows.net"),
 		RawQuery: defaults.SASToken,
@@ -52,5 +58,5 @@ func azureService(defaults *azureblob.ServiceURLOptions, query url.Values) strin
 	case !isSet("cdn", defaults.IsCDN):
 		service.Host = account + "." + service.Host
 	}
-	return service.String()
+	return service
 }
