@@ -30,5 +30,5 @@ package_version=$(tr - '~' <<<"$version")-$(date --utc --date="@$SOURCE_DATE_EPO
 	echo "deb: {compression: 'gzip:$level'}" # nfpm reads no variable here
 } >"$staging/nfpm.yaml"
 PACKAGE_VERSION=$package_version ARCHITECTURE=$architecture STAGING=$staging/$name \
-	go run github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.2 package --config "$staging/nfpm.yaml" --packager deb \
+	go run github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.1 package --config "$staging/nfpm.yaml" --packager deb \
 	--target "$out/rookery_${version}_$architecture.deb"
