@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -166,7 +167,13 @@ func (w *workload) awaitRecovery(since time.Time) time.Duration {
 func (w *workload) verify(n *node, databaseURL string) {
 	w.t.Helper()
 	ctx := within(w.t)
-	token, err := n.api().Login(ctx, "owner")
+	var token string
+	var err error
+	// A node that owns no channel may learn only from this request that a restart of Postgres has closed its connections.
+	await(w.t, n.addr+" reaches Postgres", func() bool {
+		token, err = n.api().Login(ctx, "owner")
+		return status(err) != http.StatusServiceUnavailable
+	})
 	if err != nil {
 		w.t.Fatal(err)
 	}
