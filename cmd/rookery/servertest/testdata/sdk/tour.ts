@@ -78,18 +78,23 @@ assert.equal(textOf(await next(owner.messages(general, { after: sent.seq }))), "
 // A bot, in mode "focused"
 let { bot: account, token } = await owner.call("bot.create", { name: "Tour" });
 await owner.call("bot.add", { communityId, botId: account.user.id, actions: ["READ_CHANNEL", "READ_MESSAGE"] });
-const errors: unknown[] = [];
-const bot = new Client({ url, mode: "focused", onError: (error) => errors.push(error) });
+let report: (error: unknown) => void;
+const reported = new Promise((resolve) => {
+  report = resolve;
+});
+const bot = new Client({ url, mode: "focused", onError: (error) => report(error) });
 bot.on("newMessage", () => Promise.reject("of a handler"));
 await bot.logIn({ botToken: `${token}\n` });
 const botFeed = bot.messages(general, { last: 1 });
 assert.equal(textOf(await next(botFeed)), "notes");
-await owner.send(general, "live");
-assert.equal(textOf(await next(botFeed)), "live");
+for (const text of ["caught up, maybe before the focus is set", "live"]) {
+  await owner.send(general, text);
+  assert.equal(textOf(await next(botFeed)), text);
+}
+assert.equal(await reported, "of a handler");
 await owner.call("bot.remove", { communityId, botId: account.user.id });
 await assert.rejects(botFeed.next(), { status: 403 });
 bot.close();
-assert.deepEqual(errors, ["of a handler"]);
 
 // DMs and pages
 const registration = { username: "ada", password, code: invite };
