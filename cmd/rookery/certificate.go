@@ -11,6 +11,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgconn"
+
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/httpapi/certificate"
 	"github.com/rookery-chat/rookery/persistence/textfile"
@@ -57,7 +59,7 @@ var sslcertParameter = regexp.MustCompile(`\bsslcert *= *(?:'([^']+)|([^&\s]+))`
 
 func (c *config) databaseCertificates() (list []admin.Certificate) {
 	for _, database := range []struct{ setting, url string }{{"--database-url", c.databaseURL}, {"--database-replica-url", c.replicaURL}} {
-		if database.url == "" {
+		if parsed, err := pgconn.ParseConfig(database.url); database.url == "" || err != nil || parsed.TLSConfig == nil {
 			continue
 		}
 		file := cmp.Or(os.Getenv("PGSSLCERT"), filepath.Join(os.Getenv("HOME"), ".postgresql", "postgresql.crt"))

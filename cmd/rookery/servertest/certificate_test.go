@@ -69,6 +69,13 @@ func TestDoctorAndCertificates(t *testing.T) {
 
 	stopNodes(t, n)
 	expect(0, "ok .*--tls-cert", "ok .*--cluster-cert")
+	writeSelfSigned(t, database, -1)
+	expect(1, "problem .*sslcert of --database-url.*expired on")
+	withoutTLS := strings.Replace(databaseURL, "=prefer", "=disable", 1)
+	if r := n.admin("doctor", "--database-url", withoutTLS); strings.Contains(r.out, "sslcert") {
+		t.Errorf("doctor judges a certificate that isn't used:\n%s", r.out)
+	}
+	writeSelfSigned(t, database, 80)
 	writeSelfSigned(t, https, -1)
 	expect(1, "problem .*--tls-cert.*expired on")
 }
