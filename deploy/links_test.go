@@ -14,7 +14,6 @@ var (
 	code         = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
 	relativeLink = regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`) // without a colon, so not a URL
 	heading      = regexp.MustCompile(`(?m)^#+ (.+)$`)
-	htmlAnchor   = regexp.MustCompile(`<a id="([^"]+)">`)
 	punctuation  = regexp.MustCompile(`[^\pL\pN _-]`)
 )
 
@@ -64,14 +63,11 @@ func markdownFiles(t *testing.T) (pages []string) {
 	return pages
 }
 
-// anchors returns the anchors that GitHub gives to the headings of a page, and those written as HTML.
+// anchors returns the anchors that GitHub gives to the headings of a page.
 func anchors(page string) (names []string) {
 	for _, match := range heading.FindAllStringSubmatch(page, -1) {
 		name := punctuation.ReplaceAllString(strings.ToLower(match[1]), "")
 		names = append(names, strings.ReplaceAll(name, " ", "-"))
-	}
-	for _, match := range htmlAnchor.FindAllStringSubmatch(page, -1) {
-		names = append(names, match[1])
 	}
 	return names
 }

@@ -4,7 +4,7 @@
 // The search prefers the pages for members and moderators, corrects one typo in each word, and knows Discord's terms. If it
 // misses a page, add the word to that page or to synonyms, and the query to testdata/queries-tuning.txt.
 //
-// The start page is the member's guide itself, because links of the form /help#anchor point into that guide.
+// The start page is the member's guide.
 //
 // # Concurrency
 //

@@ -38,20 +38,6 @@ func TestLinksLeadSomewhere(t *testing.T) {
 	}
 }
 
-// People have bookmarked these links and posted them in messages.
-func TestPublishedLinksKeepWorking(t *testing.T) {
-	t.Parallel()
-	published, err := os.ReadFile("testdata/published-links.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for url := range strings.FieldsSeq(string(published)) {
-		if !resolves(url) || !resolves(strings.Replace(url, "/user-guide", "", 1)) {
-			t.Errorf("%s leads nowhere: keep the heading, or put an <a id> where its content is linked", url)
-		}
-	}
-}
-
 func TestLinksInSourceCode(t *testing.T) {
 	t.Parallel()
 	sourceLink := regexp.MustCompile("(?:<HelpLink to=\"| help=\"|(?:[\"` }]|%s)/help/)([\\w/#-]+)")

@@ -15,8 +15,7 @@ import (
 
 var (
 	markdown = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID())
-	// WithUnsafe is for <a id>, which keeps the anchor of a former heading.
-	renderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()), html.WithUnsafe())
+	renderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()))
 )
 
 // page is a Markdown file of the manual. It begins with its title.
