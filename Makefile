@@ -27,7 +27,7 @@ PRELOAD := cmd/rookery/launcher/preload
 # A shallow clone lacks older commits.
 has-commit = $(shell git rev-parse -q --verify '$1^{commit}' 2>/dev/null)
 # The commit from which a cluster upgrades node by node.
-PREVIOUS_RELEASE := bb377a4b
+PREVIOUS_RELEASE := 574b68456
 # The linter holds lines that were written after this commit to 140 columns.
 LONG_LINES_UNTIL := f2e9c24b
 

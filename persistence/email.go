@@ -12,7 +12,7 @@ import (
 
 var (
 	selectAccountEmail = query(`
-		SELECT coalesce(c.address, u.email), c.address IS NOT NULL, coalesce(c.language, ` + languageOf("$1", "$2") + `),
+		SELECT coalesce(c.address, u.email), c.address IS NOT NULL, ` + languageOf("$1", "$2") + `,
 			e.address, coalesce(e.state = 'REFUSED', false), ` + wantsSummary + `
 		FROM app_user u LEFT JOIN confirmed_email c ON c.user_id = u.id
 			LEFT JOIN outgoing_email e ON e.user_id = u.id AND e.kind = 'CONFIRMATION' AND ` + emailIsCurrent + `
@@ -25,9 +25,8 @@ var (
 		SELECT e.user_id, e.address, e.language FROM outgoing_email e JOIN app_user u ON u.id = e.user_id
 		WHERE e.token_hash = $1 AND e.kind = $2 AND NOT u.banned AND ` + emailIsCurrent)
 
-	insertConfirmedEmail = query(`
-		INSERT INTO confirmed_email (user_id, address, folded_address, language) VALUES ($1, $2, $3, ` + languageOf("$1", "$4") + `)`)
-	deleteConfirmedEmail = query(`DELETE FROM confirmed_email WHERE user_id = $1 RETURNING user_id, address, language`)
+	insertConfirmedEmail = query(`INSERT INTO confirmed_email (user_id, address, folded_address) VALUES ($1, $2, $3)`)
+	deleteConfirmedEmail = query(`DELETE FROM confirmed_email c WHERE user_id = $1 RETURNING user_id, address, ` + recipientLanguage)
 	updateUserEmail      = query(`UPDATE app_user SET email = $2 WHERE id = $1`)
 
 	// releaseUnconfirmedEmail keeps a stranger from blocking an address by registering with it.
@@ -35,7 +34,7 @@ var (
 
 	// selectResetRecipient also takes the address without Punycode, as earlier releases folded it.
 	selectResetRecipient = query(`
-		SELECT c.user_id, c.address, c.language FROM confirmed_email c JOIN app_user u ON u.id = c.user_id
+		SELECT c.user_id, c.address, ` + recipientLanguage + ` FROM confirmed_email c JOIN app_user u ON u.id = c.user_id
 		WHERE c.folded_address IN ($1, $2) AND NOT u.banned AND u.password_hash <> '' AND NOT ` + mustUseSSO)
 
 	selectEmailDeliveries = query(`
@@ -97,7 +96,7 @@ func (db *DB) ConfirmEmail(ctx context.Context, user protocol.UserID, tokenHash 
 			return err
 		}
 		b := &pgx.Batch{}
-		b.Queue(insertConfirmedEmail, to.User, to.Address, foldAddress(to.Address), to.Language)
+		b.Queue(insertConfirmedEmail, to.User, to.Address, foldAddress(to.Address))
 		b.Queue(releaseUnconfirmedEmail, to.User, to.Address)
 		b.Queue(updateUserEmail, to.User, to.Address)
 		b.Queue(insertSessionDevices, to.User)

@@ -35,7 +35,7 @@ const (
 )
 
 var (
-	selectEmailRecipient = query(`SELECT user_id, address, language FROM confirmed_email WHERE user_id = $1`)
+	selectEmailRecipient = query(`SELECT user_id, address, ` + recipientLanguage + ` FROM confirmed_email c WHERE user_id = $1`)
 
 	touchKnownDevice  = query(`UPDATE known_device SET used_at = now() WHERE user_id = $1 AND name = $2 AND network = $3`)
 	insertKnownDevice = query(`INSERT INTO known_device (user_id, name, network) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING`)

@@ -43,7 +43,7 @@ var (
 
 	// selectSummaryRecipients returns those of the subscribers $1 who have missed something.
 	selectSummaryRecipients = query(`
-		SELECT e.user_id, address, language FROM email_summary e JOIN confirmed_email USING (user_id)
+		SELECT e.user_id, address, ` + recipientLanguage + ` FROM email_summary e JOIN confirmed_email c USING (user_id)
 		WHERE e.user_id = ANY ($1::uuid[])
 			AND ` + RowExists(missedNotifications+` AND n.created_at > e.covered_until AND n.created_at < now() - interval '1 hour'`))
 

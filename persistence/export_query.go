@@ -13,9 +13,9 @@ var (
 			'idForBots', (SELECT s.id::text FROM snowflake s WHERE s.kind = 'app_user' AND s.target = $1 AND NOT s.superseded))
 		FROM app_user WHERE id = $1`)
 	exportEmailAddress = query(`
-		SELECT json_build_object('address', address, 'language', language, 'confirmedAt', ` + iso("confirmed_at") + `,
+		SELECT json_build_object('address', address, 'language', ` + recipientLanguage + `, 'confirmedAt', ` + iso("confirmed_at") + `,
 			'summary', ` + wantsSummary + `)
-		FROM confirmed_email WHERE user_id = $1`)
+		FROM confirmed_email c WHERE user_id = $1`)
 	exportEmails = query(`
 		SELECT json_build_object('kind', kind, 'address', address, 'detail', detail, 'state', state, 'createdAt', ` + iso("created_at") + `)
 		FROM outgoing_email WHERE user_id = $1 ORDER BY created_at, id`)

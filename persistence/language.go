@@ -13,16 +13,16 @@ func languageOf(user, fallback string) string {
 	return `coalesce((SELECT l.language FROM account_language l WHERE l.user_id = ` + user + `), ` + fallback + `)`
 }
 
+// recipientLanguage is an SQL expression: the language of the user whose row of confirmed_email has the alias c.
+var recipientLanguage = languageOf("c.user_id", "'"+protocol.DefaultLanguage+"'")
+
 var (
 	selectLanguage = query(`SELECT ` + languageOf("$1", "$2"))
 
-	// upsertLanguage keeps an existing language if $3 is true. Emails use the copy, which nodes of the previous release share.
+	// upsertLanguage keeps an existing language if $3 is true.
 	upsertLanguage = query(`
-		WITH stored AS (
-			INSERT INTO account_language (user_id, language) SELECT id, $2 FROM app_user WHERE id = $1
-			ON CONFLICT (user_id) DO UPDATE SET language = excluded.language WHERE NOT $3 RETURNING language
-		)
-		UPDATE confirmed_email SET language = stored.language FROM stored WHERE user_id = $1`)
+		INSERT INTO account_language (user_id, language) SELECT id, $2 FROM app_user WHERE id = $1
+		ON CONFLICT (user_id) DO UPDATE SET language = excluded.language WHERE NOT $3`)
 )
 
 // Language returns the language tag of a user, or protocol.DefaultLanguage.
@@ -34,7 +34,6 @@ func (db *DB) Language(ctx context.Context, user protocol.UserID) (string, error
 func (db *DB) SetLanguage(ctx context.Context, user protocol.UserID, req protocol.SetLanguage) (protocol.AccountLanguage, error) {
 	var stored protocol.AccountLanguage
 	b := &pgx.Batch{}
-	b.Queue(lockAccount, user) // or an address that is being confirmed could copy the old language
 	b.Queue(upsertLanguage, user, req.Language, req.OnlyIfUnset)
 	queueRowOrZero(b, &stored, selectLanguage, user, protocol.DefaultLanguage)
 	err := db.pool.SendBatch(ctx, b).Close()

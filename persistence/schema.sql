@@ -604,7 +604,7 @@ CREATE TABLE confirmed_email (
     user_id uuid NOT NULL,
     address text NOT NULL,
     folded_address text COLLATE "C" NOT NULL,
-    language text NOT NULL,
+    language text NOT NULL DEFAULT 'en'::text,
     confirmed_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     PRIMARY KEY (user_id),
     UNIQUE (folded_address),

@@ -3,7 +3,6 @@ package persistence
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -50,7 +49,7 @@ type Rival struct {
 var (
 	lockRegistrations = query(`LOCK TABLE server_registration IN EXCLUSIVE MODE`)
 
-	// selectRival returns the rival with the latest heartbeat, and whether any rival is connected. Servers of revision 3
+	// selectRival returns the rival with the latest heartbeat, and whether any rival is connected. Servers up to 1.0.0
 	// don't register, but the names of their sessions have no process tag.
 	selectRival = query(`
 		WITH session AS (SELECT application_name, state_change FROM pg_stat_activity WHERE datname = current_database())
@@ -181,13 +180,8 @@ func (r *Registration) Renew(ctx context.Context) error {
 	return TranslateError(err, "renew the server's registration")
 }
 
-// End lets a waiting server start at once. But a server of 1.1.0 never yields. If one waits, End leaves the registration as a
-// crash would, which gives a restart the RegistrationTimeout.
+// End lets a waiting server start at once.
 func (r *Registration) End(ctx context.Context) error {
-	waiters, _ := r.db.Waiters(ctx) // the next statement reports an outage
-	if slices.ContainsFunc(waiters, func(w Waiter) bool { return !w.CanYield }) {
-		return nil
-	}
 	_, err := r.db.pool.Exec(ctx, deleteRegistration, r.db.processTag)
 	return TranslateError(err, "end the server's registration")
 }

@@ -203,40 +203,27 @@ func TestWaitersThroughPooler(t *testing.T) {
 
 func testWaiters(t *testing.T, url string) {
 	t.Helper()
-	running, waiting, old := newRegistrant(t, url, false), newRegistrant(t, url, false), newRegistrant(t, url, false)
+	running, waiting := newRegistrant(t, url, false), newRegistrant(t, url, false)
 	running.registersWithin(0)
-	expectWaiter := func(canYield bool, attempt func(), then func()) {
-		t.Helper()
-		ctx, stop := context.WithCancel(t.Context())
-		var attempts sync.WaitGroup
-		defer attempts.Wait()
-		defer stop()
-		attempts.Go(func() {
-			for ctx.Err() == nil {
-				attempt()
-			}
-		})
-		pgtest.Eventually(t, "the waiter is listed", func() bool {
-			waiters, err := running.db.Waiters(ctx)
-			if err != nil {
-				t.Fatal(err)
-			}
-			return slices.ContainsFunc(waiters, func(w persistence.Waiter) bool {
-				return w.CanYield == canYield && (w.Name == "server") == canYield
-			})
-		})
-		then()
-	}
-	expectWaiter(true, func() { _, _ = waiting.Try(t.Context(), waiting.now) }, func() {})
+	ctx, stop := context.WithCancel(t.Context())
+	var attempts sync.WaitGroup
+	defer attempts.Wait()
+	defer stop()
+	attempts.Go(func() {
+		for ctx.Err() == nil {
+			_, _ = waiting.Try(t.Context(), waiting.now)
+		}
+	})
+	pgtest.Eventually(t, "the waiter is listed", func() bool {
+		waiters, err := running.db.Waiters(ctx)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return slices.Equal(waiters, []string{"server"})
+	})
+	stop()
+	attempts.Wait()
 	if waiters, err := running.db.Waiters(t.Context()); len(waiters) > 0 || err != nil {
 		t.Errorf("after the waiter has stopped: %v, %v", waiters, err)
 	}
-	attemptOfOldRelease := func() {
-		_, _ = old.db.Pool().Exec(t.Context(), `BEGIN; LOCK server_registration IN EXCLUSIVE MODE; COMMIT`)
-	}
-	expectWaiter(false, attemptOfOldRelease, func() {
-		if err := errors.Join(running.End(t.Context()), running.Renew(t.Context())); err != nil {
-			t.Errorf("a stop hands the database to a waiter of 1.1.0: %v", err)
-		}
-	})
 }

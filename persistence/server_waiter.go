@@ -10,13 +10,8 @@ import (
 // RegistrationRetry is how often a waiting server must call Try, so that Waiters finds it.
 const RegistrationRetry = 250 * time.Millisecond
 
-// A Waiter is a server that waits until it may use the database.
-type Waiter struct {
-	Name     string
-	CanYield bool // false for version 1.1.0
-}
-
-// A waiter writes nothing. To find it, Waiters holds a lock that blocks only Try, and sees which sessions queue behind it.
+// A waiter is a server that waits until it may use the database. It writes nothing. To find it, Waiters holds a lock that
+// blocks only Try, and sees which sessions queue behind it.
 var (
 	// nameAttempt keeps the process tag, by which selectRival finds the session, and has it first, because Postgres cuts long names.
 	nameAttempt = query(`SELECT set_config('application_name', '/' || $1::text || ' ' || $2::text, true)`)
@@ -31,10 +26,10 @@ var (
 				AND tag <> $1 AND tag NOT IN (SELECT process_tag FROM server_registration))`)
 
 	selectWaiters = query(`
-		SELECT DISTINCT coalesce(name, concat('Rookery 1.1.0', ' at ' || host(client_addr))), name IS NOT NULL
+		SELECT DISTINCT name
 		FROM pg_locks JOIN pg_stat_activity USING (pid), substring(application_name FROM '^/[0-9a-f]{12} (.*)') AS name
 		WHERE datname = current_database() AND relation = 'server_registration'::regclass AND mode = 'ExclusiveLock' AND NOT granted
-			AND name IS DISTINCT FROM ''
+			AND name <> ''
 		ORDER BY 1 LIMIT 20`)
 )
 
@@ -48,13 +43,13 @@ func (r *Registration) announce(ctx context.Context, tx pgx.Tx) error {
 	return err
 }
 
-// Waiters returns up to 20 waiting servers. It can take half a second, and can miss a server that stalls meanwhile.
-func (db *DB) Waiters(ctx context.Context) (waiters []Waiter, err error) {
+// Waiters names up to 20 waiting servers. It can take half a second, and can miss a server that stalls meanwhile.
+func (db *DB) Waiters(ctx context.Context) (waiters []string, err error) {
 	b := &pgx.Batch{} // one transaction, which Postgres ends even if this process hangs
 	b.Queue(blockAttempts)
 	b.Queue(awaitAttempts, db.processTag, (2 * RegistrationRetry).Seconds())
 	b.Queue(selectWaiters).Query(func(rows pgx.Rows) (err error) {
-		waiters, err = pgx.CollectRows(rows, pgx.RowToStructByPos[Waiter])
+		waiters, err = pgx.CollectRows(rows, pgx.RowTo[string])
 		return err
 	})
 	err = db.pool.SendBatch(ctx, b).Close()

@@ -202,6 +202,3 @@ var openToApplicants = func() map[string]bool {
 func (c Caller) MustAwaitApproval(operation string) bool {
 	return c.Applicant && !openToApplicants[operation]
 }
-
-// NeededRevision implements RevisionDependent.
-func (r ApproveApplications) NeededRevision() Revision { return revision9If(r.AfterAll) }

@@ -124,7 +124,7 @@ var (
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
 	})
 	PermissionOutsiders = Define[ListOutsiders, Outsiders](Operation{
-		Name: "permission.outsiders", Method: "GET", Path: "/api/channels/{id}/permissions/outsiders", Revision: 9,
+		Name: "permission.outsiders", Method: "GET", Path: "/api/channels/{id}/permissions/outsiders",
 		Rate: RateBurst, Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionReadMember,
 	})
 )

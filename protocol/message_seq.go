@@ -25,9 +25,6 @@ type ListMessageRange struct {
 	Replies bool `json:"replies,omitempty" rule:"optional,bool"` // includes the replies in all threads of the conversation
 }
 
-// NeededRevision implements RevisionDependent.
-func (r ListMessageRange) NeededRevision() Revision { return revision9If(r.Replies) }
-
 // ListLatestMessages returns the position of the newest message or thread reply in each conversation that the caller may read. After
 // an outage, it shows which conversations need message.range.
 type ListLatestMessages struct{}
@@ -61,7 +58,7 @@ type NumberedMessage struct {
 // Operations that read messages with their seqs.
 var (
 	MessageLatest = Define[ListLatestMessages, LatestMessages](Operation{
-		Name: "message.latest", Method: "GET", Path: "/api/latest-messages", Home: KindEdge, Rate: RateBurst, Revision: 9,
+		Name: "message.latest", Method: "GET", Path: "/api/latest-messages", Home: KindEdge, Rate: RateBurst,
 	})
 	MessageFind = DefineGranted[FindMessages, SeqGrant, NumberedMessages](Operation{
 		Name: "message.find", Method: "POST", Path: "/api/messages/find", Status: 200,

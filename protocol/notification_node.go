@@ -38,17 +38,6 @@ func (n *AddedNotifications) Users() [][16]byte {
 	return users
 }
 
-// AlertsRead returns what makes a relay of revision 8 take alerts out of its clients' counts.
-func (n *AddedNotifications) AlertsRead() *NotificationsWithdrawn {
-	read := &NotificationsWithdrawn{}
-	for _, item := range n.Items {
-		if IsAlertID(item.ID) {
-			read.Items = append(read.Items, WithdrawnNotification{ID: item.ID, User: item.User})
-		}
-	}
-	return read
-}
-
 // An alert is a notification without a row: that of an ordinary message for a member who follows the community's default level.
 // Its ID is that of the message, mixed with the user's and with another UUID version.
 const messageIDVersion, alertIDVersion = 0x70, 0x80
@@ -121,9 +110,6 @@ type OnlineMembers struct {
 	Unavailable []MemberPresence `json:"v,omitempty"` // those of Users who are idle or don't want to be disturbed
 	Members     int              `json:"n,omitempty"` // online or not
 }
-
-// OnlyMentionsNotify lets a channel of revision 8 skip the notices of plain messages for 30 seconds. Later ones ignore it.
-type OnlyMentionsNotify struct{}
 
 // ListenersChanged says that plain messages may notify other users than before. A user actor passes it on to the user's
 // communities, and a community to its channels. The answer is *Done.

@@ -156,9 +156,6 @@ type KickRaiders struct {
 	DeleteMessageSeconds *int `json:"deleteMessageSeconds,omitempty" rule:"optional,max=604800,min=0,int"` // as for KickMember
 }
 
-// NeededRevision implements RevisionDependent.
-func (k KickRaiders) NeededRevision() Revision { return revision9If(k.DeleteMessageSeconds != nil) }
-
 // BanRaiders permanently bans up to MaxRaidAccounts newcomers at once. A newcomer has joined in the last NewcomerDays days.
 //
 // It is one transaction.

@@ -199,12 +199,6 @@ type (
 	}
 )
 
-// NeededRevision implements RevisionDependent.
-func (r CloseReports) NeededRevision() Revision { return revision9If(r.Status == "") }
-
-// NeededRevision implements RevisionDependent.
-func (r CloseServerReports) NeededRevision() Revision { return revision9If(r.Status == "") }
-
 // Operations on reports.
 var (
 	ReportCreateForMessage = Define[ReportMessage, None](Operation{

@@ -94,11 +94,11 @@ var (
 	})
 	ModerationWithdrawWarning = Define[WithdrawWarning, Done](Operation{
 		Name: "moderation.withdrawWarning", Method: "DELETE", Path: "/api/moderation/warn/{communityId}/{userId}/{warningId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser, Audit: Logged(), Revision: 9,
+		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser, Audit: Logged(),
 	})
 	MemberRejoin = Define[Rejoin, Membership](Operation{
 		Name: "member.rejoin", Method: "POST", Path: "/api/membership/rejoin/{communityId}", Status: 200,
-		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Revision: 9,
+		Home: KindCommunity, Key: "communityId", PeopleOnly: true,
 	})
 )
 

@@ -107,6 +107,3 @@ var (
 		Home: KindCommunity, Key: "communityId", PeopleOnly: true, Reauth: true, Audit: Logged(),
 	})
 )
-
-// NeededRevision implements RevisionDependent.
-func (r RestoreTrashItem) NeededRevision() Revision { return revision9If(r.KeepLink) }

@@ -96,8 +96,5 @@ type GrantedAppeal struct {
 // ReportGrant grants an appeal. Each step has its own entry in the audit log.
 var ReportGrant = DefineGranted[GrantAppeal, TrashGrant, GrantedAppeal](Operation{
 	Name: "report.grant", Method: "POST", Path: "/api/reports/community/{communityId}/{reportId}/grant", Status: 200,
-	Home: KindCommunity, Key: "communityId", Permission: ActionReviewReports, PeopleOnly: true, Audit: NotLogged, Revision: 9,
+	Home: KindCommunity, Key: "communityId", Permission: ActionReviewReports, PeopleOnly: true, Audit: NotLogged,
 })
-
-// NeededRevision implements RevisionDependent.
-func (r UndoActions) NeededRevision() Revision { return revision9If(len(r.LinkIDs) > 0) }

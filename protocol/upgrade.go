@@ -8,10 +8,10 @@ package protocol
 type Revision int
 
 const (
-	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1.1.0.
-	OldestRevision Revision = 8
-	// CurrentRevision is the revision of this node: that of release 1.2.0.
-	CurrentRevision Revision = 9
+	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1.2.0.
+	OldestRevision Revision = 9
+	// CurrentRevision is the revision of this node: that of release 1.3.0.
+	CurrentRevision Revision = 10
 )
 
 // ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.
@@ -30,13 +30,6 @@ func RevisionNeededBy(msg any) Revision {
 	}
 	if dependent, isDependent := msg.(RevisionDependent); isDependent {
 		return dependent.NeededRevision()
-	}
-	return 0
-}
-
-func revision9If(isUsed bool) Revision {
-	if isUsed {
-		return 9
 	}
 	return 0
 }

@@ -108,7 +108,6 @@ var wireTypes = typesOf(map[string]any{
 	"nodeLost":            NodeLost{},
 	"notices":             AddedNotifications{},
 	"noticesArrived":      ConfirmNotices{},
-	"noticesUnwanted":     OnlyMentionsNotify{},
 	"noticesWanted":       ListenersChanged{},
 	"noticesWithdrawn":    NotificationsWithdrawn{},
 	"notMember":           NotMember{},

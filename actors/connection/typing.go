@@ -42,7 +42,7 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 		}
 		c.publishHeldTyping()
 		c.heldTyping = &heldTyping{protocol.Topic{Kind: kind, ID: id}, typing}
-		if node := c.server.cfg.Node; typing.Sent && node.IsClustered() && node.View().LowestRevision() >= 9 {
+		if typing.Sent && c.server.cfg.Node.IsClustered() {
 			time.AfterFunc(maxTypingHold, func() { c.post((*conn).publishHeldTyping) })
 		} else {
 			c.publishHeldTyping()

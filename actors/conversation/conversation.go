@@ -118,7 +118,6 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.NotificationOverrideSet, stateOf, grantOverride[protocol.SetChannelOverride])
 	onOperation(k, protocol.NotificationOverrideDelete, stateOf, grantOverride[protocol.DeleteChannelOverride])
 	onMessage(k, stateOf, (*State).outdateListeners)
-	onMessage(k, stateOf, func(*State, turn.Turn, *protocol.OnlyMentionsNotify) (out turn.Outcome, _ error) { return out, nil })
 	onOperation(k, protocol.MessagePin, stateOf, (*State).pinMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageUnpin, stateOf, (*State).unpinMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageDeleteByModerator, stateOf, (*State).deleteByModerator, turn.WritesRows)
@@ -185,7 +184,7 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 	s := newState(place, rules, stored, storage{
 		db: env.DB, writer: env.Writer, lease: t.Lease, place: place, ask: env.Node.Ask,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
-		publishNotifications: env.PublishNotifications, hasOlderNodes: func() bool { return env.Node.View().LowestRevision() < 9 },
+		publishNotifications: env.PublishNotifications,
 	})
 	s.fetchPreviews = env.FetchPreviews
 	s.changes.start(t.Lease.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of an earlier activation

@@ -173,7 +173,6 @@ func (conv *testConversation) load() (*State, persistence.Lease) {
 		conv.t.Fatalf("load: %v", err)
 	}
 	s := New(env, turn.Turn{Now: conv.now, Self: self, Lease: lease}, conv.place(), conv.rules, stored)
-	s.storage.hasOlderNodes = func() bool { return false }
 	s.storage.publishNotifications = func(*protocol.AddedNotifications) {}
 	return s, lease
 }

@@ -230,7 +230,6 @@ type storage struct {
 	wakeNotice func()                   // wakes package notice, which adds and withdraws notifications; may be nil
 
 	publishNotifications func(*protocol.AddedNotifications)
-	hasOlderNodes        func() bool // than revision 9
 }
 
 // flush waits until all queued rows of the conversation are stored.

@@ -71,7 +71,7 @@ func (s *State) listenersFor(t turn.Turn, m *protocol.Message, out *turn.Outcome
 	}
 	if s.listeners == nil || t.Now >= s.listenersUntil {
 		s.listeners, s.listenersUntil = &persistence.ListenersRow{Channel: s.place.Channel}, t.Now
-		if s.rules.FollowsAccess() && !s.storage.hasOlderNodes() { // those don't announce all changes
+		if s.rules.FollowsAccess() {
 			s.listenersUntil += listenersKeptFor
 		}
 		out.Rows = append(out.Rows, s.listeners)

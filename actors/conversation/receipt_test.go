@@ -178,8 +178,7 @@ func TestMentionedSeq(t *testing.T) {
 		"mention group":              {[]protocol.Span{{AliasID: new(newRowID())}}, 6},
 		"too many users to remember": {crowd, 6},
 	} {
-		st := storage{hasOlderNodes: func() bool { return false }}
-		s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{LastSeq: 5}, st)
+		s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{LastSeq: 5}, storage{})
 		m := &protocol.Message{ChannelID: s.channel, Seq: 6, Spans: tt.spans}
 		s.notify(turn.Turn{}, m, &turn.Outcome{})
 		if got := s.addRead(turn.Turn{Caller: by(bob)}, m, &turn.Outcome{}); got.MentionedSeq != tt.want ||

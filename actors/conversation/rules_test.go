@@ -110,7 +110,7 @@ func (r *testRules) Community() protocol.CommunityID { return r.community }
 
 // stateWithoutDB returns a channel for turns that need no database.
 func stateWithoutDB() *State {
-	st := storage{pageCache: new(persistence.DB).NewCachedPages(), hasOlderNodes: func() bool { return false }}
+	st := storage{pageCache: new(persistence.DB).NewCachedPages()}
 	s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{}, st)
 	s.listeners, s.listenersUntil = &persistence.ListenersRow{}, 1<<50
 	s.listeners.Found.Store(&persistence.Listeners{})

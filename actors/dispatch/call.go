@@ -161,12 +161,7 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 
 func (c *call) mustWaitForUpgrade() bool {
 	needed := max(c.route.op.Revision, protocol.RevisionNeededBy(c.command))
-	return !c.d.HasRevision(needed)
-}
-
-// HasRevision reports whether all nodes of the cluster have reached a revision.
-func (d *Dispatcher) HasRevision(needed protocol.Revision) bool {
-	return needed <= protocol.OldestRevision || d.cfg.LowestRevision == nil || needed <= d.cfg.LowestRevision()
+	return needed > protocol.OldestRevision && c.d.cfg.LowestRevision != nil && needed > c.d.cfg.LowestRevision()
 }
 
 // checkReauthenticated enforces Operation.Reauth. It doesn't make users confirm a request that will be refused anyway.

@@ -67,7 +67,7 @@ func (c *call) kindOf(mark *protocol.Command[protocol.MarkRead]) markKind {
 	case mark.Req.WantsEcho():
 		return markWithEcho
 	// The channel drops a one-way mark unless it has the message in memory.
-	case c.input.WantsNoReply && c.d.HasRevision(9) && c.d.messages.Contains(message) && time.Since(message.Time()) < time.Minute:
+	case c.input.WantsNoReply && c.d.messages.Contains(message) && time.Since(message.Time()) < time.Minute:
 		return markOneWay
 	}
 	return markWithReply

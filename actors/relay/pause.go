@@ -29,8 +29,6 @@ type pause struct {
 	unneeded int
 	at       int64 // socket.Now() of the last unneeded event, and later of the last request to the actor
 
-	wasRequested bool
-
 	isEnding bool
 	isLate   bool // a session has stopped waiting
 	waiters  []*unpauseWaiter
@@ -91,14 +89,10 @@ func (f *front) needs(channel protocol.Topic) bool {
 	return slices.ContainsFunc(f.shards, func(s *shardRef) bool { return s.hasPendingJoins() || s.audiences.hasListeners(channel) })
 }
 
-func (f *front) canPause() bool { return f.relay.node.View().LowestRevision() >= 9 }
-
 func (f *front) requestPause(unneeded *protocol.Fanout, p *pause) {
-	if p.at = socket.Now(); f.canPause() {
-		p.wasRequested = true
-		node, channel := f.relay.node, unneeded.Topics[0].Place().ID()
-		node.Send(string(protocol.KindChannel), channel.String(), &protocol.PauseChannel{Node: node.ID(), After: unneeded.Serial})
-	}
+	p.at = socket.Now()
+	node, channel := f.relay.node, unneeded.Topics[0].Place().ID()
+	node.Send(string(protocol.KindChannel), channel.String(), &protocol.PauseChannel{Node: node.ID(), After: unneeded.Serial})
 }
 
 // restartAudiences makes the shards forget the last messages of a channel, because later ones don't follow them.
@@ -137,10 +131,6 @@ func (f *front) unpause(topics []protocol.Topic) {
 }
 
 func (f *front) requestUnpause(channel protocol.Topic, p *pause) {
-	if !p.wasRequested {
-		f.endPause(channel, p, &protocol.Done{}, 0)
-		return
-	}
 	r, id, began := f.relay, channel.Place().ID().String(), time.Now()
 	request := &protocol.UnpauseChannel{Node: r.node.ID()}
 	r.node.AskAsync(string(protocol.KindChannel), id, request, unpauseTimeout, func(answer any, _ error) {
@@ -151,7 +141,7 @@ func (f *front) requestUnpause(channel protocol.Topic, p *pause) {
 // endPause handles the answer of the channel's actor. Without one, the pause goes on.
 func (f *front) endPause(channel protocol.Topic, p *pause, answer any, waited time.Duration) {
 	unpaused, isRunning := answer.(*protocol.Unpaused)
-	hasFailed := answer == nil && f.canPause() // an older node knows no pauses
+	hasFailed := answer == nil
 	mayHaveMissed := isRunning && p.isLate && unpaused.QuietFor < waited
 	f.onAudiences(channel, func(s *shard, r *audience) {
 		r.lastDelivered = protocol.SeqMark{} // it may be from before the pause
@@ -167,7 +157,7 @@ func (f *front) endPause(channel protocol.Topic, p *pause, answer any, waited ti
 			w.finish()
 		}
 	}
-	if *p = (pause{unneeded: p.unneeded, at: p.at, wasRequested: p.wasRequested}); !hasFailed {
+	if *p = (pause{unneeded: p.unneeded, at: p.at}); !hasFailed {
 		delete(f.relay.pauses, channel)
 	}
 }

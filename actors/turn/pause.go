@@ -68,11 +68,10 @@ func (a *activation[S]) awaitUnpaused(moves []protocol.MoveSockets) {
 			from, joined = append(from, m.SocketsOf), append(joined, m.Join...)
 		}
 	}
-	view := a.env.Node.View()
-	if len(joined) == 0 || view.LowestRevision() < 9 {
+	if len(joined) == 0 {
 		return
 	}
-	nodes := view.Members
+	nodes := a.env.Node.View().Members
 	if keys := keysOf(from, nil /* no readers */); keys != nil {
 		nodes = a.env.Node.InterestedNodes(keys)
 	}

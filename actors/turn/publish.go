@@ -62,13 +62,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 
 // PublishNotifications sends new notifications to the relays of their users. Any goroutine may call it.
 func (e *Env) PublishNotifications(added *protocol.AddedNotifications) {
-	switch {
-	case e.Node.View().LowestRevision() >= 9:
-		e.Node.Publish(added.Users(), relayName, added)
-	case added.Age == 0: // older relays would deliver a repeat to all sockets
-		e.Node.Publish(added.Users(), relayName, added)
-		e.Node.Publish(added.Users(), relayName, added.AlertsRead())
-	}
+	e.Node.Publish(added.Users(), relayName, added)
 }
 
 func (a *activation[S]) sendToAllRelays(msg any) {

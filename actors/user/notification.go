@@ -84,10 +84,7 @@ func outdateListeners(kind protocol.Kind, id string) turn.Ask {
 	return turn.Ask{Kind: kind, ID: id, Msg: &protocol.ListenersChanged{}, Timeout: time.Second}
 }
 
-func (s *State) forwardToCommunities(_ turn.Turn, m *protocol.ListenersChanged) (turn.Outcome, error) {
-	if m.IsPassedOn { // by a community of revision 8
-		return turn.Outcome{}, nil
-	}
+func (s *State) forwardToCommunities(turn.Turn, *protocol.ListenersChanged) (turn.Outcome, error) {
 	return afterListenersChanged(turn.Outcome{}, s.communities), nil
 }
 

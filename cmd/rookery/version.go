@@ -12,7 +12,7 @@ import (
 )
 
 // releaseVersion is Rookery's version number. deploy/package/version.sh reads this line.
-const releaseVersion = "1.2.0"
+const releaseVersion = "1.3.0"
 
 var version = buildVersion(moduleVersion())
 

@@ -137,10 +137,10 @@ func watchWaiters(db *persistence.DB, log *slog.Logger) func(context.Context) {
 			clearedAt = time.Now()
 		}
 		waiters, _ := db.Waiters(ctx) // checkDatabase reports an outage
-		for _, w := range waiters {
-			if !logged[w.Name] {
-				logged[w.Name] = true
-				log.Warn("another server is waiting to take over this database", "other_server", w.Name, "fix", admin.WaiterAdvice(w))
+		for _, name := range waiters {
+			if !logged[name] {
+				logged[name] = true
+				log.Warn("another server is waiting to take over this database", "other_server", name, "fix", admin.WaiterAdvice)
 			}
 		}
 	}

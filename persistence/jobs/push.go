@@ -47,7 +47,7 @@ func (w *pushWorker) Work(ctx context.Context, j *river.Job[pushJob]) error {
 	return river.JobSnooze(max(retryLater.After, age))
 }
 
-// alertJob has its own queue, because nodes of revision 8 would fail it.
+// alertJob sends the pushes of a message that notifies by its community's default level.
 type alertJob struct {
 	persistence.AlertPush
 	Retries int `json:"retries,omitempty"`

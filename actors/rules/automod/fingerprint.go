@@ -36,9 +36,6 @@ func (p Print) Seen(author protocol.UserID, in protocol.ChannelID, id protocol.M
 	if p.Hash == 0 && len(pings.List) == 0 {
 		return nil
 	}
-	if p.Hash == 0 {
-		p.Letters = 1 // or a node of revision 8 would take all of these for the same file
-	}
 	return &protocol.MessageSeen{
 		Author: author, Channel: in, Message: id, Fingerprint: p.Hash, Letters: p.Letters, Links: p.Links, Traits: p.Traits,
 		HasFiles: p.HasFiles, Pings: pings.List, IsPlain: !p.HasPayload && !pings.HasMention,

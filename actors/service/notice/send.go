@@ -87,9 +87,6 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 		e := &list[i]
 		if e.Added != nil {
 			publish(e.Added.Users(), e.Added)
-			if s.cfg.Node.View().LowestRevision() < 9 {
-				publish(e.Added.Users(), e.Added.AlertsRead())
-			}
 		}
 		for items := range slices.Chunk(e.NoLongerUnread, persistence.NoticeBatch) { // read, dismissed or deleted notifications
 			users := make([]cluster.Key, len(items))

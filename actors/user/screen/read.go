@@ -61,10 +61,8 @@ func (r *Request) recentMessages(ctx context.Context) (recent []protocol.RecentM
 	ctx, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
 	readable, isListed := setOf(r.Query.Readable), map[protocol.RecentMessage]bool{}
-	question := &protocol.AskUnstored{User: r.Caller.UserID, Unchecked: true}
-	if r.Node.View().LowestRevision() >= 9 { // older nodes don't list all that they publish
-		question.Readers = append(cluster.KeysOf(r.Communities), r.Caller.UserID)
-	}
+	readers := append(cluster.KeysOf(r.Communities), r.Caller.UserID)
+	question := &protocol.AskUnstored{User: r.Caller.UserID, Unchecked: true, Readers: readers}
 	for _, answer := range r.Node.AskAllNodes(ctx, protocol.NodeActor, question) {
 		reply, ok := answer.Reply.(*protocol.Unstored)
 		if !ok {

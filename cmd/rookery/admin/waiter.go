@@ -31,18 +31,12 @@ func ServeWaiting(ctx context.Context, dir string, status func() *Waiting, log *
 }
 
 // WaiterAdvice says what the operator of the running server should do about a waiter.
-func WaiterAdvice(w persistence.Waiter) string {
-	const advice = "unless it's meant to replace this server, stop it and disable its service"
-	if !w.CanYield {
-		return advice + ": it takes over if a restart of this server needs 20 seconds"
-	}
-	return advice
-}
+const WaiterAdvice = "unless it's meant to replace this server, stop it and disable its service"
 
 // checkWaiters only notes them, because a deployment or a standby is intended.
 func (e *examination) checkWaiters(ctx context.Context, db *persistence.DB) {
 	waiters, _ := db.Waiters(ctx) // servers can't register in an old schema
-	for _, w := range waiters {
-		e.note("waiter", WaiterAdvice(w), "another server is waiting to take over this database: %s", w.Name)
+	for _, name := range waiters {
+		e.note("waiter", WaiterAdvice, "another server is waiting to take over this database: %s", name)
 	}
 }
