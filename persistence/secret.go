@@ -27,10 +27,14 @@ const (
 )
 
 // IsDownloadableSecret is an SQL condition for the rows of instance_secret that a downloaded backup has. SecretRefresh gives
-// no login without the nonce of a token, and keeps users logged in after a restore, but an operator may have reused it as SecretAccess.
+// no login without the nonce of a token, and keeps users logged in after a restore, unless IsNoAccessKey rules it out.
 const IsDownloadableSecret = `starts_with(name, '` + retiredPrefix + `') OR name IN ('encryption', 'clock', '` + accessSalt + `',
-	'` + sharedPrefix + SecretRefresh + `', '` + sharedPrefix + SecretCookies + `', 'backup-settings')
-	AND value IS DISTINCT FROM (SELECT value FROM instance_secret WHERE name = '` + sharedPrefix + SecretAccess + `')`
+	'` + sharedPrefix + SecretRefresh + `', '` + sharedPrefix + SecretCookies + `', 'backup-settings') AND ` + IsNoAccessKey
+
+// IsNoAccessKey is an SQL condition for the rows of instance_secret besides the keys that sign access tokens and admit nodes.
+// It compares values, because an operator may have used one for several secrets.
+const IsNoAccessKey = `value NOT IN (SELECT value FROM instance_secret
+	WHERE name IN ('` + sharedPrefix + SecretAccess + `', '` + sharedPrefix + SecretCluster + `'))`
 
 var (
 	replaceSecret = query(`

@@ -15,6 +15,8 @@ import (
 	"github.com/rookery-chat/rookery/persistence/jobs"
 )
 
+const endSessionsFlag, keepSessionsFlag = "end-sessions", "keep-sessions"
+
 func restoreCommand() *cli.Command {
 	return withConfig(cli.Command{
 		Name: "restore", Usage: "restore a backup into a data directory or database that has no users",
@@ -23,7 +25,10 @@ func restoreCommand() *cli.Command {
 			backupNameFlag(),
 			identityFlag(),
 			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of files that a scheduled backup may have lost", HideDefault: true},
-			&cli.BoolFlag{Name: "end-sessions", Usage: "log everyone out, and end push subscriptions and login links"},
+			&cli.BoolFlag{
+				Name: endSessionsFlag, Usage: "log everyone out, and end push subscriptions and login links (default for a scheduled backup)",
+			},
+			&cli.BoolFlag{Name: keepSessionsFlag, Usage: "keep the backup's sessions, even those that have ended since (default for an archive)"},
 			&cli.BoolFlag{Name: "copy", Usage: "make a test copy, which sends no email or push and deletes no files"},
 		},
 	}, restore, storageFlags...)
@@ -33,6 +38,9 @@ func restoreCommand() *cli.Command {
 func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	if command.Args().Len() != 1 {
 		return fmt.Errorf("restore needs one file, directory or bucket, %w", errUsage)
+	}
+	if command.Bool(endSessionsFlag) && command.Bool(keepSessionsFlag) {
+		return fmt.Errorf("choose either --%s or --%s, %w", endSessionsFlag, keepSessionsFlag, errUsage)
 	}
 	if err := cfg.requireLastBucket(); err != nil {
 		return err
@@ -46,7 +54,9 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer archive.Close()
-	archive.Options = persistence.RestoreOptions{EndsSessions: command.Bool("end-sessions"), IsCopy: command.Bool("copy")}
+	// An archive usually moves a server that has just stopped. A scheduled backup has sessions that have ended since.
+	endsSessions := command.Bool(endSessionsFlag) || archive.IsScheduled() && !command.Bool(keepSessionsFlag)
+	archive.Options = persistence.RestoreOptions{EndsSessions: endsSessions, IsCopy: command.Bool("copy")}
 	archive.AllowedLost = int64(command.Uint32(allowMissingFlag))
 	if err := becomeServerUserWithBackup(cfg, archive); err != nil {
 		return err
@@ -87,7 +97,7 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 		target = "database " + database.Database + " at " + database.Host
 	}
 	err = printSummary(command.Root().Writer, "restored "+archive.Name()+" into "+target, &archive.Summary)
-	printRestoreEffects(command.Root().Writer, archive.Options)
+	printRestoreEffects(command.Root().Writer, archive)
 	if keys, _ := db.BackupKeys(ctx); keys != "" || command.String(identityFlagName) != "" { // the restore has succeeded anyway
 		fmt.Fprintln(command.Root().Writer, "settings aren't restored: to keep encrypting backups, set --"+encryptToSetting)
 	}
@@ -106,21 +116,29 @@ func explainFailedRestore(ctx context.Context, err error, source string, archive
 	return withBackupRemedy(err, source)
 }
 
-func printRestoreEffects(out io.Writer, options persistence.RestoreOptions) {
+func printRestoreEffects(out io.Writer, archive *backup.Archive) {
 	fmt.Fprint(out, `every change since then is undone, so repeat those that matter:
   - old passwords, second factors, passkeys and backup codes work again
   - revoked bot tokens, webhook URLs and invites work again
   - bans, timeouts, roles, permissions and published channels are as they were
   - deleted accounts, messages and files are back
 `)
-	if options.EndsSessions {
-		fmt.Fprintln(out, "all sessions, push subscriptions and login links have ended")
+	if archive.Options.EndsSessions {
+		fmt.Fprintln(out, "all sessions, push subscriptions, calendar feeds and login links have ended")
 	} else {
-		fmt.Fprintln(out, "  - sessions that were logged out, and used reset links, can work again: restore with --end-sessions to end all")
+		fmt.Fprintln(out, "  - sessions that were logged out, and used reset links, can work again")
 		fmt.Fprintln(out, "users whose client has run since the backup must log in again")
 	}
+	if archive.LacksAccessKeys {
+		fmt.Fprint(out, `the backup lacks the keys that sign access tokens and admit nodes
+unless the settings or the data directory still have them, the server generates new ones, and then:
+  - earlier access tokens and signed file links stop working
+  - webhooks that bots have created keep working, but the bots can't look up their URLs anymore
+  - nodes get the new keys from the database when they start
+`)
+	}
 	fmt.Fprintln(out, "automatic deletion pauses for 48 hours: check the retention periods before it resumes")
-	if options.IsCopy {
+	if archive.Options.IsCopy {
 		fmt.Fprintln(out, copyNotice)
 		fmt.Fprintln(out, "run it with this release or a later one: a release without --copy treats it as a real server")
 	}

@@ -54,6 +54,8 @@ type Summary struct {
 	NeedsClaim bool
 	// NeedsEncryptionKey means that the operator's own key protects the secrets in the rows. Restore and Verify set this field.
 	NeedsEncryptionKey bool
+	// LacksAccessKeys means that the rows lack the keys that sign access tokens and admit nodes. Restore and Verify set this field.
+	LacksAccessKeys bool
 }
 
 // copySettings are the settings of a transaction that copies rows. The text of a value depends on the first four, and
@@ -185,9 +187,7 @@ func (c *creator) describeTables(ctx context.Context, tx pgx.Tx, m *Manifest) (e
 	}
 	for i := range m.Tables {
 		t := &m.Tables[i]
-		if c.withholdsKeys {
-			t.withholdKeys()
-		}
+		c.withholding().applyTo(t)
 		if err := tx.QueryRow(ctx, `SELECT count(*) FROM `+t.quoted()+t.where).Scan(&t.Rows); err != nil {
 			return err
 		}

@@ -28,7 +28,8 @@
 //
 // With Source.Recipients, the archive and each pooled file are age files, and the names are NAME.tar.zst.age, NAME.files-ID
 // and files-ID/. Each list of keys has its own pool, so one private key opens all of a backup. The list of files stays in the
-// clear, because rotation and the check need it, and the server has no private key.
+// clear, because rotation and the check need it, and the server has no private key. Without Recipients, the archive lacks the
+// keys that sign access tokens and admit nodes.
 //
 // A node deletes only in its database's series, while it holds the persistence.BackupLock, and if the database has a
 // record of every backup there. The exception is Scheduler.DeleteAll, which an owner asks for. Scheduler.DeleteFormer

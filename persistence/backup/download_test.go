@@ -89,7 +89,7 @@ func TestDownloadHasNoKeys(t *testing.T) {
 		downloaded = slices.DeleteFunc(downloaded, func(name string) bool { return slices.Contains(columns, name) })
 	}
 	if len(downloaded) > 0 {
-		t.Errorf("downloads have %v: withhold them in download.go and replace them in ReplaceKeys, or say why they can stay", downloaded)
+		t.Errorf("downloads have %v: withhold them in withholding.go and replace them in ReplaceKeys, or say why they can stay", downloaded)
 	}
 }
 

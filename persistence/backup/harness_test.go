@@ -140,14 +140,16 @@ func (i *instance) mustRestore(name string) {
 }
 
 // content returns everything that archives contain: the rows of all tables as texts, and the files. It leaves out the epochs
-// of leases, the storage types of files and the record of a restore, because Restore changes them.
+// of leases, the storage types of files and the record of a restore, because Restore changes them. It also leaves out the
+// signing key, which some backups lack.
 func (i *instance) content() []string {
 	i.t.Helper()
 	var list []string
 	for _, table := range i.texts(`SELECT relname::text FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
 		AND relname NOT IN ('schema_migration', 'storage_claim', 'voice_room', 'backup_run', 'backup_series') ORDER BY relname`) {
 		list = append(list, i.texts(`SELECT '`+table+` ' || (to_jsonb(t) - '{epoch,storage_type}'::text[])::text FROM `+table+` t
-			WHERE NOT to_jsonb(t) @> '{"name":"restoration"}' AND NOT to_jsonb(t) @> '{"name":"clock"}' ORDER BY 1`)...)
+			WHERE NOT to_jsonb(t) @> '{"name":"restoration"}' AND NOT to_jsonb(t) @> '{"name":"clock"}'
+				AND NOT to_jsonb(t) @> '{"name":"shared/jwt"}' ORDER BY 1`)...)
 	}
 	for _, path := range i.texts(`SELECT storage_path FROM file WHERE deleted_at IS NULL ORDER BY 1`) {
 		size, err := i.blobs.Size(i.t.Context(), i.blobs.NewFileStorageType(), path)

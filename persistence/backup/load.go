@@ -32,6 +32,9 @@ func (a *Archive) load(ctx context.Context, db *persistence.DB, beforeCommit fun
 		if err := tx.QueryRow(ctx, selectHasKeyIn, persistence.KeyInSetting).Scan(&a.NeedsEncryptionKey); err != nil {
 			return err
 		}
+		if err := tx.QueryRow(ctx, selectLacksAccessKeys).Scan(&a.LacksAccessKeys); err != nil {
+			return err
+		}
 		if err := beforeCommit(tx); err != nil {
 			return err
 		}
@@ -40,6 +43,8 @@ func (a *Archive) load(ctx context.Context, db *persistence.DB, beforeCommit fun
 }
 
 const selectHasKeyIn = `SELECT coalesce((SELECT value::jsonb ->> 'location' = $1 FROM instance_secret WHERE name = 'encryption'), false)`
+
+const selectLacksAccessKeys = `SELECT NOT EXISTS (SELECT FROM instance_secret WHERE NOT (` + persistence.IsNoAccessKey + `))`
 
 type loader struct {
 	tx             pgx.Tx

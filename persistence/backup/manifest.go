@@ -64,6 +64,9 @@ func (m *Manifest) Rows(table string) int64 {
 	return 0
 }
 
+// IsScheduled reports whether a server has stored the backup in its destination, on schedule or on request.
+func (m *Manifest) IsScheduled() bool { return m.Format == pooledFormat }
+
 // Users returns the number of users.
 func (m *Manifest) Users() int64 { return m.Rows(userTable) }
 

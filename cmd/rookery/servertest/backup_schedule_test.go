@@ -59,6 +59,7 @@ func TestRestoreScheduledBackupFromBucket(t *testing.T) {
 
 	runCommand(t, "restore", "--data", n.data, bucket)
 	n.start()
+	w.owner.Token = keyTest{T: t}.logIn(n).AccessToken
 	expectMessages(t, n, w, w.acked)
 	if res := fetch(t, "GET", n.url()+"/api/file/"+file.ID.String(), w.owner.Token); res.body != string(pixel) {
 		t.Errorf("the restored file: %d %.100s", res.StatusCode, res.body)

@@ -91,6 +91,7 @@ func TestCloudBuckets(t *testing.T) {
 			runCommand(t, "restore", "--data", n.data, "--blob-url", folder(name), source)
 			n.args = append(n.args, "--blob-url", folder(name))
 			n.start()
+			token = keyTest{T: t}.logIn(n).AccessToken
 			expectContent()
 		}
 	})
