@@ -61,10 +61,7 @@ type Config struct {
 	// exists for programs that know no suffix. All nodes of an instance need the same suffix; empty: no second cookie.
 	CookieSuffix string
 
-	// DevelopmentOrigin counts as one of CORSOrigins, but only for a browser on this machine that uses no proxy.
-	DevelopmentOrigin string
-
-	SetupAccess    SetupAccess // who gets the setup token; empty: SetupLocal
+	SetupAccess    SetupAccess // who gets the setup token
 	SetupLinkToken string      // works in place of the setup token; empty: there is no setup link
 
 	SocketsPerAddress int // limit per client network on this node; default 2,000; none if negative or without rate limits

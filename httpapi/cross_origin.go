@@ -17,7 +17,7 @@ const opaqueOrigin = "null"
 // trustsOrigin reports whether the page that sent a request is a client that the operator serves elsewhere.
 func (s *Server) trustsOrigin(r *http.Request) bool {
 	origin := r.Header.Get("Origin")
-	return origin != "" && (s.origins[origin] || origin == s.cfg.DevelopmentOrigin && reachOf(r) == reachLoopback)
+	return origin != "" && s.origins[origin]
 }
 
 // checkCrossOrigin refuses a request with which a foreign page would change something by the user's cookies, or set new

@@ -71,7 +71,7 @@ func TestCrossOriginRequests(t *testing.T) {
 		{"plain HTTP page behind a TLS proxy", Config{}, []string{"Origin: http://chat.test", crossSite}, false},
 		{"form that hides its origin", Config{CORSOrigins: []string{"null"}}, []string{"Origin: null"}, false},
 		{"web page in an Electron browser", Config{}, []string{"Origin: https://evil.test", crossSite, desktop}, false},
-		{"development server", Config{DevelopmentOrigin: "http://localhost:5173"}, []string{"Origin: http://localhost:5173"}, false},
+		{"development server", Config{}, []string{"Origin: http://localhost:5173"}, false},
 	} {
 		s, v := newServerWithoutReplies(c.cfg), visit{header: append(c.header, "Cookie: access_token=good")}
 		for _, path := range []string{"/api/community", "/api/auth/login", "/api/auth/refresh"} {
@@ -95,23 +95,6 @@ func TestEveryChangeByCookieIsChecked(t *testing.T) {
 	}
 	if w := v.send(s, "POST", "/reset", "{}"); w.Code != 200 {
 		t.Errorf("the form of the reset page: %d", w.Code)
-	}
-}
-
-func TestDevelopmentOrigin(t *testing.T) {
-	const origin = "Origin: http://localhost:5173"
-	s := newServerWithoutReplies(Config{DevelopmentOrigin: "http://localhost:5173"})
-	for _, c := range []struct {
-		visit
-		trusted bool
-	}{
-		{visit{"127.0.0.1:1", "localhost:3000", []string{origin}}, true},
-		{visit{"127.0.0.1:1", "chat.test", []string{origin}}, false},
-		{visit{"127.0.0.1:1", "127.0.0.1:3000", []string{origin, "X-Forwarded-For: 192.168.1.9"}}, false},
-	} {
-		if got := c.send(s, "GET", "/api", "").Header().Get("Access-Control-Allow-Origin") != ""; got != c.trusted {
-			t.Errorf("%+v: trusted = %v", c.visit, got)
-		}
 	}
 }
 

@@ -66,7 +66,7 @@ func (s *Server) runHandler(x *exchange) (err error) {
 	if x.Caller.MustAwaitApproval(x.route.name) { // before a handler reads an upload
 		return protocol.ErrAwaitingApproval
 	}
-	x.Caller.Address, x.Caller.Agent = addressText(x.address), x.r.UserAgent()
+	x.Caller = x.describeClient(x.Caller)
 	x.Caller.Reason = protocol.ParseAuditReason(x.r.Header.Get(protocol.AuditReasonHeader))
 	x.Name = x.route.name
 	usage, err := s.cfg.Service.Count(x.r.Context(), &x.Call, x.route.rate) // counts a hit against the rate limits

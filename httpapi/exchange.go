@@ -21,13 +21,14 @@ import (
 type exchange struct {
 	operation.Call // embedded: has Caller, Input and RequestID
 
-	route    *route     // nil for unknown paths and for upgrades to websockets
-	address  netip.Addr // of the client; the zero value if unknown
-	s        *Server
-	r        *http.Request
-	w        http.ResponseWriter // always &x.response
-	response responseRecorder
-	start    time.Time
+	route     *route     // nil for unknown paths and for upgrades to websockets
+	address   netip.Addr // of the client; the zero value if unknown
+	forwarded string     // see protocol.Caller.Forwarded
+	s         *Server
+	r         *http.Request
+	w         http.ResponseWriter // always &x.response
+	response  responseRecorder
+	start     time.Time
 }
 
 // responseRecorder passes a response on and records its status and size.

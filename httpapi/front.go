@@ -16,7 +16,6 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/public"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/httpapi/web"
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 //go:embed front.html
@@ -133,7 +132,7 @@ func (s *Server) serveWeb(x *exchange) error {
 
 func (s *Server) serveHelp(x *exchange) error {
 	if x.r.URL.Path == help.SearchPath {
-		if _, err := s.cfg.Service.Limiter().Hit(x.r.Context(), "help|"+protocol.NetworkOf(x.address), ratelimit.HelpSearches); err != nil {
+		if _, err := s.cfg.Service.Limiter().HitFrom(x.r.Context(), "help", x.source(), ratelimit.HelpSearches); err != nil {
 			return err
 		}
 	}

@@ -78,7 +78,7 @@ func TestNetworksInIPv6Notation(t *testing.T) {
 // not trusted.
 func TestUntrustedProxy(t *testing.T) {
 	var log strings.Builder
-	for setting, want := range map[string]int{"": 1, "loopback": 0} {
+	for setting, want := range map[string]int{"": 1, "uniquelocal": 0} {
 		log.Reset()
 		trust, err := ParseTrustProxy(setting)
 		if err != nil {
@@ -86,7 +86,7 @@ func TestUntrustedProxy(t *testing.T) {
 		}
 		s := New(Config{TrustProxy: trust, Log: slog.New(slog.NewTextHandler(&log, nil))})
 		for _, forwarded := range []string{"", "192.0.2.7", "192.0.2.8"} {
-			r := &http.Request{RemoteAddr: "127.0.0.1:1", Header: http.Header{}}
+			r := &http.Request{RemoteAddr: "10.0.0.1:1", Header: http.Header{}}
 			if forwarded != "" {
 				r.Header.Set("X-Forwarded-For", forwarded)
 			}

@@ -9,6 +9,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TrustProxy determines which proxies are trusted to report the client's address in X-Forwarded-For. The zero
@@ -87,7 +90,7 @@ func parseNetwork(s string) (netip.Prefix, error) {
 // X-Forwarded-For, so Client reads the header from its end, as long as the proxies are trusted.
 func (t TrustProxy) Client(r *http.Request) netip.Addr {
 	addr := parseAddrPort(r.RemoteAddr)
-	if t.trustsNone() {
+	if t.TrustsNone() {
 		return addr
 	}
 	forwarded := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
@@ -103,7 +106,8 @@ func (t TrustProxy) Client(r *http.Request) netip.Addr {
 	return addr
 }
 
-func (t TrustProxy) trustsNone() bool { return t.hops == 0 && t.networks == nil }
+// TrustsNone reports whether X-Forwarded-For never determines the address of a client.
+func (t TrustProxy) TrustsNone() bool { return t.hops == 0 && t.networks == nil }
 
 // trusts reports whether the proxy with an address is trusted. hop is the number of proxies between it and this server.
 func (t TrustProxy) trusts(a netip.Addr, hop int) bool {
@@ -141,7 +145,7 @@ func (t TrustProxy) Origin(r *http.Request) string {
 		scheme = "https"
 	}
 	const nearestHop = 0
-	if !t.trustsNone() && t.trusts(parseAddrPort(r.RemoteAddr), nearestHop) {
+	if !t.TrustsNone() && t.trusts(parseAddrPort(r.RemoteAddr), nearestHop) {
 		if proto := lastItem(r.Header.Values("X-Forwarded-Proto")); proto == "http" || proto == "https" {
 			scheme = proto
 		}
@@ -191,16 +195,32 @@ func sameOriginPage(r *http.Request) string {
 	return u.Scheme + "://" + u.Host
 }
 
-// clientAddress returns the address of the client. It logs a warning, once, if requests come through a
-// local proxy that is not trusted, because rate limits then treat all users as one client.
-func (s *Server) clientAddress(r *http.Request) netip.Addr {
+// clientAddress returns the address of the client, and protocol.Caller.Forwarded. It logs a warning, once, if requests come
+// through an untrusted proxy on another machine, because rate limits then treat all users as one client.
+func (s *Server) clientAddress(r *http.Request) (_ netip.Addr, forwarded string) {
 	a := s.cfg.TrustProxy.Client(r)
-	ignoresProxy := s.cfg.TrustProxy.trustsNone() && r.Header["X-Forwarded-For"] != nil
-	if ignoresProxy && (a.IsLoopback() || a.IsPrivate()) {
+	switch {
+	case !s.cfg.TrustProxy.TrustsNone() || r.Header["X-Forwarded-For"] == nil:
+	case a.IsLoopback():
+		if reported := parseForwarded(lastItem(r.Header["X-Forwarded-For"])); reported.IsValid() {
+			forwarded = protocol.NetworkOf(reported)
+		}
+	case a.IsPrivate():
 		s.warnUntrustedProxy.Do(func() {
 			s.log.Warn("requests come through a proxy that is not trusted, so rate limits count all its clients as one address; "+
 				"set --trust-proxy", "proxy", a.String())
 		})
 	}
-	return a
+	return a, forwarded
+}
+
+// describeClient adds to a caller what the request says about the client.
+func (x *exchange) describeClient(c protocol.Caller) protocol.Caller {
+	c.Address, c.Forwarded, c.Agent = addressText(x.address), x.forwarded, x.r.UserAgent()
+	return c
+}
+
+// source returns what limits per network count the request under.
+func (x *exchange) source() ratelimit.Source {
+	return ratelimit.Source{Network: protocol.NetworkOf(x.address), Forwarded: x.forwarded}
 }

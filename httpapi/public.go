@@ -48,7 +48,7 @@ func (s *Server) serveVisitor(x *exchange) {
 
 // answerVisitor makes caches ask each time, so that nothing stays readable after it was hidden.
 func (s *Server) answerVisitor(x *exchange) error {
-	call, class := operation.Call{Name: "public page", Caller: protocol.Caller{Address: addressText(x.address)}}, protocol.RateVisitor
+	call, class := operation.Call{Name: "public page", Caller: x.describeClient(protocol.Caller{})}, protocol.RateVisitor
 	if strings.HasPrefix(x.r.URL.Path, public.FilesPath) {
 		call.Name, class = "public file", protocol.RateVisitorFile
 	}
@@ -62,7 +62,7 @@ func (s *Server) answerVisitor(x *exchange) error {
 	x.w.Header().Set("Cache-Control", "no-cache")
 	switch {
 	case response.File != nil:
-		return s.sendPublicFile(x, response.File, call.Caller.Network())
+		return s.sendPublicFile(x, response.File)
 	case response.Location != "":
 		http.Redirect(x.w, x.r, response.Location, http.StatusFound)
 	default:
@@ -71,8 +71,8 @@ func (s *Server) answerVisitor(x *exchange) error {
 	return nil
 }
 
-func (s *Server) sendPublicFile(x *exchange, grant *protocol.FileGrant, network string) error {
-	hash := sha256.Sum256([]byte(network))
+func (s *Server) sendPublicFile(x *exchange, grant *protocol.FileGrant) error {
+	hash := sha256.Sum256([]byte(x.source().Key("download"))) // forwarded networks share the slots of the node
 	release, err := s.publicDownloads.acquire(x.r.Context(), protocol.UserID(hash[:16]))
 	if err != nil {
 		return err
@@ -93,7 +93,7 @@ func (s *Server) sendPublicFile(x *exchange, grant *protocol.FileGrant, network 
 // members from visitors: the cookie of a login isn't sent with a link from another site.
 func (s *Server) serveCopiedLink(x *exchange) error {
 	var card public.Response
-	call := operation.Call{Name: "public page", Caller: protocol.Caller{Address: addressText(x.address)}}
+	call := operation.Call{Name: "public page", Caller: x.describeClient(protocol.Caller{})}
 	if len(s.cookieValues(x.r, refreshCookie)) == 0 {
 		if _, err := s.cfg.Service.Count(x.r.Context(), &call, protocol.RateVisitor); err == nil {
 			card, _ = s.public.Card(x.r.Context(), public.Linked(x.r.URL)) // the client works without it

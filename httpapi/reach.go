@@ -38,6 +38,14 @@ func reachOf(r *http.Request) reach {
 	return widest
 }
 
+// isProxied reports whether a request shows any sign of a proxy. With a bare proxy_pass, the only sign of nginx may be
+// HTTP/1.0, which no browser uses.
+func isProxied(r *http.Request) bool {
+	has := func(header string) bool { return r.Header[header] != nil }
+	headers := []string{"Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-Ip"}
+	return !r.ProtoAtLeast(1, 1) || slices.ContainsFunc(headers, has)
+}
+
 func reachOfAddress(a netip.Addr) reach {
 	switch {
 	case a.IsLoopback():

@@ -219,7 +219,8 @@ func (s *Server) specialHandler(op *protocol.Operation) handler {
 
 // ServeHTTP serves one request.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	x := &exchange{RequestID: requestIDOf(r), s: s, r: r, address: s.clientAddress(r), start: s.now()}
+	x := &exchange{RequestID: requestIDOf(r), s: s, r: r, start: s.now()}
+	x.address, x.forwarded = s.clientAddress(r)
 	// The recorder notes the status and size of the response, and calls beginResponse before the first byte is written.
 	x.response = responseRecorder{ResponseWriter: w, beforeBegin: func() { s.beginResponse(w, r) }}
 	x.w = &x.response

@@ -14,6 +14,7 @@ type SetupAccess string
 
 // The values of SetupAccess.
 const (
+	SetupDirect SetupAccess = ""       // visitors on this machine who use no proxy
 	SetupLocal  SetupAccess = "local"  // visitors on this machine or in a private network
 	SetupAnyone SetupAccess = "anyone" // every visitor
 	SetupLink   SetupAccess = "link"   // nobody
@@ -23,7 +24,14 @@ const (
 func (s *Server) SetupLinkToken() string { return s.cfg.SetupLinkToken }
 
 func (s *Server) givesSetupToken(r *http.Request) bool {
-	return s.cfg.SetupAccess == SetupAnyone || s.cfg.SetupAccess != SetupLink && reachOf(r) != reachPublic
+	switch s.cfg.SetupAccess {
+	case SetupDirect:
+		return reachOf(r) == reachLoopback && !isProxied(r)
+	case SetupLocal:
+		return reachOf(r) != reachPublic
+	default:
+		return s.cfg.SetupAccess == SetupAnyone
+	}
 }
 
 // serveSetupStatus withholds the setup token from visitors who need the setup link. Sockets need no such check: they

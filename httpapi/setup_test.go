@@ -2,6 +2,8 @@ package httpapi
 
 import (
 	"context"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -56,6 +58,32 @@ func TestWhoGetsTheSetupToken(t *testing.T) {
 				t.Errorf("%s, %+v: %s", access, c.visit, got)
 			}
 		}
+	}
+}
+
+func TestByDefaultOnlyDirectVisitorsGetTheSetupToken(t *testing.T) {
+	const loopback = "127.0.0.1:1"
+	s := newServerBeforeSetup(SetupDirect)
+	for _, c := range []struct {
+		visit
+		gets bool
+	}{
+		{visit{loopback, "127.0.0.1:3000", nil}, true},
+		{visit{"[::1]:1", "localhost:3000", nil}, true},
+		{visit{loopback, "nas.lan", nil}, false},
+		{visit{"192.168.1.9:1", "localhost:3000", nil}, false},
+		{visit{loopback, "localhost", []string{"X-Forwarded-For: 127.0.0.1"}}, false},
+		{visit{loopback, "localhost", []string{"X-Forwarded-Proto: https"}}, false},
+		{visit{loopback, "localhost", []string{"Via: 1.1 cache"}}, false},
+	} {
+		if got := c.send(s, "GET", "/api/onboarding/status", "").Body.String(); strings.Contains(got, "current") != c.gets {
+			t.Errorf("%+v: %s", c.visit, got)
+		}
+	}
+	r, w := httptest.NewRequest(http.MethodGet, "http://127.0.0.1:3000/api/onboarding/status", nil), httptest.NewRecorder()
+	r.RemoteAddr, r.ProtoMinor = loopback, 0
+	if s.ServeHTTP(w, r); !strings.Contains(w.Body.String(), `"setupTokenRequired":true`) {
+		t.Errorf("through a bare proxy_pass: %s", w.Body)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -36,10 +37,11 @@ func (s *Server) serveTURN(conn net.Conn) {
 	defer conn.Close()
 	client, _ := netip.ParseAddrPort(conn.RemoteAddr().String()) // can't fail for TCP
 	address := client.Addr().Unmap()
-	if s.admitSocket(context.Background(), "turn", address) != nil {
+	from := ratelimit.Source{Network: protocol.NetworkOf(address)}
+	if s.admitSocket(context.Background(), "turn", address, from) != nil {
 		return
 	}
-	release := s.sockets.add(protocol.NetworkOf(address))
+	release := s.sockets.add(from)
 	defer release()
 	s.cfg.TURN(conn)
 }

@@ -32,11 +32,12 @@ var errNoUpgrade = protocol.BadRequest(protocol.ReasonBadRequest, "A websocket u
 type socketCounts struct {
 	perNetwork int // largest number of open sockets of one network
 	mu         sync.Mutex
-	open       map[string]int // by network
+	open       map[ratelimit.Source]int
+	shared     map[string]int // of all forwarded networks together, by the network of their proxy
 }
 
 func newSocketCounts(cfg Config) *socketCounts {
-	c := &socketCounts{perNetwork: cfg.SocketsPerAddress, open: map[string]int{}}
+	c := &socketCounts{perNetwork: cfg.SocketsPerAddress, open: map[ratelimit.Source]int{}, shared: map[string]int{}}
 	switch {
 	case cfg.Service.Limiter() == nil, c.perNetwork < 0: // a negative setting means no limit
 		c.perNetwork = math.MaxInt
@@ -47,29 +48,39 @@ func newSocketCounts(cfg Config) *socketCounts {
 }
 
 // add counts a socket until release is called. Further calls of release have no effect.
-func (c *socketCounts) add(network string) (release func()) {
+func (c *socketCounts) add(from ratelimit.Source) (release func()) {
 	c.mu.Lock()
-	c.open[network]++
+	c.change(from, 1)
 	c.mu.Unlock()
 	isCounted := true // sync.OnceFunc would take more memory for each socket
 	return func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if !isCounted {
-			return
-		}
-		isCounted = false
-		if c.open[network]--; c.open[network] <= 0 {
-			delete(c.open, network)
+		if isCounted {
+			isCounted = false
+			c.change(from, -1)
 		}
 	}
 }
 
-// isFull reports whether a network has as many open sockets as it may have.
-func (c *socketCounts) isFull(network string) bool {
+func (c *socketCounts) change(from ratelimit.Source, by int) {
+	changeCount(c.open, from, by)
+	if from.Forwarded != "" {
+		changeCount(c.shared, from.Network, by)
+	}
+}
+
+func changeCount[Key comparable](counts map[Key]int, key Key, by int) {
+	if counts[key] += by; counts[key] <= 0 {
+		delete(counts, key)
+	}
+}
+
+// isFull reports whether a source has as many open sockets as it may have.
+func (c *socketCounts) isFull(from ratelimit.Source) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.open[network] >= c.perNetwork
+	return c.open[from] >= c.perNetwork || from.Forwarded != "" && c.shared[from.Network]/ratelimit.ProxyFactor >= c.perNetwork
 }
 
 // serveSocketIO upgrades a request to a Socket.IO connection. It answers all other requests with the error codes of
@@ -161,16 +172,16 @@ func isUpgrade(r *http.Request) bool {
 // upgrade checks the limits of a new socket and then calls the handler "accept". That handler upgrades the request to a
 // websocket and counts the socket with Peer.CountSocket.
 func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
-	network := protocol.NetworkOf(x.address)
+	from := x.source()
 	// Refuse the upgrade instead of accepting it and closing the socket: Socket.IO clients retry only after a refusal.
-	if err := s.admitSocket(x.r.Context(), "upgrade", x.address); err != nil {
+	if err := s.admitSocket(x.r.Context(), "upgrade", x.address, from); err != nil {
 		s.handshakes.record(x.r, handshakeRateLimited)
 		x.fail(err)
 		return
 	}
 	ctx := protocol.WithPeer(protocol.WithRequestID(x.r.Context(), x.RequestID), protocol.Peer{
-		Address: addressText(x.address), Agent: x.r.UserAgent(),
-		CountSocket: func() (release func()) { return s.sockets.add(network) },
+		Address: addressText(x.address), Forwarded: x.forwarded, Agent: x.r.UserAgent(),
+		CountSocket: func() (release func()) { return s.sockets.add(from) },
 	})
 	// x.response normally records the status for the log. accept bypasses it, so set the status here.
 	x.response.status = http.StatusSwitchingProtocols
@@ -178,15 +189,14 @@ func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 }
 
 // admitSocket counts a new socket of a kind against the limits of its network.
-func (s *Server) admitSocket(ctx context.Context, kind string, address netip.Addr) error {
+func (s *Server) admitSocket(ctx context.Context, kind string, address netip.Addr, from ratelimit.Source) error {
 	if s.cfg.Service.IsTrusted(address) {
 		return nil
 	}
-	network := protocol.NetworkOf(address)
-	if _, err := s.cfg.Service.Limiter().Hit(ctx, kind+"|"+network, ratelimit.Upgrades); err != nil {
+	if _, err := s.cfg.Service.Limiter().HitFrom(ctx, kind, from, ratelimit.Upgrades); err != nil {
 		return errors.Unwrap(err) // without the name of the limit, which only responses of routes have
 	}
-	if s.sockets.isFull(network) {
+	if s.sockets.isFull(from) {
 		return ratelimit.RefusalError(fullRetryAfter)
 	}
 	return nil

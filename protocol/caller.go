@@ -14,6 +14,10 @@ type Caller struct {
 	Address string    // of the client; behind a trusted proxy, the address that the proxy reports
 	Agent   string    // User-Agent
 
+	// Forwarded is the network that an untrusted proxy on the server's machine reports. Anyone may have forged it, so it only
+	// divides rate limits, and doesn't leave the node.
+	Forwarded string `cbor:"-"`
+
 	// LacksFactor is true if FactorPolicy suspends the caller's privileges: the user, or a bot's owner, has no second factor.
 	// Owner and Actions are then empty.
 	LacksFactor bool `cbor:",omitempty"`

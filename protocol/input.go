@@ -34,6 +34,8 @@ type Peer struct {
 	Address string // IP address of the client, not of a proxy
 	Agent   string // User-Agent
 	Origin  string // scheme and host that the client has connected to; empty for requests over a socket
+	// Forwarded is Caller.Forwarded. It is set only for upgrades to websockets.
+	Forwarded string
 	// ProxyWarning is set only for DoctorRun.
 	ProxyWarning *ProxyWarning
 	// UsesCDN is set only for VoiceCheckAddress.

@@ -18,8 +18,9 @@ type OnboardingStatus struct {
 
 // SetupInstance creates the first instance owner and, by default, a first community. It works once.
 //
-// The SetupToken comes from the setup link that the server prints, or from GetOnboarding, which gives it to callers in a
-// private network. A page of another site can make their browser send both requests, but it cannot read the first reply.
+// The SetupToken comes from the setup link that the server prints, or from GetOnboarding, which by default gives it only to
+// callers on the machine of a server that no other machine can reach. A page of another site can make their browser
+// send both requests, but it cannot read the first reply.
 //
 // In the tags, "nfc" normalises the encoding of accented letters, and "name" removes invisible characters and extra spaces.
 type SetupInstance struct {

@@ -108,6 +108,7 @@ var (
 	ReasonLastOwner             = defineReason("LAST_OWNER")
 	ReasonLinkNeedsOwner        = defineReason("LINK_NEEDS_OWNER")
 	ReasonOwnerRequired         = defineReason("OWNER_REQUIRED")
+	ReasonPasswordGuessable     = defineReason("PASSWORD_GUESSABLE")
 	ReasonPasswordIncorrect     = defineReason("PASSWORD_INCORRECT")
 	ReasonPasswordTooLong       = defineReason("PASSWORD_TOO_LONG")
 	ReasonRefreshTokenInvalid   = defineReason("REFRESH_TOKEN_INVALID")

@@ -79,6 +79,7 @@ type conn struct {
 // handshake is what a connection needs until its greeting, the first message after the login, was sent.
 type handshake struct {
 	address       string // IP address of the client
+	forwarded     string // see protocol.Caller.Forwarded
 	userAgent     string
 	authorization string             // header of the upgrade request
 	timer         *time.Timer        // calls onLoginTimedOut

@@ -46,6 +46,7 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 		toResume: toResume, withoutUnread: c.handshake.withoutUnread, isVersion2: c.isVersion2,
 		caller: &protocol.Caller{
 			Conn: protocol.NewRandomID[protocol.ConnID](), Address: c.handshake.address, Agent: c.handshake.userAgent,
+			Forwarded: c.handshake.forwarded,
 		},
 	}
 	c.runInBackground(func() {
@@ -117,6 +118,7 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 		return protocol.ErrUnauthorized
 	}
 	caller.Conn, caller.Address, caller.Agent = l.caller.Conn, l.caller.Address, l.caller.Agent
+	caller.Forwarded = l.caller.Forwarded
 	caller.UsesFlags = l.codec.usesFlags(caller.UsesFlags)
 	if caller != *l.caller { // an unchanged caller keeps its pointer, because register has given that to the relay
 		l.caller = &caller

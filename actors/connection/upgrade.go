@@ -84,6 +84,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 		// Copies, so that the request does not stay in memory. Equal User-Agents share one copy.
 		handshake: &handshake{
 			address:       peer.Address,
+			forwarded:     peer.Forwarded,
 			userAgent:     unique.Make(userAgent).Value(),
 			authorization: strings.Clone(r.Header.Get("Authorization")),
 		},

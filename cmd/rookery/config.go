@@ -12,7 +12,6 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/email"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
-	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
 
@@ -110,11 +109,10 @@ func (c *config) define(s *settings.Set) {
 	s.Text(&c.trustProxy, "trust-proxy", "TRUST_PROXY", "",
 		"reverse `proxies` trusted to set X-Forwarded-For: a number of hops, loopback, networks, true or false")
 	s.Text(&c.corsOrigin, "cors-origin", "CORS_ORIGIN", "",
-		"comma-separated `origins` that browsers can call this server from "+
-			"(default: http://localhost:5173 if only this machine can reach the server)")
-	s.Text(&c.setupAccess, "setup-access", "ROOKERY_SETUP_ACCESS", string(httpapi.SetupLocal),
-		"`who` can create the first owner without the setup link: local (visitors on a private network), "+
-			"anyone, or link (no one)")
+		"comma-separated `origins` that browsers can call this server from")
+	s.Text(&c.setupAccess, "setup-access", "ROOKERY_SETUP_ACCESS", "",
+		"`who` can create the first owner without the setup link: local (visitors on a private network), anyone, or link (no one) "+
+			"(default: this machine, if the server listens on loopback and has no public URL, domain or proxy)")
 	s.Bool(&c.secureCookies, "secure-cookies", "ROOKERY_SECURE_COOKIES", os.Getenv("NODE_ENV") == "production",
 		"mark cookies Secure, for clients that use HTTPS")
 	s.Text(&c.web, "web", "ROOKERY_WEB", "",
@@ -154,7 +152,7 @@ func (c *config) define(s *settings.Set) {
 	c.backup.define(s)
 
 	s.Group("Keys")
-	s.Secret(&c.jwtSecret, "jwt-secret", "JWT_SECRET", "`key` that signs access tokens (default: generated)")
+	s.Secret(&c.jwtSecret, "jwt-secret", "JWT_SECRET", "`key` that signs access tokens, of at least 32 characters (default: generated)")
 	s.Secret(&c.jwtRefreshSecret, "jwt-refresh-secret", "JWT_REFRESH_SECRET",
 		"`key` that signs refresh tokens (default: generated); changing it logs everyone out")
 	s.Secret(&c.fileSecret, "file-signing-secret", "FILE_SIGNING_SECRET",
@@ -244,18 +242,6 @@ func (c *config) normalize() {
 			*s.value = s.off
 		}
 	}
-}
-
-// developmentOrigin returns the origin of the development server of Semaphore Chat's web client, or "" if other machines
-// can reach this server or the operator has set --cors-origin. Any program on a user's computer can serve pages there.
-func (c *config) developmentOrigin() string {
-	host, _, _ := net.SplitHostPort(c.listen)
-	isLoopback := host == "localhost" || net.ParseIP(host).IsLoopback()
-	hasProxy := c.trustProxy != "" && c.trustProxy != "false"
-	if !isLoopback || hasProxy || c.publicURL != "" || c.settings.IsSet("cors-origin") {
-		return ""
-	}
-	return "http://localhost:5173"
 }
 
 // webClient returns the web client to serve; nil if --web is off.

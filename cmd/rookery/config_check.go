@@ -158,8 +158,9 @@ func (c *config) checkClients() error {
 	if err := filecheck.CheckTypes(filecheck.ParseTypes(c.refusedTypes)); err != nil {
 		return fmt.Errorf("--refuse-files: %w", err)
 	}
-	if access := httpapi.SetupAccess(c.setupAccess); access != httpapi.SetupLocal && access != httpapi.SetupAnyone &&
-		access != httpapi.SetupLink {
+	switch httpapi.SetupAccess(c.setupAccess) {
+	case httpapi.SetupDirect, httpapi.SetupLocal, httpapi.SetupAnyone, httpapi.SetupLink:
+	default:
 		return fmt.Errorf("--setup-access is %q, must be local, link or anyone", c.setupAccess)
 	}
 	if c.resumeWindow < 0 || c.resumeWindow > time.Hour {

@@ -88,17 +88,3 @@ func TestEveryCommandAcceptsYes(t *testing.T) {
 	}
 	check(commands())
 }
-
-func TestDevelopmentOriginOnlyOnThisMachine(t *testing.T) {
-	t.Parallel()
-	for args, trusted := range map[string]bool{
-		"": true, "--listen localhost:3000": true, "--listen [::1]:3000 --trust-proxy off": true,
-		"--listen :3000": false, "--listen 192.168.1.5:3000": false, "--trust-proxy loopback": false,
-		"--public-url https://chat.test": false, "--domain chat.example.com": false, "--cors-origin https://app.test": false,
-	} {
-		c, err := parseConfig(strings.Fields(args), io.Discard)
-		if err != nil || (c.developmentOrigin() != "") != trusted {
-			t.Errorf("%s: %v, want trusted %v", args, err, trusted)
-		}
-	}
-}

@@ -6,7 +6,24 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"net"
+
+	"github.com/rookery-chat/rookery/httpapi"
 )
+
+// effectiveSetupAccess requires the setup link if any setting shows that other machines can reach the server. A request
+// can't prove that it is local: a proxy or a published container port may hide where it comes from.
+func (c *config) effectiveSetupAccess() httpapi.SetupAccess {
+	host, _, _ := net.SplitHostPort(c.listen)
+	isLoopback := host == "localhost" || net.ParseIP(host).IsLoopback()
+	proxy, _ := httpapi.ParseTrustProxy(c.trustProxy) // checked with the other settings
+	switch {
+	case c.setupAccess != "":
+		return httpapi.SetupAccess(c.setupAccess)
+	case isLoopback && proxy.TrustsNone() && c.publicURL == "" && !c.https.enabled():
+		return httpapi.SetupDirect
+	}
+	return httpapi.SetupLink
+}
 
 // setupLinkToken returns the token of the setup link. It is derived, so that it is the same on all nodes and after a restart.
 func (s *secrets) setupLinkToken() string {

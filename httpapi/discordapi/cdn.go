@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
@@ -27,7 +26,7 @@ func init() {
 		"/attachments/{token}/{name}":  serveAttachment,
 	} {
 		handle := func(r *request) (any, error) {
-			if _, err := r.api.cfg.Limiter.Hit(r.Ctx, "discord cdn|"+r.Caller.Network(), ratelimit.ByClass[protocol.RatePerItem]); err != nil {
+			if err := r.limitLookup("discord cdn"); err != nil {
 				return nil, err
 			}
 			return nil, serve(r)

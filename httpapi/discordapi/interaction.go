@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
@@ -37,7 +38,7 @@ type interaction struct {
 func (r *request) interaction(errUnknown error) (*interaction, error) {
 	origin, err := r.api.cfg.AuthenticateInteraction(r.Ctx, r.params["token"])
 	if errors.Is(err, protocol.ErrInteractionNotFound) {
-		if err := r.limit("interactions of " + r.Caller.Network()); err != nil {
+		if err := r.limitFrom("interactions", ratelimit.SourceOf(r.Caller)); err != nil {
 			return nil, err
 		}
 		return nil, errUnknown

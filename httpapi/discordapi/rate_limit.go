@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 var (
@@ -19,19 +20,28 @@ var (
 const scopeHeader = "X-RateLimit-Scope"
 
 // limit counts the request for a client, such as a bot, and describes its bucket in the headers.
-func (r *request) limit(client string) error {
+func (r *request) limit(client string) error { return r.limitFrom(client, ratelimit.Source{}) }
+
+// limitLookup counts a request without a token against the limits of its network.
+func (r *request) limitLookup(kind string) error {
+	_, err := r.api.cfg.Limiter.HitFrom(r.Ctx, kind, ratelimit.SourceOf(r.Caller), ratelimit.ByClass[protocol.RatePerItem])
+	return err
+}
+
+// limitFrom is limit per network.
+func (r *request) limitFrom(client string, from ratelimit.Source) error {
 	limiter, h := r.api.cfg.Limiter, r.w.Header()
 	if limiter == nil {
 		return nil
 	}
-	if _, err := limiter.Hit(r.Ctx, "discord|"+client, globalLimits); err != nil {
+	if _, err := limiter.HitFrom(r.Ctx, "discord|"+client, from, globalLimits); err != nil {
 		h.Set(scopeHeader, "global")
 		h.Set("X-RateLimit-Global", "true")
 		return err
 	}
 	bucket := fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(r.row.method+r.row.path)))
 	major, _ := strconv.ParseUint(cmp.Or(r.params["channel"], r.params["guild"]), 10, 64) // so that each ID has one spelling
-	return r.limitBucket(fmt.Sprint("discord|", client, "|", bucket, "|", major), bucket, bucketLimits)
+	return r.limitBucket(fmt.Sprint(from.Key("discord|"+client), "|", bucket, "|", major), bucket, bucketLimits)
 }
 
 // limitBucket counts the request under a key, and describes the first of the limits in the headers. It needs a Limiter.

@@ -15,7 +15,8 @@ import (
 // attempt is a try of a password. An account's username and email address share its limits. But if tries with one caused a 429
 // for the other, anyone could find out whose address it is. So each name is also counted by itself, and only those limits are shown.
 type attempt struct {
-	nameKey, accountKey string // for the caller's network
+	nameKey, accountKey string
+	from                ratelimit.Source
 	// hiddenRefusal is a limit of the account. To anonymous callers, it must look like a wrong password.
 	hiddenRefusal error
 }
@@ -32,12 +33,12 @@ func guessKey(name string) string {
 func (s *Service) countAttempt(ctx context.Context, r *Request, name string, account persistence.LoginRow) (attempt, error) {
 	nameKey := guessKey(name)
 	accountKey := "account " + guessKey(cmp.Or(account.Username, name))
-	network := "|" + r.Caller.Network()
-	a := attempt{nameKey: nameKey + network, accountKey: accountKey + network}
+	a := attempt{nameKey: nameKey, accountKey: accountKey, from: ratelimit.SourceOf(r.Caller)}
+	a.from.Factor = ratelimit.LoginFactor
 	if s.cfg.Limiter == nil { // rate limits are switched off
 		return a, nil
 	}
-	if _, err := s.cfg.Limiter.Hit(ctx, a.nameKey, ratelimit.LoginAttempts); err != nil {
+	if _, err := s.cfg.Limiter.HitFrom(ctx, nameKey, a.from, ratelimit.LoginAttempts); err != nil {
 		return a, err
 	}
 	isKnown, err := s.isKnownClient(ctx, r, account.ID)
@@ -45,13 +46,13 @@ func (s *Service) countAttempt(ctx context.Context, r *Request, name string, acc
 		return a, err
 	}
 	if !isKnown && !strings.Contains(name, "@") { // being exempt from this limit would show that an address has an account
-		if _, err := s.cfg.Limiter.Hit(ctx, nameKey, ratelimit.LoginAttemptsFromNewNetworks); err != nil {
+		if _, err := s.cfg.Limiter.Hit(ctx, "new|"+nameKey, ratelimit.LoginAttemptsFromNewNetworks); err != nil {
 			return a, err
 		}
 	}
-	_, a.hiddenRefusal = s.cfg.Limiter.Hit(ctx, a.accountKey, ratelimit.LoginAttempts)
+	_, a.hiddenRefusal = s.cfg.Limiter.HitFrom(ctx, accountKey, a.from, ratelimit.LoginAttempts)
 	if !isKnown && a.hiddenRefusal == nil {
-		_, a.hiddenRefusal = s.cfg.Limiter.Hit(ctx, accountKey, ratelimit.LoginAttemptsFromNewNetworks)
+		_, a.hiddenRefusal = s.cfg.Limiter.Hit(ctx, "new|"+accountKey, ratelimit.LoginAttemptsFromNewNetworks)
 	}
 	return a, nil
 }
@@ -69,6 +70,6 @@ func (s *Service) isKnownClient(ctx context.Context, r *Request, user protocol.U
 
 // clearAttempts resets the limits of the caller's network after the right password.
 func (s *Service) clearAttempts(ctx context.Context, a attempt) {
-	s.cfg.Limiter.Clear(ctx, a.nameKey)
-	s.cfg.Limiter.Clear(ctx, a.accountKey)
+	s.cfg.Limiter.Clear(ctx, a.nameKey, a.from)
+	s.cfg.Limiter.Clear(ctx, a.accountKey, a.from)
 }

@@ -43,7 +43,7 @@ var reasonsWithoutGuess = []protocol.Reason{
 	protocol.ReasonAccountBanned, protocol.ReasonBannedFromCommunity, protocol.ReasonRegistrationClosed, protocol.ReasonEmailOtherAccount,
 	protocol.ReasonInviteDisabled, protocol.ReasonInviteExhausted, protocol.ReasonInviteExpired, protocol.ReasonInviteLimitReached,
 	protocol.ReasonInvitesPaused, protocol.ReasonSSORequired, protocol.ReasonSSODenied, protocol.ReasonSSONotAllowed,
-	protocol.ReasonSSONotLinked, protocol.ReasonSSOAccountExists,
+	protocol.ReasonSSONotLinked, protocol.ReasonSSOAccountExists, protocol.ReasonPasswordGuessable,
 }
 
 const inviteLookupTimeout = 5 * time.Second
@@ -54,10 +54,10 @@ func (s *Service) IsTrusted(address netip.Addr) bool {
 }
 
 func (s *Service) countAnonymous(ctx context.Context, c *Call, limits []ratelimit.Limit) (usage ratelimit.Usage, err error) {
-	key := c.Name + "|" + c.Caller.Network()
+	from := ratelimit.SourceOf(c.Caller)
 	if c.Name == protocol.SessionRefresh.Name {
 		if user := s.cfg.Logins.RefreshingUser(c.LoginRequest()); user != "" {
-			return s.cfg.Limiter.Hit(ctx, key+"|"+user, ratelimit.Refreshes)
+			return s.cfg.Limiter.HitFrom(ctx, c.Name+"|"+user, from, ratelimit.Refreshes)
 		}
 	}
 	address, _ := netip.ParseAddr(c.Caller.Address) // no network contains an unknown address
@@ -65,7 +65,7 @@ func (s *Service) countAnonymous(ctx context.Context, c *Call, limits []ratelimi
 	case s.IsTrusted(address):
 		return usage, nil
 	case slices.Contains(refundable, strings.TrimSuffix(c.Name, PageSuffix)):
-		c.attempt, usage, err = s.cfg.Limiter.Begin(ctx, key, c.target(), limits)
+		c.attempt, usage, err = s.cfg.Limiter.Begin(ctx, c.Name, from, c.target(), limits)
 		if err != nil || c.Name != protocol.UserRegister.Name {
 			return usage, err
 		}
@@ -73,13 +73,13 @@ func (s *Service) countAnonymous(ctx context.Context, c *Call, limits []ratelimi
 		c.isInvited, isPublic = s.classifyRegistration(ctx, c)
 		if isPublic { // anyone can repeat it, so it is limited too, but must not hold up those with an invite
 			c.attempt.Cancel(ctx)
-			c.attempt, usage, err = s.cfg.Limiter.Begin(ctx, key+"|public", "", limits)
+			c.attempt, usage, err = s.cfg.Limiter.Begin(ctx, c.Name+"|public", from, "", limits)
 		}
 		return usage, err
 	case slices.Contains(unguessable, c.Name):
 		limits = ratelimit.Visits
 	}
-	return s.cfg.Limiter.Hit(ctx, key, limits)
+	return s.cfg.Limiter.HitFrom(ctx, c.Name, from, limits)
 }
 
 // target returns the account whose password a call tries, or "".

@@ -59,9 +59,8 @@ func (s *Service) Count(ctx context.Context, c *Call, class protocol.RateClass) 
 	if c.Caller.Anonymous() {
 		return s.countAnonymous(ctx, c, limits)
 	}
-	client := c.Caller.UserID.String()
 	if class == protocol.RateCapture { // more accounts must not allow more captures of clips
-		client = c.Caller.Network()
+		return s.cfg.Limiter.HitFrom(ctx, c.Name, ratelimit.SourceOf(c.Caller), limits)
 	}
-	return s.cfg.Limiter.Hit(ctx, c.Name+"|"+client, limits)
+	return s.cfg.Limiter.Hit(ctx, c.Name+"|"+c.Caller.UserID.String(), limits)
 }

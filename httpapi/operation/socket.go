@@ -56,7 +56,7 @@ func (s *Service) finishBefore(c *Call, onDone func(any, error)) func(any, error
 // newSocketCall makes a call that looks like the same call over REST.
 func newSocketCall(op *protocol.Operation, caller protocol.Caller, in protocol.Input) *Call {
 	if op.Public { // the call is anonymous: forget the user, and keep only what describes the connection
-		caller = protocol.Caller{Conn: caller.Conn, Address: caller.Address, Agent: caller.Agent}
+		caller = protocol.Caller{Conn: caller.Conn, Address: caller.Address, Forwarded: caller.Forwarded, Agent: caller.Agent}
 	}
 	c := &Call{Name: op.Name, Caller: caller, Input: in, TokensInBody: true} // sockets have no cookies
 	c.Input.Path = pathParameters(c, op)

@@ -11,7 +11,8 @@ import (
 // exceed a limit, and stops counting if it turns out to be none. End it with Keep, Cancel, Refund or RefundRefusal.
 type Attempt struct {
 	limiter *Limiter
-	key     string
+	kind    string
+	from    Source
 	entry   attemptEntry
 }
 
@@ -37,44 +38,56 @@ const runningRetryMs = 1000
 
 // Begin counts an attempt at a target, such as a username, which may be empty. Each limit allows Max attempts in any
 // period of the length Per, and the last limit must be the longest. A refusal is an *Error, and starts no block.
-func (l *Limiter) Begin(ctx context.Context, key, target string, limits []Limit) (*Attempt, Usage, error) {
+func (l *Limiter) Begin(ctx context.Context, kind string, from Source, target string, limits []Limit) (*Attempt, Usage, error) {
 	entry := attemptEntry{id: rand.Uint64(), startedAt: l.now().UnixMilli(), isRunning: true}
 	if target != "" {
 		sum := sha256.Sum256([]byte(target))
 		entry.target = binary.BigEndian.Uint64(sum[:])
 	}
-	usage, err := l.usageOf(l.counter.begin(ctx, key, limits, entry), limits)
+	r := l.counter.begin(ctx, from.Key(kind), limits, entry)
+	if from.Forwarded != "" && r.refusedBy == notRefused {
+		if shared := l.counter.begin(ctx, from.sharedKey(kind), from.sharedLimits(limits), entry); shared.refusedBy != notRefused {
+			l.counter.end(ctx, from.Key(kind), entry, refundAttempt)
+			r = shared
+		}
+	}
+	usage, err := l.usageOf(r, limits)
 	if err != nil {
 		return nil, usage, err
 	}
-	return &Attempt{l, key, entry}, usage, nil
+	return &Attempt{l, kind, from, entry}, usage, nil
+}
+
+func (a *Attempt) end(ctx context.Context, end attemptEnd) {
+	a.limiter.counter.end(ctx, a.from.Key(a.kind), a.entry, end)
+	if a.from.Forwarded != "" {
+		a.limiter.counter.end(ctx, a.from.sharedKey(a.kind), a.entry, end)
+	}
 }
 
 // Keep ends an attempt that goes on counting.
-func (a *Attempt) Keep(ctx context.Context) { a.limiter.counter.end(ctx, a.key, a.entry, keepAttempt) }
+func (a *Attempt) Keep(ctx context.Context) { a.end(ctx, keepAttempt) }
 
 // Cancel ends an attempt that the server has refused to check.
-func (a *Attempt) Cancel(ctx context.Context) {
-	a.limiter.counter.end(ctx, a.key, a.entry, refundAttempt)
-}
+func (a *Attempt) Cancel(ctx context.Context) { a.end(ctx, refundAttempt) }
 
-// Refund ends an attempt that was no guess, or keeps it if its key has had all the refunds of the allowance. If it has
+// Refund ends an attempt that was no guess, or keeps it if its source has had all the refunds of the allowance. If it has
 // succeeded, the failures at its target were typos, and are refunded too. Failures at other targets never are.
 func (a *Attempt) Refund(ctx context.Context, allowance []Limit, hasSucceeded bool) {
-	l, end := a.limiter, refundAttempt
+	end := refundAttempt
 	switch {
-	case l.counter.hit(ctx, "refunds|"+a.key, allowance, l.now().UnixMilli()).refusedBy != notRefused:
+	case a.limiter.hitFrom(ctx, "refunds|"+a.kind, a.from, allowance).refusedBy != notRefused:
 		end = keepAttempt
 	case hasSucceeded && a.entry.target != 0:
 		end = refundTarget
 	}
-	l.counter.end(ctx, a.key, a.entry, end)
+	a.end(ctx, end)
 }
 
 // RefundRefusal ends an attempt that has failed, but was no guess. These have their own allowance, so that retries don't use up
 // that of successes.
 func (a *Attempt) RefundRefusal(ctx context.Context) {
-	if _, err := a.limiter.Hit(ctx, "refusals|"+a.key, Refunds); err != nil {
+	if _, err := a.limiter.HitFrom(ctx, "refusals|"+a.kind, a.from, Refunds); err != nil {
 		a.Keep(ctx)
 		return
 	}

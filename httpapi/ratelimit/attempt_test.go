@@ -23,7 +23,7 @@ func TestAttempts(t *testing.T) {
 			"-a +me -b +me": 2, "- +": 3, "?a +a": 3, "+a +a +a +a +a -a +a": 2,
 		} {
 			for step := range strings.FieldsSeq(steps) {
-				switch a, _, err := l.Begin(t.Context(), steps, step[1:], limits); {
+				switch a, _, err := l.Begin(t.Context(), steps, Source{}, step[1:], limits); {
 				case err != nil:
 					t.Fatalf("%s, %q: %v", name, steps, err)
 				case step[0] == '-':
@@ -38,7 +38,7 @@ func TestAttempts(t *testing.T) {
 			var guesses sync.WaitGroup
 			for range 20 {
 				guesses.Go(func() {
-					if _, _, err := l.Begin(t.Context(), steps, "", limits); err == nil {
+					if _, _, err := l.Begin(t.Context(), steps, Source{}, "", limits); err == nil {
 						left.Add(1)
 					} else if wait := waitOf(err); wait != time.Second {
 						t.Errorf("%s: a wait of %v for running attempts", name, wait)
@@ -64,7 +64,7 @@ func TestFailedAttemptsExpireOneByOne(t *testing.T) {
 	l := NewInMemory(func() time.Time { return time.Unix(second, 0) })
 	for _, step := range []struct{ at, wait int64 }{{0, 0}, {0, 1}, {20, 0}, {20, 40}, {59, 1}, {60, 0}, {61, 19}} {
 		second = step.at
-		a, _, err := l.Begin(t.Context(), "k", "", standardLimits(1, 2))
+		a, _, err := l.Begin(t.Context(), "k", Source{}, "", standardLimits(1, 2))
 		if err == nil {
 			a.Keep(t.Context())
 		}
@@ -80,7 +80,7 @@ func TestRefundWhileRedisIsPaused(t *testing.T) {
 	l := &Limiter{counter: c, now: time.Now}
 	for range 2 {
 		c.pausedUntil.Store(0)
-		a, _, err := l.Begin(t.Context(), "k", "", []Limit{{"long", 1, time.Hour}})
+		a, _, err := l.Begin(t.Context(), "k", Source{}, "", []Limit{{"long", 1, time.Hour}})
 		if err != nil {
 			t.Fatal(err)
 		}

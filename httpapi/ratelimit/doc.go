@@ -9,6 +9,8 @@
 // An Attempt is a hit that can be taken back. Limits against guessing use it, so that many people who know their passwords
 // can share an address.
 //
+// Limits per network take a Source, which also covers the networks behind an untrusted proxy on this machine.
+//
 // # Concurrency
 //
 // Any goroutine may call a Limiter. It waits for Redis for at most 100 ms.

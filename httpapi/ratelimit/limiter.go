@@ -76,10 +76,7 @@ func (e *Error) Unwrap() error { return e.Refusal }
 
 // Hit counts a hit of a key against each of the limits. If one of them refuses it, the error is an *Error.
 func (l *Limiter) Hit(ctx context.Context, key string, limits []Limit) (Usage, error) {
-	if l == nil {
-		return Usage{}, nil
-	}
-	return l.usageOf(l.counter.hit(ctx, key, limits, l.now().UnixMilli()), limits)
+	return l.HitFrom(ctx, key, Source{}, limits)
 }
 
 func (l *Limiter) usageOf(r hitResult, limits []Limit) (Usage, error) {
@@ -88,13 +85,6 @@ func (l *Limiter) usageOf(r hitResult, limits []Limit) (Usage, error) {
 	}
 	l.refusals.Add(1)
 	return Usage{}, &Error{Refusal: RefusalError(wholeSeconds(r.states[r.refusedBy].resetIn)), Limit: limits[r.refusedBy].Name}
-}
-
-// Clear deletes the hits and blocks of a key.
-func (l *Limiter) Clear(ctx context.Context, key string) {
-	if l != nil {
-		l.counter.clear(ctx, key)
-	}
 }
 
 // RefusalCount returns how many hits were refused.

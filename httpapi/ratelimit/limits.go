@@ -81,6 +81,13 @@ var (
 	LoginAttemptsFromNewNetworks = []Limit{{"long", 100, time.Hour}}
 )
 
+// Values of Source.Factor.
+const (
+	ProxyFactor = 10
+	// LoginFactor is for LoginAttempts. It allows a forger no more guesses an hour than LoginAttemptsFromNewNetworks.
+	LoginFactor = 2
+)
+
 // standardLimits returns three limits: the two given ones, and between them a fixed one of 100 hits in 10 seconds.
 func standardLimits(perSecond, perMinute int) []Limit {
 	return []Limit{{"short", perSecond, time.Second}, {"medium", 100, 10 * time.Second}, {"long", perMinute, time.Minute}}

@@ -146,7 +146,9 @@ func startNode(t testing.TB, args ...string) *node {
 func newNode(t testing.TB, args ...string) *node {
 	t.Helper()
 	n := &node{t: t, data: t.TempDir(), profile: freeAddr(t)}
-	n.args = append([]string{"--listen", freeAddr(t), "--data", n.data, "--rate-limits", "off", "--profile-listen", n.profile}, args...)
+	n.args = append([]string{
+		"--listen", freeAddr(t), "--data", n.data, "--rate-limits", "off", "--profile-listen", n.profile, "--setup-access", "local",
+	}, args...)
 	if i := slices.Index(n.args, "--database-url"); i >= 0 {
 		n.args[i+1] = pgtest.FewConnections(n.args[i+1])
 	}

@@ -29,10 +29,6 @@ replace what the chart would set.
 {{- if .Values.filesClaim }}
 {{- $_ := set $variables "FILE_UPLOAD_DEST" (dict "value" "/files") }}
 {{- end }}
-{{- /* Such a Service hides the addresses of visitors, so all of them would look local, and could become the first owner. */}}
-{{- if has (.Values.service).type (list "NodePort" "LoadBalancer") }}
-{{- $_ := set $variables "ROOKERY_SETUP_ACCESS" (dict "value" "link") }}
-{{- end }}
 
 {{- range $name, $value := .Values.settings }}
 {{- if has $name $.Values.secret.keys }}

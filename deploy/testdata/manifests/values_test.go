@@ -174,8 +174,6 @@ func TestValues(t *testing.T) {
 		"serviceAccount: {name: bucket}":                       "!kind: ServiceAccount",
 		"ingress: {enabled: true, hosts: [{host: a.example}]}": `- path: "/"`,
 		"ingress: {hosts: [{host: a.example}]}":                "!kind: Ingress",
-		"service: {type: LoadBalancer}":                        `{"name":"ROOKERY_SETUP_ACCESS","value":"link"}`,
-		"service: {type: ClusterIP}":                           "!ROOKERY_SETUP_ACCESS",
 		"extraEnv: [{name: ROOKERY_MEDIA_ADDRESS, value: a}]":  "!status.hostIP",
 		"podSecurityContext: {fsGroup: 2000}":                  `{"fsGroup":2000,"fsGroupChangePolicy":"OnRootMismatch",`,
 		`podSecurityContext: {runAsUser: ""}`:                  "!runAsUser",

@@ -124,6 +124,7 @@ func newServer(t testing.TB, database string, args []string) *Server {
 	s.args = append([]string{
 		"serve", "--listen", addr, "--data", s.Data, "--database-url", databaseURL,
 		"--voice", "off", "--link-previews", "off", // tests send links to real websites
+		"--setup-access", "local", // also with a public URL or a proxy
 		"--discord-url", nowhere, "--discord-cdn-url", nowhere, "--discord-media-url", nowhere,
 	}, args...)
 	t.Cleanup(func() {
