@@ -45,6 +45,10 @@ var (
 			AND NOT EXISTS (SELECT FROM import_task t
 				WHERE t.id = substring(b.path FROM '^imports/([0-9a-f-]{36})/')::uuid)`)
 	selectDeletableOrphans = query(selectOrphanPaths + ` AND ` + noBackupIsRunning)
+
+	selectLastFilePaths = query(`
+		SELECT left(storage_path, 1), max(storage_path COLLATE "C") FROM file
+		WHERE storage_type = $1 AND deleted_at IS NULL AND size > 0 GROUP BY 1`)
 )
 
 // DeletedFile is a file that is marked as deleted.
@@ -68,6 +72,12 @@ func (db *DB) DeleteFileRows(ctx context.Context, files []protocol.FileID) error
 // OrphanPaths returns those of the paths that belong to no file, upload or import.
 func (db *DB) OrphanPaths(ctx context.Context, paths []string) ([]string, error) {
 	return listRows(ctx, db, "look for orphaned bytes", pgx.RowTo[string], selectOrphanPaths, paths)
+}
+
+// LastFilePaths returns the last path of a stored file for each first character. It reads the whole table.
+func (db *DB) LastFilePaths(ctx context.Context, storageType string) (map[string]string, error) {
+	paths, err := CollectMap[string, string](ctx, db.pool, selectLastFilePaths, storageType)
+	return paths, TranslateError(err, "look for the last paths of files")
 }
 
 // DeletableOrphans is like OrphanPaths, but returns none while a backup is running.

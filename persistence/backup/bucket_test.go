@@ -58,7 +58,7 @@ func TestRequestsToBucket(t *testing.T) {
 	if s.await(s.Check(t.Context())); requests.Load() > 0 {
 		t.Errorf("%d requests while idle", requests.Load())
 	}
-	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 26+53 /* a small pool is checked whole */ {
+	if status := s.night(); len(status.Stored) != 2 || requests.Load() > 40+53 /* a small pool is checked whole */ {
 		t.Errorf("%d requests for %+v", requests.Load(), status.LastAttempt)
 	}
 	s.expectWarning("could not be deleted")

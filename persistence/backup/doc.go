@@ -33,7 +33,7 @@
 //
 // A node deletes only in its database's series, while it holds the persistence.BackupLock, and if the database has a
 // record of every backup there. The exception is Scheduler.DeleteAll, which an owner asks for. Scheduler.DeleteFormer
-// needs the same proof in a former destination.
+// needs the same proof in a former destination. No listing alone proves that an entry is absent: see series.contents.
 //
 // # Consistency
 //

@@ -132,8 +132,8 @@ func (a *Archive) openStored(ctx context.Context, name string) error {
 // requireNoNewerArchive notices an incomplete copy of a folder. A backup writes its archive last, so it never leaves one alone.
 func requireNoNewerArchive(ctx context.Context, destination *blob.Destination, newest Stored) error {
 	found, err := series{destination: destination, folder: newest.Folder}.contents(ctx)
-	for name, entries := range found {
-		if name > newest.Name && (slices.Contains(entries, name+archiveSuffix) || slices.Contains(entries, name+encryptedSuffix)) {
+	for name := range found {
+		if name > newest.Name && found.hasArchive(name) {
 			return fmt.Errorf("the newest backup, %s, lacks its list of files: copy the whole folder, or use an older one with --backup %s",
 				name, newest.Name)
 		}

@@ -187,9 +187,13 @@ func (s *ownSeries) prove(ctx context.Context, isDataFolder bool) error {
 func (s *Scheduler) listUnlessCurrent(ctx context.Context, former *ownSeries) (paths []string, err error) {
 	marker := "probe-" + strings.ToLower(rand.Text())
 	list := func() error {
+		_, err := former.destination.Size(ctx, former.folder+marker) // a listing may be incomplete
+		if !errors.Is(err, blob.ErrNotFound) {
+			return cmp.Or[error](err, errCurrentDestination)
+		}
 		sizes, err := former.destination.Sizes(ctx, former.folder)
 		paths = slices.Collect(maps.Keys(sizes))
-		if slices.ContainsFunc(paths, func(p string) bool { return path.Base(p) == marker }) {
+		if slices.ContainsFunc(paths, func(p string) bool { return path.Base(p) == marker }) { // in a subfolder
 			return errCurrentDestination
 		}
 		return err
@@ -222,13 +226,23 @@ func (s *Scheduler) forgetSpelling(ctx context.Context, lock *persistence.Backup
 
 // deleteAll deletes those of the paths that backups have written, the archives first. Then it removes the folders that are empty.
 func (s *ownSeries) deleteAll(ctx context.Context, paths []string) error {
-	paths = slices.DeleteFunc(paths, func(p string) bool { return !backupEntry.MatchString(p) && !isShared(p) })
+	isForeign := func(p string) bool { return !backupEntry.MatchString(p) && !isShared(p) }
+	paths = slices.DeleteFunc(paths, isForeign)
 	slices.Sort(paths)
-	if err := s.deleteIn(ctx, s.folder, paths); err != nil || s.destination.Dir() == "" {
+	if err := s.deleteIn(ctx, s.folder, paths); err != nil {
 		return err
 	}
-	removeEmptyFolders(filepath.Join(s.destination.Dir(), s.folder))
-	return nil
+	if dir := s.destination.Dir(); dir != "" {
+		removeEmptyFolders(filepath.Join(dir, s.folder))
+		return nil
+	}
+	left, err := s.destination.Sizes(ctx, s.folder) // the first listing may have been incomplete
+	for p := range left {
+		if _, wasListed := slices.BinarySearch(paths, p); !wasListed && !isForeign(p) {
+			return fmt.Errorf("%w, so some backups are left: try again", blob.ErrIncompleteListing)
+		}
+	}
+	return err
 }
 
 func removeEmptyFolders(dir string) {

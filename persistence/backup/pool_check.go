@@ -121,7 +121,15 @@ func (s series) endCheck(ctx context.Context, c *poolCheck) error {
 // keep lists a file again that the previous backup has recorded, after a check if it is due or has the wrong size. A file
 // that can't be repaired keeps its recorded checksum, so that no later check or restore takes the damage for its content.
 func (p *pool) keep(ctx context.Context, original storedFile, recorded pooledFile) (pooledFile, error) {
-	if p.has(recorded) {
+	size, exists := p.sizes[recorded.path]
+	if !exists { // the listing may be incomplete, and the pool may have the last copy
+		var err error
+		size, err = p.destination.Size(ctx, p.poolPath(recorded.path))
+		if exists = err == nil; !exists && !errors.Is(err, blob.ErrNotFound) {
+			return recorded, err
+		}
+	}
+	if exists && size == p.storedSize(recorded.size) {
 		if !p.check.isDue(recorded.path) {
 			return recorded, nil
 		}
@@ -143,7 +151,7 @@ func (p *pool) keep(ctx context.Context, original storedFile, recorded pooledFil
 		p.check.count(recorded.path, result)
 		return repaired, ctx.Err()
 	}
-	if _, exists := p.sizes[recorded.path]; ctx.Err() != nil || blob.IsBusy(err) || !exists && !errors.Is(err, errChanged) {
+	if ctx.Err() != nil || blob.IsBusy(err) || !exists && !errors.Is(err, errChanged) {
 		return recorded, err // as for a new file
 	}
 	p.check.count(recorded.path, isDamaged)

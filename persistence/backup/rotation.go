@@ -43,7 +43,7 @@ func openOwnSeries(
 		}
 		folder := seriesFolder(state)
 		s := &ownSeries{lock: lock, state: state, location: locationOf(address, folder)}
-		s.series = series{destination: in, folder: folder, checksumKey: state.ChecksumKey}
+		s.series = series{destination: in, folder: folder, checksumKey: state.ChecksumKey, expected: expectedBackups(state, s.location)}
 		if found, err := s.provenContents(ctx); !errors.Is(err, errSharedSeries) {
 			s.stored, s.found = s.completeIn(found), found
 			return s, err

@@ -49,6 +49,8 @@ type series struct {
 	folder      string // ends with a slash, unless it is the destination itself
 	keyID       string // of the backups whose paths the methods return; empty: not encrypted
 	checksumKey string // see masked
+
+	expected []string // names of backups that should be there; see series.contents
 }
 
 func (s series) withKeyID(keyID string) series {
@@ -81,15 +83,8 @@ func seriesFolders(ctx context.Context, destination *blob.Destination) ([]string
 // contents has the entries of a series' folder, by the name of their backup.
 type contents map[string][]string
 
-func (s series) contents(ctx context.Context) (contents, error) {
-	entries, err := s.destination.Names(ctx, s.folder)
-	found := contents{}
-	for _, entry := range entries {
-		if match := backupEntry.FindStringSubmatch(entry); match != nil {
-			found[match[1]] = append(found[match[1]], entry)
-		}
-	}
-	return found, err
+func (c contents) hasArchive(name string) bool {
+	return slices.Contains(c[name], name+archiveSuffix) || slices.Contains(c[name], name+encryptedSuffix)
 }
 
 // isComplete relies on the archive being written last.

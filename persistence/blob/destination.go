@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"net/url"
@@ -113,23 +112,30 @@ func (d *Destination) Names(ctx context.Context, folder string) (names []string,
 		}
 		return names, ignoreNotExist(err)
 	}
-	for objects := d.store.buckets[d.storageType].List(&cloudblob.ListOptions{Prefix: folder, Delimiter: "/"}); ; {
-		object, err := objects.Next(ctx)
-		if err == io.EOF { //nolint:errorlint // a wrapped EOF means a lost connection
-			return names, nil
+	err = d.store.list(ctx, d.storageType, cloudblob.ListOptions{Prefix: folder, Delimiter: "/"}, func(page []*cloudblob.ListObject) error {
+		for _, object := range page {
+			names = append(names, strings.TrimPrefix(object.Key, folder))
 		}
-		if err != nil {
-			return nil, persistence.OneLine(fmt.Errorf("list bucket: %w", d.store.withHint(err)))
-		}
-		names = append(names, strings.TrimPrefix(object.Key, folder))
-	}
+		return nil
+	})
+	return names, err
+}
+
+// ConfirmAbsent asks for a blob that Names or Sizes has omitted, and returns ErrIncompleteListing if it exists.
+func (d *Destination) ConfirmAbsent(ctx context.Context, path string) error {
+	return d.store.confirmAbsent(ctx, d.storageType, path)
+}
+
+// Size returns the number of bytes of a blob, or ErrNotFound.
+func (d *Destination) Size(ctx context.Context, path string) (int64, error) {
+	return d.store.size(ctx, d.storageType, path)
 }
 
 // Sizes returns the sizes of all blobs below a folder, by their path in it. A bucket gets one request per 1,000 blobs.
 func (d *Destination) Sizes(ctx context.Context, folder string) (map[string]int64, error) {
 	sizes := map[string]int64{}
 	if d.Dir() == "" {
-		return sizes, d.store.list(ctx, d.storageType, folder, func(page []*cloudblob.ListObject) error {
+		return sizes, d.store.list(ctx, d.storageType, cloudblob.ListOptions{Prefix: folder}, func(page []*cloudblob.ListObject) error {
 			for _, object := range page {
 				sizes[strings.TrimPrefix(object.Key, folder)] = object.Size
 			}

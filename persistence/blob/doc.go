@@ -11,6 +11,11 @@
 // dump lack the claim. A physical copy has it, like a promoted standby, but misses the renewals of the original. So Postgres
 // at a new address waits until the claim has expired.
 //
+// # Listings
+//
+// A bucket may end a listing early without an error. So before anything is deleted because a listing lacks a blob, or a storage
+// is taken for empty, the caller asks for the blobs that it knows should be there (ErrIncompleteListing).
+//
 // # Concurrency
 //
 // Store and Sweeper are safe for concurrent use; a Reader is not. All of them block on the disk or the network, so actors

@@ -33,14 +33,18 @@ func (b *Store) readMarker(ctx context.Context, storageType, name string) (strin
 	if err != nil {
 		return "", err
 	}
-	r, err := bucket.NewReader(ctx, name, nil)
-	if gcerrors.Code(err) == gcerrors.NotFound && !isBucketMissing(err) {
-		return "", nil
-	}
 	var content []byte
-	if err == nil {
+	err = retryStalled(ctx, func(ctx context.Context) error {
+		r, err := bucket.NewReader(ctx, name, nil)
+		if err != nil {
+			return err
+		}
 		defer r.Close()
 		content, err = io.ReadAll(io.LimitReader(r, maxMarkerSize))
+		return err
+	})
+	if gcerrors.Code(err) == gcerrors.NotFound && !isBucketMissing(err) {
+		return "", nil
 	}
 	if err != nil {
 		return "", persistence.OneLine(fmt.Errorf("read %s: %w", name, b.withHint(err)))

@@ -33,6 +33,8 @@ type foundOrphans struct {
 	files, orphans int      // without thumbnails, parts of imports and half-written files
 	deletable      []string // paths of all kinds
 	isJudged       bool
+
+	lastFiles map[string]string // in a bucket, the last path that each listing must reach, by its prefix
 }
 
 // areUnusuallyMany reports whether crashes during uploads can't explain the orphans.
@@ -74,9 +76,16 @@ func (s *Sweeper) newPass(ctx context.Context, now time.Time) (orphanPass, error
 		if err != nil {
 			return orphanPass{}, err
 		}
-		if isOwn {
-			p.storages[storageType] = &foundOrphans{}
+		if !isOwn {
+			continue
 		}
+		found := &foundOrphans{}
+		if storageType != protocol.StorageLocal {
+			if found.lastFiles, err = s.DB.LastFilePaths(ctx, storageType); err != nil {
+				return orphanPass{}, err
+			}
+		}
+		p.storages[storageType] = found
 	}
 	return p, nil
 }
@@ -87,9 +96,16 @@ func (s *Sweeper) readNextFolder(ctx context.Context) error {
 		if prefix == "" {
 			continue
 		}
-		err := s.Blobs.list(ctx, storageType, prefix, func(page []*cloudblob.ListObject) error {
+		unlisted := found.lastFiles[prefix]
+		err := s.Blobs.list(ctx, storageType, cloudblob.ListOptions{Prefix: prefix}, func(page []*cloudblob.ListObject) error {
+			if slices.ContainsFunc(page, func(b *cloudblob.ListObject) bool { return b.Key == unlisted }) {
+				unlisted = ""
+			}
 			return s.findOrphans(ctx, page, found)
 		})
+		if err == nil && unlisted != "" { // in a listing that is cut short, many orphans could pass as a few
+			err = s.Blobs.confirmAbsent(ctx, storageType, unlisted)
+		}
 		if err != nil {
 			s.pass = orphanPass{} // a retry would count a part of the folder twice
 			return err

@@ -13,11 +13,6 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-const (
-	readTimeout  = time.Minute // how long one read may wait for the storage
-	readAttempts = 4           // how often one read is tried if the connection to the storage breaks
-)
-
 // Open returns a reader that begins at offset, or ErrNotFound if there is no such blob. size is that of the whole blob.
 func (b *Store) Open(ctx context.Context, storageType, path string, offset, size int64) (*Reader, error) {
 	bucket, err := b.bucket(ctx, storageType)
@@ -26,12 +21,15 @@ func (b *Store) Open(ctx context.Context, storageType, path string, offset, size
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	r := &Reader{ctx: ctx, cancel: cancel, bucket: bucket, path: path, size: size, offset: offset}
-	r.timeout = time.AfterFunc(readTimeout, cancel) // limits openStream; each Read starts the timer again
-	if err := r.openStream(); err != nil {
+	for range readAttempts {
+		if err = r.openStream(); !errors.Is(err, errStalled) {
+			break
+		}
+	}
+	if err != nil {
 		r.Close()
 		return nil, b.explainMissing(err)
 	}
-	r.timeout.Stop()
 	return r, nil
 }
 
@@ -41,6 +39,7 @@ func (b *Store) OpenWhole(ctx context.Context, storageType, path string) (*Reade
 	if err != nil {
 		return nil, err
 	}
+	r.isWhole = true
 	if r.size = r.stream.Size(); r.size <= 0 { // the blob is empty, or a proxy has dropped the header with its size
 		if r.size, err = b.Size(ctx, storageType, path); err != nil {
 			r.Close()
@@ -50,24 +49,31 @@ func (b *Store) OpenWhole(ctx context.Context, storageType, path string) (*Reade
 	return r, nil
 }
 
-// Reader reads a blob from any offset. After a Seek or a broken connection, it sends a new request.
+// Reader reads a blob from any offset. After a Seek, a stall or a broken connection, it sends a new request for the rest.
 type Reader struct {
 	ctx     context.Context
 	cancel  context.CancelFunc
-	timeout *time.Timer // runs only during a read; cancels ctx, so that all later reads fail, too
 	bucket  *cloudblob.Bucket
 	path    string
 	size    int64 // of the whole blob
+	isWhole bool  // the storage has stated the size, so an earlier end is its failure
 	offset  int64 // of the next Read
 
-	stream       *cloudblob.Reader // nil before the first request and after a failed one
+	stream       *cloudblob.Reader // nil after a failed request
 	streamOffset int64             // of the next byte of stream
+	request      context.Context   // of stream
+	endRequest   context.CancelCauseFunc
+	timeout      *time.Timer // runs only while the Reader waits for the storage; ends request
 }
 
 func (r *Reader) openStream() error {
 	r.closeStream()
-	stream, err := r.bucket.NewRangeReader(r.ctx, r.path, r.offset, -1, nil) // -1: to the end
-	switch {
+	request, end := context.WithCancelCause(r.ctx)
+	r.request, r.endRequest = request, end
+	r.timeout = time.AfterFunc(readTimeout, func() { end(errStalled) })
+	stream, err := r.bucket.NewRangeReader(request, r.path, r.offset, -1, nil) // -1: to the end
+	r.timeout.Stop()
+	switch err = explainStall(request, err); {
 	case gcerrors.Code(err) == gcerrors.NotFound:
 		return ErrNotFound
 	case err != nil:
@@ -78,6 +84,9 @@ func (r *Reader) openStream() error {
 }
 
 func (r *Reader) closeStream() {
+	if r.endRequest != nil {
+		r.endRequest(nil)
+	}
 	if r.stream != nil {
 		_ = r.stream.Close() // closing a reader cannot lose data
 		r.stream = nil
@@ -92,14 +101,15 @@ func (r *Reader) Read(p []byte) (n int, err error) {
 	if r.offset >= r.size {
 		return 0, io.EOF
 	}
-	r.timeout.Reset(readTimeout)
-	defer r.timeout.Stop()
 	for range readAttempts {
 		n, err = r.readOnce(p)
 		if n > 0 || err == nil {
 			return n, nil // ignores an error that came with bytes; if the problem persists, the next Read fails
 		}
 		r.closeStream()
+	}
+	if r.isWhole && errors.Is(err, io.EOF) {
+		return 0, fmt.Errorf("read blob: %w", io.ErrUnexpectedEOF)
 	}
 	return 0, err
 }
@@ -110,10 +120,12 @@ func (r *Reader) readOnce(p []byte) (int, error) {
 			return 0, err
 		}
 	}
+	r.timeout.Reset(readTimeout)
 	n, err := r.stream.Read(p)
+	r.timeout.Stop()
 	r.offset += int64(n)
 	r.streamOffset = r.offset
-	return n, err
+	return n, explainStall(r.request, err)
 }
 
 // Seek implements io.Seeker.
@@ -133,7 +145,6 @@ func (r *Reader) Seek(offset int64, whence int) (int64, error) {
 
 // Close releases the connection to the storage.
 func (r *Reader) Close() {
-	r.timeout.Stop()
 	r.cancel()
 	r.closeStream()
 }

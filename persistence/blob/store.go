@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"net/url"
 	"os"
@@ -20,8 +19,6 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-const listPage = 1000 // blobs that list reads at once
 
 // ErrNotFound means that there is no blob (the bytes of one file) with the given path.
 var ErrNotFound = errors.New("no such blob")
@@ -154,7 +151,11 @@ func (b *Store) CheckAccess(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("reach bucket: %w", err)
 	}
-	ok, err := bucket.IsAccessible(ctx)
+	var ok bool
+	err = retryStalled(ctx, func(ctx context.Context) (err error) {
+		ok, err = bucket.IsAccessible(ctx)
+		return err
+	})
 	switch {
 	case err != nil:
 		return persistence.OneLine(fmt.Errorf("reach bucket: %w", b.withHint(err)))
@@ -197,7 +198,7 @@ func (b *Store) DeleteSome(ctx context.Context, folder string, limit int) (more 
 	if err != nil {
 		return false, err
 	}
-	objects, next, err := bucket.ListPage(ctx, cloudblob.FirstPageToken, limit, &cloudblob.ListOptions{Prefix: folder})
+	objects, next, err := readPage(ctx, bucket, cloudblob.FirstPageToken, limit, cloudblob.ListOptions{Prefix: folder})
 	if err != nil {
 		return false, persistence.OneLine(fmt.Errorf("list blobs: %w", err))
 	}
@@ -207,53 +208,6 @@ func (b *Store) DeleteSome(ctx context.Context, folder string, limit int) (more 
 		}
 	}
 	return len(next) > 0, nil
-}
-
-// list calls onBlobs with each page of the blobs whose path begins with prefix. It stops at the first error.
-func (b *Store) list(ctx context.Context, storageType, prefix string, onBlobs func([]*cloudblob.ListObject) error) error {
-	bucket, err := b.bucket(ctx, storageType)
-	if err != nil {
-		return err
-	}
-	for token := cloudblob.FirstPageToken; len(token) > 0; {
-		objects, next, err := bucket.ListPage(ctx, token, listPage, &cloudblob.ListOptions{Prefix: prefix})
-		if err != nil {
-			return persistence.OneLine(fmt.Errorf("list blobs: %w", b.withHint(err)))
-		}
-		if err := onBlobs(objects); err != nil {
-			return err
-		}
-		token = next
-	}
-	return nil
-}
-
-// someFiles returns the paths of about count uploaded files, or of all if there are fewer.
-func (b *Store) someFiles(ctx context.Context, storageType string, count int) (paths []string, err error) {
-	bucket, err := b.bucket(ctx, storageType)
-	if err != nil {
-		return nil, err
-	}
-	top := bucket.List(&cloudblob.ListOptions{Delimiter: "/"})
-	for len(paths) < count {
-		folder, err := top.Next(ctx)
-		if err == io.EOF { //nolint:errorlint // a wrapped EOF means a lost connection
-			break
-		}
-		var page []*cloudblob.ListObject
-		if err == nil && slices.Contains(folders, folder.Key) {
-			page, _, err = bucket.ListPage(ctx, cloudblob.FirstPageToken, listPage, &cloudblob.ListOptions{Prefix: folder.Key})
-		}
-		if err != nil {
-			return nil, persistence.OneLine(fmt.Errorf("list blobs: %w", err))
-		}
-		for _, blob := range page {
-			if isFile(blob.Key) {
-				paths = append(paths, blob.Key)
-			}
-		}
-	}
-	return paths, nil
 }
 
 // LocalPath returns the path of a blob in the file system. exists is false if the directory of b has no such blob.
@@ -274,7 +228,11 @@ func (b *Store) size(ctx context.Context, storageType, path string) (int64, erro
 	if err != nil {
 		return 0, err
 	}
-	attributes, err := bucket.Attributes(ctx, path)
+	var attributes *cloudblob.Attributes
+	err = retryStalled(ctx, func(ctx context.Context) (err error) {
+		attributes, err = bucket.Attributes(ctx, path)
+		return err
+	})
 	switch {
 	case gcerrors.Code(err) == gcerrors.NotFound:
 		return 0, ErrNotFound
