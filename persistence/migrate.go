@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -37,7 +38,10 @@ const (
 	migrationConns = 2
 )
 
-var tryMigrationLock = query(`SELECT pg_try_advisory_lock($1)`)
+var (
+	tryMigrationLock = query(`SELECT pg_try_advisory_lock($1)`)
+	selectSchema     = query(`SELECT coalesce(max(version_id), 0) FROM ` + versionTable)
+)
 
 // Migrate applies all migrations that the database does not have yet. Nodes that start at the same time do this one
 // after the other. Migrate returns an error and changes nothing if the database belongs to another application, or if
@@ -49,16 +53,12 @@ func (db *DB) MigrateTo(ctx context.Context, version int64) error {
 	return db.LockMigrations(ctx, func() error { return db.migrate(ctx, version) })
 }
 
-// MigrateForRegistration is like Migrate, but only checks a database in which servers can already register.
-func (db *DB) MigrateForRegistration(ctx context.Context) error {
-	tables, err := Collect(ctx, db.pool, pgx.RowTo[string], selectTables)
-	if err != nil {
-		return OneLine(fmt.Errorf("list the tables of the database: %w", err))
+// Schema returns the number of the database's last migration, or 0 if it's empty. It fails for the same databases as Migrate.
+func (db *DB) Schema(ctx context.Context) (int64, error) {
+	if err := db.MigrateTo(ctx, 0); err != nil {
+		return 0, err
 	}
-	if slices.Contains(tables, "server_registration") {
-		return db.MigrateTo(ctx, 0)
-	}
-	return db.Migrate(ctx)
+	return readValueOrZero[int64](ctx, db, "read the version of the schema", selectSchema)
 }
 
 // LockMigrations runs f while no other node migrates this database.
@@ -158,6 +158,18 @@ const versionTable = "schema_migration" // in which package goose records the nu
 // compatibilityComment is the format of the SQL COMMENT on versionTable, which a migration sets if it removes something.
 // A server cannot use the schema if its newest migration is below the number in the comment. See migrations/README.md.
 const compatibilityComment = "oldest compatible schema: %d"
+
+// OldestCompatibleSchema returns the number that this program's migrations leave in the compatibilityComment.
+func OldestCompatibleSchema() (version int64) {
+	files, _ := fs.ReadDir(Migrations(), ".")
+	for _, file := range files {
+		text, _ := fs.ReadFile(Migrations(), file.Name())
+		if _, comment, found := strings.Cut(string(text), "COMMENT ON TABLE "+versionTable+" IS '"); found {
+			_, _ = fmt.Sscanf(comment, compatibilityComment, &version)
+		}
+	}
+	return version
+}
 
 // selectTables lists the tables and views in the schema that the server uses, without those of extensions (deptype 'e').
 var selectTables = query(`

@@ -11,6 +11,8 @@ import (
 type RestoreOptions struct {
 	EndsSessions bool
 	IsCopy       bool // a test copy, which must not affect its original or contact its users
+
+	Settings map[string]string // replace those of the original in DB.RememberedSettings
 }
 
 // KeySalts are appended to keys, which a restore can't replace: they may be settings, and webhook tokens depend on them.
@@ -47,6 +49,9 @@ var (
 func (o RestoreOptions) Apply(ctx context.Context, tx pgx.Tx) error {
 	b := &pgx.Batch{}
 	b.Queue(deleteSalt, copySalt)
+	if len(o.Settings) > 0 {
+		b.Queue(mergeRememberedSettings, o.Settings, o.Settings)
+	}
 	if o.IsCopy {
 		b.Queue(upsertSalt, copySalt, rand.Text())
 		b.Queue(deleteAllSubscriptions) // earlier releases ignore the salt

@@ -64,6 +64,8 @@ type BackupStatus struct {
 	KeepWeekly  int  `json:"keepWeekly"`  // how many older backups are kept, one for each week
 	KeepMonthly int  `json:"keepMonthly"` // how many older backups are kept, one for each month
 	IsEncrypted bool `json:"isEncrypted"` // new backups in the destination are encrypted to the operator's public key
+	// LacksUploads means that the destination is the default one in the bucket of the uploads, so that backups don't copy them.
+	LacksUploads bool `json:"lacksUploads"`
 	// DestinationProblem says why the node that answers can't use the destination. Then Health is FAILED, even without an attempt.
 	DestinationProblem string          `json:"destinationProblem"`
 	Former             []FormerBackups `json:"former"`
@@ -78,7 +80,7 @@ type FormerBackups struct {
 	IsOwn        bool     `json:"isOwn"`        // false: another server's, or from before a restore
 }
 
-// ScheduleBackups turns the scheduled backups into the data folder on or off.
+// ScheduleBackups turns the scheduled backups into the default destination on or off.
 type ScheduleBackups struct {
 	Enabled bool `json:"enabled" rule:"bool"`
 }
@@ -114,8 +116,8 @@ var (
 		Name: "backup.schedule", Method: "PUT", Path: "/api/instance/backups/schedule",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged("enabled"),
 	})
-	// BackupDeleteAll deletes the backups in the data folder, even if it is no longer the destination. These backups keep deleted
-	// uploads on the disk.
+	// BackupDeleteAll deletes the backups in the default destination, or those in the data folder if the operator has chosen
+	// another. These backups keep deleted uploads on the disk.
 	BackupDeleteAll = Define[None, BackupStatus](Operation{
 		Name: "backup.deleteAll", Method: "DELETE", Path: "/api/instance/backups",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Reauth: true, Audit: Logged(),

@@ -115,7 +115,8 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 		return nil, err
 	}
 	started = append(started, stopPostgres)
-	db, err := openForRegistration(ctx, persistence.Config{URL: url, Log: log, IsClustered: cfg.clusterListen != ""})
+	upgrade := commandUpgrader(&cfg)
+	db, err := upgrade.open(ctx, url)
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +127,7 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 	}
 	ctx, endRegistration := keepRegistered(ctx, registration)
 	started = append(started, endRegistration)
-	if err := migrate(ctx, db); err != nil {
+	if err := upgrade.migrate(ctx, db); err != nil {
 		return nil, err
 	}
 	keys, err := loadSecrets(ctx, &cfg, db)

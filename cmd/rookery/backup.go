@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/urfave/cli/v3"
+	"golang.org/x/term"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
@@ -57,6 +58,9 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 		return fmt.Errorf("backup needs one file, or - for standard output, or verify and a file, %w", errUsage)
 	case command.IsSet(identityFlagName):
 		return fmt.Errorf("--%s only opens backups: to encrypt one, use --%s, %w", identityFlagName, encryptToSetting, errUsage)
+	case args.First() == "-" && term.IsTerminal(int(os.Stdout.Fd())):
+		return fmt.Errorf("no backup was made, because a terminal would corrupt the archive: redirect the output to a file, "+
+			"and leave out the -t of docker, kubectl or ssh, %w", errUsage)
 	}
 	if err := requireDatabase(cfg); err != nil {
 		return err
@@ -71,7 +75,7 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	create := func(to io.Writer) (*backup.Summary, error) {
-		return writeArchive(ctx, cfg, db, int64(command.Uint32(allowMissingFlag)), to)
+		return writeArchive(ctx, cfg, db.DB, int64(command.Uint32(allowMissingFlag)), to)
 	}
 	headline := "backed up"
 	if len(recipients) > 0 {
@@ -114,17 +118,17 @@ func requireOwnArchive(ctx context.Context, db *persistence.DB, file string) err
 	return nil
 }
 
-func writeArchive(ctx context.Context, cfg *config, db *storedDatabase, allowedMissing int64, to io.Writer) (*backup.Summary, error) {
-	blobs, err := blob.Open(ctx, cfg.blobConfig().Of(db.DB))
+func writeArchive(ctx context.Context, cfg *config, db *persistence.DB, allowedMissing int64, to io.Writer) (*backup.Summary, error) {
+	blobs, err := blob.Open(ctx, cfg.blobConfig().Of(db))
 	if err != nil {
 		return nil, fmt.Errorf("open file storage: %w", err)
 	}
 	defer func() { _ = blobs.Close() }()
 	progress := newProgressLine(os.Stderr)
 	defer progress.clear()
-	source := backup.Source{DB: db.DB, Blobs: blobs, Release: version, Progress: progress.show, AllowedMissing: allowedMissing}
-	source.Recipients, _ = cfg.backup.recipients() // backUp has parsed them
-	if source.EncryptionKey, err = keyFileForBackup(ctx, cfg, db.DB); err != nil {
+	source := backup.Source{DB: db, Blobs: blobs, Release: version, Progress: progress.show, AllowedMissing: allowedMissing}
+	source.Recipients, _ = cfg.backup.recipients() // check or backUp has parsed them
+	if source.EncryptionKey, err = keyFileForBackup(ctx, cfg, db); err != nil {
 		return nil, err
 	}
 	summary, err := backup.Create(ctx, source, to)
@@ -211,6 +215,10 @@ func printSummary(out io.Writer, headline string, s *backup.Summary) error {
 	if s.Missing > 0 {
 		fmt.Fprintf(out, "warning: the archive lacks %d of %d files, which were not in the storage: missing/ in it lists them\n",
 			s.Missing, s.Files)
+	}
+	if s.FilesInBucket > 0 {
+		fmt.Fprintf(out, "warning: the backup lacks the %d files in the server's bucket, so those that were deleted there stay lost\n",
+			s.FilesInBucket)
 	}
 	if s.Lost > 0 {
 		fmt.Fprintf(out, "warning: %d of %d files are damaged or missing in the backup's folder, and were skipped\n", s.Lost, s.Files)

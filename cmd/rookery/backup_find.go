@@ -51,6 +51,9 @@ func listBackups(ctx context.Context, out io.Writer, address string, keys []age.
 	for _, stored := range list {
 		m, err := stored.Manifest(ctx, destination, keys...)
 		content := fmt.Sprintf("users %d, messages %d, files %d", m.Users(), m.Rows("message"), m.Files)
+		if m.FilesInBucket > 0 {
+			content += fmt.Sprintf(", without the %d in the bucket", m.FilesInBucket)
+		}
 		switch {
 		case errors.Is(err, backup.ErrNeedsKey):
 			content = "encrypted"

@@ -26,9 +26,10 @@ func restoreCommand() *cli.Command {
 			identityFlag(),
 			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of files that a scheduled backup may have lost", HideDefault: true},
 			&cli.BoolFlag{
-				Name: endSessionsFlag, Usage: "log everyone out, and end push subscriptions and login links (default for a scheduled backup)",
+				Name:  endSessionsFlag,
+				Usage: "log everyone out, and end push subscriptions and login links (default for a scheduled backup)",
 			},
-			&cli.BoolFlag{Name: keepSessionsFlag, Usage: "keep the backup's sessions, even those that have ended since (default for an archive)"},
+			&cli.BoolFlag{Name: keepSessionsFlag, Usage: "keep sessions, even those that have ended since (default for an archive)"},
 			&cli.BoolFlag{Name: "copy", Usage: "make a test copy, which sends no email or push and deletes no files"},
 		},
 	}, restore, storageFlags...)
@@ -56,7 +57,8 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	defer archive.Close()
 	// An archive usually moves a server that has just stopped. A scheduled backup has sessions that have ended since.
 	endsSessions := command.Bool(endSessionsFlag) || archive.IsScheduled() && !command.Bool(keepSessionsFlag)
-	archive.Options = persistence.RestoreOptions{EndsSessions: endsSessions, IsCopy: command.Bool("copy")}
+	archive.Options = persistence.RestoreOptions{EndsSessions: endsSessions, IsCopy: command.Bool("copy"), Settings: cfg.storageSettings()}
+	archive.Options.Settings[backupToSetting] = ""
 	archive.AllowedLost = int64(command.Uint32(allowMissingFlag))
 	if err := becomeServerUserWithBackup(cfg, archive); err != nil {
 		return err
@@ -90,6 +92,9 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err := archive.Restore(ctx, db.DB, blobs); err != nil {
 		return explainFailedRestore(ctx, err, source, archive)
 	}
+	if err := cfg.recordRestore(); err != nil {
+		return err
+	}
 	progress.clear()
 	target := absolutePath(cfg.data)
 	if cfg.databaseURL != "" {
@@ -98,6 +103,7 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	}
 	err = printSummary(command.Root().Writer, "restored "+archive.Name()+" into "+target, &archive.Summary)
 	printRestoreEffects(command.Root().Writer, archive)
+	fmt.Fprintln(command.Root().Writer, "backups go to the default destination, unless you start the server with --"+backupToSetting)
 	if keys, _ := db.BackupKeys(ctx); keys != "" || command.String(identityFlagName) != "" { // the restore has succeeded anyway
 		fmt.Fprintln(command.Root().Writer, "settings aren't restored: to keep encrypting backups, set --"+encryptToSetting)
 	}

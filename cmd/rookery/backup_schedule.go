@@ -1,14 +1,10 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
-	"maps"
 	"path/filepath"
-	"strconv"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/persistence"
@@ -33,16 +29,16 @@ type backupConfig struct {
 }
 
 func (c *backupConfig) define(s *settings.Set) {
-	s.Secret(&c.to, "backup-to", "ROOKERY_BACKUP_TO",
-		"existing `directory` or URL of a bucket for scheduled backups, or off (default: backups in the data directory)")
+	s.Secret(&c.to, backupToSetting, "ROOKERY_BACKUP_TO",
+		"existing `directory` or URL of a bucket for scheduled backups, or off (default: on, which stores them beside the uploads)")
 	s.Text(&c.schedule, "backup-schedule", "ROOKERY_BACKUP_SCHEDULE", "0 4 * * *", "cron `schedule` for backups, in local time")
-	s.Int(&c.keep, "backup-keep", "ROOKERY_BACKUP_KEEP", 7, "`number` of scheduled backups to keep, from 1 to 365")
-	s.Int(&c.keepWeekly, "backup-keep-weekly", "ROOKERY_BACKUP_KEEP_WEEKLY", 0,
+	s.Int(&c.keep, keepSetting, "ROOKERY_BACKUP_KEEP", 7, "`number` of scheduled backups to keep, from 1 to 365")
+	s.Int(&c.keepWeekly, keepWeeklySetting, "ROOKERY_BACKUP_KEEP_WEEKLY", 0,
 		"`number` of older backups to keep, one per week, up to 120")
-	s.Int(&c.keepMonthly, "backup-keep-monthly", "ROOKERY_BACKUP_KEEP_MONTHLY", 0,
+	s.Int(&c.keepMonthly, keepMonthlySetting, "ROOKERY_BACKUP_KEEP_MONTHLY", 0,
 		"`number` of older backups to keep, one per month, up to 120")
-	s.Text(&c.encryptTo, encryptToSetting, "ROOKERY_BACKUP_ENCRYPT_TO", "",
-		"public `keys` from age-keygen to which backups are encrypted, separated by commas")
+	s.OptionalText(&c.encryptTo, encryptToSetting, "ROOKERY_BACKUP_ENCRYPT_TO",
+		"public `keys` from age-keygen to which backups are encrypted, separated by commas, or off")
 }
 
 func (c *backupConfig) check() error {
@@ -62,53 +58,46 @@ func (c *backupConfig) check() error {
 	return err
 }
 
-// recallBackupSettings keeps a start that lacks a setting from exposing backups, or deleting months of them.
-func (c *config) recallBackupSettings(ctx context.Context, db *persistence.DB, log *slog.Logger) error {
-	const weekly, monthly, origin = "backup-keep-weekly", "backup-keep-monthly", "an earlier start"
-	given := map[string]string{
-		weekly: strconv.Itoa(c.backup.keepWeekly), monthly: strconv.Itoa(c.backup.keepMonthly), encryptToSetting: c.backup.encryptTo,
-	}
-	maps.DeleteFunc(given, func(name, _ string) bool { return !c.settings.IsSet(name) })
-	if keys, isGiven := given[encryptToSetting]; isGiven && keys == "" { // perhaps a variable that has expanded to nothing
-		if before, _ := db.BackupKeys(ctx); before != "" { // the next statement reports an outage
-			log.Warn("backups are no longer encrypted, because --" + encryptToSetting + " or its variable is empty")
-		}
-	}
-	last, err := db.RememberBackupSettings(ctx, given)
-	if err != nil {
-		return err
-	}
-	return errors.Join(
-		c.settings.FallBack(weekly, cmp.Or(last[weekly], "0"), origin), c.settings.FallBack(monthly, cmp.Or(last[monthly], "0"), origin))
-}
-
+// backupPlan returns what the settings of this start say. See recallBackupPlan.
 func (c *config) backupPlan() backup.Plan {
 	plan := backup.Plan{Keep: c.backup.keep, KeepWeekly: c.backup.keepWeekly, KeepMonthly: c.backup.keepMonthly}
 	plan.DataFolder = blob.Address(absolutePath(filepath.Join(c.data, backupsDir)))
 	plan.Schedule, _ = backup.ParseSchedule(c.backup.schedule) // check has parsed it
-	// Any other data directory may be in a container without a volume, or one of many.
-	isDataDirLasting := c.databaseURL == "" || c.join == "" && c.filesDir == "" && c.blobURL == ""
-	switch to := blob.Address(c.backup.to); {
+	plan.HasNoKeySetting = !c.settings.IsSet(encryptToSetting)
+	plan.IsDefault = c.backup.to == ""
+	to := blob.Address(c.backup.to)
+	switch {
 	case to == "off":
 		plan.IsOff = true
-	case to.IsBucket():
-		plan.Destination = to
-	case to != "":
-		plan.Destination = blob.Address(absolutePath(c.backup.to))
-	case isDataDirLasting:
-		plan.Destination, plan.IsDataFolder = plan.DataFolder, true
+		return plan
+	case to == "" && c.hasLastingDataDir():
+		to = plan.DataFolder
+	case to == "":
+		to = c.blobConfig().BackupFolder()
+	}
+	if plan.Destination = to; !to.IsBucket() {
+		plan.Destination = blob.Address(absolutePath(string(to)))
 	}
 	return plan
 }
 
-func (s *server) openBackups(ctx context.Context) error {
-	recipients, _ := s.cfg.backup.recipients() // check has parsed them
-	key, err := keyFileForBackup(ctx, s.cfg, s.db)
-	source := backup.Source{DB: s.db, Blobs: s.blobs, Release: version, EncryptionKey: key, Recipients: recipients}
-	plan := s.cfg.backupPlan()
-	plan.HasNoKeySetting = !s.cfg.settings.IsSet(encryptToSetting)
-	s.backups = backup.NewScheduler(plan, source, s.log)
-	return err
+// hasLastingDataDir is false for a data directory that may be in a container without a volume, or one of many.
+func (c *config) hasLastingDataDir() bool {
+	if c.databaseURL == "" {
+		return c.clusterListen == ""
+	}
+	return c.join == "" && c.filesDir == "" && c.blobURL == ""
+}
+
+func (c *config) newScheduler(ctx context.Context, db *persistence.DB, blobs *blob.Store, log *slog.Logger) (*backup.Scheduler, error) {
+	plan, err := c.recallBackupPlan(ctx, db)
+	if err != nil {
+		return nil, err
+	}
+	recipients, _ := c.backup.recipients() // check has parsed them
+	key, err := keyFileForBackup(ctx, c, db)
+	source := backup.Source{DB: db, Blobs: blobs, Release: version, EncryptionKey: key, Recipients: recipients}
+	return backup.NewScheduler(plan, source, log), err
 }
 
 // examineBackups is for rookery doctor, which must see the present state of the destination.
@@ -119,7 +108,7 @@ func (s *server) examineBackups(ctx context.Context) (protocol.BackupStatus, err
 
 // operatorsDestination returns the destination that --backup-to names, or "".
 func (c *config) operatorsDestination() blob.Address {
-	if plan := c.backupPlan(); !plan.IsDataFolder {
+	if plan := c.backupPlan(); !plan.IsDefault {
 		return plan.Destination
 	}
 	return ""

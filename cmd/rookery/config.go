@@ -139,9 +139,9 @@ func (c *config) define(s *settings.Set) {
 	s.Secret(&c.replicaURL, "database-replica-url", "ROOKERY_DATABASE_REPLICA_URL",
 		"`URL` of up to 8 streaming replicas of --database-url, with comma-separated hosts, for searches and exports "+
 			"(default: none)")
-	s.Text(&c.filesDir, "files", "FILE_UPLOAD_DEST", "",
+	s.OptionalText(&c.filesDir, filesSetting, "FILE_UPLOAD_DEST",
 		"`directory` for uploaded files, which all nodes must share (default: uploads in the data directory)")
-	s.Secret(&c.blobURL, "blob-url", "ROOKERY_BLOB_URL",
+	s.Secret(&c.blobURL, bucketSetting, "ROOKERY_BLOB_URL",
 		"`URL` of a bucket for uploaded files, instead of --files: s3://, azblob:// or gs://")
 	s.Text(&c.refusedTypes, "refuse-files", "ROOKERY_REFUSE_FILES", "",
 		"comma-separated media `types` that no one can upload, such as application/x-msdownload or video/*")
@@ -225,6 +225,11 @@ func (c *config) normalize() {
 	c.logLevel, c.logFormat = strings.ToLower(c.logLevel), strings.ToLower(c.logFormat)
 	if c.logLevel == "warning" {
 		c.logLevel = "warn"
+	}
+	for _, value := range []*string{&c.blobURL, &c.backup.encryptTo} { // an empty variable can't turn these off
+		if strings.EqualFold(*value, "off") || strings.EqualFold(*value, "false") {
+			*value = ""
+		}
 	}
 	// The Helm charts up to 1.1.0 append the port to the pod's address, without the brackets that IPv6 needs.
 	if host, isOfChart := strings.CutSuffix(c.clusterListen, ":7946"); isOfChart && net.ParseIP(host) != nil {

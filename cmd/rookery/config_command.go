@@ -50,6 +50,9 @@ func withSettings(command cli.Command, complete func(*config, context.Context) e
 	c.settings.ShowOnly(flagsInHelp...)
 	command.Flags = append(command.Flags, c.settings.Flags()...)
 	command.Action = func(ctx context.Context, command *cli.Command) error {
+		if command.Args().First() == "help" && command.ArgsUsage != "USER" { // which can be a username
+			return cli.ShowSubcommandHelp(command) //nolint:wrapcheck // only writing the output can fail
+		}
 		takesArguments := command.ArgsUsage != ""
 		if !takesArguments && command.Args().Present() {
 			return fmt.Errorf("unexpected argument %q, %w", command.Args().First(), errUsage)

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"github.com/rookery-chat/rookery/persistence"
 )
 
 // lastStartFile is the name of the file in the data directory that holds a lastStart.
@@ -18,14 +20,33 @@ type lastStart struct {
 	HasBucket           bool   `json:"bucket"`
 	Files               string `json:"files,omitempty"`           // the directory of --files
 	BackupEncryptTo     string `json:"backupEncryptTo,omitempty"` // public keys
+
+	// BackedUpFor is the schema of an upgrade that has its backup. Each start of any release clears it.
+	BackedUpFor int64 `json:"backedUpFor,omitempty"`
 }
 
 // recordStart writes the lastStartFile.
 func (c *config) recordStart() error {
-	content, err := json.Marshal(lastStart{
+	return c.storeLastStart(lastStart{
 		HasExternalDatabase: c.databaseURL != "", HasBucket: c.blobURL != "", Files: absolutePath(c.filesDir),
 		BackupEncryptTo: c.backup.encryptTo,
 	})
+}
+
+// recordRestore forgets the storage of the old server. The restored backup also serves as the one before an upgrade.
+func (c *config) recordRestore() error {
+	if c.databaseURL != "" { // the data directory may belong to another server
+		return nil
+	}
+	last := c.lastStart()
+	last.HasBucket = c.blobURL != ""
+	last.Files = absolutePath(c.filesDir)
+	last.BackedUpFor = persistence.NewestSchema()
+	return c.storeLastStart(last)
+}
+
+func (c *config) storeLastStart(last lastStart) error {
+	content, err := json.Marshal(last)
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", lastStartFile, err)
 	}
@@ -58,14 +79,14 @@ func (c *config) requireLastDatabase(context.Context) error {
 func (c *config) requireLastBucket() error {
 	if c.lastStart().HasBucket && !c.settings.IsSet("blob-url") {
 		return fmt.Errorf("the server of %s last ran with --blob-url, which is not set now: set it again, or pass "+
-			`--blob-url "" to store the files in a directory`, c.data)
+			"--blob-url off to store the files in a directory", c.data)
 	}
 	return nil
 }
 
 // useLastStart covers a stopped server whose settings this command cannot see, such as flags or a file of another name.
 func (c *config) useLastStart(ctx context.Context) error {
-	if err := c.requireLastDatabase(ctx); err != nil || c.namesFileStorage() {
+	if err := c.requireLastDatabase(ctx); err != nil || c.namesFileStorage() || c.lastStart().Files == "" {
 		return err
 	}
 	return c.settings.FallBack("files", c.lastStart().Files, "the last start")

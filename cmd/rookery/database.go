@@ -13,47 +13,12 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/jobs"
 )
 
 const (
 	databaseRetry       = time.Second // between two attempts to reach a database that is down
 	databaseLogInterval = time.Minute // between two log lines about it
 )
-
-// openDatabase connects to Postgres and migrates the schema.
-func openDatabase(ctx context.Context, cfg persistence.Config) (*persistence.DB, error) {
-	return openAndPrepare(ctx, cfg, migrate)
-}
-
-// openForRegistration leaves the schema as it is, because another server may be using it. Call migrate after registering.
-func openForRegistration(ctx context.Context, cfg persistence.Config) (*persistence.DB, error) {
-	return openAndPrepare(ctx, cfg, func(ctx context.Context, db *persistence.DB) error {
-		return adviseGrants(ctx, db, db.MigrateForRegistration(ctx))
-	})
-}
-
-func openAndPrepare(ctx context.Context, cfg persistence.Config,
-	prepare func(context.Context, *persistence.DB) error) (*persistence.DB, error) {
-	db, err := persistence.Open(ctx, cfg)
-	if err != nil {
-		return nil, err // it says that connecting failed
-	}
-	cfg.Log.Info("database opened", "max_connections", db.Connections())
-	if err := prepare(ctx, db); err != nil {
-		db.Close()
-		return nil, err
-	}
-	return db, nil
-}
-
-func migrate(ctx context.Context, db *persistence.DB) error {
-	err := db.Migrate(ctx)
-	if err == nil {
-		err = jobs.Migrate(ctx, db) // the queue of background jobs has its own tables and migrations
-	}
-	return adviseGrants(ctx, db, err)
-}
 
 // adviseGrants adds the remedy to an error about missing privileges.
 func adviseGrants(ctx context.Context, db *persistence.DB, err error) error {
@@ -65,15 +30,15 @@ func adviseGrants(ctx context.Context, db *persistence.DB, err error) error {
 	return err
 }
 
-// awaitDatabase is like openForRegistration, but waits for as long as Postgres is down. Meanwhile the clients of l get status 503.
-func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) (db *persistence.DB, wasDown bool, err error) {
-	db, err = openForRegistration(ctx, cfg)
+// awaitDatabase is like open, but waits for as long as Postgres is down. Meanwhile the clients of l get status 503.
+func (u upgrader) awaitDatabase(ctx context.Context, url string, l net.Listener) (db *persistence.DB, wasDown bool, err error) {
+	db, err = u.open(ctx, url)
 	if !persistence.IsDown(err) {
 		return db, false, err
 	}
-	defer refuseClients(l, unavailable("the server is waiting for its database"), cfg.Log)()
-	err = retryWhileDown(ctx, cfg.Log, err, func() (err error) {
-		db, err = openForRegistration(ctx, cfg)
+	defer refuseClients(l, unavailable("the server is waiting for its database"), u.log)()
+	err = retryWhileDown(ctx, u.log, err, func() (err error) {
+		db, err = u.open(ctx, url)
 		return err
 	})
 	return db, true, err

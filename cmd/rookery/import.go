@@ -231,14 +231,17 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 		}
 		opened = append(opened, stopPostgres)
 	}
-	if target.DB, err = openDatabase(ctx, persistence.Config{URL: url, MaxConns: importConns, Log: log}); err != nil {
+	if target.DB, err = persistence.Open(ctx, persistence.Config{URL: url, MaxConns: importConns, Log: log}); err != nil {
 		return target, nil, err
 	}
 	opened = append(opened, target.DB.Close)
+	if err := commandUpgrader(cfg).migrateAlone(ctx, target.DB); err != nil {
+		return target, nil, err
+	}
 	if server == nil {
 		// No server uses this data directory, but one with another directory might use the same database. That server would
 		// not notice the import, so refuse to run in that case.
-		if err := refuseSecondServer(ctx, cfg, target.DB); err != nil {
+		if err := cmp.Or(refuseSecondServer(ctx, cfg, target.DB), cfg.requireRememberedStorage(ctx, target.DB)); err != nil {
 			return target, nil, err
 		}
 	}

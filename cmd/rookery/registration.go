@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net"
 	"time"
 
@@ -13,8 +12,9 @@ import (
 )
 
 // registerAndMigrate waits until this server may use the database, and then migrates it. The results are those of keepRegistered.
-func registerAndMigrate(ctx context.Context, cfg *config, db *persistence.DB, wasDown bool, l net.Listener,
-	log *slog.Logger) (registered context.Context, end func(), err error) {
+func (u upgrader) registerAndMigrate(ctx context.Context, db *persistence.DB, wasDown bool,
+	l net.Listener) (registered context.Context, end func(), err error) {
+	cfg, log := u.cfg, u.log
 	name := cfg.displayName() + " at " + l.Addr().String()
 	registration := db.NewRegistration(name)
 	if wasDown {
@@ -26,7 +26,7 @@ func registerAndMigrate(ctx context.Context, cfg *config, db *persistence.DB, wa
 		return nil, nil, err
 	}
 	registered, end = keepRegistered(ctx, registration)
-	attempt := func() error { return migrate(registered, db) }
+	attempt := func() error { return u.migrate(registered, db) }
 	if err := retryWhileDown(registered, log, attempt(), attempt); err != nil {
 		end()
 		return nil, nil, err

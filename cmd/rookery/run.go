@@ -59,7 +59,8 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 		return err
 	}
 	defer stopPostgres()
-	db, wasDown, err := awaitDatabase(ctx, persistence.Config{URL: databaseURL, Log: log, IsClustered: cfg.clusterListen != ""}, listener)
+	upgrade := upgrader{cfg: cfg, log: log, isServer: true}
+	db, wasDown, err := upgrade.awaitDatabase(ctx, databaseURL, listener)
 	if err != nil && ctx.Err() != nil {
 		log.Info("stopped before the database was ready")
 		return nil // the operator has asked the server to stop
@@ -68,11 +69,14 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 		return err
 	}
 	defer db.Close()
+	if err := cfg.requireRememberedStorage(ctx, db); err != nil { // before a deployment stops the old server for this one
+		return unlessStopped(ctx, err)
+	}
 	recovery := &lossRecovery{db: db, log: log}
 	if err := recovery.record(ctx); err != nil { // first, or this process would wait for its predecessor
 		return unlessStopped(ctx, err)
 	}
-	registered, endRegistration, err := registerAndMigrate(ctx, cfg, db, wasDown, listener, log)
+	registered, endRegistration, err := upgrade.registerAndMigrate(ctx, db, wasDown, listener)
 	if err != nil {
 		return unlessStopped(ctx, err)
 	}
@@ -107,10 +111,7 @@ func runServer(ctx context.Context, cfg *config, db *persistence.DB, recovery *l
 	if err != nil {
 		return err
 	}
-	if err := cfg.recallBackupSettings(ctx, db, log); err != nil {
-		return err
-	}
-	if err := cfg.recordStart(); err != nil {
+	if err := cfg.rememberSettings(ctx, db, log); err != nil {
 		return err
 	}
 	s, err := newServer(ctx, cfg, secrets, db, listener.Addr(), log)

@@ -110,6 +110,9 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if s.lastLoss, err = db.LastDataLoss(ctx); err != nil {
 		return nil, err
 	}
+	if err := db.RecordPublicURL(ctx, cfg.publicURL != ""); err != nil {
+		return nil, err
+	}
 	s.keys.current.Store(keys)
 	defer func() {
 		if err != nil {
@@ -126,7 +129,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := s.openBlobs(ctx); err != nil {
 		return nil, err
 	}
-	if err := s.openBackups(ctx); err != nil {
+	if s.backups, err = cfg.newScheduler(ctx, db, s.blobs, log); err != nil {
 		return nil, err
 	}
 	s.storage.survey.Store(&protocol.StorageSurvey{})

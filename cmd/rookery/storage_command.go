@@ -45,7 +45,10 @@ func withStorage(command cli.Command, run storageAction) *cli.Command {
 			return err
 		}
 		defer db.close()
-		if err := db.Migrate(ctx); err != nil { // a restored database has the schema of its archive
+		if err := commandUpgrader(cfg).migrateAlone(ctx, db.DB); err != nil { // a restored database has the schema of its archive
+			return err
+		}
+		if err := cfg.requireRememberedStorage(ctx, db.DB); err != nil {
 			return err
 		}
 		if _, err := db.LoadRestoreOptions(ctx); err != nil || db.IsCopy() {

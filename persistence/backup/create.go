@@ -35,6 +35,7 @@ type Source struct {
 
 	pool          *pool // nil: the files go into the archive
 	withholdsKeys bool  // for a download
+	omitsBucket   bool  // see Manifest.FilesInBucket
 }
 
 // Summary counts what is in an archive.

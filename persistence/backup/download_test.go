@@ -41,7 +41,7 @@ func TestDownloadHasNoKeys(t *testing.T) {
 	from.exec(`INSERT INTO instance_secret (name, value) SELECT n, n FROM unnest($1::text[]) AS n`, []string{
 		"shared/jwt-refresh", "shared/cluster", "shared/voice", "tls/key", "imported-refresh-key/1", "a future secret",
 	})
-	if _, err := from.db.RememberBackupSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: "age1"}); err != nil {
+	if err := from.db.RememberSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: "age1"}, map[string]string{}); err != nil {
 		t.Fatal(err)
 	}
 	from.exec(`INSERT INTO email_summary (user_id) VALUES ($1)`, ada)

@@ -169,7 +169,7 @@ func TestLostKeySettingExposesNothing(t *testing.T) {
 	s := newScheduled(t, t.TempDir()).encryptedTo(newKey().Recipient())
 	s.goodNight()
 	for _, server := range []scheduled{s, s.schedule(t.TempDir())} { // the second has also lost --backup-to
-		plan := backup.Plan{Destination: blob.Address(server.to), IsDataFolder: server.to != s.to, HasNoKeySetting: true}
+		plan := backup.Plan{Destination: blob.Address(server.to), IsDefault: server.to != s.to, HasNoKeySetting: true}
 		unset := server.scheduleWith(plan)
 		if unset.CheckDestination(); !strings.Contains(unset.await(nil).DestinationProblem, "--backup-encrypt-to") {
 			t.Error("there is no warning before the next backup")
@@ -191,8 +191,7 @@ func TestKeysOfAnotherNode(t *testing.T) {
 	s := newScheduled(t, t.TempDir())
 	s = s.scheduleWith(backup.Plan{Destination: blob.Address(s.to), HasNoKeySetting: true})
 	startOtherNode := func(keys string) {
-		_, err := s.db.RememberBackupSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: keys})
-		s.must(err)
+		s.must(s.db.RememberSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: keys}, map[string]string{}))
 	}
 	startOtherNode(newKey().Recipient().String())
 	if problem := s.night().LastAttempt.Error; !strings.Contains(problem, "--backup-encrypt-to") {

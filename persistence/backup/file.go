@@ -67,6 +67,10 @@ func (c *creator) hasTable(name string) bool {
 	return slices.ContainsFunc(c.summary.Tables, func(t Table) bool { return t.Name == name })
 }
 
+func (c *creator) omits(storageType string) bool {
+	return c.omitsBucket && storageType == c.Blobs.NewFileStorageType()
+}
+
 // listFiles adds up the number and size of the files, and opens the cursor from which addFiles reads their paths.
 func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	var storageType string
@@ -75,6 +79,10 @@ func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	_, err := pgx.ForEachRow(rows, []any{&storageType, &count, &size}, func() error {
 		if !slices.Contains(c.Blobs.StorageTypes(), storageType) {
 			return fmt.Errorf("some files are in a storage of type %s: give its --blob-url", storageType)
+		}
+		if c.omits(storageType) {
+			c.summary.FilesInBucket = count
+			return nil
 		}
 		c.summary.Files += count
 		c.fileBytes += size
@@ -124,6 +132,9 @@ func (c *creator) eachStoredFile(ctx context.Context, use func(storedFile) error
 			return nil
 		}
 		for _, f := range files {
+			if c.omits(f.StorageType) {
+				continue
+			}
 			if err := use(f); err != nil {
 				return err
 			}

@@ -36,6 +36,8 @@ type Manifest struct {
 	Created time.Time `json:"created"`
 	Tables  []Table   `json:"tables"`
 	Files   int64     `json:"files"` // how many files the database names, even if the storage lacks some
+	// FilesInBucket are further files, which a backup omits if it's stored in their own bucket by default. A copy would double the bill.
+	FilesInBucket int64 `json:"filesInBucket,omitempty"`
 
 	Restoration Restoration `json:"restoration,omitzero"` // of the server that was backed up
 

@@ -2,6 +2,9 @@ package backup
 
 import (
 	"errors"
+	"io/fs"
+	"os"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -25,16 +28,17 @@ const (
 
 // Plan has the operator's settings for scheduled backups.
 type Plan struct {
-	Destination  blob.Address // empty: none
-	IsDataFolder bool         // Destination is the default, so the owners decide whether to use it
-	IsOff        bool         // the operator wants neither backups nor warnings
-	Schedule     cron.Schedule
-	Keep         int          // the newest scheduled backups
-	KeepWeekly   int          // older ones, one for each week
-	KeepMonthly  int          // likewise for months
-	DataFolder   blob.Address // the default destination, which may have backups even if it isn't used
+	Destination blob.Address // empty: none
+	IsDefault   bool         // the operator hasn't named Destination, so the owners decide whether to use it
+	IsOff       bool         // the operator wants neither backups nor warnings
+	Schedule    cron.Schedule
+	Keep        int          // the newest scheduled backups
+	KeepWeekly  int          // older ones, one for each week
+	KeepMonthly int          // likewise for months
+	DataFolder  blob.Address // in the data directory; it may have backups even if it isn't the destination
 
-	HasNoKeySetting bool // neither public keys nor an empty value
+	HasNoKeySetting    bool // neither public keys nor off
+	IsDestinationUnset bool // only an earlier start has named Destination, so backups fail
 }
 
 // ParseSchedule reads the five fields of a cron schedule.
@@ -47,18 +51,21 @@ func ParseSchedule(text string) (cron.Schedule, error) {
 	return nil, errors.New(`must be a cron schedule, such as "0 4 * * *"`)
 }
 
+// lacksUploads is true for the default destination in the bucket of the uploads.
+func (p Plan) lacksUploads() bool { return p.IsDefault && p.Destination.IsBucket() }
+
 func (p Plan) status(state persistence.BackupState) protocol.BackupStatus {
 	s := protocol.BackupStatus{
-		Destination: p.Destination.String(), IsDataFolder: p.IsDataFolder, Keep: p.Keep, OtherSeries: state.OtherSeries, KeyID: state.KeyID,
+		Destination: p.Destination.String(), IsDataFolder: p.IsDefault, Keep: p.Keep, OtherSeries: state.OtherSeries, KeyID: state.KeyID,
 		LastAttempt: newest(state, func(b protocol.Backup) bool { return b.Name != "" }),
 		LastSuccess: newest(state, func(b protocol.Backup) bool { return b.IsStored && !b.IsRunning || b.Name == "" && b.HasSucceeded() }),
 		Stored:      slices.DeleteFunc(append([]protocol.Backup{}, state.Runs...), func(b protocol.Backup) bool { return !b.IsStored }),
-		KeepWeekly:  p.KeepWeekly, KeepMonthly: p.KeepMonthly,
+		KeepWeekly:  p.KeepWeekly, KeepMonthly: p.KeepMonthly, LacksUploads: p.lacksUploads(),
 	}
 	if !isIn(state.Location, p.Destination) { // they are in a former destination
 		s.Stored = s.Stored[:0]
 	}
-	if state.SetUpAt != nil && p.Destination != "" && (!p.IsDataFolder || state.BacksUpToDataFolder) {
+	if state.SetUpAt != nil && p.Destination != "" && (!p.IsDefault || state.BacksUpToDataFolder) {
 		s.NextAt = new(protocol.InstantOf(p.next(state)))
 	}
 	s.Health = p.health(state, s)
@@ -119,8 +126,25 @@ func newestStored(state persistence.BackupState) *protocol.Backup {
 	return newest(state, func(b protocol.Backup) bool { return b.IsStored })
 }
 
+// errDestinationUnset stands in for a fallback, because the database remembers no credentials.
+var errDestinationUnset = errors.New("an earlier start had --backup-to, but this node lacks it" + RemedySeparator +
+	"set it again, or start once with --backup-to on to use the default")
+
+// ChosenDestination returns where the stored backups are, unless that's the plan's default or its data folder, which may have moved.
+func (p Plan) ChosenDestination(state persistence.BackupState) blob.Address {
+	last := newestStored(state)
+	if last == nil || isIn(state.Location, p.DataFolder) || p.IsDefault && isIn(state.Location, p.Destination) {
+		return ""
+	}
+	folder := path.Base(state.Location)
+	if moved, _ := fs.Glob(os.DirFS(string(p.DataFolder)), folder+"/"+last.Name+".*"); len(moved) > 0 {
+		return ""
+	}
+	return blob.Address(strings.TrimSuffix(state.Location, "/"+folder+"/"))
+}
+
 var errKeysUnset = errors.New("earlier backups are encrypted, but this node has no public keys" + RemedySeparator +
-	`set --backup-encrypt-to, or give it an empty value to store backups in the clear`)
+	`set --backup-encrypt-to, or set it to off to store backups in the clear`)
 
 // checkKeySetting keeps a lost setting from exposing everything. It doesn't fall back to the keys in the database, so that a new
 // operator, who may lack the private key, gets a warning.

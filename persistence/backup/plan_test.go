@@ -52,7 +52,7 @@ func TestPlan(t *testing.T) {
 		if c.runs != nil {
 			end = c.runs[0].StartedAt.Time().Add(2 * time.Hour)
 		}
-		s := Plan{Destination: "/d", IsDataFolder: true, Schedule: schedule}.status(persistence.BackupState{
+		s := Plan{Destination: "/d", IsDefault: true, Schedule: schedule}.status(persistence.BackupState{
 			Now: now, FirstStart: ago(c.age), SetUpAt: new(ago(c.age)), BacksUpToDataFolder: c.isEnabled, Runs: c.runs, LastEnd: end,
 		})
 		if isDue := s.NextAt != nil && !s.NextAt.Time().After(now); isDue != c.isDue || s.Health != c.health {

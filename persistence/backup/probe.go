@@ -37,9 +37,11 @@ func Probe(ctx context.Context, address blob.Address) string {
 // probe uses the folder of the series if it exists, because a copy of it may belong to another user.
 func (p Plan) probe(ctx context.Context, state persistence.BackupState) error {
 	switch {
-	case p.IsDataFolder && state.BacksUpToDataFolder: // only a lost setting can be wrong with it
+	case p.IsDestinationUnset:
+		return errDestinationUnset
+	case p.IsDefault && state.BacksUpToDataFolder: // only a lost setting can be wrong with it
 		return p.checkKeySetting(state)
-	case p.IsDataFolder:
+	case p.IsDefault:
 		return nil
 	}
 	destination, err := blob.OpenDestination(ctx, p.Destination)
@@ -97,7 +99,7 @@ func describeProblem(address blob.Address, err error) string {
 	switch {
 	case err == nil:
 		return ""
-	case errors.Is(err, errKeysUnset):
+	case errors.Is(err, errKeysUnset), errors.Is(err, errDestinationUnset):
 		return err.Error()
 	case address.IsBucket():
 		remedy = "check --backup-to, that the bucket exists, and that the credentials may list, read, write and delete there"

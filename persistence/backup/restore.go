@@ -30,6 +30,10 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 	if err != nil {
 		return err
 	}
+	if hasNoUploads := storage.WasEmpty || blobs.NewFileDir() != ""; hasNoUploads && a.FilesInBucket > a.AllowedLost {
+		return fmt.Errorf("the database was not restored, because the backup lacks the uploads in the server's bucket: "+
+			"restore with its --blob-url, or add --allow-missing %d", a.FilesInBucket)
+	}
 	a.NeedsClaim = !storage.WasEmpty && !a.Options.IsCopy
 	if err := a.restoreFiles(ctx, storage); err != nil {
 		return err

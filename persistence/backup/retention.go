@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -21,6 +22,17 @@ func keepNone([]protocol.Backup) []protocol.Backup         { return nil }
 // keepAfterBackup is the rotation that follows a stored backup.
 func (p Plan) keepAfterBackup(complete []protocol.Backup) []protocol.Backup {
 	return append(keepNewest(complete, p.Keep), p.weeklyAndMonthly(complete)...)
+}
+
+// KeepForStored raises Keep until the rotation would keep all scheduled backups that are stored.
+func (p Plan) KeepForStored(state persistence.BackupState) int {
+	stored := slices.DeleteFunc(scheduledOf(state.Runs), func(b protocol.Backup) bool { return !b.IsStored })
+	for ; ; p.Keep++ {
+		kept := p.keepAfterBackup(stored)
+		if !slices.ContainsFunc(stored, func(b protocol.Backup) bool { return !hasName(kept, b.Name) }) {
+			return p.Keep
+		}
+	}
 }
 
 // keepWhenFull makes room for the next attempt. It spares weekly and monthly backups, or a day of hourly attempts would delete a year.

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -91,4 +92,19 @@ func TestWrongClockReplacesNoWeeklyOrMonthlyBackup(t *testing.T) {
 			t.Fatalf("a year later: got %s, want %s", wrong, right)
 		}
 	})
+}
+
+func TestKeepForStored(t *testing.T) {
+	for _, c := range []struct{ keep, weekly, days, want int }{
+		{7, 0, 0, 7}, {7, 0, 30, 7}, {7, 4, 90, 7}, {3, 0, 30, 7}, {28, 0, 13, 13}, {28, 0, 90, 28},
+	} {
+		h := &history{plan: Plan{Keep: c.keep, KeepWeekly: c.weekly}}
+		h.backUp(newYear, c.days)
+		for i := range h.stored {
+			h.stored[i].IsStored = true
+		}
+		if got := (Plan{Keep: 7, KeepWeekly: c.weekly}).KeepForStored(persistence.BackupState{Runs: h.stored}); got != c.want {
+			t.Errorf("%+v: got %d", c, got)
+		}
+	}
 }

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -182,13 +180,15 @@ func (s *ownSeries) otherFolders(ctx context.Context) ([]string, error) {
 	return slices.DeleteFunc(folders, func(folder string) bool { return folder == s.folder }), err
 }
 
-// clearDataFolder also deletes the other series, which in a data folder are from before a restore.
-func (s *ownSeries) clearDataFolder(ctx context.Context) error {
+// deleteOthers deletes the other series, which in a default destination are from before a restore.
+func (s *ownSeries) deleteOthers(ctx context.Context) error {
 	others, err := s.otherFolders(ctx)
 	for _, folder := range others {
-		err = errors.Join(err, os.RemoveAll(filepath.Join(s.destination.Dir(), folder)))
+		other := &ownSeries{destination: s.destination, folder: folder, lock: s.lock}
+		sizes, listErr := s.destination.Sizes(ctx, folder)
+		err = errors.Join(err, listErr, other.deleteAll(ctx, slices.Collect(maps.Keys(sizes))))
 	}
-	return errors.Join(err, s.prune(ctx, keepNone))
+	return err
 }
 
 func (s *ownSeries) deleteIn(ctx context.Context, folder string, paths []string) error {

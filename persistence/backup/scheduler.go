@@ -137,20 +137,48 @@ func (s *Scheduler) start(ctx context.Context, b protocol.Backup) error {
 	_, isDue, err := s.read(ctx) // another node may just have finished
 	isWanted := err == nil && (isDue || b.Kind == protocol.BackupManual)
 	if isWanted {
-		b.Name = newName(time.Now())
-		b.IsRunning = true
-		b.IsEncrypted = len(s.source.Recipients) > 0
-		err = s.source.DB.RecordBackup(ctx, b)
+		b.Name, err = s.record(ctx, b)
 	}
 	if err != nil || !isWanted {
 		lock.Release()
 		return err
 	}
-	go s.run(lock, b.Name)
+	go func() { _ = s.run(lock, b.Name) }() // run logs and records its result
 	return nil
 }
 
-func (s *Scheduler) run(lock *persistence.BackupLock, name string) {
+// BackUpNow makes a scheduled backup ahead of its time, and waits for it. The name is empty if there is no schedule.
+// If ctx ends, the Scheduler stops.
+func (s *Scheduler) BackUpNow(ctx context.Context) (name string, err error) {
+	defer context.AfterFunc(ctx, s.cancel)()
+	if status, err := s.Status(ctx); err != nil || status.NextAt == nil {
+		return "", err
+	}
+	s.CheckDestination() // unlike a backup, it doesn't wait for a disk that hangs
+	if problem := *s.destinationProblem.Load(); problem != "" {
+		return "", errors.New(problem)
+	}
+	lock, err := s.source.DB.LockBackups(ctx)
+	if err != nil {
+		return "", err
+	}
+	if name, err = s.record(ctx, protocol.Backup{Kind: protocol.BackupScheduled}); err != nil {
+		lock.Release()
+		return "", err
+	}
+	return name, s.run(lock, name)
+}
+
+// record names a backup that begins.
+func (s *Scheduler) record(ctx context.Context, b protocol.Backup) (name string, err error) {
+	b.Name = newName(time.Now())
+	b.IsRunning = true
+	b.IsEncrypted = len(s.source.Recipients) > 0
+	return b.Name, s.source.DB.RecordBackup(ctx, b)
+}
+
+// run releases the lock. It returns nil if the backup is stored, even with a problem.
+func (s *Scheduler) run(lock *persistence.BackupLock, name string) error {
 	defer panics.Log(s.log, "backup")
 	s.running.Lock()
 	defer s.running.Unlock()
@@ -159,7 +187,9 @@ func (s *Scheduler) run(lock *persistence.BackupLock, name string) {
 	defer cancel()
 	var summary *Summary
 	err := s.withSeries(ctx, lock, func(own *ownSeries) (err error) {
-		summary, err = own.add(ctx, s.source, name, s.plan)
+		source := s.source
+		source.omitsBucket = s.plan.lacksUploads()
+		summary, err = own.add(ctx, source, name, s.plan)
 		return err
 	})
 	var result protocol.Backup
@@ -172,7 +202,7 @@ func (s *Scheduler) run(lock *persistence.BackupLock, name string) {
 		"checked_files", result.CheckedFiles, "repaired_files", result.RepairedFiles, "damaged_files", result.DamagedFiles)
 	switch {
 	case s.lifetime.Err() != nil:
-		return // the next holder of the lock records the interruption
+		return s.lifetime.Err() // the next holder of the lock records the interruption
 	case err != nil:
 		result.Error = publicText(err)
 		log.Error("the backup has a problem", "error", result.Error)
@@ -182,10 +212,17 @@ func (s *Scheduler) run(lock *persistence.BackupLock, name string) {
 	if err := lock.EndRun(s.lifetime, result); err != nil {
 		log.Warn("the result of the backup could not be recorded, so it counts as failed", "error", err)
 	}
+	if summary != nil {
+		return nil
+	}
+	return err
 }
 
 func (s *Scheduler) openDestination(ctx context.Context) (*blob.Destination, error) {
-	if s.plan.IsDataFolder {
+	if s.plan.IsDestinationUnset {
+		return nil, errDestinationUnset
+	}
+	if s.plan.IsDefault && !s.plan.Destination.IsBucket() {
 		if err := os.MkdirAll(string(s.plan.Destination), 0o700); err != nil {
 			return nil, err
 		}
@@ -206,9 +243,9 @@ func (s *Scheduler) withSeries(ctx context.Context, lock *persistence.BackupLock
 	return use(own)
 }
 
-// SetEnabled turns the scheduled backups into the data folder on or off.
+// SetEnabled turns the scheduled backups into the default destination on or off.
 func (s *Scheduler) SetEnabled(ctx context.Context, isEnabled bool) error {
-	if !s.plan.IsDataFolder {
+	if !s.plan.IsDefault {
 		return s.refusal()
 	}
 	if err := s.source.DB.SetBacksUpToDataFolder(ctx, isEnabled); err != nil {
@@ -217,9 +254,9 @@ func (s *Scheduler) SetEnabled(ctx context.Context, isEnabled bool) error {
 	return s.start(ctx, protocol.Backup{Kind: protocol.BackupScheduled}) // if one is due
 }
 
-// DeleteAll deletes the backups in the data folder. Owners can't delete those in the operator's destinations.
+// DeleteAll deletes the backups in the default destination. Owners can't delete those in the operator's destinations.
 func (s *Scheduler) DeleteAll(ctx context.Context) error {
-	if !s.plan.IsDataFolder {
+	if !s.plan.IsDefault {
 		return s.clearFormerDataFolder(ctx)
 	}
 	lock, err := s.source.DB.LockBackups(ctx)
@@ -228,7 +265,18 @@ func (s *Scheduler) DeleteAll(ctx context.Context) error {
 	}
 	defer lock.Release()
 	ctx = s.lifetime // deleting many files can take longer than the request
-	return s.withSeries(ctx, lock, func(own *ownSeries) error { return own.clearDataFolder(ctx) })
+	ownsAll := s.plan.Destination == s.plan.DataFolder
+	if !ownsAll { // another server may use the same storage
+		if ownsAll, err = s.source.Blobs.MayDelete(ctx, s.source.DB, s.source.Blobs.NewFileStorageType()); err != nil {
+			return err
+		}
+	}
+	return s.withSeries(ctx, lock, func(own *ownSeries) (err error) {
+		if ownsAll {
+			err = own.deleteOthers(ctx)
+		}
+		return errors.Join(err, own.prune(ctx, keepNone))
+	})
 }
 
 func (s *Scheduler) clearFormerDataFolder(ctx context.Context) error {

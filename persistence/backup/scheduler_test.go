@@ -180,7 +180,7 @@ func TestDeleteAllAfterRestore(t *testing.T) {
 	s := newScheduled(t, t.TempDir())
 	s.night()
 	restored, _ := restoreFrom(t, s.to, "", persistence.RestoreOptions{})
-	plan := backup.Plan{Destination: blob.Address(s.to), IsDataFolder: true}
+	plan := backup.Plan{Destination: blob.Address(s.to), DataFolder: blob.Address(s.to), IsDefault: true}
 	s.must(backup.NewScheduler(plan, backup.Source{DB: restored.db}, nil).DeleteAll(t.Context()))
 	s.expectEntries("", 0)
 }

@@ -86,7 +86,10 @@ func (e *examination) checkStoredBackups(s protocol.BackupStatus) {
 			e.ok(subject, "the last backup has checked %s and found no damage", pluralize(int(b.CheckedFiles), "stored file"))
 		}
 	}
-	if s.IsDataFolder && s.NextAt != nil {
+	if s.LacksUploads && s.NextAt != nil {
+		e.note(subject, "set --backup-to to another bucket or a disk",
+			"backups in %s have the database, but lack the uploads in the same bucket", s.Destination)
+	} else if s.IsDataFolder && s.NextAt != nil {
 		e.note(subject, "set --backup-to to another disk or a bucket", "backups in %s can bring back deleted data, but don't "+
 			"protect against losing the disk; and they share each upload with the server, so a damaged upload is lost", s.Destination)
 	}

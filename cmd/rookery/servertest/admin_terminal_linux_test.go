@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"strings"
 	"testing"
 
@@ -102,5 +103,16 @@ func TestCommandsAskOnTerminal(t *testing.T) {
 	login := map[string]string{"username": "owner", "password": "a new password"}
 	if err := n.api().Call(ctx, "POST", "/api/auth/login", login, nil); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestNoArchiveToTerminal(t *testing.T) {
+	t.Parallel()
+	cmd := exec.CommandContext(within(t), testenv.Server(t), "backup", "--data", t.TempDir(), "-")
+	var problem strings.Builder
+	_, cmd.Stdout = openTerminal(t)
+	cmd.Stderr = &problem
+	if err := cmd.Run(); err == nil || !strings.Contains(problem.String(), "a terminal would corrupt the archive") {
+		t.Errorf("got %v: %s", err, &problem)
 	}
 }

@@ -100,6 +100,7 @@ func TestArchivesStayEncrypted(t *testing.T) {
 	runCommand(t, slices.Concat([]string{"restore", "--identity", keyFile}, restored, []string{archive})...)
 	expect("after a restore", true, restored...)
 	expect("with an empty value", false, append(restored, "--backup-encrypt-to", "")...)
+	expect("with off", false, append(restored, "--backup-encrypt-to", "off")...)
 	n = startNode(t, restored...)
 	expect("after a start without the setting", true, "--data", data)
 	n.crash()

@@ -248,20 +248,20 @@ func TestRestoreOptions(t *testing.T) {
 func TestForgottenRetentionDeletesNothing(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	n := startNode(t, "--database-url", pgtest.URL(t), "--backup-to", t.TempDir(), "--backup-keep-monthly", "6")
+	n := startNode(t, "--database-url", pgtest.URL(t), "--backup-to", t.TempDir(), "--backup-keep-monthly", "6", "--backup-keep", "28")
 	owner := n.api().WithToken(newAvatarTest(t, n).owner.Token)
 	at := slices.Index(n.args, "--backup-keep-monthly")
-	without := slices.Delete(slices.Clone(n.args), at, at+2)
+	without := slices.Delete(slices.Clone(n.args), at, at+4)
 	for _, start := range []struct {
-		args []string
-		want int
-	}{{without, 6}, {without, 6}, {append(without, "--backup-keep-monthly", "0"), 0}} {
+		args          []string
+		keep, monthly int
+	}{{without, 28, 6}, {without, 28, 6}, {append(without, "--backup-keep-monthly", "0", "--backup-keep", "7"), 7, 0}, {without, 7, 0}} {
 		stopNodes(t, n)
 		n.args = start.args
 		_ = os.Remove(filepath.Join(n.data, "last-start.json")) // as in a container without a volume
 		n.start()
-		if got := awaitBackups(t, owner, protocol.BackupPending).KeepMonthly; got != start.want {
-			t.Errorf("%v keeps %d monthly backups, want %d", start.args, got, start.want)
+		if got := awaitBackups(t, owner, protocol.BackupPending); got.Keep != start.keep || got.KeepMonthly != start.monthly {
+			t.Errorf("%+v keeps %d backups, and %d monthly ones", start, got.Keep, got.KeepMonthly)
 		}
 	}
 }

@@ -293,3 +293,13 @@ func TestWrongOwner(t *testing.T) {
 		t.Errorf("a backup by root: %v %s", err, out)
 	}
 }
+
+func TestBackupHelpMakesNoArchive(t *testing.T) {
+	t.Parallel()
+	help := exec.CommandContext(within(t), testenv.Server(t), "backup", "help")
+	help.Dir = t.TempDir()
+	out, err := help.CombinedOutput()
+	if left, _ := os.ReadDir(help.Dir); err != nil || !strings.Contains(string(out), "--allow-missing") || len(left) > 0 {
+		t.Errorf("got %v, and the files %v:\n%s", err, left, out)
+	}
+}

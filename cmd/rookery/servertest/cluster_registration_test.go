@@ -53,7 +53,7 @@ func TestSecondServerWaits(t *testing.T) {
 	third, listening := startWaiting(t, second.addr, "--database-url", url, "--files", files, "--cluster-listen", freeAddr(t))
 	stop(second)
 	third.awaitListening(listening)
-	stray, _ := startWaiting(t, third.addr, "--database-url", url)
+	stray, _ := startWaiting(t, third.addr, "--database-url", url, "--files", files)
 	second.args = append(second.args, "--cluster-listen", freeAddr(t))
 	second.start()
 	awaitMembers(t, third, 2)

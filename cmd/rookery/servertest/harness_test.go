@@ -166,6 +166,7 @@ func (n *node) start() {
 func (n *node) launch() <-chan string {
 	n.t.Helper()
 	program, args, env := testenv.Server(n.t), []string{"serve", "--log-format", "json"}, os.Environ()
+	env = append(env, "ROOKERY_BACKUP_TO=off") // a backup that comes due would disturb the test
 	for _, arg := range n.args {
 		if variable, ok := strings.CutPrefix(arg, variablePrefix); ok {
 			env = append(env, variable)
@@ -176,7 +177,6 @@ func (n *node) launch() <-chan string {
 		}
 	}
 	env = append(discordtest.Variables(discordtest.Nowhere), env...)
-	env = append(env, "ROOKERY_BACKUP_TO=off") // the default differs between a single node and a cluster
 	n.cmd = exec.Command(program, args...)
 	n.cmd.Env = env
 	n.cmd.SysProcAttr = endWithTests(syscall.SIGKILL) // a paused node would ignore any other

@@ -64,6 +64,12 @@ func (s *Set) Text(value *string, name, variable, defaultValue, usage string, al
 	s.text(&setting{name: name, variable: variable, allowsEmpty: true}, value, defaultValue, usage, aliases)
 }
 
+// OptionalText is like Text for a setting without a default, which an empty variable leaves unset. A variable that has expanded
+// to nothing then can't override the configuration file.
+func (s *Set) OptionalText(value *string, name, variable, usage string) {
+	s.text(&setting{name: name, variable: variable}, value, "" /* default */, usage, nil /* aliases */)
+}
+
 // Secret defines a string setting, such as a key or a URL with a password. Print, which lists all settings, hides its value.
 // The value can also come from a file: for the variable JWT_SECRET, the path of that file is in JWT_SECRET_FILE.
 func (s *Set) Secret(value *string, name, variable, usage string) {

@@ -79,7 +79,8 @@ export function Backups() {
   );
 }
 
-function Warnings({ health, destinationProblem, lastAttempt, isCopy, isDataFolder, nextAt, stored }: BackupStatus) {
+function Warnings(status: BackupStatus) {
+  const { health, destinationProblem, lastAttempt, isCopy, isDataFolder, lacksUploads, nextAt, stored } = status;
   const words = text.backup;
   const warning = backupWarning(lastAttempt?.error && health !== "OFF" ? "FAILED" : health);
   return (
@@ -100,8 +101,8 @@ function Warnings({ health, destinationProblem, lastAttempt, isCopy, isDataFolde
         </Warning>
       )}
       {isDataFolder && (nextAt || stored.length > 0) && (
-        <Warning title={words.sameDisk} help="backup#scheduled-backups">
-          {words.sameDiskHint} <code>--backup-to</code>
+        <Warning title={lacksUploads ? words.lacksUploads : words.sameDisk} help="backup#scheduled-backups">
+          {lacksUploads ? words.lacksUploadsHint : words.sameDiskHint} <code>--backup-to</code>
         </Warning>
       )}
     </>

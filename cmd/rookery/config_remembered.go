@@ -1,0 +1,109 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"log/slog"
+	"maps"
+	"strconv"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
+)
+
+// The database remembers these settings and encryptToSetting, so that a start that lacks one neither deletes backups nor
+// puts data elsewhere. The data directory can't, because it may be in a container without a volume, or one of many.
+const (
+	filesSetting       = "files"
+	bucketSetting      = "blob-url"
+	backupToSetting    = "backup-to"
+	keepSetting        = "backup-keep"
+	keepWeeklySetting  = "backup-keep-weekly"
+	keepMonthlySetting = "backup-keep-monthly"
+)
+
+// storageSettings returns where the uploads go, without the secrets of a URL.
+func (c *config) storageSettings() map[string]string {
+	return map[string]string{filesSetting: absolutePath(c.filesDir), bucketSetting: blob.RedactURLs(c.blobURL)}
+}
+
+// rememberSettings records a start of the server.
+func (c *config) rememberSettings(ctx context.Context, db *persistence.DB, log *slog.Logger) error {
+	plan, err := c.recallBackupPlan(ctx, db)
+	if err != nil {
+		return err
+	}
+	given := c.storageSettings()
+	maps.Copy(given, map[string]string{
+		backupToSetting: c.operatorsDestination().String(), encryptToSetting: c.backup.encryptTo,
+		keepSetting: strconv.Itoa(plan.Keep), keepWeeklySetting: strconv.Itoa(plan.KeepWeekly),
+		keepMonthlySetting: strconv.Itoa(plan.KeepMonthly),
+	})
+	assumed := map[string]string{keepSetting: given[keepSetting]} // what recallBackupPlan has concluded from the stored backups
+	if !plan.IsDestinationUnset {
+		assumed[backupToSetting] = ""
+	}
+	maps.DeleteFunc(given, func(name, _ string) bool { return !c.settings.IsSet(name) })
+	if keys, isGiven := given[encryptToSetting]; isGiven && keys == "" {
+		if before, _ := db.BackupKeys(ctx); before != "" { // the next statement reports an outage
+			log.Warn("backups are no longer encrypted, because --" + encryptToSetting + " is empty or off")
+		}
+	}
+	return cmp.Or(db.RememberSettings(ctx, given, assumed), c.recordStart())
+}
+
+// recallBackupPlan completes the backupPlan with what earlier starts have set. If none has left a value, as before 1.3.0, the
+// stored backups show what it was.
+func (c *config) recallBackupPlan(ctx context.Context, db *persistence.DB) (backup.Plan, error) {
+	plan := c.backupPlan()
+	last, err := db.RememberedSettings(ctx)
+	if err != nil {
+		return plan, err
+	}
+	state, err := db.BackupState(ctx)
+	if err != nil {
+		return plan, err
+	}
+	for name, count := range map[string]*int{keepSetting: &plan.Keep, keepWeeklySetting: &plan.KeepWeekly, keepMonthlySetting: &plan.KeepMonthly} {
+		if earlier, err := strconv.Atoi(last[name]); err == nil && !c.settings.IsSet(name) {
+			*count = earlier
+		}
+	}
+	if last[keepSetting] == "" && !c.settings.IsSet(keepSetting) {
+		plan.Keep = plan.KeepForStored(state)
+	}
+	destination, isKnown := last[backupToSetting]
+	if !isKnown {
+		destination = string(plan.ChosenDestination(state))
+	}
+	if destination != "" && !c.settings.IsSet(backupToSetting) {
+		plan.Destination = blob.Address(destination)
+		plan.IsDefault = false
+		plan.IsDestinationUnset = true
+	}
+	return plan, nil
+}
+
+// requireRememberedStorage refuses to store uploads in the data directory when --files or --blob-url is missing by mistake.
+func (c *config) requireRememberedStorage(ctx context.Context, db *persistence.DB) error {
+	remembered, err := db.RememberedSettings(ctx)
+	if err != nil {
+		return err
+	}
+	start := c.lastStart() // the only record of a server before 1.3.0
+	last := map[string]string{filesSetting: start.Files}
+	if start.HasBucket {
+		last[bucketSetting] = "URL"
+	}
+	maps.Copy(last, remembered)
+	const refusal = "this server last ran with --%[1]s %[2]s, which is not set now: set it again, or start once with %[3]s"
+	if bucket := last[bucketSetting]; bucket != "" && !c.settings.IsSet(bucketSetting) {
+		return fmt.Errorf(refusal, bucketSetting, bucket, "--blob-url off to store uploads in a directory")
+	}
+	if dir, own := last[filesSetting], absolutePath(c.blobConfig().Dir); dir != "" && !c.settings.IsSet(filesSetting) && !isSameDir(dir, own) {
+		return fmt.Errorf(refusal, filesSetting, dir, "--files "+own+" if you have moved the uploads there")
+	}
+	return nil
+}
