@@ -82,6 +82,12 @@ func (db *DB) IsDeletionPaused(ctx context.Context, now protocol.Instant) (bool,
 	return err != nil || current.Reason != "", TranslateError(err, "check whether deletion is paused")
 }
 
+// MayBeTakenOver reports whether deletion is paused because all owners are on probation, or have just been.
+func (db *DB) MayBeTakenOver(ctx context.Context) (bool, error) {
+	_, current, err := readClockRecord(ctx, db.pool, protocol.InstantOf(time.Now()))
+	return current.Reason == pausedByProbation, TranslateError(err, "check whether deletion is paused")
+}
+
 // RecordClock begins and ends pauses, and logs that. Every node calls it when it starts, and about once a minute.
 func (db *DB) RecordClock(ctx context.Context, now protocol.Instant) error {
 	var stored, current clockRecord

@@ -31,6 +31,8 @@
 // clear, because rotation and the check need it, and the server has no private key. Without Recipients, the archive lacks the
 // keys that sign access tokens and admit nodes.
 //
+// A series in the default destination of a bucket lacks that bucket's uploads: see Manifest.FilesInBucket.
+//
 // A node deletes only in its database's series, while it holds the persistence.BackupLock, and if the database has a
 // record of every backup there. The exception is Scheduler.DeleteAll, which an owner asks for. Scheduler.DeleteFormer
 // needs the same proof in a former destination. No listing alone proves that an entry is absent: see series.contents.

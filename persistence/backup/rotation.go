@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -75,6 +76,11 @@ func (s *ownSeries) completeIn(found contents) []protocol.Backup {
 func (s *ownSeries) add(ctx context.Context, source Source, name string, plan Plan) (*Summary, error) {
 	if err := plan.checkKeySetting(s.state); err != nil {
 		return nil, err
+	}
+	if mayBeTakenOver, err := source.DB.MayBeTakenOver(ctx); err != nil {
+		return nil, err
+	} else if mayBeTakenOver {
+		plan.Keep = math.MaxInt // or a week would replace all backups from before the break-in
 	}
 	var warning error
 	for _, b := range s.state.Runs {

@@ -185,6 +185,20 @@ func TestDeleteAllAfterRestore(t *testing.T) {
 	s.expectEntries("", 0)
 }
 
+func TestNoRotationAfterTakeover(t *testing.T) {
+	testenv.Part(t, "packages")
+	t.Parallel()
+	s := newScheduled(t, t.TempDir())
+	s.exec(`INSERT INTO probation (user_id, cause) SELECT id, 'PASSWORD' FROM app_user`)
+	for range 4 {
+		s.night()
+	}
+	s.expectEntries("*.tar.zst", 4)
+	s.exec(`DELETE FROM probation`)
+	s.night()
+	s.expectEntries("*.tar.zst", 2)
+}
+
 func TestErrorIsRedacted(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
