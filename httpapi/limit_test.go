@@ -325,8 +325,11 @@ func TestUpgradesBehindProxy(t *testing.T) {
 		t.Errorf("another address: got %d, want 204", a.status)
 	}
 	addr = startServer(t, Config{SocketIO: accept, Service: limitedService(func() time.Time { return now })}, nil)
-	if n := refusedAfter(addr, client); n != ratelimit.Upgrades[0].Max {
-		t.Errorf("without a trusted proxy it was refused after %d attempts, want %d", n, ratelimit.Upgrades[0].Max)
+	if n := refusedAfter(addr, func(int) string { return "203.0.113.9" }); n != ratelimit.Upgrades[0].Max {
+		t.Errorf("without a trusted proxy, one address was refused after %d attempts, want %d", n, ratelimit.Upgrades[0].Max)
+	}
+	if a := upgrade(addr, "203.0.113.11"); a.status != http.StatusNoContent {
+		t.Errorf("without a trusted proxy, another address: got %d, want 204", a.status)
 	}
 }
 

@@ -217,6 +217,9 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 		return err
 	}
 	if isFirst := r.User.Role == protocol.RoleOwner; isFirst {
+		if invite.IsZero() { // an import can open the registration before there is an owner
+			return protocol.Forbidden(protocol.ReasonRegistrationClosed, "Registration is closed until the server has an owner")
+		}
 		if err := adoptImports(ctx, tx, n.ID, n.At); err != nil {
 			return err
 		}
