@@ -67,6 +67,7 @@ func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, er
 	state.SetupLink = s.setupLink(addr)
 	state.Settings = s.cfg.adminSettings()
 	state.Settings.DatabaseURL = s.db.Pool().Config().ConnString() // cfg has no URL for the embedded Postgres
+	state.Settings.ShortSecrets = s.cfg.shortSecrets(s.keys.current.Load())
 	if s.certificates != nil {
 		state.Settings.Certificates = s.certificates()
 	}
@@ -158,6 +159,7 @@ func (c *config) adminSettings() admin.Settings {
 		Push: persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},
 	}
 	s.Blobs.Dir = absolutePath(s.Blobs.Dir)
+	s.ShortSecrets = c.shortSecrets(&secrets{})
 	s.BackupTo = c.operatorsDestination()
 	ports := []admin.Port{
 		{Setting: "--listen", Network: "tcp", Address: c.listen},

@@ -108,6 +108,9 @@ func runServer(ctx context.Context, cfg *config, db *persistence.DB, recovery *l
 		}
 	}
 	secrets, err := loadSecrets(ctx, cfg, db)
+	if err == nil {
+		err = secrets.recordUse(ctx, cfg, db)
+	}
 	if err != nil {
 		return err
 	}

@@ -47,6 +47,9 @@ func loadSecrets(ctx context.Context, cfg *config, db *persistence.DB) (*secrets
 	case !errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("read secrets: %w", err)
 	}
+	if err := refuseNewShortSecrets(ctx, cfg, db, &s); err != nil {
+		return nil, err
+	}
 	if err := s.agree(ctx, cfg, db); err != nil {
 		return nil, err
 	}

@@ -39,6 +39,7 @@ type Settings struct {
 	SMTP        email.Config
 
 	Certificates    []Certificate
+	ShortSecrets    []string          // flags of the secrets that can be guessed
 	RefusedTypes    string            // the value of --refuse-files
 	BucketVariables map[string]string // environment variables with the address and the credentials of the bucket
 	BackupTo        blob.Address      `json:"-"` // for a stopped server; empty: --backup-to names no destination

@@ -89,7 +89,7 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 func (e *examination) checkParts(ctx context.Context) {
 	for _, check := range []func(context.Context){
 		e.checkPostgres, e.checkFiles, e.checkStorage, e.checkStorageOwner, e.checkDisks, e.checkOpenFiles, e.checkPorts,
-		e.checkCertificates, e.checkCluster, e.checkVoice, e.checkEmail, e.checkBackups,
+		e.checkCertificates, e.checkCluster, e.checkVoice, e.checkEmail, e.checkBackups, e.checkSecrets,
 	} {
 		check(ctx)
 	}
