@@ -94,6 +94,7 @@ func writeLinkResult(x *exchange, layout *template.Template, err error) error {
 	words := linkLanguage(x.r).Link()
 	translated := map[protocol.Reason]string{
 		protocol.ReasonResetLinkInvalid:  words.ResetInvalid(),
+		protocol.ReasonPasswordGuessable: words.ResetGuessable(),
 		protocol.ReasonEmailLinkInvalid:  words.ConfirmExpired(),
 		protocol.ReasonEmailOtherAccount: words.ConfirmOtherAccount(),
 	}

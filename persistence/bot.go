@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 
@@ -149,21 +150,24 @@ func (db *DB) SetBotIsPublic(ctx context.Context, bot protocol.UserID, isPublic 
 
 // SetBotToken replaces a bot's token. It lists the old one among the ended logins, see SessionsEndedSince.
 func (db *DB) SetBotToken(ctx context.Context, bot protocol.UserID, hash protocol.BotTokenHash, now protocol.Instant) error {
-	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, lockAccount, bot); err != nil {
-			return err
-		}
-		var old []byte
-		if err := tx.QueryRow(ctx, lockBotToken, bot).Scan(&old); err != nil {
-			return replaceNoRows(err, protocol.ErrBotNotFound)
-		}
-		b := &pgx.Batch{}
-		if old != nil && protocol.BotTokenHash(old) != hash { // equal: the request is a retry
-			queueSessionEnd(b, bot, []protocol.SessionID{protocol.BotTokenHash(old).Session()}, now)
-		}
-		b.Queue(updateBotToken, bot, hash[:])
-		return tx.SendBatch(ctx, b).Close()
-	}), "set token of bot")
+	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error { return replaceBotToken(ctx, tx, bot, hash[:], now) }), "set token of bot")
+}
+
+// replaceBotToken leaves the bot without a token if hash is nil.
+func replaceBotToken(ctx context.Context, tx pgx.Tx, bot protocol.UserID, hash []byte, now protocol.Instant) error {
+	if _, err := tx.Exec(ctx, lockAccount, bot); err != nil {
+		return err
+	}
+	var old []byte
+	if err := tx.QueryRow(ctx, lockBotToken, bot).Scan(&old); err != nil {
+		return replaceNoRows(err, protocol.ErrBotNotFound)
+	}
+	b := &pgx.Batch{}
+	if old != nil && !bytes.Equal(old, hash) { // equal: the request is a retry
+		queueSessionEnd(b, bot, []protocol.SessionID{protocol.BotTokenHash(old).Session()}, now)
+	}
+	b.Queue(updateBotToken, bot, hash)
+	return tx.SendBatch(ctx, b).Close()
 }
 
 // RecordBotTokenUse stores when a bot has used its token, unless the stored time is less than a minute ago.

@@ -107,17 +107,18 @@ func (db *DB) ConfirmEmail(ctx context.Context, user protocol.UserID, tokenHash 
 
 // RemoveEmail removes a user's address, confirmed or not.
 func (db *DB) RemoveEmail(ctx context.Context, user protocol.UserID) error {
-	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		b := &pgx.Batch{}
-		b.Queue(updateUserEmail, user, nil)
-		b.Queue(endSummary, user)
-		b.Queue(deleteKnownDevices, user)
-		if err := tx.SendBatch(ctx, b).Close(); err != nil {
-			return err
-		}
-		return db.dropConfirmedEmail(ctx, tx, user, EmailAddressRemoved, "")
-	})
-	return TranslateError(err, "remove email address")
+	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error { return db.removeEmail(ctx, tx, user) }), "remove email address")
+}
+
+func (db *DB) removeEmail(ctx context.Context, tx pgx.Tx, user protocol.UserID) error {
+	b := &pgx.Batch{}
+	b.Queue(updateUserEmail, user, nil)
+	b.Queue(endSummary, user)
+	b.Queue(deleteKnownDevices, user)
+	if err := tx.SendBatch(ctx, b).Close(); err != nil {
+		return err
+	}
+	return db.dropConfirmedEmail(ctx, tx, user, EmailAddressRemoved, "")
 }
 
 // dropConfirmedEmail revokes a user's links, and sends a last notice to the old address. The account must be locked.

@@ -30,6 +30,8 @@ var (
 
 	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL` + orEmailedReset)
 
+	selectResetUsername = query(`SELECT username FROM app_user WHERE id IN (` + selectReset + `)`)
+
 	selectCurrentReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL AND expires_at > $2` + orEmailedReset)
 
 	// useReset marks a link as used, unless another request has used it. The maker of the link could use it to take over the
@@ -140,14 +142,13 @@ func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
 	return TranslateError(err, "store reset link")
 }
 
-// ResetPending reports whether there is an unused reset link whose token has this hash. It lets the caller skip the slow
+// UsernameOfReset returns whose unused reset link has a token with this hash, or "". It lets the caller skip the slow
 // hashing of the new password for an unknown link. Only ResetPassword checks whether the link has expired.
-func (db *DB) ResetPending(ctx context.Context, hash [32]byte) (bool, error) {
-	user, err := readValueOrZero[protocol.UserID](ctx, db, "look for reset link", selectReset, hash[:])
-	return !user.IsZero(), err
+func (db *DB) UsernameOfReset(ctx context.Context, hash [32]byte) (string, error) {
+	return readValueOrZero[string](ctx, db, "look for reset link", selectResetUsername, hash[:])
 }
 
-// ResetCurrent is like ResetPending, but also reports false for a link that has expired at the time at.
+// ResetCurrent reports whether a link is unused, and has not expired at the time at.
 func (db *DB) ResetCurrent(ctx context.Context, hash [32]byte, at protocol.Instant) (bool, error) {
 	user, err := readValueOrZero[protocol.UserID](ctx, db, "look for current reset link", selectCurrentReset, hash[:], at)
 	return !user.IsZero(), err

@@ -47,6 +47,12 @@ func (s *Service) createResetLink(c command[protocol.MakeResetLink]) (link proto
 }
 
 func (s *Service) setPassword(c command[protocol.SetPassword]) (user protocol.AdminUser, err error) {
+	if user, err = s.cfg.DB.AdminUser(c, c.Req.ID); err == nil {
+		err = protocol.CheckNewPassword(c.Req.Password, user.Username) // before a link is made, of which the user would learn
+	}
+	if err != nil {
+		return protocol.AdminUser{}, err
+	}
 	forLink := &protocol.Command[protocol.MakeResetLink]{Caller: c.Caller, Req: protocol.MakeResetLink{ID: c.Req.ID}}
 	link, err := s.createResetLink(command[protocol.MakeResetLink]{c.Context, forLink})
 	if err != nil {

@@ -30,11 +30,11 @@ type Hasher interface {
 }
 
 func (s *Service) prepareRegistration(c command[protocol.RegisterUser]) error {
-	return s.hashInto(c, &c.Req.Password, &c.Req.Hash, c.Invalid)
+	return s.hashInto(c, c.Req.Username, &c.Req.Password, &c.Req.Hash, c.Invalid)
 }
 
 func (s *Service) prepareSetup(c command[protocol.SetupInstance]) error {
-	return s.hashInto(c, &c.Req.AdminPassword, &c.Req.Hash, c.Invalid)
+	return s.hashInto(c, c.Req.AdminUsername, &c.Req.AdminPassword, &c.Req.Hash, c.Invalid)
 }
 
 func (s *Service) confirmDeletion(c command[protocol.DeleteOwnAccount]) error {
@@ -53,31 +53,39 @@ func (s *Service) preparePasswordChange(c command[protocol.ChangePassword]) (err
 	if c.Req.VerifiedHash, err = s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid); err != nil {
 		return err
 	}
-	return s.hashInto(c, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
+	account, err := s.cfg.DB.LoginByID(c, c.Caller.UserID)
+	if err != nil {
+		return err
+	}
+	return s.hashInto(c, account.Username, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
 }
 
 // preparePasswordReset replaces the link's token and the new password by their hashes. It refuses unknown or used links.
-func (s *Service) preparePasswordReset(c command[protocol.ResetPassword]) error {
+func (s *Service) preparePasswordReset(c command[protocol.ResetPassword]) (err error) {
 	c.Req.TokenHash = sha256.Sum256([]byte(c.Req.Token))
 	c.Req.Token = ""
+	var username string
 	if c.Invalid == nil {
-		linkExists, err := s.cfg.DB.ResetPending(c, c.Req.TokenHash)
-		if err != nil {
+		if username, err = s.cfg.DB.UsernameOfReset(c, c.Req.TokenHash); err != nil {
 			return err
 		}
-		if !linkExists {
+		if username == "" {
 			return protocol.BadRequest(protocol.ReasonResetLinkInvalid, "Invalid or expired reset link")
 		}
 	}
-	return s.hashInto(c, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
+	return s.hashInto(c, username, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
 }
 
-// hashInto empties *password. It stores the hash of the password in *hash, unless the request is invalid.
-func (s *Service) hashInto(ctx context.Context, password, hash *string, invalid *protocol.Error) (err error) {
-	if invalid == nil {
-		*hash, err = s.cfg.Passwords.Hash(ctx, *password)
-	}
+// hashInto empties *password. Unless the request is invalid, it checks the new password and stores its hash in *hash.
+func (s *Service) hashInto(ctx context.Context, username string, password, hash *string, invalid *protocol.Error) (err error) {
+	plain := *password
 	*password = ""
+	if invalid != nil {
+		return nil
+	}
+	if err = protocol.CheckNewPassword(plain, username); err == nil {
+		*hash, err = s.cfg.Passwords.Hash(ctx, plain)
+	}
 	return err
 }
 

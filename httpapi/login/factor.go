@@ -1,6 +1,7 @@
 package login
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -72,7 +73,9 @@ func (s *Service) removeUserFactors(ctx context.Context, r *Request, req *protoc
 	switch {
 	case err != nil:
 		return nil, err
-	case req.ID == r.Caller.UserID && !r.Caller.Operator:
+	case r.Caller.Operator:
+		return successUnless(s.rescue(ctx, r, req.ID))
+	case req.ID == r.Caller.UserID:
 		return nil, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Remove your own factors in your security settings")
 	case account.Outranks(r.Caller):
 		return nil, protocol.ErrForbidden
@@ -82,6 +85,19 @@ func (s *Service) removeUserFactors(ctx context.Context, r *Request, req *protoc
 		s.publishFactorChange(ctx, r, req.ID, persistence.EmailFactorsReset, "")
 	}
 	return successUnless(err)
+}
+
+// rescue is removeUserFactors for the command line. The account may be stolen, so it also loses every other credential, at the
+// same moment: a thief's password must never work without the factor.
+func (s *Service) rescue(ctx context.Context, r *Request, user protocol.UserID) error {
+	bots, err := s.cfg.DB.RescueAccount(ctx, user, s.now())
+	if err != nil {
+		return err
+	}
+	for _, account := range append(bots, user) {
+		err = cmp.Or(err, s.confirmSessionEnd(ctx, r, account, protocol.EndSessions{Reason: protocol.EndRevoked}))
+	}
+	return err
 }
 
 func (s *Service) getFactorPolicy(ctx context.Context, _ *Request, _ *protocol.None) (*Reply, error) {

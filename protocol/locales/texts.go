@@ -518,6 +518,10 @@ func (w Link) ResetExpired() string {
 	return w.l.text("link.reset.expired")
 }
 
+func (w Link) ResetGuessable() string {
+	return w.l.text("link.reset.guessable")
+}
+
 func (w Link) ResetInvalid() string {
 	return w.l.text("link.reset.invalid")
 }

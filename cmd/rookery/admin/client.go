@@ -138,7 +138,9 @@ func (c *client) send(ctx context.Context, method, path string, body []byte) ([]
 	case err != nil:
 		return nil, fmt.Errorf("read the reply of the server: %w", err)
 	case res.StatusCode >= http.StatusMultipleChoices: // 300 and above
-		return nil, &responseError{res.StatusCode, messageOf(reply)}
+		var body struct{ ErrorCode protocol.Reason }
+		_ = json.Unmarshal(reply, &body) // not every error is JSON
+		return nil, &responseError{res.StatusCode, messageOf(reply), body.ErrorCode}
 	}
 	return reply, nil
 }
@@ -147,6 +149,7 @@ func (c *client) send(ctx context.Context, method, path string, body []byte) ([]
 type responseError struct {
 	status int
 	text   string
+	reason protocol.Reason
 }
 
 func (r *responseError) Error() string { return r.text }
@@ -154,6 +157,11 @@ func (r *responseError) Error() string { return r.text }
 func isNotFound(err error) bool {
 	r, ok := errors.AsType[*responseError](err)
 	return ok && r.status == http.StatusNotFound
+}
+
+func hasReason(err error, reason protocol.Reason) bool {
+	r, ok := errors.AsType[*responseError](err)
+	return ok && r.reason == reason
 }
 
 // messageOf returns the message of an error response. The JSON field "message" is a string or a list of strings. If the

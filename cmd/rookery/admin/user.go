@@ -34,7 +34,7 @@ func userCommands(configure func(cli.Command, Action) *cli.Command) []*cli.Comma
 		withUser("delete", "delete a user; their messages stay, with no name attached", deleteUser, yesFlag()),
 		withUser("reset-password", "create a password reset link for a user, and log them out", resetPassword,
 			&cli.BoolFlag{Name: "set", Usage: "ask for the new password on this terminal instead"}, jsonFlag()),
-		withUser("rescue", "remove a locked-out user's second factors, and create a password reset link", rescue, yesFlag(), jsonFlag()),
+		withUser("rescue", "remove all ways into a stolen or locked account, and create a reset link", rescue, yesFlag(), jsonFlag()),
 		withUser("sessions", "list a user's sessions", sessions,
 			&cli.BoolFlag{Name: "end", Usage: "log out all of their sessions"}, yesFlag(), jsonFlag()),
 	}
@@ -223,6 +223,10 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 	if _, err := call(ctx, c, protocol.SessionRevokeAll, protocol.RevokeUserSessions{ID: u.ID}); err != nil {
 		return errors.Join(fmt.Errorf("%s's existing sessions are still logged in", u.Username), err)
 	}
+	return c.printResetLink(command, u, link)
+}
+
+func (c *client) printResetLink(command *cli.Command, u protocol.AdminUser, link protocol.ResetLink) error {
 	result := passwordReset{Username: u.Username, URL: link.URL, ExpiresAt: &link.ExpiresAt}
 	return printResult(command, result, func(out io.Writer) {
 		fmt.Fprintf(out, "%s\n\nAnyone who opens this link can set a new password for %s. It works once and expires %s.\n"+
@@ -232,24 +236,38 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 	})
 }
 
-// rescue gets a user in who has lost every way to log in. An owner's password also works if the server allows only SSO.
+// rescue gets a user in who has lost every way to log in, and keeps out whoever has stolen one. An owner's password also works
+// if the server allows only SSO.
 func rescue(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	if err := confirm(command, "Remove "+u.Username+"'s authenticator app, passkeys and backup codes, and log them out?"); err != nil {
+	const removed = "password, second factors, email address, linked accounts and bot tokens"
+	if err := confirm(command, "Remove "+u.Username+"'s "+removed+", and log them out?"); err != nil {
 		return err
 	}
-	_, err := call(ctx, c, protocol.AccountRemoveFactors, protocol.RemoveUserFactors{ID: u.ID})
-	if err != nil && !isNotFound(err) { // the user may have no factor
+	// For the command line, this operation removes all of those.
+	if _, err := call(ctx, c, protocol.AccountRemoveFactors, protocol.RemoveUserFactors{ID: u.ID}); err != nil {
 		return err
+	}
+	link, err := call(ctx, c, protocol.AccountResetLink, protocol.MakeResetLink{ID: u.ID})
+	if hasReason(err, protocol.ReasonSSORequired) {
+		return printResult(command, passwordReset{Username: u.Username}, func(out io.Writer) {
+			fmt.Fprintf(out, "%s must use single sign-on, so their linked accounts still work, now without a second factor.\n", u.Username)
+		})
+	}
+	if err != nil {
+		return errors.Join(fmt.Errorf("%s can't log in until you run rookery user reset-password", u.Username), err)
 	}
 	if !command.Bool("json") {
-		fmt.Fprintf(command.Root().Writer, "%s can log in without a second factor. If they also need a new password:\n\n", u.Username)
+		fmt.Fprintf(command.Root().Writer, "Removed %s's %s.\n\n", u.Username, removed)
 	}
-	return resetPassword(ctx, c, u, command)
+	return c.printResetLink(command, u, link)
 }
 
 // askAndSetPassword asks for the user's new password on the terminal, and sets it.
 func askAndSetPassword(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
 	password, err := askPassword(u.Username)
+	if err == nil {
+		err = protocol.CheckNewPassword(password, u.Username)
+	}
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form, FormActions, type Values } from "../parts/form";
 import { LoadError } from "../parts/load-error";
-import { PasswordField } from "../parts/password";
+import { PasswordField, refusesNewPassword } from "../parts/password";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
@@ -46,7 +46,7 @@ export function Security() {
 
 function explainPassword(failure: Failure): Values {
   if (failure.errorCode === "PASSWORD_INCORRECT") return { currentPassword: explain(failure) };
-  return failure.errorCode === "PASSWORD_TOO_LONG" ? { newPassword: explain(failure) } : {};
+  return refusesNewPassword(failure) ? { newPassword: explain(failure) } : {};
 }
 
 function PasswordForm({ onChanged }: { onChanged: () => void }) {

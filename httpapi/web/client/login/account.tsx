@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
-import { PasswordField } from "../parts/password";
+import { PasswordField, refusesNewPassword } from "../parts/password";
 import type { Failure } from "../sdk/failure";
 import { maxDisplayName } from "../sdk/limits";
 import { hasJustJoined } from "../state/joining";
@@ -18,7 +18,7 @@ import { suggestUsername, usernameAttributes } from "./username";
 /** The error messages for the fields of a new account, from a refused request to register or to set up the server. */
 export function explainAccount(failure: Failure): Values {
   if (failure.errorCode === "USERNAME_TAKEN") return { username: explain(failure) };
-  if (failure.errorCode === "PASSWORD_TOO_LONG") return { password: explain(failure) };
+  if (refusesNewPassword(failure)) return { password: explain(failure) };
   const messages: Values = {};
   for (const broken of failure.details.brokenRules ?? []) {
     const field = formFields[broken.field];

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { Button } from "../parts/button";
 import { Form, type Values } from "../parts/form";
-import { PasswordField } from "../parts/password";
+import { PasswordField, refusesNewPassword } from "../parts/password";
 import { refusedFieldsOf } from "../parts/validity";
 import type { Failure } from "../sdk/failure";
 import { text } from "../text";
@@ -61,6 +61,6 @@ export function Reset() {
 }
 
 function explainReset(failure: Failure): Values {
-  if (failure.errorCode === "PASSWORD_TOO_LONG") return { newPassword: explain(failure) };
+  if (refusesNewPassword(failure)) return { newPassword: explain(failure) };
   return refusedFieldsOf(failure).token ? { form: text.login.resetOver } : {};
 }

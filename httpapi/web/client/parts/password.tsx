@@ -1,5 +1,6 @@
 import { Eye, EyeOff } from "lucide";
 import { useState } from "preact/hooks";
+import type { Failure } from "../sdk/failure";
 import { text } from "../text";
 import { IconButton } from "./button";
 import { TextField } from "./field";
@@ -39,3 +40,7 @@ export function PasswordField({ isNew, ...field }: Props) {
     />
   );
 }
+
+/** Whether a failure belongs to the field of a new password. */
+export const refusesNewPassword = ({ errorCode }: Failure) =>
+  errorCode === "PASSWORD_TOO_LONG" || errorCode === "PASSWORD_GUESSABLE";
