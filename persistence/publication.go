@@ -86,6 +86,11 @@ var (
 	selectPublishingOff  = query(`SELECT NOT ` + allowsPublishing)
 	selectNotPublishable = query(`SELECT NOT (` + isOpenToMembers + `) FROM channel c WHERE c.id = $1`)
 
+	// updatePublishingPause begins a pause if $1, and otherwise ends it. A trigger adds it to the private periods of channels.
+	updatePublishingPause = query(`
+		UPDATE instance_settings SET publishing_paused_at = CASE WHEN $1 THEN now() END
+		WHERE allows_publishing AND (publishing_paused_at IS NULL) = $1`)
+
 	selectFormerPublication = query(`SELECT former_publication - 'inviteId' FROM channel WHERE id = $1`)
 	updatePublication       = query(`
 		UPDATE channel SET publication = $2, former_publication = coalesce($2, publication, former_publication),
@@ -104,6 +109,11 @@ type PublicationChange struct {
 
 	// AddsEarlier makes IncludesEarlier cover all messages until now. Otherwise it covers the same ones as before.
 	AddsEarlier bool
+}
+
+// RecordPublicURL notes whether a starting node has a public URL. Without one it serves no public pages, so that time counts as private.
+func (db *DB) RecordPublicURL(ctx context.Context, hasURL bool) error {
+	return db.exec(ctx, "record a pause in publishing", updatePublishingPause, !hasURL)
 }
 
 // FormerPublication returns the options that an unpublished channel had, or nil.

@@ -63,3 +63,48 @@ func TestMigrationRecoversPublicHistory(t *testing.T) {
 		run(t, db, `UPDATE channel SET earlier_until = now()`)
 	}
 }
+
+// The channel was published in 2010, and has a message in June of each year. Publishing was turned off in 2012.
+const pausedWithSchema203 = `
+	INSERT INTO instance_settings (id) VALUES (@id);
+	INSERT INTO community (id, name) VALUES (@id, 'c');
+	INSERT INTO role (id, name, community_id, actions, kind, is_default)
+	VALUES (@id, 'Member', @id, '{READ_CHANNEL,READ_MESSAGE}', 'MEMBER', true);
+	INSERT INTO channel (id, name, community_id, publication, public_periods)
+	VALUES (@id, 'c', @id, '{"includesEarlier":true}', '{[2010-01-01,)}');
+	INSERT INTO app_user (id, username, password_hash) VALUES (@id, 'u', 'x');
+	INSERT INTO message (id, channel_id, seq, author_id, sent_at)
+	SELECT gen_random_uuid(), @id, y, @id, make_date(y, 6, 1) FROM generate_series(2009, 2013) AS y;
+	INSERT INTO audit_entry (id, source, kind, created_at, changes) VALUES
+		(gen_random_uuid(), 'USER', 'instance.update', '2012-01-01', '[{"field":"allowsPublishing","before":true,"after":false}]'),
+		(gen_random_uuid(), 'USER', 'instance.update', '2014-01-01', '[{"field":"name","before":"a","after":"b"}]');`
+
+func TestMigrationFindsPublishingPause(t *testing.T) {
+	testenv.Part(t, "packages")
+	t.Parallel()
+	for name, c := range map[string]struct {
+		before     string
+		wantPublic int
+	}{
+		"off since 2012":            {"", 3},
+		"the audit log has expired": {`DELETE FROM audit_entry`, 1},
+		"on again":                  {`UPDATE instance_settings SET allows_publishing = true`, 5},
+	} {
+		t.Run(name, func(t *testing.T) {
+			db, channel := pgtest.Empty(t), protocol.ChannelID{1}
+			if err := db.MigrateTo(t.Context(), 203); err != nil {
+				t.Fatal(err)
+			}
+			run(t, db, strings.ReplaceAll(pausedWithSchema203, "@id", "'"+channel.String()+"'")+c.before)
+			if err := db.Migrate(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+			run(t, db, `UPDATE instance_settings SET allows_publishing = true`)
+			published := &persistence.PublicChannel{ID: channel}
+			ids, _, err := db.PublicPosts(t.Context(), published, protocol.AnyID{}, persistence.PublicCursor{}, 25)
+			if err != nil || len(ids) != c.wantPublic {
+				t.Errorf("got %d public posts, %v, want %d", len(ids), err, c.wantPublic)
+			}
+		})
+	}
+}

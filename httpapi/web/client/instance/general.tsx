@@ -94,7 +94,8 @@ function SettingsForm({
     };
     toast(text.form.saved);
   };
-  const warning = draft.changes.allowsPublishing === false ? text.publication.serverOfflineNote : "";
+  const stopsPublishing = draft.changes.allowsPublishing === false;
+  const warning = stopsPublishing ? `${text.publication.serverOfflineNote} ${text.publication.serverPauseNote}` : "";
   return (
     <Form submit={() => afterRetentionWarning({}, settings, draft.changes, () => afterWarning(warning, save))}>
       {({ errors }) => (
