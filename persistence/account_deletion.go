@@ -127,6 +127,7 @@ func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion,
 		}
 		b := &pgx.Batch{}
 		b.Queue(recordOrphanedPosts, d.User)
+		b.Queue(recordStoppedWebhooks, d.User)
 		if d.UsesTrash {
 			b.Queue(trashAccounts, d.User, d.At, d.By, d.ErasesLater)
 		} else {

@@ -13,7 +13,8 @@ import (
 // liveWebhooks selects the fields of StoredWebhook, of the webhooks whose channel exists. It ends in a WHERE clause.
 const liveWebhooks = `
 	SELECT w.id, w.channel_id, c.community_id, w.name, w.avatar_file_id, w.avatar_url, w.style, w.created_by, w.created_at,
-		w.mentions_everyone, num_nonnulls(w.signing_secret, w.encrypted_secret) > 0, '', '', w.token_hash, w.token_salt, w.encrypted_secret
+		w.mentions_everyone, num_nonnulls(w.signing_secret, w.encrypted_secret) > 0, ` + isWebhookStopped + `,
+		'', '', w.token_hash, w.token_salt, w.encrypted_secret
 	FROM webhook w JOIN channel c ON c.id = w.channel_id JOIN community co ON co.id = c.community_id
 	WHERE c.deleted_at IS NULL AND co.deleted_at IS NULL`
 

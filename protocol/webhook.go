@@ -33,6 +33,10 @@ type Webhook struct {
 	MentionsEveryone bool `json:"mentionsEveryone"` // its messages may notify @everyone, @here and all roles
 	HasSecret        bool `json:"hasSecret"`        // it accepts only GitHub's events, signed with its secret
 
+	// IsStopped says that its URL is refused, because CreatedBy was banned, or the owner of that bot was banned from the server. It
+	// works again when the ban ends, or with a new URL.
+	IsStopped bool `json:"isStopped,omitempty"`
+
 	// Token is set, like the URL, only in the replies that create a URL, and for a bot in the webhooks whose URL it has created.
 	Token string `json:"token,omitempty"`
 	URL   string `json:"url,omitempty"` // only a path if the server doesn't know its address
@@ -126,6 +130,22 @@ type TestWebhook struct {
 	Text      string    `json:"text" rule:"max=200,nonempty,string"`
 }
 
+// ListWebhooksForBan returns the webhooks that a ban of their creator would stop, in the channels that the caller can read.
+type ListWebhooksForBan ListCommunityWebhooks
+
+// ListWebhooksForServerBan returns the webhooks that a server ban of up to 100 users would stop, in the channels that the caller can read.
+type ListWebhooksForServerBan struct {
+	UserIDs []UserID `json:"userIds" rule:"arrayMax=100,eachUUID,array"`
+}
+
+// WebhookSummary is what those who can ban learn of a webhook.
+type WebhookSummary struct {
+	ID          WebhookID `json:"id"`
+	Name        string    `json:"name"`
+	ChannelName string    `json:"channelName"`
+	CreatedBy   UserID    `json:"createdBy"` // who has created the current URL
+}
+
 // Operations on webhooks.
 var (
 	WebhookList = DefineGranted[ListWebhooks, WebhookGrant, []Webhook](Operation{
@@ -136,6 +156,14 @@ var (
 	WebhookListInCommunity = DefineGranted[ListCommunityWebhooks, WebhookGrant, []Webhook](Operation{
 		Name: "webhook.listInCommunity", Method: "GET", Path: "/api/webhooks/community/{communityId}",
 		Home: KindCommunity, Key: "communityId",
+	})
+	WebhookListForBan = DefineGranted[ListWebhooksForBan, WebhookGrant, []WebhookSummary](Operation{
+		Name: "webhook.listForBan", Method: "GET", Path: "/api/moderation/webhooks/{communityId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionBanUser, PeopleOnly: true, Revision: 10,
+	})
+	WebhookListForServerBan = Define[ListWebhooksForServerBan, []WebhookSummary](Operation{
+		Name: "webhook.listForServerBan", Method: "POST", Path: "/api/users/admin/webhooks", Status: 200, Rate: RateBurst,
+		Home: KindEdge, Permission: ActionBanUser, PeopleOnly: true, Audit: NotLogged,
 	})
 	WebhookGet = Define[GetWebhook, Webhook](Operation{
 		Name: "webhook.get", Method: "GET", Path: "/api/webhooks/{webhookId}", Home: KindEdge,
@@ -193,6 +221,8 @@ type WebhookChanged struct {
 var (
 	ReasonWebhookNotFound = defineReason("WEBHOOK_NOT_FOUND")
 	ReasonTooManyWebhooks = defineReason("TOO_MANY_WEBHOOKS")
+	ReasonWebhookStopped  = defineReason("WEBHOOK_STOPPED")
 
 	ErrWebhookNotFound = NotFound(ReasonWebhookNotFound, "Webhook not found")
+	ErrWebhookStopped  = Conflict(ReasonWebhookStopped, "This webhook was stopped by a ban. Reset its URL to use it again")
 )

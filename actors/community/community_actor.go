@@ -214,6 +214,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.BotRemove, (*State).removeBot, turn.Structural, turn.NeedsAcknowledgement)
 
 	turn.On(k, protocol.WebhookListInCommunity, (*State).grantWebhooks)
+	turn.On(k, protocol.WebhookListForBan, (*State).grantWebhooksForBan)
 
 	turn.On(k, protocol.EmojiList, (*State).listEmoji)
 	turn.On(k, protocol.EmojiCreate, (*State).createEmoji, turn.Structural)

@@ -18,6 +18,8 @@ import (
 func init() {
 	afterActor(protocol.WebhookList, listWebhooks[protocol.ListWebhooks])
 	afterActor(protocol.WebhookListInCommunity, listWebhooks[protocol.ListCommunityWebhooks])
+	afterActor(protocol.WebhookListForBan, (*Service).listWebhooksForBan)
+	atEdge(protocol.WebhookListForServerBan, (*Service).listWebhooksForServerBan)
 	atEdge(protocol.WebhookGet, (*Service).getWebhook)
 	beforeActor(protocol.WebhookCreate, func(s *Service, c command[protocol.CreateWebhook]) error {
 		c.Req.Token = s.newWebhookToken(c.Caller, c.Req.Style)
@@ -84,6 +86,14 @@ func listWebhooks[Req any](s *Service, c command[Req], grant *protocol.WebhookGr
 	return list, err
 }
 
+func (s *Service) listWebhooksForBan(c command[protocol.ListWebhooksForBan], g *protocol.WebhookGrant) ([]protocol.WebhookSummary, error) {
+	return s.cfg.DB.WebhooksForBan(c, g.Channels)
+}
+
+func (s *Service) listWebhooksForServerBan(c command[protocol.ListWebhooksForServerBan]) ([]protocol.WebhookSummary, error) {
+	return s.cfg.DB.WebhooksForServerBan(c, c.Caller, c.Req.UserIDs)
+}
+
 func (s *Service) getWebhook(c command[protocol.GetWebhook]) (protocol.Webhook, error) {
 	w, err := s.cfg.DB.Webhook(c, c.Req.WebhookID)
 	if err == nil {
@@ -119,6 +129,9 @@ func (s *Service) testWebhook(c command[protocol.TestWebhook], _ *protocol.Webho
 	w, err := s.webhookOf(c, c.Req.ChannelID, c.Req.WebhookID)
 	if err != nil {
 		return nil, err
+	}
+	if w.IsStopped {
+		return nil, protocol.ErrWebhookStopped
 	}
 	body, err := json.Marshal(map[string]any{
 		"channelId": w.ChannelID, "attachments": []protocol.FileID{}, "spans": []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: &c.Req.Text}},

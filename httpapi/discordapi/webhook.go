@@ -33,6 +33,8 @@ var webhookLimits = []ratelimit.Limit{{Name: "short", Max: 100, Per: 10 * time.S
 
 var errUnsigned = discord.NewError(http.StatusUnauthorized, 0, "This webhook accepts only GitHub's events that are signed with its secret")
 
+var errStopped = discord.ErrMissingAccess.Because(protocol.ErrWebhookStopped.Message)
+
 type webhookHandler func(r *request, w *protocol.Webhook) (any, error)
 
 // asBot passes {webhook} to a handler if the bot may manage it.
@@ -55,7 +57,7 @@ func asWebhook(handle webhookHandler) func(*request) (any, error) {
 	return func(r *request) (any, error) {
 		w, err := r.authenticateWebhook()
 		if err == nil {
-			err = r.limitWebhook(w.ID)
+			err = r.admitWebhook(&w.Webhook)
 		}
 		switch {
 		case err != nil:
@@ -106,11 +108,17 @@ func (r *request) webhookWithID(text string) (w persistence.StoredWebhook, err e
 	return r.api.cfg.Webhooks.Webhook(r.Ctx, protocol.WebhookID(id))
 }
 
-func (r *request) limitWebhook(id protocol.WebhookID) error {
-	if r.api.cfg.Limiter == nil {
-		return nil
+// admitWebhook checks the rate limit first, because it also limits how many refused deliveries are recorded.
+func (r *request) admitWebhook(w *protocol.Webhook) error {
+	if r.api.cfg.Limiter != nil {
+		if err := r.limitBucket("webhook|"+w.ID.String(), "webhook", webhookLimits); err != nil {
+			return err
+		}
 	}
-	return r.limitBucket("webhook|"+id.String(), "webhook", webhookLimits)
+	if w.IsStopped {
+		return errStopped
+	}
+	return nil
 }
 
 func listGuildWebhooks(r *request) (any, error) {

@@ -107,7 +107,7 @@ func (f deliveryFormat) serve(r *request) (any, error) {
 }
 
 func (f deliveryFormat) accept(d *delivery) error {
-	if err := d.limitWebhook(d.hook.ID); err != nil {
+	if err := d.admitWebhook(&d.hook.Webhook); err != nil {
 		return err
 	}
 	if d.hook.HasSecret && !f.checksSignature {

@@ -85,7 +85,7 @@ var declarations = []struct {
 		session.secondFactor sso.login sso.start sso.startOwn`},
 	{Nothing, "it reads or tests", `automod.dryRun command.list debug.emit email.test import.discordBot member.describe message.find
 		message.range notification.test placeholder.get poll.list privateAnswer.list push.debug push.test role.ofMembers storage.recount
-		thread.inCommunity user.acquaintances user.evasionHints user.staff voice.test webhook.test`},
+		thread.inCommunity user.acquaintances user.evasionHints user.staff voice.test webhook.listForServerBan webhook.test`},
 	{Nothing, "its effect isn't stored", `command.complete command.use component.use modal.submit node.drain replay.start typing.show
 		voice.deafen voice.deafenGroup voice.declineGroup voice.disconnect voice.join voice.leave voice.leaveGroup voice.move
 		voice.pulse voice.raiseHand voice.refresh voice.refreshGroup voice.reportFailure voice.setSpeaker voice.token

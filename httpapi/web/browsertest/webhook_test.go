@@ -2,6 +2,7 @@ package browsertest
 
 import (
 	"net/http"
+	"path"
 	"strings"
 	"testing"
 
@@ -64,4 +65,43 @@ func TestWebhook(t *testing.T) {
 	bea.Click("Delete as moderator")
 	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
 	bea.SeeNot("Disk full")
+}
+
+// TestBanStopsWebhook has the owner ban the creator of a webhook, and reset its URL.
+func TestBanStopsWebhook(t *testing.T) {
+	testenv.Part(t, "browser")
+	t.Parallel()
+	type object = map[string]any
+	type created struct{ ID string }
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	general := bea.PathOf("general")
+	oskar := server.Join(t, webtest.Desktop, "oskar", bea.Invite())
+	roles := "/api/roles/community/" + path.Base(path.Dir(general))
+	crew := webtest.Ask[created](bea, "POST", roles, object{"name": "Crew", "actions": []string{"MANAGE_WEBHOOKS"}})
+	profile := webtest.Ask[created](oskar, "GET", "/api/users/profile", nil)
+	webtest.Ask[any](bea, "POST", roles+"/assign", object{"userId": profile.ID, "roleId": crew.ID})
+	webtest.Ask[any](oskar, "POST", "/api/channels/"+path.Base(general)+"/webhooks", object{"name": "Alerts"})
+
+	bea.Go(path.Dir(general) + "/settings/bans")
+	bea.Click("Ban by username")
+	bea.Fill("Username", "oskar")
+	bea.Press("Enter")
+	bea.See("will stop working until the ban ends")
+	bea.See("Alerts")
+	bea.Screenshot("ban-webhook")
+	bea.Click("Ban oskar")
+	bea.See("Unban")
+
+	bea.Go(path.Dir(general) + "/settings/channels")
+	bea.Click("Settings for general")
+	bea.Click("Webhooks")
+	bea.See("Stopped by a ban")
+	bea.Click("Edit Alerts")
+	bea.See("This webhook is stopped")
+	bea.Click("Reset URL")
+	bea.See("The current URL will stop working")
+	webtest.Eval[bool](bea, `([...document.querySelectorAll("dialog form")].at(-1).requestSubmit(), true)`)
+	bea.SeeNot("This webhook is stopped")
 }

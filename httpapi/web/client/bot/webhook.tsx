@@ -86,6 +86,7 @@ function Url({ webhook, onChange }: Props) {
           />
         </>
       )}
+      {webhook.isStopped && <p class={css.error}>{text.webhook.stoppedNote}</p>}
       {!webhook.url && <p class={css.lead}>{text.webhook.urlHidden}</p>}
       <FormActions>
         <Button onClick={confirmReset}>{text.webhook.reset}</Button>

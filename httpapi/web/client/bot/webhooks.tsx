@@ -83,14 +83,17 @@ export function Webhooks({ channel }: { channel: Channel }) {
 function WebhookRow({ webhook, onOpen }: { webhook: Webhook; onOpen: () => void }) {
   const { name, avatarId, createdBy, createdAt } = webhook;
   const creator = createdBy && !isDeleted(createdBy) ? nameHere(userOf(createdBy)) : undefined;
+  const created = creator
+    ? text.webhook.createdBy({ date: date(createdAt), name: creator })
+    : text.webhook.created(date(createdAt));
   return (
     <Row
       start={<Avatar user={{ id: `null${name}`, avatarUrl: avatarId }} size="list" />} // the bird of its messages
       title={name}
       hint={
-        creator
-          ? text.webhook.createdBy({ date: date(createdAt), name: creator })
-          : text.webhook.created(date(createdAt))
+        <>
+          {created} {webhook.isStopped && <span class={css.warning}>{text.webhook.stopped}</span>}
+        </>
       }
     >
       <IconButton icon={Pencil} label={text.webhook.edit(name)} onClick={onOpen} />

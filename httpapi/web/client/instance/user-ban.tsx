@@ -32,6 +32,7 @@ export function UserBan({ user, onChange }: Props) {
       title: text.report.banTitle(nameOf(user)),
       button: text.report.banFromServer,
       note: text.report.banNote,
+      userIds: banned ? [] : [id],
       cleansUp: banned,
       ban,
     });

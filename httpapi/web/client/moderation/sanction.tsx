@@ -37,6 +37,7 @@ import { formatDuration } from "../text/duration";
 import { explain } from "../text/failure";
 import { list, moment } from "../text/format";
 import { command, read } from "../wire/connection";
+import { BanWebhooks } from "./ban-webhooks";
 import { reportModerated, useReloadWhenModerated } from "./moderated";
 import { ReasonField } from "./reason";
 import * as css from "./sanction.module.css";
@@ -149,6 +150,9 @@ export function SanctionDialog({ communityId, userId = "", many, kind: initialKi
                 icon: icons[value],
               }))}
             />
+            {kind === "ban" && kinds.includes(kind) && (
+              <BanWebhooks communityId={communityId} userIds={many?.userIds ?? [userId]} />
+            )}
             <ReasonField
               label={isMember && !many ? text.moderation.reasonFor(name) : text.moderation.reason}
               value={reason}

@@ -51,6 +51,7 @@ function BanMany({ onClose }: { onClose: () => void }) {
       title={text.serverBan.banManyTitle}
       button={text.raid.banCount(selected.length)}
       note={`${text.report.banNote} ${text.serverBan.resolvesNote}`}
+      userIds={selected}
       cleansUp
       disabled={selected.length === 0}
       ban={(terms) => banReported(selected, terms)}

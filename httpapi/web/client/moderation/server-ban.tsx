@@ -11,6 +11,7 @@ import { maxBannedAtOnce } from "../sdk/limits";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { command } from "../wire/connection";
+import { ServerBanWebhooks } from "./ban-webhooks";
 import { reportModerated } from "./moderated";
 import { ReasonField } from "./reason";
 
@@ -29,6 +30,8 @@ interface Props {
   title: string;
   button: string;
   note: string;
+  /** Those who will be banned. */
+  userIds: string[];
   /** Whether the dialog suggests a cleanup. */
   cleansUp: boolean;
   disabled?: boolean;
@@ -38,7 +41,7 @@ interface Props {
 }
 
 /** Asks for the reason and the cleanup of a server ban. */
-export function ServerBanDialog({ title, button, note, cleansUp, disabled, ban, onClose, children }: Props) {
+export function ServerBanDialog({ title, button, note, userIds, cleansUp, disabled, ban, onClose, children }: Props) {
   const [reason, setReason] = useState("");
   const [seconds, setSeconds] = useState(cleansUp ? day : 0);
   const days = useRead("settings", "trash.settings", {}).value?.days;
@@ -51,6 +54,7 @@ export function ServerBanDialog({ title, button, note, cleansUp, disabled, ban, 
         {({ busy }) => (
           <>
             {children}
+            <ServerBanWebhooks userIds={userIds} />
             <ReasonField label={text.serverBan.reason} value={reason} onChange={setReason} />
             <Amount
               label={text.serverBan.cleanUp}
@@ -93,6 +97,7 @@ export const BanReportedUser = ({ id, name, onClose }: { id: string; name: strin
     title={text.report.banTitle(name)}
     button={text.report.banFromServer}
     note={`${text.report.banNote} ${text.serverBan.resolvesNote}`}
+    userIds={[id]}
     cleansUp
     ban={(terms) => banReported([id], terms)}
     onClose={onClose}
