@@ -10,6 +10,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/persistence/filecheck/patch"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 )
@@ -26,8 +27,8 @@ const (
 	scanWaitTimeout = 5 * time.Second
 )
 
-// videoMasks finds and remembers the masks of stored videos, because a player requests many ranges of one file.
-type videoMasks struct {
+// fileMasks finds and remembers the masks of stored videos and raw photos, because a player requests many ranges of one file.
+type fileMasks struct {
 	cache *lru.Cache[string, scanResult] // by path in the storage
 	edits atomic.Int64
 
@@ -38,30 +39,30 @@ type videoMasks struct {
 }
 
 type scanResult struct {
-	mask    video.Mask
+	mask    patch.Mask
 	refusal error
 }
 
-func newVideoMasks() *videoMasks {
-	m := &videoMasks{memberSlots: make(chan struct{}, memberScans), visitorSlot: make(chan struct{}, 1)}
+func newFileMasks() *fileMasks {
+	m := &fileMasks{memberSlots: make(chan struct{}, memberScans), visitorSlot: make(chan struct{}, 1)}
 	onEvict := func(_ string, r scanResult) { m.edits.Add(-int64(len(r.mask))) }
 	m.cache, _ = lru.NewWithEvict(maxCachedMasks, onEvict) // fails only if the size is not positive
 	return m
 }
 
 // clean returns the content of a file without metadata. content must be at its start.
-func (m *videoMasks) clean(ctx context.Context, f *storedFile, content io.ReadSeeker, isVisitor bool) (io.ReadSeeker, error) {
+func (m *fileMasks) clean(ctx context.Context, f *storedFile, content io.ReadSeeker, isVisitor bool) (io.ReadSeeker, error) {
 	if !f.mayHaveMetadata {
 		return content, nil
 	}
-	return filecheck.CleanStored(content, f.size, func() (video.Mask, error) {
+	return filecheck.CleanStored(content, f.size, func(scan filecheck.Scan) (patch.Mask, error) {
 		if r, ok := m.cache.Get(f.path); ok {
 			return r.mask, r.refusal
 		}
 		if isVisitor {
-			return m.scanForVisitor(ctx, f, content)
+			return m.scanForVisitor(ctx, f, content, scan)
 		}
-		return m.scanForMember(ctx, f, content)
+		return m.scanForMember(ctx, f, content, scan)
 	})
 }
 
@@ -71,7 +72,7 @@ func isUncleanable(err error) bool {
 }
 
 // scanForMember waits as long as the client does, because players don't retry.
-func (m *videoMasks) scanForMember(ctx context.Context, f *storedFile, content io.ReadSeeker) (video.Mask, error) {
+func (m *fileMasks) scanForMember(ctx context.Context, f *storedFile, content io.ReadSeeker, scan filecheck.Scan) (patch.Mask, error) {
 	select {
 	case m.memberSlots <- struct{}{}:
 		defer func() { <-m.memberSlots }()
@@ -81,10 +82,10 @@ func (m *videoMasks) scanForMember(ctx context.Context, f *storedFile, content i
 	if r, ok := m.cache.Get(f.path); ok { // another request has found it meanwhile
 		return r.mask, r.refusal
 	}
-	return m.scan(f, content)
+	return m.scan(f, content, scan)
 }
 
-func (m *videoMasks) scanForVisitor(ctx context.Context, f *storedFile, content io.ReadSeeker) (video.Mask, error) {
+func (m *fileMasks) scanForVisitor(ctx context.Context, f *storedFile, content io.ReadSeeker, scan filecheck.Scan) (patch.Mask, error) {
 	ctx, cancel := context.WithTimeout(ctx, scanWaitTimeout)
 	defer cancel()
 	select {
@@ -103,13 +104,13 @@ func (m *videoMasks) scanForVisitor(ctx context.Context, f *storedFile, content 
 	}
 	start := time.Now()
 	credit := min(start.Sub(m.nextScan), scanShare*scanBurst)
-	mask, err := m.scan(f, content)
+	mask, err := m.scan(f, content, scan)
 	m.nextScan = start.Add(scanShare*time.Since(start) - credit) // also if the visitor has left
 	return mask, err
 }
 
-func (m *videoMasks) scan(f *storedFile, content io.ReadSeeker) (video.Mask, error) {
-	mask, err := video.Scan(content, f.size)
+func (m *fileMasks) scan(f *storedFile, content io.ReadSeeker, scan filecheck.Scan) (patch.Mask, error) {
+	mask, err := scan(content, f.size)
 	if err != nil && !isUncleanable(err) {
 		return nil, err
 	}

@@ -93,7 +93,7 @@ func TestComplexVideoIsNotServed(t *testing.T) {
 	t.Parallel()
 	f := &storedFile{size: int64(len(complexVideo)), mayHaveMetadata: true}
 	for _, isVisitor := range []bool{false, true} {
-		masks := newVideoMasks()
+		masks := newFileMasks()
 		for _, content := range []string{complexVideo, videoStart + "not scanned again"} {
 			if _, err := masks.clean(t.Context(), f, strings.NewReader(content), isVisitor); !isUncleanable(err) {
 				t.Errorf("got %v", err)
@@ -115,7 +115,7 @@ func TestVideoScansGetTheirShare(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		masks, end := newVideoMasks(), time.Now().Add(1000*time.Second)
+		masks, end := newFileMasks(), time.Now().Add(1000*time.Second)
 		var files, scans atomic.Int64
 		find := func(content string) error {
 			f := &storedFile{path: fmt.Sprintf("file-%d", files.Add(1)), size: int64(len(content)), mayHaveMetadata: true}

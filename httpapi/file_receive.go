@@ -48,6 +48,8 @@ type upload struct {
 	checksum  hash.Hash
 	isDamaged bool // the file is a picture that cannot be parsed; its content was discarded
 
+	mayHaveLocation bool // see protocol.File
+
 	path       string         // of the content in the storage; empty: nothing is stored
 	content    io.WriteCloser // writes to the storage; nil: not open
 	mayHaveRow bool           // a row in Postgres might refer to the content, so discard must keep the content
@@ -198,6 +200,7 @@ func (u *upload) receiveContent(file io.Reader, declaredType string) error {
 	if err == nil {
 		err = buffered.Flush()
 	}
+	u.mayHaveLocation = spool.MayHaveLocation()
 	switch {
 	case errors.Is(err, protocol.ErrNoDiskSpace):
 		u.discard()

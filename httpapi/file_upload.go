@@ -133,6 +133,7 @@ func (u *upload) check() (*protocol.File, error) {
 		MimeType: u.mimeType, FileType: protocol.FileTypeOf(u.mimeType), Checksum: hex.EncodeToString(u.checksum.Sum(nil)),
 		UploadedByID: &uploader, UploadedAt: protocol.InstantOf(u.s.now()), StorageType: u.s.cfg.Blobs.NewFileStorageType(),
 		ResourceType: resourceType, UserID: grant.UserID, CommunityID: grant.CommunityID, MessageID: grant.MessageID,
+		MayHaveLocation: u.mayHaveLocation,
 	}
 	if f.Description, err = protocol.ParseFileDescription(u.fields["description"]); err != nil {
 		return nil, err

@@ -63,7 +63,7 @@ type Server struct {
 	public          *public.Site
 	publicDownloads *transferSlots // by network
 	publicPictures  *pictureScaler // so that members' pictures never wait behind a crawler's
-	masks           *videoMasks
+	masks           *fileMasks
 
 	uploadTimePer128KiB time.Duration // how long a client may take to upload 128 KiB; shorter in tests
 
@@ -109,7 +109,7 @@ func New(cfg Config) *Server {
 	s.publicDownloads = newTransferSlots(userDownloads, networkDownloads, errManyDownloads)
 	s.uploadTimePer128KiB = timePer128KiB
 	s.pictures, s.publicPictures = newPictureScaler(cfg.Blobs), newPictureScaler(cfg.Blobs)
-	s.masks = newVideoMasks()
+	s.masks = newFileMasks()
 	s.handshakes = newHandshakeLog()
 	s.public = public.New(public.Config{
 		DB: cfg.DB, Key: cfg.Files.Key, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn(),

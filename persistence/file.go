@@ -12,7 +12,8 @@ import (
 const (
 	// fileColumns are the columns of protocol.File.
 	fileColumns = `f.id, f.filename, f.mime_type, f.file_type, f.size, f.checksum, f.uploaded_by, f.uploaded_at,
-	f.deleted_at, f.resource_type, f.user_id, f.community_id, f.message_id, f.storage_type, f.width, f.height, f.memo, f.description`
+	f.deleted_at, f.resource_type, f.user_id, f.community_id, f.message_id, f.storage_type, f.width, f.height, f.memo, f.description,
+	f.may_have_location`
 
 	// grantColumns are the columns of protocol.FileGrant: a file with the paths of its bytes and of its thumbnail.
 	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, ''), f.may_have_metadata`
@@ -60,8 +61,8 @@ var (
 	// exceed the quota together. A trigger keeps storage_used_bytes up to date.
 	insertFile = query(`
 		INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, uploaded_at, resource_type,
-			user_id, community_id, message_id, storage_type, storage_path, width, height, memo, description)
-		SELECT $1, $2, $3, $4, $5, $6, u.id, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18
+			user_id, community_id, message_id, storage_type, storage_path, width, height, memo, description, may_have_location)
+		SELECT $1, $2, $3, $4, $5, $6, u.id, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19
 		FROM app_user u WHERE u.id = $7 AND $5 <= ` + quotaLeft + ` FOR NO KEY UPDATE`)
 
 	// seesAttachment is an SQL condition: the user $1 may read a message that shows the file f, or the webhook $1 has sent it.
@@ -129,7 +130,7 @@ func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path stri
 	}
 	inserted, err := poolOrTx.Exec(ctx, insertFile, f.ID, f.Filename, f.MimeType, f.FileType, f.Size, f.Checksum,
 		f.UploadedByID, f.UploadedAt, f.ResourceType, f.UserID, f.CommunityID, f.MessageID, f.StorageType, path,
-		f.Width, f.Height, f.Memo, f.Description)
+		f.Width, f.Height, f.Memo, f.Description, f.MayHaveLocation)
 	if err != nil || inserted.RowsAffected() > 0 {
 		return err
 	}

@@ -67,6 +67,9 @@ type File struct {
 	Height       *int         `json:"-" cbor:"height"`
 	Memo         *Memo        `json:"memo,omitempty"`        // only for a voice message
 	Description  string       `json:"description,omitempty"` // alt text
+
+	// The server couldn't parse all of this TIFF or raw photo, so it may still have a GPS position. Ask the user before you send it.
+	MayHaveLocation bool `json:"mayHaveLocation,omitempty"`
 }
 
 // ScaledWidths are the widths, in pixels, to which the server scales pictures down on request.

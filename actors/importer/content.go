@@ -125,6 +125,9 @@ func (s *Store) storeContent(ctx context.Context, in io.Reader, declaredType, re
 	if f.MimeType != mediaType {
 		c.Changes = append(c.Changes, "the image is damaged or too large to show: it is a download")
 	}
+	if spool.MayHaveLocation() {
+		c.Changes = append(c.Changes, "the photo is damaged or unusual: it may still have its GPS position")
+	}
 	c.MediaType, c.FileType, c.Size = f.MimeType, f.FileType, f.Size
 	c.Checksum, c.OriginalChecksum = hex.EncodeToString(storedSum.Sum(nil)), hex.EncodeToString(originalSum.Sum(nil))
 	return c, nil

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
+	"github.com/rookery-chat/rookery/persistence/filecheck/raw"
 	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -14,8 +15,9 @@ import (
 // that the sender declares, or "". The error is a *protocol.Error if refusedTypes has the type of the file, and
 // otherwise an error of in.
 //
-// Reading content fails with picture.ErrFormat if the file is an image whose metadata can't be removed. For a video, it can
-// fail with video.ErrTooComplex, ErrSpoolLimit or ErrSpoolFailed. Such files must not be stored. The caller closes spool afterward.
+// Reading content fails with picture.ErrFormat if the file is an image whose metadata can't be removed. For a video or raw photo,
+// it can fail with video.ErrTooComplex, ErrSpoolLimit or ErrSpoolFailed. Such files must not be stored. Afterward, the caller
+// tells the sender if spool.MayHaveLocation, and closes spool.
 func Clean(in io.Reader, contentType string, refusedTypes []string, spool *Spool) (mimeType string, content io.Reader, err error) {
 	head, err := io.ReadAll(io.LimitReader(in, sniffLength))
 	if err != nil {
@@ -30,12 +32,17 @@ func Clean(in io.Reader, contentType string, refusedTypes []string, spool *Spool
 	if stripped := picture.Strip(detected, content); stripped != nil {
 		content = stripped
 	}
-	if video.NeedsScan(head) {
+	if needsScan(head) {
 		original := content // not read yet, so that the caller can still refuse the file by its type
-		content = lazyReader(sync.OnceValues(func() (io.Reader, error) { return spool.mask(original, detected) }))
+		content = lazyReader(sync.OnceValues(func() (io.Reader, error) { return spool.mask(original, head) }))
 	}
-	return storedType(declared, head), video.Filter(head, content), nil
+	if !raw.NeedsScan(head) {
+		content = video.Filter(head, content)
+	}
+	return storedType(declared, head), content, nil
 }
+
+func needsScan(head []byte) bool { return raw.NeedsScan(head) || video.NeedsScan(head) }
 
 // CheckImage sets the width and height of an image or video. f needs its MimeType, FileType and ResourceType.
 //

@@ -10,27 +10,32 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
+	"github.com/rookery-chat/rookery/persistence/filecheck/raw"
 	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 )
 
 var (
 	// ErrSpoolLimit means that a file is larger than Spool.Limit.
-	ErrSpoolLimit = errors.New("the video is too large")
+	ErrSpoolLimit = errors.New("the file is too large")
 	// ErrSpoolFailed marks an error of the disk, as opposed to one of the sender.
-	ErrSpoolFailed = errors.New("write a temporary copy of a video")
+	ErrSpoolFailed = errors.New("write a temporary copy of a file")
 )
 
-// scanSlots limits the memory that video.Scan takes for new files.
+// scanSlots limits the memory that the scans of new files take.
 var scanSlots = make(chan struct{}, 2)
 
-// Spool holds one video in a temporary file, because its metadata can be located only after all of it has arrived. The file has no
-// name, so not even a crash leaves it behind.
+// Spool holds one video or raw photo in a temporary file, because its metadata can be located only after all of it has arrived.
+// The file has no name, so not even a crash leaves it behind.
 type Spool struct {
 	Dir   string // "": the system's directory for temporary files
 	Limit int64  // bytes
 
-	file *os.File
+	file            *os.File
+	mayHaveLocation bool
 }
+
+// MayHaveLocation reports whether the content that was read is a TIFF or raw photo that couldn't be parsed completely.
+func (s *Spool) MayHaveLocation() bool { return s.mayHaveLocation }
 
 // Close frees the disk space.
 func (s *Spool) Close() {
@@ -56,9 +61,9 @@ func (s *Spool) Write(p []byte) (n int, err error) {
 	return n, nil
 }
 
-// mask reads a whole video, and returns it without the metadata that video.Scan finds. A HEIC or AVIF image, which may contain
+// mask reads a whole file, and returns it without the metadata that a scan finds. A HEIC or AVIF image, which may contain
 // a video, loses its own metadata too.
-func (s *Spool) mask(in io.Reader, detectedType string) (io.Reader, error) {
+func (s *Spool) mask(in io.Reader, head []byte) (io.Reader, error) {
 	buffered := bufio.NewWriterSize(disk.KeepReserve(cmp.Or(s.Dir, os.TempDir()), s), 64<<10)
 	size, err := buffered.ReadFrom(io.LimitReader(in, s.Limit+1))
 	if err != nil {
@@ -72,9 +77,14 @@ func (s *Spool) mask(in io.Reader, detectedType string) (io.Reader, error) {
 	}
 	scanSlots <- struct{}{}
 	defer func() { <-scanSlots }()
+	if raw.NeedsScan(head) {
+		mask, isComplete, err := raw.Scan(s.file, size)
+		s.mayHaveLocation = !isComplete
+		return mask.Apply(io.NewSectionReader(s.file, 0, size)), err
+	}
 	mask, err := video.Scan(s.file, size)
 	masked := mask.Apply(io.NewSectionReader(s.file, 0, size))
-	if err == nil && picture.IsHEIF(detectedType) {
+	if err == nil && picture.IsHEIF(detectedTypeName(head)) {
 		return picture.StripHEIF(masked, io.NewSectionReader(s.file, 0, size))
 	}
 	return masked, err

@@ -4,25 +4,41 @@ import (
 	"errors"
 	"io"
 
+	"github.com/rookery-chat/rookery/persistence/filecheck/patch"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
+	"github.com/rookery-chat/rookery/persistence/filecheck/raw"
 	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
+// Scan finds the bytes to overwrite in a stored file.
+type Scan func(file io.ReadSeeker, size int64) (patch.Mask, error)
+
+// scanRaw has no sender to tell about a gap, and withholding the file would lose it.
+func scanRaw(file io.ReadSeeker, size int64) (patch.Mask, error) {
+	mask, _, err := raw.Scan(file, size)
+	return mask, err
+}
+
 // CleanStored returns what Clean would have stored of a file, which must be at its start. The size stays, so a picture that gets
-// shorter ends with zeros. scan returns the result of video.Scan, and is called only for files that need it.
+// shorter ends with zeros. If the file needs a scan, maskOf runs it or returns its earlier result.
 //
 // Like Clean, it refuses some files with picture.ErrFormat or video.ErrTooComplex.
-func CleanStored(file io.ReadSeeker, size int64, scan func() (video.Mask, error)) (io.ReadSeeker, error) {
+func CleanStored(file io.ReadSeeker, size int64, maskOf func(Scan) (patch.Mask, error)) (io.ReadSeeker, error) {
 	head, err := io.ReadAll(io.LimitReader(file, sniffLength))
 	if err != nil {
 		return nil, err
 	}
 	c := &cleanedFile{file: file, size: size, head: head, mimeType: detectedTypeName(head)}
-	if video.NeedsScan(head) {
-		if c.mask, err = scan(); err != nil {
-			return nil, err
-		}
+	switch {
+	case raw.NeedsScan(head):
+		c.head = nil // so that video.Filter can't take its pixels for a stream
+		c.mask, err = maskOf(scanRaw)
+	case video.NeedsScan(head):
+		c.mask, err = maskOf(video.Scan)
+	}
+	if err != nil {
+		return nil, err
 	}
 	return io.NewSectionReader(c, 0, size), c.restart(0)
 }
@@ -33,7 +49,7 @@ type cleanedFile struct {
 	size     int64
 	head     []byte
 	mimeType string
-	mask     video.Mask
+	mask     patch.Mask
 
 	stream io.Reader
 	offset int64 // of the next byte of stream

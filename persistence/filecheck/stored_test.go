@@ -7,9 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence/filecheck/video"
+	"github.com/rookery-chat/rookery/persistence/filecheck/patch"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
+
+// tiffStart has a directory that points to a GPS directory, whose only value is the 17 bytes that follow.
+const tiffStart = "MM\x00*\x00\x00\x00\x08" + "\x00\x01\x88\x25\x00\x04\x00\x00\x00\x01\x00\x00\x00\x1a\x00\x00\x00\x00" +
+	"\x00\x01\x00\x1c\x00\x07\x00\x00\x00\x11\x00\x00\x00\x2c\x00\x00\x00\x00"
 
 func TestStoredFilesAreCleanedLikeUploads(t *testing.T) {
 	const position = "+10.1234+020.5678"
@@ -29,6 +33,7 @@ func TestStoredFilesAreCleanedLikeUploads(t *testing.T) {
 		"tag":              movie + "\x00\x00\x00\x21moov\x00\x00\x00\x19loci" + position,
 		"frame":            movie + "\x00\x00\x00\x00mdat" + pixels + exif + pixels,
 		"transport stream": strings.Repeat(frame+packet("\x47\x41\x01\x10\x00\x00\x01\xbf"+position), 60),
+		"TIFF":             tiffStart + position + pixels,
 		"text":             pixels,
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -44,7 +49,7 @@ func TestStoredFilesAreCleanedLikeUploads(t *testing.T) {
 				t.Fatalf("an upload keeps the position: %v", err)
 			}
 			want = append(want, make([]byte, len(stored)-len(want))...)
-			cleaned, err := CleanStored(file, file.Size(), func() (video.Mask, error) { return video.Scan(file, file.Size()) })
+			cleaned, err := CleanStored(file, file.Size(), func(scan Scan) (patch.Mask, error) { return scan(file, file.Size()) })
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -85,5 +90,28 @@ func TestOnlyEarlierFilesAreMarked(t *testing.T) {
 	err := db.Pool().QueryRow(t.Context(), `SELECT array_agg(size)::text FROM file WHERE may_have_metadata`).Scan(&marked)
 	if marked != "{157}" {
 		t.Errorf("marked the files of the schemas %s: %v", marked, err)
+	}
+}
+
+func TestEarlierRawPhotosAreMarked(t *testing.T) {
+	db := pgtest.Empty(t)
+	if err := db.MigrateTo(t.Context(), 203); err != nil {
+		t.Fatal(err)
+	}
+	_, err := db.Pool().Exec(t.Context(), `
+		INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path)
+		SELECT gen_random_uuid(), name, 'application/octet-stream', 'OTHER', 1, '', 'MESSAGE_ATTACHMENT', name
+		FROM unnest('{a.tif,b.CR3,c.nef.zip,draf}'::text[]) AS name`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := db.MigrateTo(t.Context(), 208); err != nil {
+		t.Fatal(err)
+	}
+	var marked string
+	err = db.Pool().QueryRow(t.Context(), `
+		SELECT array_agg(filename ORDER BY filename)::text FROM file WHERE may_have_metadata`).Scan(&marked)
+	if marked != "{a.tif,b.CR3}" {
+		t.Errorf("marked %s: %v", marked, err)
 	}
 }

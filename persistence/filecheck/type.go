@@ -7,6 +7,7 @@ import (
 
 	"github.com/gabriel-vasile/mimetype"
 
+	"github.com/rookery-chat/rookery/persistence/filecheck/raw"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -121,7 +122,8 @@ func storedType(declared string, head []byte) string {
 		chosen = declared
 	}
 	sentAs, _ := protocol.SentType(chosen) // the Content-Type of a download: chosen if it is supported, else TypeUnknown
-	if isMedia(chosen) && sentAs != chosen {
+	// A CR3 photo is detected as an MP4 video.
+	if isMedia(chosen) && (sentAs != chosen || raw.NeedsScan(head)) {
 		return protocol.TypeUnknown
 	}
 	return chosen

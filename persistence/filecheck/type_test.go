@@ -29,6 +29,7 @@ func TestStoredType(t *testing.T) {
 		{"image/svg+xml", "<!--" + strings.Repeat("x", 2000) + "--><svg></svg>", "image/svg+xml"},
 		// Pictures that browsers cannot show.
 		{"image/heic", heic, unknown}, {"image/jpeg", heic, unknown}, {"", heic, unknown}, {"image/tiff", "II*\x00\x08\x00\x00\x00", unknown},
+		{"image/x-canon-cr3", "\x00\x00\x00\x18ftypcrx \x00\x00\x00\x01crx isom", unknown},
 		{"image/png", "\x00\x01\x02\x03\xff", unknown}, {"video/x-flv", "FLV\x01\x05\x00\x00\x00\x09", unknown},
 		// Text that is declared as a picture or video.
 		{"image/png", "<html><script>alert(1)</script></html>", "text/html"}, {"image/svg+xml", "<html></html>", "text/html"},

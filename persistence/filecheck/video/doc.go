@@ -3,13 +3,13 @@
 //
 // There are two steps:
 //
-//   - Scan reads the structure of an MP4, QuickTime, Matroska or AVI file and returns a Mask: the bytes to overwrite. It must
+//   - Scan reads the structure of an MP4, QuickTime, Matroska or AVI file and returns a mask: the bytes to overwrite. It must
 //     seek, because cameras write the index last, and only the index distinguishes frames from a GPS log.
 //   - Filter reads every byte once, and overwrites the metadata inside frames. A transport stream needs only this step.
 //
 // # Concurrency
 //
-// A Mask never changes and can be shared. A reader is for one goroutine. Scan needs a few MB for a camera's file, but about
+// A reader is for one goroutine. Scan needs a few MB for a camera's file, but about
 // 150 MB at its limits, so callers must limit how many scans run at once.
 //
 // # Decisions

@@ -86,7 +86,7 @@ func scanMP4(s *scanner) {
 		}
 	}
 	if !hasMovie && !isImage { // another format, or an unfinished recording that a tool may still repair
-		m.mask = nil
+		m.edits = nil
 		return
 	}
 	m.isIncomplete = m.isIncomplete || !isImage && len(m.samples) == 0

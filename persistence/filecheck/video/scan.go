@@ -2,12 +2,12 @@ package video
 
 import (
 	"bufio"
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
 
+	"github.com/rookery-chat/rookery/persistence/filecheck/patch"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -27,7 +27,7 @@ var ErrTooComplex = errors.New("the video has too many parts")
 func NeedsScan(head []byte) bool { return isMP4(head) || isMatroska(head) || isAVI(head) }
 
 // Scan finds the metadata of a file. The mask is empty if the format is unknown.
-func Scan(file io.ReadSeeker, size int64) (mask Mask, err error) {
+func Scan(file io.ReadSeeker, size int64) (mask patch.Mask, err error) {
 	defer panics.Recover(&err)
 	s := &scanner{file: file, size: size, buffer: bufio.NewReaderSize(file, bufferSize)}
 	_, s.err = file.Seek(0, io.SeekStart)
@@ -42,15 +42,13 @@ func Scan(file io.ReadSeeker, size int64) (mask Mask, err error) {
 	if s.err != nil {
 		return nil, fmt.Errorf("find the metadata of a video: %w", s.err)
 	}
-	slices.SortFunc(s.mask, func(a, b edit) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(b.to, a.to)) })
-	for _, e := range s.mask {
-		isInsidePrevious := len(mask) > 0 && e.to <= mask[len(mask)-1].to
-		if !isInsidePrevious {
-			mask = append(mask, e)
-		}
-	}
-	return mask, nil
+	return patch.NewMask(s.edits), nil
 }
+
+// span is a range of offsets in a file. It includes from and excludes to.
+type span struct{ from, to int64 }
+
+func (s span) size() int64 { return s.to - s.from }
 
 // scanner reads parts of a file and collects edits. After an error, it reads only zeros.
 type scanner struct {
@@ -59,7 +57,7 @@ type scanner struct {
 	buffer *bufio.Reader
 	offset int64 // of the next byte of buffer
 	reads  int
-	mask   Mask
+	edits  []patch.Edit
 	err    error
 }
 
@@ -102,10 +100,10 @@ func (s *scanner) read(part span) []byte {
 func (s *scanner) overwrite(part span, prefix string) {
 	switch {
 	case part.size() <= 0:
-	case len(s.mask) == maxEdits:
+	case len(s.edits) == maxEdits:
 		s.err = ErrTooComplex
 	default:
-		s.mask = append(s.mask, edit{part, prefix})
+		s.edits = append(s.edits, patch.Edit{From: part.from, To: part.to, Prefix: prefix})
 	}
 }
 

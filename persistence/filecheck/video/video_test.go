@@ -29,7 +29,7 @@ func clean(t rapid.TB, file string) string {
 		t.Fatal(err)
 	}
 	for i := 1; i < len(mask); i++ {
-		if mask[i].from < mask[i-1].to {
+		if mask[i].From < mask[i-1].To {
 			t.Fatalf("%v overlaps %v", mask[i], mask[i-1])
 		}
 	}

@@ -5,7 +5,7 @@ import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { openDialog } from "../parts/open";
 import { isSpoiler } from "../state/spoiler";
-import { fileOf, previewUrl, removeFile, retryFiles, type Upload, uploadsOf } from "../state/upload";
+import { acceptLocation, fileOf, previewUrl, removeFile, retryFiles, type Upload, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import { explainFacts } from "../text/failure";
 import { bytes } from "../text/format";
@@ -56,6 +56,11 @@ function Row({ file }: { file: Upload }) {
           {text.common.retry}
         </Button>
       )}
+      {file.reason?.code === "location" && (
+        <Button size="small" onClick={() => acceptLocation(id)}>
+          {text.message.attachAnyway}
+        </Button>
+      )}
       {!hasFailed && fileOf(id) && (
         <IconButton
           icon={Pencil}
@@ -90,6 +95,8 @@ export function progressOf({ state, size, sent, since, reason }: Upload): string
       return text.message.tooLarge({ size: bytes(size), limit: bytes(reason.limit ?? 0) });
     case "quota":
       return text.message.quotaFull({ size: bytes(size), left: bytes(reason.limit ?? 0) });
+    case "location":
+      return text.message.mayHaveLocation;
     case "broken":
       return text.message.brokenUpload;
     default:

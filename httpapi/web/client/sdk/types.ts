@@ -4075,6 +4075,8 @@ export interface File {
   fileUserId: string | null;
   filename: string;
   id: string;
+  /** The server couldn't parse all of this TIFF or raw photo, so it may still have a GPS position. Ask the user before you send it. */
+  mayHaveLocation?: boolean;
   /** only for a voice message */
   memo?: Memo;
   mimeType: string;

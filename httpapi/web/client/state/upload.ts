@@ -43,8 +43,10 @@ export interface Upload {
 
 /** Why a file was not uploaded. `limit` is the largest allowed size in bytes, for the codes "size" and "quota". */
 export interface Refusal {
-  code: "size" | "quota" | "broken" | "server";
+  code: "size" | "quota" | "broken" | "server" | "location";
   limit?: number;
+  /** For the code "location": the id of the stored photo, which waits until the user accepts that it may have a GPS position. */
+  file?: string;
   /** For the code "server". */
   failure?: FailureFacts;
 }
@@ -138,7 +140,14 @@ export function describeFile(id: string, name: string, description: string) {
 
 function undoUpload(id: string) {
   running.get(id)?.abort();
-  discardOnServer(list.get(id) ?? {});
+  const { file, key, reason } = list.get(id) ?? {};
+  discardOnServer({ file: file ?? reason?.file, key });
+}
+
+/** Lets a photo go out although it may have a GPS position. */
+export function acceptLocation(id: string) {
+  const file = list.get(id)?.reason?.file;
+  if (file) list.update(id, { state: "done", file, reason: undefined });
 }
 
 /** Removes a file from this browser, after its message was sent. */
@@ -210,6 +219,8 @@ async function uploadFile({ id, name, description, size, memo, key }: Upload, st
       onPartStored: () => failures.delete(id),
       signal: stop,
     });
+    if (stored.mayHaveLocation)
+      return change({ state: "refused", reason: { code: "location", file: stored.id }, sent: size });
     return change({ state: "done", file: stored.id, sent: size });
   } catch (reason) {
     return stop.aborted || change(afterFailure(id, reason as Failure));

@@ -3026,6 +3026,8 @@ export type Texts = {
     "minutesLeft": (count: number) => string;
     "tooLarge": (values: { limit: Value; size: Value }) => string;
     "quotaFull": (values: { left: Value; size: Value }) => string;
+    "mayHaveLocation": string;
+    "attachAnyway": string;
     "brokenUpload": string;
     "pastedPicture": string;
     "dropTitle": (conversation: Value) => string;
