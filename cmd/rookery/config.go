@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"net"
 	"net/url"
 	"os"
 	"strings"
@@ -230,10 +229,6 @@ func (c *config) normalize() {
 		if strings.EqualFold(*value, "off") || strings.EqualFold(*value, "false") {
 			*value = ""
 		}
-	}
-	// The Helm charts up to 1.1.0 append the port to the pod's address, without the brackets that IPv6 needs.
-	if host, isOfChart := strings.CutSuffix(c.clusterListen, ":7946"); isOfChart && net.ParseIP(host) != nil {
-		c.clusterListen = net.JoinHostPort(host, "7946")
 	}
 	// These settings are switches that have further values.
 	for _, s := range []struct {

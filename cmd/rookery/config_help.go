@@ -25,7 +25,7 @@ var commonSettings = []string{
 // configureHelp sets the global variables with which package cli formats the help.
 var configureHelp = sync.OnceFunc(func() {
 	cli.HelpPrinter = printHelp
-	// Show only the first name of each flag. The other names are aliases from earlier releases.
+	// Show only the long name of each flag, so that the names line up.
 	cli.FlagNamePrefixer = func(names []string, placeholder string) string {
 		return strings.TrimSpace("--" + names[0] + " " + placeholder) // "--name value", or only "--name"
 	}

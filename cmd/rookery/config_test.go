@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/urfave/cli/v3"
 
@@ -88,21 +87,10 @@ func TestInternationalDomain(t *testing.T) {
 	}
 }
 
-// TestAliases: flags of earlier releases set the present ones.
-func TestAliases(t *testing.T) {
+// The Helm chart puts any address of a pod in brackets.
+func TestClusterListenOfChart(t *testing.T) {
 	t.Parallel()
-	c, err := parseConfig([]string{"--voice-look", "1m", "--replay-segment", "2s"}, io.Discard)
-	if err != nil || c.voiceReconcile != time.Minute || c.replaySegmentLength != 2*time.Second {
-		t.Errorf("%+v, %v", c, err)
-	}
-}
-
-func TestClusterListenOfCharts(t *testing.T) {
-	t.Parallel()
-	for given, want := range map[string]string{
-		"10.0.0.1:7946": "10.0.0.1", "[10.0.0.1]:7946": "10.0.0.1", "fd00::1:7946": "fd00::1", "[fd00::1]:7946": "fd00::1",
-		"fd00:::7946": "fd00::", "fd00:1:2:3:4:5:6:7946:7946": "fd00:1:2:3:4:5:6:7946",
-	} {
+	for given, want := range map[string]string{"[10.0.0.1]:7946": "10.0.0.1", "[fd00::1]:7946": "fd00::1"} {
 		c, err := parseConfig([]string{"--cluster-listen", given}, io.Discard)
 		if err != nil {
 			t.Errorf("%s: %v", given, err)

@@ -35,7 +35,7 @@ func (c *config) defineReplay(s *settings.Set) {
 	s.Int(&c.recordingsPerCommunity, "recordings-per-community", "ROOKERY_RECORDINGS_PER_COMMUNITY", 8,
 		"maximum `number` of screen shares recorded at the same time in one community")
 	s.Duration(&c.replaySegmentLength, "replay-segment-length", "ROOKERY_REPLAY_SEGMENT_LENGTH", replay.DefaultSegment,
-		"`length` of each segment file of a replay", "replay-segment" /* the flag's former name */)
+		"`length` of each segment file of a replay")
 }
 
 func (c *config) checkReplay() error {

@@ -64,8 +64,7 @@ func (c *config) defineVoice(s *settings.Set) {
 		fmt.Sprintf("UDP `port` for the audio of music bots; 0 uses %d, or a free port if that is taken", botvoice.DefaultPort))
 	s.Duration(&c.voiceReconcile, "voice-reconcile-interval", "ROOKERY_VOICE_RECONCILE_INTERVAL",
 		voiceroom.DefaultReconcileInterval,
-		"`time` between checks of a call's participants against the media server, in case a webhook was lost",
-		"voice-look" /* the flag's former name */)
+		"`time` between checks of a call's participants against the media server, in case a webhook was lost")
 }
 
 func (c *config) checkVoice() error {

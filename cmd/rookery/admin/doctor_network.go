@@ -124,7 +124,7 @@ func (e *examination) checkVoice(ctx context.Context) {
 // checkMediaAddress only notes a private or different address, because a VPN or a CDN can make it right.
 func (e *examination) checkMediaAddress(ctx context.Context) {
 	const subject = "voice"
-	check, _ := call(ctx, e.server, protocol.VoiceCheckAddress, protocol.None{}) // an older server has no such check
+	check, _ := call(ctx, e.server, protocol.VoiceCheckAddress, protocol.None{}) // after a failure, there is no warning
 	switch check.Warning {
 	case protocol.MediaAddressUnresolved:
 		e.problem(subject, "check the name and this machine's DNS server", "--media-address %s can't be resolved", check.Host)

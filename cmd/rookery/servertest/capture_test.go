@@ -134,7 +134,8 @@ func TestCapture(t *testing.T) {
 	mediatest.RequireFFmpeg(t)
 	database := pgtest.URL(t)
 	dir := t.TempDir()
-	s := newStudio(t, startCluster(t, database, 2, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s", "--files", dir), screenVideo())
+	s := newStudio(t, startCluster(t, database, 2, "--livekit-url", "", "--voice", "on",
+		"--replay-segment-length", "1s", "--files", dir), screenVideo())
 	if _, err := s.capture(s.sharer, map[string]any{"destination": "library"}); !failedWith(err, 404, noRecording) {
 		t.Errorf("capture before the recording: got %v, want 404", err)
 	}
@@ -348,7 +349,8 @@ func TestCaptureToBucket(t *testing.T) {
 	mediatest.RequireFFmpeg(t)
 	bucket, dir := s3test.Start(t)
 	database := pgtest.URL(t)
-	n := startNode(t, "--database-url", database, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s", "--blob-url", bucket)
+	n := startNode(t, "--database-url", database, "--livekit-url", "", "--voice", "on",
+		"--replay-segment-length", "1s", "--blob-url", bucket)
 	s := newStudio(t, []*node{n}, screenVideo())
 	s.start(t)
 	s.awaitRecorded(t, 3)

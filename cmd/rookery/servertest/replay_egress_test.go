@@ -60,7 +60,8 @@ func newEgressTest(t *testing.T, database string) *egressTest {
 	_, flags := startLiveKit(t, webhookURL, "/bin/sh", "-c", `sed -u 's,^{,{"redis":{"address":"'"$1"'"}\,,' | "$0" sfu`,
 		testenv.Server(t), redis.Addr())
 	nodes := startCluster(t, database, 2, append(flags,
-		"--files", t.TempDir(), "--replay-mode", "egress", "--replay-segments", s.segments, "--replay-egress-output", egressOutputDir, "--replay-segment", "1s")...)
+		"--files", t.TempDir(), "--replay-mode", "egress", "--replay-segments", s.segments, "--replay-egress-output", egressOutputDir,
+		"--replay-segment-length", "1s")...)
 	s.webhooks.setTarget(nodes[0].url() + reportPath)
 	s.studio = newStudio(t, nodes, screenVideo())
 	s.driver = startDriver(t)

@@ -43,7 +43,7 @@ func TestRecordingEnds(t *testing.T) {
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	database := pgtest.URL(t)
-	n := startNode(t, "--database-url", database, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s",
+	n := startNode(t, "--database-url", database, "--livekit-url", "", "--voice", "on", "--replay-segment-length", "1s",
 		"--recordings", "2", "--recordings-per-community", "1")
 	s := &recordingTest{newCallScene(t, []*node{n}), n, connectPool(t, database)}
 
@@ -243,7 +243,7 @@ func TestExternalMediaServerDies(t *testing.T) {
 	mediatest.RequireFFmpeg(t)
 	pidFile := filepath.Join(t.TempDir(), "pid")
 	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `echo $$ >"$1" && exec "$0" sfu`, testenv.Server(t), pidFile)
-	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--replay-segment", "1s")...)
+	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--replay-segment-length", "1s")...)
 	s := newStudio(t, []*node{n}, screenVideo())
 	d := startDriver(t)
 	d.online("alice", n, s.token)

@@ -48,7 +48,7 @@ func newReplayTest(t *testing.T) *replayTest {
 	t.Helper()
 	mediatest.RequireFFmpeg(t)
 	s := &replayTest{t: t}
-	s.nodes = startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s")
+	s.nodes = startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on", "--replay-segment-length", "1s")
 	owner, err := s.nodes[0].api().Setup(within(t))
 	if err != nil {
 		t.Fatal(err)
@@ -243,7 +243,7 @@ func TestReplaySurvivesCrash(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
-	n := startNode(t, "--database-url", pgtest.URL(t), "--livekit-url", "", "--voice", "on", "--replay-segment", "1s")
+	n := startNode(t, "--database-url", pgtest.URL(t), "--livekit-url", "", "--voice", "on", "--replay-segment-length", "1s")
 	s := newStudio(t, []*node{n}, screenVideo())
 	session := s.start(t)
 	s.awaitRecorded(t, 2)

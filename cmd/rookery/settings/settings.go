@@ -56,29 +56,27 @@ func (s *Set) SecretVariables() (variables []string) {
 	return variables
 }
 
-// Text defines a string setting, given the names of its flag and of its environment variable. Aliases are names that the
-// flag had in earlier releases: they still work, but the help does not list them.
+// Text defines a string setting, given the names of its flag and of its environment variable.
 //
 // An empty environment variable sets the value to "". For all other kinds of settings, an empty variable counts as not set.
-func (s *Set) Text(value *string, name, variable, defaultValue, usage string, aliases ...string) {
-	s.text(&setting{name: name, variable: variable, allowsEmpty: true}, value, defaultValue, usage, aliases)
+func (s *Set) Text(value *string, name, variable, defaultValue, usage string) {
+	s.text(&setting{name: name, variable: variable, allowsEmpty: true}, value, defaultValue, usage)
 }
 
 // OptionalText is like Text for a setting without a default, which an empty variable leaves unset. A variable that has expanded
 // to nothing then can't override the configuration file.
 func (s *Set) OptionalText(value *string, name, variable, usage string) {
-	s.text(&setting{name: name, variable: variable}, value, "" /* default */, usage, nil /* aliases */)
+	s.text(&setting{name: name, variable: variable}, value, "" /* default */, usage)
 }
 
 // Secret defines a string setting, such as a key or a URL with a password. Print, which lists all settings, hides its value.
 // The value can also come from a file: for the variable JWT_SECRET, the path of that file is in JWT_SECRET_FILE.
 func (s *Set) Secret(value *string, name, variable, usage string) {
-	s.text(&setting{name: name, variable: variable, isSecret: true}, value, "" /* default */, usage, nil /* aliases */)
+	s.text(&setting{name: name, variable: variable, isSecret: true}, value, "" /* default */, usage)
 }
 
-func (s *Set) text(item *setting, value *string, defaultValue, usage string, aliases []string) {
-	add(s, item, &cli.StringFlag{Name: item.name, Aliases: aliases, Destination: value, Value: defaultValue, Usage: usage,
-		Sources: s.sources(item)})
+func (s *Set) text(item *setting, value *string, defaultValue, usage string) {
+	add(s, item, &cli.StringFlag{Name: item.name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item)})
 }
 
 // Int defines a setting that is a whole number.
@@ -88,11 +86,9 @@ func (s *Set) Int(value *int, name, variable string, defaultValue int, usage str
 }
 
 // Duration defines a setting like 90s or 2m.
-func (s *Set) Duration(value *time.Duration, name, variable string, defaultValue time.Duration, usage string,
-	aliases ...string) {
+func (s *Set) Duration(value *time.Duration, name, variable string, defaultValue time.Duration, usage string) {
 	item := &setting{name: name, variable: variable}
-	add(s, item, &cli.DurationFlag{Name: name, Aliases: aliases, Destination: value, Value: defaultValue, Usage: usage,
-		Sources: s.sources(item)})
+	add(s, item, &cli.DurationFlag{Name: name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item)})
 }
 
 // Bool defines a switch whose flag means true if it has no value. ParseSwitch reads the value.

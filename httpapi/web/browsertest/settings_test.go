@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// settingsLinks has every path that a release has had for settings, with the page and tab that it opens. Emails,
-// notifications and bookmarks contain these paths, so never remove one.
+// settingsLinks has every path of the settings, with the page and tab that it opens. Emails and notifications
+// contain some of these paths.
 var settingsLinks = [][2]string{
 	{"/settings", "Profile"},
 	{"/settings/profile", "Profile"},
@@ -20,7 +20,6 @@ var settingsLinks = [][2]string{
 	{"/settings/notifications", "Notifications"},
 	{"/settings/voice", "Voice and video"},
 	{"/settings/privacy", "Privacy"},
-	{"/settings/data", "Privacy"},
 	{"/settings/security", "Security"},
 	{"/settings/bots", "Bots"},
 	{"/oauth2/authorize", "Bots"},
@@ -79,7 +78,7 @@ func TestLinksToSettingsKeepWorking(t *testing.T) {
 		bea.Go(strings.Replace(link[0], "C/", community+"/", 1))
 		expectSettingsPage(bea, link[1])
 	}
-	bea.Go("/settings/data")
+	bea.Go("/settings/privacy")
 	bea.See("Export your data")
 }
 

@@ -34,8 +34,7 @@ const pages: Record<string, ComponentType> = {
 /** The pages of the user's own account. */
 export function Account() {
   const currentRoute = route.value;
-  const named = currentRoute.at === "settings" ? currentRoute.page : "";
-  const wanted = named === "data" ? "privacy" : named; // in links from earlier releases
+  const wanted = currentRoute.at === "settings" ? currentRoute.page : "";
   const here = Object.hasOwn(pages, wanted) ? wanted : "profile";
   const scope = accountScope();
   const Page = pages[here] as ComponentType;

@@ -2,7 +2,6 @@ import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
-import type { Failure } from "../sdk/failure";
 import { maxReportsPerRequest } from "../sdk/limits";
 import type { Action, Report } from "../sdk/types";
 import { withUndoNote } from "../settings/undo-note";
@@ -37,13 +36,9 @@ export async function closeReports(communityId: string | undefined, reports: Rep
   try {
     for (let from = 0; from < reports.length; from += maxReportsPerRequest) {
       const reportIds = reports.slice(from, from + maxReportsPerRequest).map(({ id }) => id);
-      const close = (status?: "resolved") =>
-        communityId
-          ? command("report.close", { communityId, reportIds, status, reply })
-          : command("report.closeOnServer", { reportIds, status, reply });
-      await close().catch((failure: Failure) =>
-        failure.errorCode === "UPGRADE_IN_PROGRESS" ? close("resolved") : Promise.reject(failure),
-      );
+      await (communityId
+        ? command("report.close", { communityId, reportIds, reply })
+        : command("report.closeOnServer", { reportIds, reply }));
     }
   } finally {
     reportModerated({ communityId });

@@ -23,11 +23,10 @@ export async function askInBrowser(
   });
   const answer = new URL(await open(`${server.origin}/#/app-login?${query}`), redirectUri).searchParams;
   if (answer.get("state") !== state) throw new Failure("invalid", 400, "The redirect belongs to another login.");
-  // RFC 9207: a hostile server can pass the link on to the user's real one, and would then get its code. Only releases before
-  // 1.2.0 answer without `iss`. Refusing them would protect no one, because they repeat an `iss` that is in the redirect URI.
-  const issuer = answer.getAll("iss").find((origin) => origin !== server.origin);
-  if (issuer !== undefined)
-    throw new Failure("invalid", 400, `The user has answered at ${issuer}, and not at ${server.origin}.`);
+  // RFC 9207: a hostile server can pass the link on to the user's real one, and would then get its code.
+  const issuers = answer.getAll("iss").join(" and ") || "an unnamed server";
+  if (issuers !== server.origin)
+    throw new Failure("invalid", 400, `The user has answered at ${issuers}, and not at ${server.origin}.`);
   const code = answer.get("code");
   if (!code) throw new Failure("canceled", 403, "The user has canceled the login.");
   return { code, codeVerifier };

@@ -4,7 +4,7 @@ import type { ErrorDetails, Reason } from "./types.js";
 export interface FailureFacts {
   /** The kind of failure: "slow_mode", "forbidden", "offline" ... */
   code: string;
-  /** The server's reason. Failures of the client, of proxies and of older servers have none. */
+  /** The server's reason. Failures of the client and of proxies have none. */
   errorCode?: Reason;
   details?: ErrorDetails;
   retryAfterMs?: number;

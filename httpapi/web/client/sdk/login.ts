@@ -127,7 +127,7 @@ export class Login {
   }
 
   #keep({ refreshToken }: Tokens) {
-    if (!refreshToken) throw new Failure("unsupported", 501, "The server is too old. Ask its owner to upgrade it.");
+    if (!refreshToken) throw new Failure("invalid", 400, "The answer has no refresh token.");
     return this.#save({ refreshToken });
   }
 

@@ -317,7 +317,7 @@ export class Socket {
       resume: session ? { session, n: this.#lastEvent, at: this.#positions.all() } : undefined,
       ...this.#env.hello,
       focus: this.#inFocus.channels,
-      // Version 2 implies the next six. A server of release 1.0 has only version 1.
+      // Version 2 implies the next six. A browser that can't decompress uses version 1.
       passive: true,
       reactions: "counts",
       dittos: true,

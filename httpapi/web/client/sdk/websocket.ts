@@ -2,8 +2,8 @@ import { expandingPages } from "./compressed-page.js";
 import { canInflate } from "./inflate.js";
 import type { Transport, TransportListener } from "./socket.js";
 
-/** The server chooses the first that it knows. A node of release 1.0 has only version 1, which is plain JSON. */
-export const subprotocols = canInflate ? ["rookery.v2.json", "rookery.v1.json"] : ["rookery.v1.json"];
+/** Version 2 has compressed frames, and version 1 is plain JSON. */
+export const subprotocols = [canInflate ? "rookery.v2.json" : "rookery.v1.json"];
 
 /** Connects a new WebSocket to a Socket. `report` is given the error if a frame can't be decompressed. */
 export function transportOf(

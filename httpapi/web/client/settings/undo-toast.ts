@@ -12,7 +12,7 @@ export async function showUndoToast(communityId: string, targetIds: string[], op
   const { message, onRestored, since = 0 } = options;
   const [item] = await itemsOf(communityId, targetIds.slice(0, 1)).catch((failure: Failure) => {
     // The removal has worked, and an error would suggest otherwise.
-    if (isRefusal(failure) || failure.temporary || failure.errorCode === "UPGRADE_IN_PROGRESS") return [];
+    if (isRefusal(failure) || failure.temporary) return [];
     throw failure;
   });
   if (item && Date.parse(item.deletedAt) >= since)

@@ -76,13 +76,13 @@ test("an app takes only the answer of the server that it has asked", async () =>
   const unchanged = (page: string) => page;
   const passOn = (page: string) => page.replace(asked, "https://real.test");
   const forge = (page: string) => passOn(page).replace("%2F&", `${encodeURIComponent(`/?iss=${asked}&iss=${asked}`)}&`);
-  const asOldRelease = (url: string) => url.replace(/&iss=.*/, "");
+  const withoutIssuer = (url: string) => url.replace(/&iss=.*/, "");
   for (const [answer, usual] of [
     [{ code: "C" }, "accepted"],
     [{ error: "access_denied" }, "canceled"],
   ] as const) {
     assert.equal(await outcome(answer, unchanged), usual);
-    assert.equal(await outcome(answer, unchanged, asOldRelease), usual);
+    assert.equal(await outcome(answer, unchanged, withoutIssuer), "invalid");
     assert.equal(await outcome(answer, passOn), "invalid");
     assert.equal(await outcome(answer, forge), "invalid");
   }

@@ -37,7 +37,7 @@ test("a failure is explained by its reason, a broken rule or its kind, and never
     ],
     [503, { errorCode: "DEADLINE_EXCEEDED" }, "Can't reach the server.", "Der Server antwortet nicht."],
     [403, { errorCode: "OF_A_NEWER_SERVER" }, "You don't have permission to do that.", "Das darfst du nicht."],
-    [409, {}, "Something went wrong.", "Das hat nicht geklappt."], // an older server
+    [409, {}, "Something went wrong.", "Das hat nicht geklappt."], // a proxy
   ] as const) {
     const failure = await refusal(status, body);
     await setLanguage("en-US");

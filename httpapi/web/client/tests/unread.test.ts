@@ -330,7 +330,7 @@ test("a channel gets its exact count when it opens, and when a hidden page retur
 test("a channel that was unread at the start gets its exact count when it opens, and after a resync", async () => {
   await start("mole", undefined, 1);
   void openTimeline(timelineOf({ kind: "channel", id: "mole" }, "harbor"));
-  await answer("message.list", page("mole", "m2", "m1")); // from a server that sends no details
+  await answer("message.list", page("mole", "m2", "m1")); // from a server that can't count at once
   await answer("receipt.count", count("mole", 7));
   await start("mole", undefined, 1);
   await waitForCounts();
