@@ -169,6 +169,7 @@ func TestDefaultBackupsInBucket(t *testing.T) {
 	a.expectServing(file, n)
 
 	owner := n.api().WithToken(token)
+	callExpecting(t, owner, "", "POST /api/auth/reauthenticate", "password", load.Password)
 	callExpecting(t, owner, "", "DELETE /api/instance/backups")
 	if status := backUpNow(t, owner); status.OtherSeries != 1 {
 		t.Errorf("a server that doesn't own the bucket has deleted the backups of the one that does: %+v", status)
