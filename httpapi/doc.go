@@ -21,8 +21,9 @@
 //
 //  1. Server.ServeHTTP makes an exchange and sets the common headers.
 //  2. Server.runHandler finds the route, reads the body, authenticates the caller and checks the rate limits.
-//  3. The handler of the route passes the operation to Config.Service, and that to the actor of the channel.
-//  4. writeReply encodes the reply. If a step returns an error, exchange.fail writes that instead.
+//  3. The handler of the route passes the operation to Config.Service, and that to the actor of the channel. A read would
+//     first wait for its turn, see package replybudget.
+//  4. writeHeldReply encodes the reply. If a step returns an error, exchange.fail writes that instead.
 //
 // # Concurrency
 //

@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 // handler serves a route. It writes the response, or returns an error that exchange.fail writes.
@@ -93,7 +94,11 @@ func unknownRoute(r *http.Request) error {
 
 // operationHandler returns the handler of an operation that needs nothing special from HTTP. Most operations use it.
 func (s *Server) operationHandler(op *protocol.Operation) handler {
+	class := replybudget.ClassOf(op)
 	return func(x *exchange) error {
+		if err := x.awaitTurn(class); err != nil {
+			return err
+		}
 		reply, err := s.performHTTP(x, op)
 		if err != nil {
 			return err
@@ -106,7 +111,7 @@ func (x *exchange) writeOperationReply(op *protocol.Operation, reply any) error 
 	if x.Caller.UsesFlags {
 		return x.writeSemaphoreReply(op, reply)
 	}
-	return writeReply(x.w, x.r, op.SuccessStatus(), reply)
+	return x.writeHeldReply(op.SuccessStatus(), reply)
 }
 
 // performHTTP runs an operation for an HTTP request.

@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 // exchange is one HTTP request and its response.
@@ -29,6 +30,7 @@ type exchange struct {
 	w         http.ResponseWriter // always &x.response
 	response  responseRecorder
 	start     time.Time
+	reply     *replybudget.Reply // nil unless the response counts against the budget
 }
 
 // responseRecorder passes a response on and records its status and size.
@@ -98,6 +100,7 @@ func isCanceled(err error) bool { return errors.Is(err, context.Canceled) }
 // finish logs and counts the request. If the handler has panicked, the client receives status 500. finish must be
 // deferred.
 func (x *exchange) finish() {
+	x.reply.Release()
 	if p := recover(); p != nil {
 		if err, ok := p.(error); ok && errors.Is(err, http.ErrAbortHandler) {
 			panic(p) // net/http closes the connection

@@ -56,6 +56,9 @@ func (s *Server) answerVisitor(x *exchange) error {
 		return err
 	}
 	response, err := s.public.Get(x.r.Context(), x.r.URL)
+	if err == nil {
+		err = x.holdReply(len(response.Body))
+	}
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 // searchHandler serves a search whose reply is a bare array, so that its continuation token needs a header. The token is
@@ -14,6 +15,9 @@ func (s *Server) searchHandler(op *protocol.Operation) handler {
 		query := x.Input.Query
 		if token := query["continuationToken"]; token != "" {
 			query["offset"] = token
+		}
+		if err := x.awaitTurn(replybudget.ClassOf(op)); err != nil {
+			return err
 		}
 		reply, err := s.performHTTP(x, op)
 		if err != nil {

@@ -53,5 +53,5 @@ func (x *exchange) writeSemaphoreReply(op *protocol.Operation, reply any) error 
 		converted, _ := protocol.WithFlags(encoded)
 		reply = json.RawMessage(converted)
 	}
-	return writeReply(x.w, x.r, status, reply)
+	return x.writeHeldReply(status, reply)
 }

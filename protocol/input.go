@@ -14,6 +14,9 @@ type Input struct {
 	Body  json.RawMessage   // valid JSON, or empty
 
 	WantsNoReply bool // a request on a socket without an id
+
+	// ExpectReply, if not nil, gets the size of a page as soon as its actor has sent it. An error ends the request.
+	ExpectReply func(size int) error
 }
 
 type requestIDKey struct{}

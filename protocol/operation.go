@@ -204,6 +204,16 @@ func (o *Operation) ResponseType() reflect.Type {
 // Command returns the type that the actor receives: Command[Request].
 func (o *Operation) Command() reflect.Type { return o.command }
 
+// readsByPost have no effect, but their requests don't fit into a URL.
+var readsByPost = []*Operation{
+	&CommandList.Operation, &MemberDescribe.Operation, &MessageFind.Operation, &MessageRange.Operation, &PollList.Operation,
+	&PrivateAnswerList.Operation, &RoleOfMembers.Operation, &ThreadsInCommunity.Operation, &UserStaff.Operation,
+	&UserAcquaintances.Operation,
+}
+
+// IsRead reports whether the operation has no effect, so that a client can repeat it.
+func (o *Operation) IsRead() bool { return o.Method == "GET" || slices.Contains(readsByPost, o) }
+
 // SuccessStatus returns the HTTP status of a success.
 func (o *Operation) SuccessStatus() int {
 	switch {

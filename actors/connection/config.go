@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
@@ -63,7 +64,7 @@ type Accounts interface {
 	Recheck(ctx context.Context, caller protocol.Caller, revision uint32) (_ protocol.Caller, current uint32, err error)
 }
 
-// Config configures a Server. All fields except Gate, Log, Limits and DataLosses are required.
+// Config configures a Server. All fields except Gate, Log, Limits, Replies and DataLosses are required.
 type Config struct {
 	Node   *cluster.Node
 	Relay  Relay
@@ -78,6 +79,8 @@ type Config struct {
 	Accounts Accounts     // asked before every operation
 	Log      *slog.Logger // default slog.Default()
 	Limits   Limits
+	// Replies bounds the memory of replies, together with those of HTTP; default: a budget of its own.
+	Replies *replybudget.Budget
 	// DataLosses is how often the database has gone back to an earlier state. Sessions from before that can't resume.
 	DataLosses int
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cluster/clustertest"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 // testTimeout bounds every wait of the tests.
@@ -82,6 +83,7 @@ type testNode struct {
 
 // settings are the options of newEnvironment. The zero value of most means the default.
 type settings struct {
+	replies          *replybudget.Budget
 	nodes            int
 	limits           connection.Limits
 	relay            relay.Config
@@ -145,8 +147,8 @@ func (env *environment) startNode(cfg *settings, join []string) *testNode {
 	}
 	n.server = connection.NewServer(connection.Config{
 		Node: n.node, Relay: countingRelay{r, env}, Poller: n.poller, Log: log, Auth: env.authenticate, Start: env.start, Limits: cfg.limits, Accounts: cfg.accounts,
-		Profiles: env.readProfiles,
-		Issued:   func(token string) (time.Time, bool) { return time.Time{}, strings.HasPrefix(token, "token-") },
+		Profiles: env.readProfiles, Replies: cfg.replies,
+		Issued: func(token string) (time.Time, bool) { return time.Time{}, strings.HasPrefix(token, "token-") },
 	})
 	mux := http.NewServeMux()
 	mux.HandleFunc("/socket.io/", n.server.ServeSocketIO)

@@ -263,7 +263,7 @@ func (native) sendResult(c *conn, r *request, result any) {
 		return
 	}
 	if page, ok := result.(*protocol.CompressedPage); ok {
-		c.socket.SendBinaryReply(rookeryws.EncodePage(r.id, page))
+		c.sendReply(r, rookeryws.EncodePage(r.id, page), c.socket.SendBinaryReply)
 		return
 	}
 	if m, ok := result.(*protocol.Message); ok && r.sendsMessage() {
@@ -292,10 +292,10 @@ func (native) sendResult(c *conn, r *request, result any) {
 func (c *conn) replyWith(r *request, value []byte) {
 	frame := rookeryws.AppendOK(nil, r.id, value)
 	if c.isVersion2 && rookeryws.CompressesReply(r.op.Name, len(frame)) {
-		c.socket.SendBinaryReply(rookeryws.Compress(frame))
+		c.sendReply(r, rookeryws.Compress(frame), c.socket.SendBinaryReply)
 		return
 	}
-	c.socket.SendReply(frame) // not Send, because results may be large
+	c.sendReply(r, frame, c.socket.SendReply)
 }
 
 func (native) sendError(c *conn, r *request, e *protocol.Error) {

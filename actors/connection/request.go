@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 // request is an operation that a client has requested.
@@ -18,13 +19,20 @@ type request struct {
 	weight     int32         // how much the request adds to the backlog until it is done; more for a large frame
 	window     *memberWindow // the window whose rows the request reads; nil for most requests
 	internal   bool          // the connection itself made the request, and sends no answer
-	started    bool          // the check of the login, or the operation, has begun
+	started    bool          // the wait for a turn, the check of the login, or the operation has begun
 	isSent     bool          // the command is on its way to its actor, so later requests need not wait
+	awaitsTurn bool          // a read that could not start at once, see startInTurn
+
+	reply *replybudget.Reply // nil if the reply is not counted, and after the socket has taken it
 }
 
 func (r *request) sendsMessage() bool {
 	return r.op == &protocol.MessageSend.Operation || r.op == &protocol.DirectSend.Operation || r.op == &protocol.ThreadReply.Operation
 }
+
+// mayOvertakeReads reports whether the request may start before a read that waits for its turn. Such reads wait for others,
+// which may hang with Postgres, and users must still be able to send.
+func (r *request) mayOvertakeReads() bool { return r.op.IsRead() || r.sendsMessage() }
 
 // orderGroup names the requests that keep their order: those for one kind of actor. It is "" if the order is free.
 func (r *request) orderGroup() protocol.Kind {
@@ -49,25 +57,38 @@ func (c *conn) startRequests() {
 	if c.handshake != nil || c.pendingFocuses > 0 { // requests wait for the greeting
 		return
 	}
-	var blockedGroups []protocol.Kind
+	var blockedGroups, groupsAwaitingTurn []protocol.Kind
 	for _, r := range c.requests {
 		group := r.orderGroup()
 		if slices.Contains(blockedGroups, group) {
 			continue
 		}
+		if !r.started && slices.Contains(groupsAwaitingTurn, group) && !r.mayOvertakeReads() {
+			blockedGroups = append(blockedGroups, group)
+			continue
+		}
 		if !r.started {
 			r.started = true
 			c.unfinishedTasks++ // until onRequestDone
-			isCurrent := c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision && !c.caller.Applicant
-			if isCurrent && c.server.cfg.Node.IsServing() {
-				c.startOperation(r)
-			} else {
-				c.recheckLoginAndStart(r)
-			}
+			c.startInTurn(r)
 		}
-		if !r.isSent && group != "" {
+		switch {
+		case r.isSent || group == "":
+		case r.awaitsTurn:
+			groupsAwaitingTurn = append(groupsAwaitingTurn, group)
+		default:
 			blockedGroups = append(blockedGroups, group)
 		}
+	}
+}
+
+// startWithCurrentRights starts a request, after checking the login again if the account may have changed.
+func (c *conn) startWithCurrentRights(r *request) {
+	isCurrent := c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision && !c.caller.Applicant
+	if isCurrent && c.server.cfg.Node.IsServing() {
+		c.startOperation(r)
+	} else {
+		c.recheckLoginAndStart(r)
 	}
 }
 
@@ -81,7 +102,11 @@ func (c *conn) startOperation(r *request) {
 	caller.CountsReactions = c.wantsReactionCounts || !r.wantsReply
 	caller.AcceptsCompressedPages = c.wantsCompression
 	caller.EndsTyping = c.takeHeldTyping(r)
-	waitAndSend := c.starterOf(r)(r.op, caller, protocol.Input{Body: body, WantsNoReply: !r.wantsReply}, func(result any, err error) {
+	in := protocol.Input{Body: body, WantsNoReply: !r.wantsReply}
+	if r.reply != nil {
+		in.ExpectReply = r.reply.Expect
+	}
+	waitAndSend := c.starterOf(r)(r.op, caller, in, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})
 	if waitAndSend == nil {
@@ -116,6 +141,7 @@ func (c *conn) recheckLoginAndStart(r *request) {
 
 // onRequestDone answers the client.
 func (c *conn) onRequestDone(r *request, result any, err error) {
+	defer func() { r.reply.Release() }() // also after a panic
 	c.unfinishedTasks--
 	c.requests = slices.DeleteFunc(c.requests, func(other *request) bool { return other == r })
 	if r.window != nil { // the request has read the members in a window, so update that window

@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 const sweepInterval = 2 * time.Second // how often the server frees the rate limit counters of inactive users and addresses
@@ -40,6 +41,7 @@ type Server struct {
 // NewServer returns a Server that accepts connections until Drain or Close.
 func NewServer(cfg Config) *Server {
 	cfg.Log, cfg.Limits = cmp.Or(cfg.Log, slog.Default()), cfg.Limits.withDefaults()
+	cfg.Replies = cmp.Or(cfg.Replies, replybudget.New())
 	s := &Server{
 		cfg:               cfg,
 		root:              cfg.Node.System().Root,

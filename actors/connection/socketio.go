@@ -232,7 +232,7 @@ func (k socketIO) sendResult(c *conn, r *request, result any) {
 		c.server.cfg.Log.Error("cannot encode a result; the client gets no answer", "op", r.op.Name, "error", err)
 		return
 	}
-	c.socket.SendReply(socketio.AppendAck(nil, r.id, value)) // not Send, because results may be large
+	c.sendReply(r, socketio.AppendAck(nil, r.id, value), c.socket.SendReply)
 }
 
 func (k socketIO) sendError(c *conn, r *request, e *protocol.Error) {

@@ -236,6 +236,12 @@ func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
 		c.d.messages.Add(m.ID, m.Place())
 		c.rememberNonce()
 		return m, nil
+	case *protocol.PageGrant: // the handler may keep the page for seconds, while it reads the details
+		if expect := c.input.ExpectReply; expect != nil {
+			if err = expect(len(m.Page)); err != nil {
+				return nil, err
+			}
+		}
 	case *protocol.Done, *protocol.None: // both mean success without data
 		if handle == nil {
 			return nil, nil

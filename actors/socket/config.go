@@ -20,7 +20,7 @@ type Config struct {
 
 	// Limits of the frames that wait for one socket. Beyond them, the poller closes the socket.
 	MaxQueueBytes int           // default 1 MiB
-	MaxReplyBytes int           // extra room for replies to requests, on top of MaxQueueBytes; default 8 MiB
+	MaxReplyBytes int           // extra room for replies to requests, on top of MaxQueueBytes; default 64 MiB, as in package replybudget
 	SlowAfter     time.Duration // how long the peer may read nothing while frames wait; default 15 s
 
 	MessageTimeout     time.Duration // how long a peer may take to complete a message; default 20 s
@@ -46,7 +46,7 @@ func (c Config) withDefaults() Config {
 	c.ImmediateWrites = cmp.Or(c.ImmediateWrites, 25_000)
 	c.SendBuffer = cmp.Or(c.SendBuffer, 256<<10)
 	c.MaxQueueBytes = cmp.Or(c.MaxQueueBytes, 1<<20)
-	c.MaxReplyBytes = cmp.Or(c.MaxReplyBytes, 8<<20)
+	c.MaxReplyBytes = cmp.Or(c.MaxReplyBytes, 64<<20)
 	c.SlowAfter = cmp.Or(c.SlowAfter, 15*time.Second)
 	c.MessageTimeout = cmp.Or(c.MessageTimeout, 20*time.Second)
 	c.MaxIncompleteBytes = cmp.Or(c.MaxIncompleteBytes, 256<<20)

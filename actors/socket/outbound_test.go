@@ -445,3 +445,26 @@ func TestPushLater(t *testing.T) {
 		conn.peer.expectText(`42["e",{"i":4}]`)
 	})
 }
+
+func TestAfterWritten(t *testing.T) {
+	large := strings.Repeat("x", 1<<20)
+	for name, end := range map[string]func(testConn){
+		"written": func(c testConn) { c.peer.expectText(large) },
+		"aborted": func(c testConn) { c.socket.Abort() },
+		"closed":  func(c testConn) { c.socket.Close(0, "") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			transports(t, func(t *testing.T, wrap func(net.Conn) net.Conn) {
+				conn := open(t, Config{SendBuffer: 8 << 10, Linger: time.Millisecond}, Native, wrap)
+				calls := make(chan struct{}, 2)
+				conn.socket.SendReply([]byte(large))
+				conn.socket.AfterWritten(func() { calls <- struct{}{} })
+				if len(calls) > 0 {
+					t.Fatal("called while the reply waits")
+				}
+				end(conn)
+				eventually(t, "it is called once", func() bool { return len(calls) == 1 })
+			})
+		})
+	}
+}

@@ -77,6 +77,18 @@ func (s *Socket) SendReply(payload []byte) { s.send(ws.OpText, payload, len(payl
 // SendBinaryReply is SendReply with a binary frame.
 func (s *Socket) SendBinaryReply(payload []byte) { s.send(ws.OpBinary, payload, len(payload)) }
 
+// AfterWritten calls f once the replies so far are written or dropped. f runs with the mutex held, so it must neither
+// block nor use the socket.
+func (s *Socket) AfterWritten(f func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.queue == nil || !s.isAny(blocked) { // a reply waits only in a blocked socket
+		f()
+		return
+	}
+	s.queue.afterWritten = append(s.queue.afterWritten, f)
+}
+
 // send sends a private frame: one for this socket alone. replyBytes is len(payload) for a reply, and 0 otherwise.
 func (s *Socket) send(op ws.OpCode, payload []byte, replyBytes int) {
 	now := Now()

@@ -43,6 +43,8 @@ type queue struct {
 	// added to that limit until the queue is empty, because the peer has requested the data:
 	missedBytes int // events that the session missed while it had no connection, see PushAll
 	replyBytes  int // replies, see SendReply; they raise the limit by MaxReplyBytes at most
+
+	afterWritten []func() // see Socket.AfterWritten
 }
 
 var queuePool = sync.Pool{New: func() any { return &queue{entries: make([]entry, 0, 8)} }}
@@ -55,6 +57,9 @@ func newQueue(now int64) *queue {
 
 // release returns the queue to the pool. The caller must not use it afterwards.
 func (q *queue) release() {
+	for _, f := range q.afterWritten {
+		f()
+	}
 	const maxPooledEntries = 128 // a larger queue is left to the garbage collector
 	if cap(q.entries) > maxPooledEntries {
 		return

@@ -122,7 +122,7 @@ func (s *server) newSocketServer() *connection.Server {
 			_, expires, err := s.authenticator.ReadAccess(token) // accepts expired and revoked tokens
 			return expires, err == nil
 		},
-		Start: s.operations.Start, Profiles: s.db.PublicUsers,
+		Start: s.operations.Start, Replies: s.operations.Replies(), Profiles: s.db.PublicUsers,
 		Limits: connection.Limits{Off: s.cfg.rateLimits == "off", ResumeWindow: s.cfg.effectiveResumeWindow()},
 	})
 }

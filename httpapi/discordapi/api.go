@@ -45,6 +45,10 @@ type Exchange interface {
 	ActAs(caller protocol.Caller) protocol.Caller
 	// HasAnswered reports whether the response has begun.
 	HasAnswered() bool
+	// AwaitTurn waits until the caller may read a page of messages. See package replybudget.
+	AwaitTurn() error
+	// HoldReply counts the bytes of the response until it is sent. After an error, it must not be sent.
+	HoldReply(size int) error
 
 	// ReadBody reads a body of at most limit bytes.
 	ReadBody(limit int64) ([]byte, error)
@@ -66,15 +70,15 @@ func (a *API) Serve(x Exchange, route Route, w http.ResponseWriter, httpRequest 
 	r := &request{api: a, x: x, row: route.row, w: w, http: httpRequest, params: params}
 	r.View = a.cfg.Translator.View(httpRequest.Context(), protocol.Caller{}, x.Address())
 	r.actAs(protocol.Caller{})
-	reply, err := r.run()
+	body, err := r.encode(r.run())
 	switch {
 	case x.HasAnswered():
 	case err != nil:
 		err = cmp.Or(r.refuse(err), err)
-	case reply == nil:
+	case body == nil:
 		w.WriteHeader(http.StatusNoContent)
 	default:
-		err = writeJSON(w, cmp.Or(r.row.status, http.StatusOK), reply)
+		writeBody(w, cmp.Or(r.row.status, http.StatusOK), body)
 	}
 	return err
 }
@@ -94,18 +98,38 @@ func (r *request) run() (any, error) {
 		if err := r.limit(caller.UserID.String()); err != nil {
 			return nil, err
 		}
+		if r.row.method == http.MethodGet { // many routes read messages on the way, such as the lists of threads
+			if err := r.x.AwaitTurn(); err != nil {
+				return nil, err
+			}
+		}
 	}
 	return r.row.handle(r)
 }
 
-func writeJSON(w http.ResponseWriter, status int, reply any) error {
+// encode returns the body for the results of a route, or nil if there is none.
+func (r *request) encode(reply any, err error) ([]byte, error) {
+	if reply == nil || err != nil {
+		return nil, err
+	}
 	body, err := json.Marshal(reply)
 	if err != nil {
-		return err
+		return nil, err
 	}
+	return body, r.x.HoldReply(len(body))
+}
+
+func writeJSON(w http.ResponseWriter, status int, reply any) error {
+	body, err := json.Marshal(reply)
+	if err == nil {
+		writeBody(w, status, body)
+	}
+	return err
+}
+
+func writeBody(w http.ResponseWriter, status int, body []byte) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Content-Length", strconv.Itoa(len(body)))
 	w.WriteHeader(status)
 	_, _ = w.Write(body) // if it fails, the client has disconnected
-	return nil
 }

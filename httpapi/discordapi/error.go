@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 // errorsByReason has the errors for which Discord has a code of its own.
@@ -83,7 +84,8 @@ func (r *request) errorOf(err error) *discord.Error {
 		return errorsByReason[e.Reason]
 	case e.Reason == protocol.ReasonUpgradeInProgress:
 		return discord.NewError(http.StatusServiceUnavailable, 0, e.Message)
-	case e.Code == protocol.CodeRateLimited || e.Code == protocol.CodeSlowMode:
+	case e.Code == protocol.CodeRateLimited || e.Code == protocol.CodeSlowMode,
+		e == replybudget.ErrFull: // some libraries don't retry after 503
 		return rateLimited(e.RetryAfter)
 	case e.Code == protocol.CodeForbidden:
 		return r.refusalOf(e)

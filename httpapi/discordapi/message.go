@@ -129,6 +129,9 @@ func deleteMessages(r *request) (any, error) {
 	case len(body.Messages) < 1 || len(body.Messages) > protocol.MaxPage:
 		return nil, discord.Invalid("messages", "Must be between 1 and 100 in length.")
 	}
+	if err := r.x.AwaitTurn(); err != nil {
+		return nil, err
+	}
 	messages, err := r.FindMessages(c, body.Messages...)
 	if err != nil || len(messages) == 0 {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/replybudget"
 )
 
 // Config configures a Service. A field is required unless its comment says what nil means.
@@ -27,18 +28,24 @@ type Config struct {
 }
 
 // Service runs the calls of operations for the HTTP server and for sockets.
-type Service struct{ cfg Config }
+type Service struct {
+	cfg     Config
+	replies *replybudget.Budget
+}
 
 // New returns a Service.
 func New(cfg Config) *Service {
 	if cfg.Logins == nil {
 		cfg.Logins = login.New(login.Config{Do: cfg.Do})
 	}
-	return &Service{cfg}
+	return &Service{cfg, replybudget.New()}
 }
 
 // Logins returns Config.Logins.
 func (s *Service) Logins() *login.Service { return s.cfg.Logins }
+
+// Replies returns the budget for the replies of both edges.
+func (s *Service) Replies() *replybudget.Budget { return s.replies }
 
 // Limiter returns Config.Limiter, with which the HTTP server also limits upgrades to websockets.
 func (s *Service) Limiter() *ratelimit.Limiter { return s.cfg.Limiter }

@@ -2,8 +2,6 @@ package main
 
 import (
 	"fmt"
-	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -11,14 +9,6 @@ import (
 
 // operationsFile says which requests the client may repeat after a lost answer.
 const operationsFile = "client/sdk/operations.ts"
-
-// readsByPost have no effect, but their requests don't fit into a URL.
-var readsByPost = []*protocol.Operation{
-	&protocol.CommandList.Operation, &protocol.MemberDescribe.Operation, &protocol.MessageFind.Operation,
-	&protocol.MessageRange.Operation, &protocol.PollList.Operation, &protocol.PrivateAnswerList.Operation,
-	&protocol.RoleOfMembers.Operation, &protocol.ThreadsInCommunity.Operation, &protocol.UserStaff.Operation,
-	&protocol.UserAcquaintances.Operation,
-}
 
 // idempotent are changes whose second execution has the same result, apart from times such as editedAt.
 var idempotent = []string{
@@ -30,7 +20,7 @@ var idempotent = []string{
 func clientOperations() string {
 	var reads, nonces strings.Builder
 	for _, op := range socketOperations() {
-		if op.Method == http.MethodGet || slices.Contains(readsByPost, op) {
+		if op.IsRead() {
 			fmt.Fprintf(&reads, "  %q,\n", op.Name)
 		}
 		if fields := nonceFields(op); fields != nil {
