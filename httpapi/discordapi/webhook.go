@@ -71,7 +71,7 @@ func asWebhook(handle webhookHandler) func(*request) (any, error) {
 
 // authenticateWebhook checks the {token}, and makes its webhook the caller.
 func (r *request) authenticateWebhook() (w persistence.StoredWebhook, err error) {
-	if _, err := r.api.cfg.Limiter.Hit(r.Ctx, "webhook lookup|"+r.Caller.Network(), ratelimit.ByClass[protocol.RatePerItem]); err != nil {
+	if err := r.limitLookup("webhook lookup"); err != nil {
 		return w, err
 	}
 	token := r.params["token"]
