@@ -4,7 +4,6 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -43,11 +42,7 @@ func startServer(ctx context.Context, binary, data string, flags ...string) *ser
 		dataDir: data, exited: make(chan error, 1), addr: must(freeport.Addr()), debugAddr: must(freeport.Addr()),
 	}
 	args := []string{"serve", "--voice", "off", "--listen", s.addr, "--profile-listen", s.debugAddr,
-		"--data", data, "--rate-limits", "off", "--log-level", "warn", "--log-format", "json"}
-	// A binary of an older release has no link previews, and would refuse the flag.
-	if exec.CommandContext(ctx, binary, "serve", "--link-previews", "off", "--help").Run() == nil {
-		args = append(args, "--link-previews", "off")
-	}
+		"--data", data, "--rate-limits", "off", "--log-level", "warn", "--log-format", "json", "--link-previews", "off"}
 	s.cmd = exec.CommandContext(ctx, binary, append(args, flags...)...)
 	s.cmd.Stderr = os.Stderr
 	s.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM} // stops the server if bench dies
@@ -128,16 +123,13 @@ type serverStats struct {
 	Relay      struct{ Deliveries uint64 }
 	Database   struct{ Uses float64 } // statements and transactions
 	Cluster    struct {
-		Activations    map[string]float64     // by kind
-		Sent, Received nodeTraffic            // to and from other nodes
-		SentByType     map[string]typeTraffic // older releases don't have it
+		Activations    map[string]float64 // by kind
+		Sent, Received nodeTraffic        // to and from other nodes
+		SentByType     map[string]typeTraffic
 	}
 }
 
 type nodeTraffic struct{ Envelopes, Messages, Events, Bytes float64 }
-
-// envelopes also works for older releases, in which each message had its own.
-func (t nodeTraffic) envelopes() float64 { return cmp.Or(t.Envelopes, t.Messages) }
 
 type typeTraffic struct{ Messages, BodyBytes float64 }
 

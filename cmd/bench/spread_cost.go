@@ -135,8 +135,8 @@ func (c *spreadCrowd) measureCost(ctx context.Context) messageCost {
 
 // addEnvelopes adds the envelopes of one node.
 func (m *messageCost) addEnvelopes(before, after serverStats) {
-	sent := after.Cluster.Sent.envelopes() - before.Cluster.Sent.envelopes()
-	received := after.Cluster.Received.envelopes() - before.Cluster.Received.envelopes()
+	sent := after.Cluster.Sent.Envelopes - before.Cluster.Sent.Envelopes
+	received := after.Cluster.Received.Envelopes - before.Cluster.Received.Envelopes
 	m.envelopes += sent
 	m.nodeMessages += after.Cluster.Sent.Messages - before.Cluster.Sent.Messages
 	m.mostEnvelopes = max(m.mostEnvelopes, sent+received)

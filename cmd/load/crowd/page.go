@@ -21,14 +21,11 @@ type page struct {
 }
 
 // LoadPage loads the newest messages of the channel.
-func (p *Person) LoadPage() error { return p.loadPage(protocol.DetailsPeople, nil) }
+func (p *Person) LoadPage() error { return p.loadPage(protocol.DetailsPeople) }
 
-// loadPage takes the read position from the page's details, or else from the reply of start.get.
-func (p *Person) loadPage(wantedDetails string, startReply []byte) error {
-	request := fields{"channelId": p.visit.Channel, "limit": pageSize, "direction": "older"}
-	if !p.socket.isVersion1 {
-		request["details"] = wantedDetails
-	}
+// loadPage takes the read position from the page's details.
+func (p *Person) loadPage(wantedDetails string) error {
+	request := fields{"channelId": p.visit.Channel, "limit": pageSize, "direction": "older", "details": wantedDetails}
 	start := time.Now()
 	frame, err := p.socket.request("message.list", request)
 	if err != nil {
@@ -44,7 +41,7 @@ func (p *Person) loadPage(wantedDetails string, startReply []byte) error {
 	if p.newest == "" && loaded.newest != "" { // otherwise events keep it up to date
 		p.newest = loaded.newest
 		position := []byte(`"lastReadMessageId":"` + p.newest)
-		if bytes.Contains(details, position) || bytes.Contains(startReply, position) {
+		if bytes.Contains(details, position) {
 			p.read = p.newest
 		}
 		if p.read != p.newest {
@@ -69,11 +66,9 @@ func (p *Person) decodePage(frame []byte) (_ *page, details []byte, _ error) {
 	if !isCompressed {
 		return newPage(gjson.GetBytes(frame, "ok.messages"), nil), []byte(gjson.GetBytes(frame, "ok.details").Raw), nil
 	}
-	if !p.socket.isVersion1 {
-		_, shared, _ := bytes.Cut(compressed, endOfDetails)
-		details, _ = inflate(compressed[:len(compressed)-len(shared)]) // misses the final block
-		compressed = shared
-	}
+	_, shared, _ := bytes.Cut(compressed, endOfDetails)
+	details, _ = inflate(compressed[:len(compressed)-len(shared)]) // misses the final block
+	compressed = shared
 	if last, found := p.crowd.lastPages.Load(p.visit.Channel); found && bytes.Equal(last.(*page).compressed, compressed) {
 		return last.(*page), details, nil
 	}

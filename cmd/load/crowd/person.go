@@ -118,73 +118,26 @@ func (p *Person) StaggerReadMarks() { p.laterReceipts.stagger() }
 
 func (p *Person) loadFirstScreen() error {
 	p.focus([]string{p.visit.Channel})
-	if p.socket.isVersion1 {
-		return p.loadFirstScreenInSteps()
-	}
 	var requests errgroup.Group
 	requests.Go(func() error {
 		frame, err := p.socket.request("start.get", fields{"communityId": p.visit.Community, "unread": "any", "screen": "true"})
 		_, screen, _ := bytes.Cut(frame, []byte(`"screen":{`))
-		p.handleFirstReply("role.summaries", screen)
-		p.handleFirstReply("nickname.list", screen)
+		p.handleFirstScreen(screen)
 		return err
 	})
-	requests.Go(func() error { return p.loadPage(protocol.DetailsUnread, nil) })
+	requests.Go(func() error { return p.loadPage(protocol.DetailsUnread) })
 	return requests.Wait()
 }
 
-// loadFirstScreenInSteps sends the requests of the client that came with version 1 of the protocol.
-func (p *Person) loadFirstScreenInSteps() error {
-	v := p.visit
-	var startReply []byte
-	var requests errgroup.Group
-	for op, d := range map[string]fields{
-		"start.get":                {"communityId": v.Community, "unread": "any"},
-		"instance.public":          {},
-		"block.list":               {},
-		"appearance.get":           {},
-		"role.mineOfInstance":      {},
-		"role.summaries":           {"communityId": v.Community},
-		"nickname.list":            {"communityId": v.Community, "userIds": ""},
-		"permission.mine":          {"communityId": v.Community},
-		"moderation.timeoutStatus": {"communityId": v.Community, "userId": v.User},
-	} {
-		requests.Go(func() error {
-			frame, err := p.socket.request(op, d)
-			p.handleFirstReply(op, frame)
-			if op == "start.get" {
-				startReply = frame
-			}
-			return err
-		})
-	}
-	if err := requests.Wait(); err != nil {
-		return err
-	}
-	if err := p.countIfUnread(); err != nil {
-		return err
-	}
-	return p.loadPage("", startReply)
-}
-
-func (p *Person) handleFirstReply(op string, frame []byte) {
+func (p *Person) handleFirstScreen(screen []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	switch {
-	case op == "role.summaries" && !bytes.Contains(frame, []byte(`"color":"`)):
+	if !bytes.Contains(screen, []byte(`"color":"`)) {
 		p.unneeded |= roles
-	case op == "nickname.list" && bytes.Contains(frame, []byte(`"complete":true`)):
-		p.unneeded |= nickname
-	case op == "start.get" && isUnreadIn(frame, p.visit.Channel):
-		p.turnedUnread = true
 	}
-}
-
-// isUnreadIn finds a channel's count in the reply of start.get. It may be a ditto of that of an earlier channel.
-func isUnreadIn(start []byte, channel string) bool {
-	_, rest, found := bytes.Cut(start, []byte(`"id":"`+channel))
-	throughChannel := start[:len(start)-len(rest)+max(bytes.IndexByte(rest, '}'), 0)]
-	return found && bytes.LastIndex(throughChannel, []byte(`"unread":`)) != bytes.LastIndex(throughChannel, []byte(`"unread":0`))
+	if bytes.Contains(screen, []byte(`"complete":true`)) {
+		p.unneeded |= nickname
+	}
 }
 
 func (p *Person) countIfUnread() (err error) {

@@ -45,8 +45,6 @@ type socket struct {
 	discards atomic.Bool
 	done     chan struct{} // closed when the connection has ended
 
-	isVersion1 bool // the server is an older release, so the person behaves like its client
-
 	writeMutex sync.Mutex // held while a frame is written
 
 	mu                   sync.Mutex
@@ -57,8 +55,8 @@ type socket struct {
 
 // dial connects and waits until the session is ready. Then the caller must run read.
 func (c *Crowd) dial(ctx context.Context, url string, hello fields) (*socket, error) {
-	dialer := ws.Dialer{Timeout: Timeout, Protocols: []string{rookeryws.SubprotocolV2, rookeryws.Subprotocol}}
-	conn, early, handshake, err := dialer.Dial(ctx, url)
+	dialer := ws.Dialer{Timeout: Timeout, Protocols: []string{rookeryws.SubprotocolV2}}
+	conn, early, _, err := dialer.Dial(ctx, url)
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
 	}
@@ -67,7 +65,6 @@ func (c *Crowd) dial(ctx context.Context, url string, hello fields) (*socket, er
 	}
 	s := &socket{
 		crowd: c, conn: conn, in: bufio.NewReaderSize(conn, 8192), done: make(chan struct{}), replies: map[int]chan []byte{},
-		isVersion1: handshake.Protocol == rookeryws.Subprotocol,
 	}
 	timeout := time.AfterFunc(Timeout, func() { _ = conn.Close() })
 	defer timeout.Stop()

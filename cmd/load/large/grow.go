@@ -63,7 +63,7 @@ func (p *Postgres) index(ctx context.Context, size Size) error {
 			return err
 		}
 	}
-	if size.Messages == 0 { // then it also works with the schema of the previous release
+	if size.Messages == 0 {
 		return nil
 	}
 	const markAllDue = `INSERT INTO search_due (context_id) SELECT id FROM channel UNION ALL SELECT id FROM direct_message_group`
