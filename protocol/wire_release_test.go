@@ -32,7 +32,7 @@ func TestRecordWireTypes(t *testing.T) {
 
 func TestWireTypesKeepTheirNames(t *testing.T) {
 	// Nodes of that release do not need these.
-	retired := []string{"access:hr", "noticesUnwanted"}
+	retired := []string{"noticesUnwanted"}
 	text, err := os.ReadFile(releasedWireTypes)
 	if err != nil {
 		t.Fatal(err)

@@ -36,6 +36,7 @@ var releasedArchives = []releasedArchive{
 	{"d4d70ccd", 87, 124, 11, "Grüße aus Łódź 👋 v1.2.3"},
 	{"7659a20f", 87, 133, 12, "Grüße aus Łódź 👋 v1.2.3"},
 	{"bb377a4b", 90, 143, 17, "Grüße aus Łódź 👋 v1.2.3"},
+	{"574b68456", 92, 143, 17, "Grüße aus Łódź 👋 v1.2.3"},
 }
 
 // TestReleasedArchive restores each archive into a database with the newest schema, as a newer package leaves it, and

@@ -27,8 +27,8 @@
 //
 // # Releases
 //
-// testdata/release has a directory for each release, with its data, answers, commands, events and OpenAPI
-// description. TestUpgradeNodeByNode needs the server of the previous release, which "make test-tools" builds.
+// testdata/release has a directory with the data of each release. That of the previous release also has its answers, commands,
+// events and OpenAPI description. TestUpgradeNodeByNode needs its server, which "make test-tools" builds.
 //
 // After a release, add its new kinds of data to the scripts in testdata/release, and copy them and release_*_test.go
 // into a checkout of its commit. Record it there; TestRecordRelease logs the columns that are still empty.
@@ -40,6 +40,7 @@
 // backup.* becomes COMMIT.*, and scheduled, encrypted and key.txt get the prefix "COMMIT-". The rest is COMMIT in testdata/release.
 //
 // Add the release to the lists in release_test.go, here and in package backup. Set PREVIOUS_RELEASE in the Makefile.
+// Of the release before it, delete answers.json.gz, openapi.json.gz, commands.txt, discord.txt and events.txt.
 // Raise both revisions in protocol/upgrade.go by one, and the oldest compatible schema in a migration. Delete what only
 // nodes of the dropped revision needed: its gates and comments name it. Keep what reads its data.
 //

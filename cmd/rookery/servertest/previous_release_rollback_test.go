@@ -15,7 +15,7 @@ import (
 )
 
 // TestRollbackKeepsRestrictions stores a quarantine, an application, holds and trash. The previous release must enforce them, and
-// keep the kinds of trash that it doesn't know for the next upgrade.
+// keep the trash for the next upgrade.
 func TestRollbackKeepsRestrictions(t *testing.T) {
 	testenv.Part(t, "network")
 	t.Parallel()

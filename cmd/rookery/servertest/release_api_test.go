@@ -11,19 +11,14 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// TestReleasedAPI compares the OpenAPI description with that of each release. The server must still
-// accept every request of the release, and return every field.
+// TestReleasedAPI compares the OpenAPI description with that of the previous release. The server must still
+// accept every request of that release, and return every field.
 func TestReleasedAPI(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
 	is := decodeJSON(t, []byte(getOK(t, n.url()+"/api/openapi.json"))).(map[string]any)
-	forEachRelease(t, func(t *testing.T, r release) {
-		compareAPI(t, decodeJSON(t, r.readGzip(t, "openapi.json.gz")).(map[string]any), is)
-	})
-}
-
-func compareAPI(t *testing.T, was, is map[string]any) {
+	was := decodeJSON(t, previousRelease.readGzip(t, "openapi.json.gz")).(map[string]any)
 	d := apiDiff{requestSchemas: map[string]bool{}}
 	schemas := was["components"].(map[string]any)["schemas"].(map[string]any)
 	for _, path := range was["paths"].(map[string]any) {
@@ -36,33 +31,8 @@ func compareAPI(t *testing.T, was, is map[string]any) {
 		d.compare(schema, is["components"].(map[string]any)["schemas"].(map[string]any)[name], name, d.requestSchemas[name])
 	}
 	for _, line := range d.losses {
-		if !slices.Contains(correctedSchemas, line) {
-			t.Error(line)
-		}
+		t.Error(line)
 	}
-}
-
-// correctedSchemas lists differences where a release has described its own requests or answers wrongly.
-var correctedSchemas = []string{
-	"AuditChangeDto.after.type is <nil>, was object",
-	"AuditChangeDto.before.type is <nil>, was object",
-	"ImportDto.found.type is [array null], was array",
-	"StartCommunityDto.categories.type is [array null], was array",
-	"StartCommunityDto.channels.type is [array null], was array",
-
-	// The releases refused requests without these fields too.
-	"AutoModSettingsDto.kind is required by only one version",
-	"AutoModSettingsDto.name is required by only one version",
-	"ChoiceDto.name is required by only one version",
-	"CommandDefinitionDto.name is required by only one version",
-	"CreateMessageSpanDto.type is required by only one version",
-	"FieldValueDto.customId is required by only one version",
-	"ModalDto.customId is required by only one version",
-	"ModalDto.fields is required by only one version",
-	"ModalDto.title is required by only one version",
-	"OptionValueDto.name is required by only one version",
-	"PushSubscriptionKeys.auth is required by only one version",
-	"PushSubscriptionKeys.p256dh is required by only one version",
 }
 
 // websocketNamePattern matches the names of an operation on websockets, which are in its description.
@@ -119,10 +89,6 @@ func (d *apiDiff) compare(was, is any, at string, inRequest bool) {
 					if !strings.Contains(fmt.Sprint(now[key]), name) {
 						d.losses = append(d.losses, at+" has no "+name)
 					}
-				}
-			case "enum": // may grow, and that of languages has grown to all tags
-				if now[key] != nil || !strings.HasSuffix(at, ".language") {
-					d.compare(v, now[key], at+"."+key, inside)
 				}
 			case "maxLength", "maximum", "maxItems", "minLength", "minimum", "minItems", "pattern", "format":
 				d.compareLimit(key, v, now[key], at, inside)

@@ -11,8 +11,8 @@ import (
 
 const discordPrefix = "/api/v10"
 
-// TestReleasedBot runs a bot that was written against the releases. Each of its requests must succeed, and the answers and
-// dispatches must have all the fields that they had, with the same types.
+// TestReleasedBot runs a bot that was written against the previous release. Each of its requests must succeed, and the answers
+// and dispatches must have all the fields that they had, with the same types.
 func TestReleasedBot(t *testing.T) {
 	testenv.Part(t, "bots")
 	t.Parallel()

@@ -57,7 +57,7 @@ func (s *shapes) walk(at string, v any) {
 	}
 }
 
-// compare fails the test for events and fields of a release that are missing or have another type.
+// compare fails the test for events and fields of the previous release that are missing or have another type.
 // With ROOKERY_TEST_RECORD it writes the list for a new release instead.
 func (s *shapes) compare(t *testing.T, file string) {
 	t.Helper()
@@ -73,19 +73,14 @@ func (s *shapes) compare(t *testing.T, file string) {
 		}
 		return
 	}
-	for _, r := range releases {
-		if r != previousRelease && !r.has(file) {
-			continue
-		}
-		released, err := os.ReadFile(r.path(file))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for line := range bytes.Lines(released) {
-			at, was, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
-			if is := s.kinds[at]; is != was && was != "null" && is != "null" {
-				t.Errorf("%s is %q, was %q in %s", at, is, was, r)
-			}
+	released, err := os.ReadFile(previousRelease.path(file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range bytes.Lines(released) {
+		at, was, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
+		if is := s.kinds[at]; is != was && was != "null" && is != "null" {
+			t.Errorf("%s is %q, was %q", at, is, was)
 		}
 	}
 }

@@ -61,6 +61,9 @@ func TestRecordRelease(t *testing.T) {
 	s.addBroadcast()
 	s.run("content.txt")
 	s.run("staff.txt")
+	s.run("audience.txt")
+	// The server would do this with rate limits.
+	stage.exec(t, `UPDATE direct_message_group SET is_uncounted = true WHERE $1 IN (pair_low, pair_high)`, s.id("deckhand"))
 	stage.exec(t, `UPDATE saved_message SET remind_at = now() - interval '1 second' WHERE message_id = $1`, s.id("greeting"))
 	runJob(t, stage.db, "reminder.fire")
 	writeJSON(t, filepath.Join(dir, unfinishedFile), s.addUnfinished())
@@ -86,9 +89,9 @@ func TestRecordRelease(t *testing.T) {
 		stage.exec(t, `DELETE FROM `+table+` WHERE room_id = $1`, s.id("dm"))
 	}
 
-	n = startNode(t, append(storage, "--public-url", recordedURL)...) // with the settings of checkReleasedData
+	n = startNode(t, append(storage, "--public-url", recordedURL)...) // with the settings of TestReleasedData
 	stage.nodes[0] = n
-	readAsBot(t, n, s.tokenOf("dice"), discord.EventReady) // so that it's online, as in checkReleasedData
+	readAsBot(t, n, s.tokenOf("dice"), discord.EventReady) // so that it's online, as in TestReleasedData
 	writeJSON(t, filepath.Join(dir, "answers.json.gz"), slices.Concat(recordMatrix(t, scenes), s.recordReads(), s.recordPublicPages()))
 	recordDescription(t, dir, n)
 	stop()

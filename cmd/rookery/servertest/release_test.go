@@ -21,25 +21,19 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
-	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // A release is named by its commit.
 type release string
 
-const (
-	firstRelease    release = "2671042"
-	secondRelease   release = "1fa4d355"
-	thirdRelease    release = "1ae122e4"
-	fourthRelease   release = "d4d70ccd"
-	fifthRelease    release = "7659a20f" // 1.0.0
-	previousRelease release = "bb377a4b" // 1.1.0, from which clusters are upgraded node by node
-)
+// previousRelease is 1.2.0. Its programs must keep working, and clusters are upgraded from it node by node.
+const previousRelease release = "574b68456"
 
-// releases lists all releases whose data and programs must keep working.
-var releases = []release{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, previousRelease}
+// releases lists all releases, whose data must open whole: four previews, 1.0.0, 1.1.0 and the previous one.
+var releases = []release{"2671042", "1fa4d355", "1ae122e4", "d4d70ccd", "7659a20f", "bb377a4b", previousRelease}
 
 // path returns the path of a file that was recorded with the release.
 func (r release) path(name string) string {
@@ -89,18 +83,30 @@ func newRecordedAnswer(as, path string, a answer) recordedAnswer {
 	return r
 }
 
-// TestReleasedData starts the server with the data of each release. Every user must be able to log in,
-// and every answer must have all values that it had in that release.
+// TestReleasedData starts the server with the data of each release. Users must be able to log in, read its messages and files,
+// and finish what they have begun. With the data of the previous release, every answer must have all values that it had.
 func TestReleasedData(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	forEachRelease(t, checkReleasedData)
+	forEachRelease(t, func(t *testing.T, r release) {
+		age, files := r.age(t), t.TempDir()
+		stage := r.restore(t, age, files)
+		if r == previousRelease {
+			compareAnswers(t, stage.nodes[0], shiftTimes(r.readGzip(t, "answers.json.gz"), age))
+		}
+		stage.checkMessages(t, files)
+		if r.has(unfinishedFile) {
+			stage.checkUnfinished(t, r)
+		}
+		if r.has(credentialsFile) {
+			stage.checkCredentials(t, r)
+		}
+	})
 }
 
-// restore starts a server with the data of the release, as if it had been recorded just now.
-func (r release) restore(t *testing.T, age time.Duration) *stage {
+// loadDatabase returns the database of the release with its old schema, as if it had been recorded just now.
+func (r release) loadDatabase(t *testing.T, age time.Duration) *persistence.DB {
 	db := pgtest.Empty(t)
-	files := t.TempDir()
 	dump := string(shiftTimes(r.readGzip(t, "database.sql.gz"), age))
 	// The server can't execute commands of psql. The setting would hide the tables from later users of the
 	// connection.
@@ -112,6 +118,12 @@ func (r release) restore(t *testing.T, age time.Duration) *stage {
 	if _, err := db.Pool().Exec(within(t), dump); err != nil {
 		t.Fatalf("restore the database: %v", err)
 	}
+	return db
+}
+
+// restore starts a server with the data of the release, and puts its uploads into the folder files.
+func (r release) restore(t *testing.T, age time.Duration, files string) *stage {
+	db := r.loadDatabase(t, age)
 	untar(t, r.readGzip(t, "files.tar.gz"), files)
 	args := []string{"--database-url", db.Pool().Config().ConnString(), "--files", files}
 	if r.has(credentialsFile) {
@@ -120,12 +132,9 @@ func (r release) restore(t *testing.T, age time.Duration) *stage {
 	return &stage{nodes: []*node{startNode(t, args...)}, db: db.Pool()}
 }
 
-func checkReleasedData(t *testing.T, r release) {
-	age := r.age(t)
-	stage := r.restore(t, age)
-	n := stage.nodes[0]
+func compareAnswers(t *testing.T, n *node, recorded []byte) {
 	var answers []recordedAnswer
-	if err := json.Unmarshal(shiftTimes(r.readGzip(t, "answers.json.gz"), age), &answers); err != nil {
+	if err := json.Unmarshal(recorded, &answers); err != nil {
 		t.Fatal(err)
 	}
 	for _, was := range answers {
@@ -136,11 +145,11 @@ func checkReleasedData(t *testing.T, r release) {
 	tokens := map[string]string{}
 	for _, was := range answers {
 		if strings.HasPrefix(was.Path, discordPrefix) || was.Path[0] != '/' {
-			r.compareAnswer(t, was, readAsBot(t, n, was.As, was.Path))
+			compareAnswer(t, was, readAsBot(t, n, was.As, was.Path))
 			continue
 		}
 		if was.As == "" {
-			r.compareAnswer(t, was, readAsVisitor(t, n, was.Path))
+			compareAnswer(t, was, readAsVisitor(t, n, was.Path))
 			continue
 		}
 		if tokens[was.As] == "" {
@@ -154,138 +163,43 @@ func checkReleasedData(t *testing.T, r release) {
 		if was.Request != "" {
 			method = http.MethodPost
 		}
-		r.compareAnswer(t, was, sendJSON(t, method, n.url()+was.Path, was.Request, "Authorization: Bearer "+tokens[was.As]))
-	}
-	if r.has(unfinishedFile) {
-		stage.checkUnfinished(t, r)
-	}
-	if r.has(credentialsFile) {
-		stage.checkCredentials(t, r)
+		compareAnswer(t, was, sendJSON(t, method, n.url()+was.Path, was.Request, "Authorization: Bearer "+tokens[was.As]))
 	}
 }
 
-func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
+func compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 	is := newRecordedAnswer(was.As, was.Path, got)
 	if is.Status != was.Status {
-		if change := fmt.Sprintf("%s has the status %d, was %d", was.Path, is.Status, was.Status); !r.expectsLoss(change) {
-			t.Errorf("%s: %s, was %s", change, is.Body, was.Body)
-		}
+		t.Errorf("%s has the status %d, was %d: %s, was %s", was.Path, is.Status, was.Status, is.Body, was.Body)
 		return
 	}
 	before, now := decodeJSON(t, was.Body), decodeJSON(t, is.Body)
-	if was.Path == "/api/read-receipts/unread-counts" { // they have no order
-		sortByConversation(before)
-		sortByConversation(now)
-	}
-	if lacksSplits := r == firstRelease || r == secondRelease; lacksSplits && is.Status == http.StatusOK && communityRolesPath.MatchString(was.Path) {
-		addNewerActions(before)
-	}
-	if r == thirdRelease {
-		dropNewerActions(now)
-	}
-	if r == thirdRelease || r == fourthRelease {
-		dropEventPermissions(now)
-		dropOverwriteEntries(now)
-	}
 	lost := lostValues(before, now, was.Path)
 	if is.Sum != was.Sum {
 		lost = append(lost, was.Path+" has another content")
 	}
 	for _, l := range lost {
-		if !r.expectsLoss(l) {
+		if !changingValues.MatchString(l) {
 			t.Error(l)
 		}
 	}
 }
 
-var communityRolesPath = regexp.MustCompile(`^/api/roles/(my/|user/[^/]+/)?(community|channel)/[^/]+$`)
-
-// addNewerActions gives the roles in an answer of a release all that an upgrade may add: the actions that were split from
-// theirs, and BAN_USER for Community Admin.
-func addNewerActions(answer any) {
-	for _, entry := range answer.(map[string]any)["roles"].([]any) {
-		role := entry.(map[string]any)
-		actions := role["actions"].([]any)
-		if ban := any("BAN_USER"); role["name"] == "Community Admin" && !slices.Contains(actions, ban) {
-			actions = append(actions, ban)
-		}
-		for _, s := range protocol.Splits() {
-			if slices.Contains(actions, any(s.Parent.String())) {
-				actions = append(actions, s.Action.String())
-			}
-		}
-		role["actions"] = actions
-	}
-}
-
-// dropNewerActions removes what an upgrade adds to an answer: REPLY_IN_THREADS beside CREATE_MESSAGE, from which it was
-// split, and the decisions on actions that a channel could not override.
-func dropNewerActions(value any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		for name, field := range v {
-			v[name] = dropNewerActions(field)
-		}
-	case []any:
-		maySend := slices.Contains(v, any("CREATE_MESSAGE"))
-		return slices.DeleteFunc(v, func(item any) bool {
-			decision, _ := dropNewerActions(item).(map[string]any)
-			return maySend && item == "REPLY_IN_THREADS" ||
-				slices.Contains([]any{"REPLY_IN_THREADS", "EMBED_LINKS", "CREATE_POLL"}, decision["action"])
-		})
-	}
-	return value
-}
-
-// dropEventPermissions removes the permissions for events where an upgrade adds them: beside that for managing channels.
-func dropEventPermissions(value any) any {
-	switch v := value.(type) {
-	case map[string]any:
-		for name, field := range v {
-			v[name] = dropEventPermissions(field)
-		}
-		text, _ := v["permissions"].(string)
-		bits, _ := strconv.ParseUint(text, 10, 64)
-		if p := discord.Permissions(bits); p&discord.ManageChannels != 0 && p != discord.AllPermissions {
-			v["permissions"] = fmt.Sprintf("%d", p&^(discord.CreateEvents|discord.ManageEvents))
-		}
-	case []any:
-		managesChannels := slices.Contains(v, any("UPDATE_CHANNEL"))
-		return slices.DeleteFunc(v, func(item any) bool {
-			dropEventPermissions(item)
-			return managesChannels && (item == "CREATE_EVENTS" || item == "MANAGE_EVENTS")
-		})
-	}
-	return value
-}
-
-// dropOverwriteEntries removes the entries from a bot's audit log that no release before 1.0.0 had.
-func dropOverwriteEntries(answer any) {
-	log, _ := answer.(map[string]any)
-	if entries, isLog := log["audit_log_entries"].([]any); isLog {
-		log["audit_log_entries"] = slices.DeleteFunc(entries, func(entry any) bool {
-			return slices.Contains([]string{"13", "14", "15"}, fmt.Sprint(entry.(map[string]any)["action_type"]))
-		})
-	}
-}
-
-func sortByConversation(list any) {
-	id := func(count any) string {
-		return fmt.Sprint(count.(map[string]any)["channelId"], count.(map[string]any)["directMessageGroupId"])
-	}
-	slices.SortStableFunc(list.([]any), func(a, b any) int { return strings.Compare(id(a), id(b)) })
-}
-
-var unorderedLists = regexp.MustCompile(`\.permission_overwrites$|/(audit-log|reports|moderation).*\.users$|\.nicknames$`)
+var unorderedLists = regexp.MustCompile(`\.permission_overwrites$|/(audit-log|reports|moderation).*\.users$|\.nicknames$|` +
+	`^/api/read-receipts/unread-counts$|^/api/latest-messages\.conversations$`)
 
 func sortByID(list []any) {
-	id := func(item any) string { return fmt.Sprint(item.(map[string]any)["id"], item.(map[string]any)["userId"]) }
+	id := func(item any) string {
+		fields := item.(map[string]any)
+		return fmt.Sprint(fields["id"], fields["userId"], fields["channelId"], fields["directMessageGroupId"])
+	}
 	slices.SortFunc(list, func(a, b any) int { return strings.Compare(id(a), id(b)) })
 }
 
 // changingValues matches the differences in values that depend on the time, the machine, the build and the logins of the test.
 var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^/api/auth/sessions is another list`, `/signed-url\.(url|expiresAt) `, `^/api/account/export has another content`,
+	`^/api/latest-messages\.at `,
 	`^/api/storage/instance\.server\.`, `^/api/(start\.(serverTime|version)|instance/console|instance/nodes).*, was `,
 	`^READY\.session_id is "`, `\.(tokenUsedAt|lastSeen) is "`, `/newcomers\?.*\.since is "`,
 	// Each start repeats the alert of a current raid.
@@ -293,38 +207,6 @@ var changingValues = regexp.MustCompile(strings.Join([]string{
 	// These contain times that shiftTimes can't reach.
 	`audit.*\.continuationToken is "`, `\.interaction(_metadata)?\.id is "\d+"`,
 }, "|"))
-
-// correctedValues matches the differences in values that were wrong in a release, and in those before it.
-var correctedValues = map[release][]string{
-	firstRelease: {
-		`^/api/instance/settings\.vapidSubject is null`, // push services refused the default
-		`^/api/invite.*\.disabled is true`,              // the users who created them may not invite any more
-	},
-	thirdRelease: {
-		`^/api/v10/.*/invites is another list: \[\{`, // managers see the invites of all members
-		`\.last_message_id is .*, was null`,
-		// The top role can manage a private channel without being its member.
-		`^/api/channel-membership/channel/\S+ has the status 200, was 403`,
-		`/permissions/me\S*actions is another list: .*, was \["MANAGE_CHANNEL_PERMISSIONS"\]$`,
-	},
-	fourthRelease: {
-		fmt.Sprintf(`\.permissions is "%d"`, discord.AllPermissions), // a bot with every permission is an administrator
-	},
-	fifthRelease: {
-		`^/api/livekit/clips/user/\S+\.channelId is null`, // the caller can't read that channel
-	},
-}
-
-// expectsLoss reports whether a difference from an answer of the release is no loss.
-func (r release) expectsLoss(difference string) bool {
-	var corrected []string
-	for _, later := range releases[slices.Index(releases, r):] {
-		corrected = append(corrected, correctedValues[later]...)
-	}
-	return changingValues.MatchString(difference) || slices.ContainsFunc(corrected, func(pattern string) bool {
-		return regexp.MustCompile(pattern).MatchString(difference)
-	})
-}
 
 // recordedFile contains the time at which a release was recorded.
 const recordedFile = "recorded.txt"
