@@ -34,8 +34,8 @@ type CommunityPermissions struct {
 	CommunityID CommunityID          `json:"communityId"`
 	Actions     []string             `json:"actions"` // in the community itself
 	Channels    []ChannelPermissions `json:"channels"`
-	OnlineCount int                  `json:"onlineCount"`           // of members; a client can spread its reloads after an event by it
-	MemberCount int                  `json:"memberCount,omitempty"` // absent before release 1.1.0
+	OnlineCount int                  `json:"onlineCount"` // of members; a client can spread its reloads after an event by it
+	MemberCount int                  `json:"memberCount,omitempty"`
 
 	Hold     *Hold     `json:"hold,omitempty"`     // the permissions change when it ends
 	Lockdown *Lockdown `json:"lockdown,omitempty"` // absent: none

@@ -126,12 +126,11 @@ func TestEncryptionOnChangedAndOff(t *testing.T) {
 	s.expectEntries("files/*/*", 5)
 	var last string
 	s.expectUnchanged(s.expectEntries("files-*/*/*", 5), func() { last = s.goodNight() })
-	// Release 1.0.0 deletes only in files/, and entries like these.
-	knownToRelease := regexp.MustCompile(`/files/|\.(tar\.zst|files)$`)
+	plainName := regexp.MustCompile(`/files/|\.(tar\.zst|files)$`)
 	const zstdMagic = "\x28\xb5\x2f\xfd\x04"
 	for path, content := range s.readAll(s.to) {
 		for _, secret := range []string{"avatar", "small", fmt.Sprintf("%x", sha256.Sum256([]byte("small"))), zstdMagic} {
-			if bytes.Contains(content, []byte(secret)) || knownToRelease.MatchString(path) {
+			if bytes.Contains(content, []byte(secret)) || plainName.MatchString(path) {
 				t.Errorf("%s has %q, or the name of a plain backup", path, secret)
 			}
 		}

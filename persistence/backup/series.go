@@ -22,7 +22,7 @@ const (
 	archiveSuffix = ".tar.zst"
 	listSuffix    = ".files"
 
-	// The entries of an encrypted backup have names that release 1.0.0 ignores. It would delete them as incomplete or unused.
+	// The entries of an encrypted backup have names of their own, so that they can stand beside plain ones.
 	encryptedSuffix = archiveSuffix + ".age"
 	keyIDPattern    = `(?:-[0-9a-f]{12})?` // ends the names of a list and of a pool
 )

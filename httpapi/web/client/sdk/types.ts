@@ -2745,7 +2745,6 @@ export interface CommunityPermissions {
   hold?: Hold;
   /** absent: none */
   lockdown?: Lockdown;
-  /** absent before release 1.1.0 */
   memberCount?: number;
   /** of members; a client can spread its reloads after an event by it */
   onlineCount: number;
