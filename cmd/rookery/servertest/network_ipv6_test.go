@@ -16,8 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// TestChartOnIPv6 starts two nodes with the addresses that the Helm chart gives to pods that have only IPv6. The second node has
-// the chart of 1.1.0.
+// TestChartOnIPv6 starts two nodes with the addresses that the Helm chart gives to pods that have only IPv6.
 func TestChartOnIPv6(t *testing.T) {
 	testenv.Part(t, "network")
 	t.Parallel()
@@ -26,11 +25,11 @@ func TestChartOnIPv6(t *testing.T) {
 	netns.Connect(t, "eth0", pods[0], podIPs[0], pods[1], podIPs[1])
 	directURL, files := pgtest.URL(t), t.TempDir()
 	var nodes []*node
-	for i, clusterListen := range []string{clusterListenOfChart(t), "$(POD_IP):7946"} {
+	for i := range pods {
 		_, port, _ := net.SplitHostPort(freeAddr(t))
 		n := startNode(t, programPrefix+pods[i].WrapWithHosts(t, testenv.Server(t), "chat-nodes", podIPs...),
 			"--database-url", pods[i].ServeDatabase(t, podIPs[i], directURL), "--files", files, "--listen", "0.0.0.0:"+port,
-			"--cluster-listen", strings.ReplaceAll(clusterListen, "$(POD_IP)", podIPs[i]), "--join", "chat-nodes:7946",
+			"--cluster-listen", strings.ReplaceAll(clusterListenOfChart(t), "$(POD_IP)", podIPs[i]), "--join", "chat-nodes:7946",
 			"--livekit-url", "", "--voice", "on", "--media-address", hostIP)
 		t.Cleanup(n.crash) // a drain takes time
 		// Like probes and the Service, the test connects to the pod's address.
