@@ -41,7 +41,7 @@ func TestPhotoLosesPosition(t *testing.T) {
 			}
 		}
 
-		form, contentType := uploadBody("files[0]", "a.nef", "image/x-nikon-nef", bytes.NewReader(sent), nil)
+		form, contentType := uploadBody("files[0]", "a.nef", "image/x-nikon-nef", bytes.NewReader(sent), map[string]any{"content": "Look"})
 		body, _ := io.ReadAll(form)
 		posted := h.send("POST", h.path()+"?wait=true", string(body), "Content-Type: "+contentType)
 		if isTold := posted.Header.Get("Rookery-May-Have-Location") != ""; posted.StatusCode != 200 || isTold != isDamaged {
