@@ -1088,6 +1088,8 @@ CREATE TABLE instance_settings (
     invited_per_day integer NOT NULL DEFAULT 50,
     first_contacts_per_day integer DEFAULT 20,
     terms text NOT NULL DEFAULT ''::text,
+    publishing_paused_at timestamp with time zone,
+    bans_stop_webhooks_since timestamp with time zone NOT NULL DEFAULT now(),
     PRIMARY KEY (id),
     UNIQUE (singleton),
     CHECK (default_storage_quota_bytes >= 0),
@@ -1103,6 +1105,7 @@ CREATE TABLE instance_settings (
 CREATE TRIGGER file_retention BEFORE UPDATE OF file_retention_days ON instance_settings FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('file');
 CREATE TRIGGER log_retention BEFORE UPDATE OF log_retention_days ON instance_settings FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('log');
 CREATE TRIGGER message_retention BEFORE UPDATE OF message_retention_days ON instance_settings FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('message');
+CREATE TRIGGER publishing_pause BEFORE UPDATE OF allows_publishing, publishing_paused_at ON instance_settings FOR EACH ROW EXECUTE FUNCTION record_publishing_pause();
 
 -- 00104_interaction.sql
 CREATE TABLE interaction (
@@ -2552,6 +2555,7 @@ CREATE TABLE webhook (
     created_by uuid,
     created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     encrypted_secret bytea,
+    stopped_at_deletion boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     UNIQUE (token_hash),
     FOREIGN KEY (avatar_file_id) REFERENCES file(id) ON DELETE SET NULL,
@@ -3298,6 +3302,26 @@ AS $function$
     WHERE c.id = state.id AND (upper_inf(c.private_periods) = is_open
         OR coalesce(upper_inf(c.public_periods), false) <> (is_open AND c.publication IS NOT NULL))
 $function$;
+
+-- 00206_publishing_pause.sql
+CREATE FUNCTION record_publishing_pause()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    pause tstzmultirange;
+BEGIN
+    IF NEW.allows_publishing <> OLD.allows_publishing THEN
+        NEW.publishing_paused_at := CASE WHEN NOT NEW.allows_publishing THEN coalesce(OLD.publishing_paused_at, now()) END;
+    END IF;
+    IF OLD.publishing_paused_at IS NOT NULL AND NEW.publishing_paused_at IS NULL THEN
+        pause := multirange(tstzrange(least(OLD.publishing_paused_at, now()), now()));
+        UPDATE channel SET private_periods = private_periods + public_periods * pause, public_periods = public_periods - pause,
+            earlier_until = coalesce(earlier_until, lower(public_periods))
+        WHERE public_periods && pause;
+    END IF;
+    RETURN NEW;
+END $function$;
 
 -- 00188_former_username.sql
 CREATE FUNCTION refuse_former_username()
