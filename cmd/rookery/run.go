@@ -117,6 +117,9 @@ func runServer(ctx context.Context, cfg *config, db *persistence.DB, recovery *l
 	if err := cfg.rememberSettings(ctx, db, log); err != nil {
 		return err
 	}
+	if err := db.RecordPublicURL(ctx, cfg.publicURL != ""); err != nil { // not in newServer, because a command may lack the URL
+		return err
+	}
 	s, err := newServer(ctx, cfg, secrets, db, listener.Addr(), log)
 	if err != nil {
 		return err

@@ -110,9 +110,6 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if s.lastLoss, err = db.LastDataLoss(ctx); err != nil {
 		return nil, err
 	}
-	if err := db.RecordPublicURL(ctx, cfg.publicURL != ""); err != nil {
-		return nil, err
-	}
 	s.keys.current.Store(keys)
 	defer func() {
 		if err != nil {
