@@ -10,6 +10,8 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 const fileContent = "an uploaded file"
@@ -35,6 +37,19 @@ func backUpByManual(t *testing.T, api load.API, owner *load.Owner) (file string,
 		t.Errorf("verify: %s", out)
 	}
 	return file, settings
+}
+
+// backUpToDataFolder chooses "Back up now", and waits for the backup.
+func backUpToDataFolder(t *testing.T, api load.API) {
+	t.Helper()
+	if err := api.Call(t.Context(), "POST", "/api/instance/backups", nil, nil); err != nil {
+		t.Fatal(err)
+	}
+	pgtest.Eventually(t, "the backup is stored", func() bool {
+		var status protocol.BackupStatus
+		err := api.Call(t.Context(), "GET", "/api/instance/backups", nil, &status)
+		return err == nil && status.LastAttempt != nil && status.LastAttempt.IsStored && !status.LastAttempt.IsRunning
+	})
 }
 
 // restoreByManual runs the manual's commands on a machine whose package has just been installed.

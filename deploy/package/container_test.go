@@ -57,16 +57,47 @@ func TestInContainer(t *testing.T) {
 
 	file, settings := backUpByManual(t, api, owner)
 
+	backUpToDataFolder(t, api)
+
 	run(t, "apt-get", "remove", "-y", "rookery")
 	if state := run(t, "sh", "-c", "systemctl is-active rookery || true"); state != "inactive" {
 		t.Errorf("after the removal the service is %s", state)
 	}
 	expectFiles(t, true, dataDir, settingsFile)
-	run(t, "apt-get", "purge", "-y", "rookery")
-	expectFiles(t, false, dataDir, filepath.Dir(settingsFile))
+	purge(t)
 
 	install(t, "1.1.0") // as on a new machine
+	if out := runAsRoot(t, "rookery backup verify "+dataDir+"/backups"); !strings.Contains(out, "is complete") {
+		t.Errorf("the backup that the purge has kept: %s", out)
+	}
 	restoreByManual(t, api, owner, file, settings)
+
+	run(t, "rm", "-r", dataDir+"/backups", dataDir+"/nightly", dataDir+"/move.tar.zst")
+	if out := run(t, "apt-get", "purge", "-y", "rookery"); strings.Contains(out, "were kept") {
+		t.Errorf("a purge without backups: %s", out)
+	}
+	expectFiles(t, false, dataDir)
+}
+
+// purge expects only the backups to stay, and then gives the ID of the server's user to another one.
+func purge(t *testing.T) {
+	t.Helper()
+	const series = dataDir + "/nightly/rookery-0123456789ab"
+	run(t, "sh", "-c", "mkdir -p "+series+" && touch "+series+"/check.json "+dataDir+"/move.tar.zst "+dataDir+"/nightly/other")
+	out := run(t, "apt-get", "purge", "-y", "rookery")
+	for _, kept := range []string{dataDir + "/backups", series, dataDir + "/move.tar.zst"} {
+		if !strings.Contains(out, kept) {
+			t.Errorf("the purge doesn't name %s: %s", kept, out)
+		}
+	}
+	if left := run(t, "ls", "-Am", dataDir); left != "backups, move.tar.zst, nightly" {
+		t.Errorf("the purge has left %s", left)
+	}
+	expectFiles(t, false, dataDir+"/nightly/other", filepath.Dir(settingsFile))
+	id := run(t, "id", "--user", "rookery")
+	run(t, "userdel", "rookery")
+	run(t, "useradd", "--system", "--uid", id, "successor")
+	run(t, "runuser", "-u", "successor", "--", "test", "!", "-e", dataDir+"/backups")
 }
 
 // install installs a version of the package and waits until its server is ready.
