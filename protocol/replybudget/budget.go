@@ -16,7 +16,7 @@ const SmallBytes = 4 << 10
 const (
 	userPoolBytes    = 64 << 20
 	visitorPoolBytes = 32 << 20
-	pauseBytes       = 8 << 20   // from here on, a user's pages wait
+	pauseBytes       = 8 << 20   // from here on, a user's reads wait, see hasFreeTurn
 	guaranteedBytes  = 512 << 10 // for each client even if the pool is full; enough for an ordinary page or the longest message
 )
 
@@ -56,6 +56,7 @@ type account struct {
 	replies int // that are not released
 	bytes   int
 	running [len(turns)]int
+	largest [len(turns)]int      // bytes of a reply so far, which each running one is expected to have
 	waiting [len(turns)][]*Reply // the oldest first
 }
 
@@ -108,7 +109,11 @@ func (b *Budget) Begin(caller *protocol.Caller, class Class) (*Reply, error) {
 }
 
 func (a *account) hasFreeTurn(class Class) bool {
-	return a.running[class] < turns[class] && (class != Page || a.bytes < pauseBytes)
+	expected := a.running[class] * a.largest[class]
+	if class == Page { // other reads are mostly small, and must not wait for a slow download on another device
+		expected += a.bytes
+	}
+	return a.running[class] < turns[class] && expected < pauseBytes
 }
 
 // grantTurns must follow every change that may free a turn.
@@ -163,6 +168,7 @@ func (r *Reply) update(size int, endsTurn bool) {
 	a.bytes += size - r.bytes
 	a.pool.bytes += size - r.bytes
 	r.bytes = size
+	a.largest[r.class] = max(a.largest[r.class], size)
 	if endsTurn && r.hasTurn {
 		a.running[r.class]--
 		r.hasTurn = false

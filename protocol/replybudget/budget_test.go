@@ -137,7 +137,11 @@ func TestTurns(t *testing.T) {
 		t.Fatal("want a limit for the reads of one user, and none for another user")
 	}
 	first.Release()
-	expectWaiting("after it was sent", 0)
+	expectWaiting("while a page runs that may be as large", 2)
+	pages[2].Release()
+	expectWaiting("after that one", 1)
+	pages[len(pages)-2].Release()
+	expectWaiting("in the end", 0)
 	if err := last.Wait(t.Context()); err != nil {
 		t.Error(err)
 	}

@@ -2,7 +2,7 @@
 //
 // The size of a reply is known only when it is built. So the bound has two steps:
 //
-//  1. A read waits for a turn of its user. A user has few turns for pages, and gets none while much is unsent.
+//  1. A read waits for a turn of its user. A user has few turns for pages, fewer after a large one, and none while much is unsent.
 //  2. The built reply counts in bytes until the kernel has taken it. If it doesn't fit, the edge drops it.
 //
 // A client that reads its replies only ever waits. One that doesn't soon gets no more turns, and so costs no more work.
