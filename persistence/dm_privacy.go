@@ -80,9 +80,11 @@ var (
 	selectExcludesAny      = anyRecipient(excludesByOwnSetting("recipient", "sender"))
 
 	// selectRefusingGroups needs no excludesByOwnSetting: it implies that the other member is not accepted.
+	// The users' bots count too, because a ban kicks them with their owner.
 	selectRefusingGroups = query(`
 		SELECT own.group_id FROM direct_message_group_member own
-		WHERE own.user_id = ANY ($1) AND cardinality(` + refusedSenders("own.group_id", notAccepted) + `) > 0
+		WHERE own.user_id = ANY ($1::uuid[] || ARRAY (SELECT user_id FROM bot WHERE owner_id = ANY ($1)))
+			AND cardinality(` + refusedSenders("own.group_id", notAccepted) + `) > 0
 		ORDER BY (SELECT sent_at FROM message WHERE direct_message_group_id = own.group_id ORDER BY seq DESC LIMIT 1) DESC
 		LIMIT $2`)
 

@@ -220,6 +220,7 @@ func (db *DB) addMember(ctx context.Context, tx pgx.Tx, n NewMember) (added Adde
 // LostAccess lists the alias groups to which a removed member belonged.
 type LostAccess struct {
 	Aliases []protocol.AliasGroupID
+	Bots    []protocol.UserID // that a ban has kicked with their owner
 }
 
 // queueRemoval adds statements to a batch that end memberships with their roles, channels and alias groups. When the

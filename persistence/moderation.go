@@ -30,6 +30,9 @@ var (
 
 	selectIsBannedAt = query(`SELECT EXISTS (SELECT FROM community_ban b WHERE b.community_id = $1 AND b.user_id = $3 AND ` + isCurrentBan + `)`)
 
+	// selectBotsOfBanned leaves out the bots that are among the banned users $2 themselves.
+	selectBotsOfBanned = query(`SELECT user_id FROM bot WHERE user_id = ANY ($1) AND owner_id = ANY ($2) AND user_id <> ALL ($2)`)
+
 	selectNoSuchUser = query(`SELECT NOT EXISTS (SELECT FROM app_user WHERE id = $1 AND leaving_at IS NULL)`)
 
 	endBan = query(`UPDATE community_ban SET active = false WHERE community_id = $1 AND user_id = $2 AND active`)
@@ -54,6 +57,8 @@ type ModerationAct struct {
 	Metadata  json.RawMessage // a JSON object; nil: none
 	At        protocol.Instant
 	Cleanup   CleanupTerms // of a ban, kick or timeout
+
+	LowerBots []protocol.UserID // the members who are bots and whom the moderator outranks. A ban kicks those that its target owns
 
 	ErrIfOwner     error // returned if the target is an instance owner; nil: instance owners are treated like other users
 	ErrIfUnchanged error // returned if there is no ban or timeout to end, or a mute is already as requested
@@ -84,6 +89,9 @@ type BanTerms struct {
 // BanMember stores a ban and ends the membership, if there is one. lost lists the user's former alias groups.
 func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, terms BanTerms) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
+	if lost.Bots, err = queueBotKickLog(ctx, db.pool, b, act, act.Target); err != nil {
+		return lost, TranslateError(err, "list bots of a banned user")
+	}
 	if terms.Until != 0 {
 		b.Queue(selectIsBannedAt, act.Community, terms.Until, act.Target).QueryRow(func(row pgx.Row) error {
 			var isLonger bool
@@ -96,9 +104,19 @@ func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, ter
 	queueTrashMembers(ctx, b, act, terms.Until, act.Target)
 	b.Queue(putBans, act.Community, act.At, []protocol.UserID{act.Target}, act.Moderator, act.Reason, terms.Until, act.Cleanup.Since != 0)
 	queueCleanup(ctx, b, act, act.Target)
-	queueRemoval(b, act.Community, &lost, act.Target)
+	queueRemoval(b, act.Community, &lost, append([]protocol.UserID{act.Target}, lost.Bots...)...)
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
+}
+
+// queueBotKickLog returns the bots that a ban of some users kicks, and adds their entries in the moderation log to a batch.
+func queueBotKickLog(ctx context.Context, q querier, b *pgx.Batch, ban ModerationAct, users ...protocol.UserID) ([]protocol.UserID, error) {
+	if len(ban.LowerBots) == 0 {
+		return nil, nil
+	}
+	bots, err := Collect(ctx, q, pgx.RowTo[protocol.UserID], selectBotsOfBanned, ban.LowerBots, users)
+	b.Queue(logRaidBans, ban.Community, bots, ban.Moderator, protocol.LogKick, nil /* reason */, nil /* metadata */, ban.At)
+	return bots, err
 }
 
 // KickMember ends a membership. The user may join the community again.

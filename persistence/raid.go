@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 
@@ -106,13 +107,16 @@ func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned 
 			return err
 		}
 		b := &pgx.Batch{}
+		if banned.Lost.Bots, err = queueBotKickLog(ctx, tx, b, act, banned.Users...); err != nil {
+			return err
+		}
 		queueTrashMembers(ctx, b, act, 0 /* until */, banned.Users...)
 		b.Queue(logRaidBans, act.Community, banned.Users, act.Moderator, act.Action, act.Reason, act.Metadata, act.At)
 		if act.Action != protocol.LogKick {
 			b.Queue(putBans, act.Community, act.At, banned.Users, act.Moderator, act.Reason, nil /* forever */, act.Cleanup.Since != 0)
 			b.Queue(markRaidUndone, act.Community, ban.Raid)
 		}
-		queueRemoval(b, act.Community, &banned.Lost, banned.Users...)
+		queueRemoval(b, act.Community, &banned.Lost, slices.Concat(banned.Users, banned.Lost.Bots)...)
 		queueCleanup(ctx, b, act, banned.Users...)
 		return tx.SendBatch(ctx, b).Close()
 	})

@@ -16,9 +16,10 @@ const urlHolders = `ARRAY[w.created_by, (SELECT owner_id FROM bot WHERE user_id 
 const isHolderDeleted = `(w.created_by IS NULL OR EXISTS (
 	SELECT FROM app_user u WHERE u.id = ANY (` + urlHolders + `) AND num_nonnulls(u.leaving_at, u.erasing_at) > 0))`
 
-// isHolderBanned is an SQL condition on the webhook w in the channel c. A bot stays in a community that bans its owner, and so do its
-// webhooks. Placeholders are marked as banned.
-const isHolderBanned = `(EXISTS (SELECT FROM community_ban b WHERE b.community_id = c.community_id AND b.user_id = w.created_by
+// isHolderBanned is an SQL condition on the webhook w in the channel c. A community's ban of a bot's owner doesn't count while the bot
+// is a member: it has outranked the moderator, or staff have added it again. Placeholders are marked as banned.
+const isHolderBanned = `(EXISTS (SELECT FROM community_ban b WHERE b.community_id = c.community_id AND b.user_id = ANY (` + urlHolders + `)
+		AND (b.user_id = w.created_by OR NOT EXISTS (SELECT FROM membership WHERE community_id = b.community_id AND user_id = w.created_by))
 		AND b.active AND coalesce(b.expires_at > now(), true) AND b.created_at >= ` + bansStopWebhooksSince + `)
 	OR EXISTS (SELECT FROM app_user u WHERE u.id = ANY (` + urlHolders + `)
 		AND u.banned AND NOT u.placeholder AND u.banned_at >= ` + bansStopWebhooksSince + `))`

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -95,6 +96,24 @@ func (s *State) removeBot(t turn.Turn, req protocol.RemoveBot) (turn.Outcome, er
 		return turn.Outcome{}, errKickRank
 	}
 	return s.removeByModerator(t, req.BotID)
+}
+
+// botsBelow returns the bots that the caller outranks. A ban of their owner kicks only those, which the caller could also ban.
+func (s *State) botsBelow(caller protocol.Caller) (bots []protocol.UserID) {
+	for i := range s.roles {
+		if bot := s.roles[i].BotID; bot != nil && s.outranks(caller, *bot) {
+			bots = append(bots, *bot)
+		}
+	}
+	return bots
+}
+
+// botKicks returns the sanctions of the bots that a ban has kicked with their owner. The state must still have them.
+func (s *State) botKicks(ban persistence.ModerationAct, bots []protocol.UserID) (kicks []sanction) {
+	for _, bot := range bots {
+		kicks = append(kicks, s.removal(persistence.ModerationAct{Moderator: ban.Moderator, Target: bot, Action: protocol.LogKick}, nil))
+	}
+	return kicks
 }
 
 // dropRoleOfBot removes the role of a former member who is a bot, which Postgres has deleted, and returns the event.

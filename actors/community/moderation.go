@@ -42,7 +42,7 @@ func (s *State) refuseToModerateNonMember(user protocol.UserID, errRank error) (
 }
 
 // banMember prevents a user from joining until the ban ends, and removes a member from the community and its alias
-// groups. Bans are stored in Postgres, not in State. Package job deletes the messages.
+// groups, with the bots that they own. Bans are stored in Postgres, not in State. Package job deletes the messages.
 func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, error) {
 	if err := rules.CheckExpiry("expiresAt", req.ExpiresAt, t.Now); err != nil {
 		return turn.Outcome{}, err
@@ -54,6 +54,7 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	entry := s.logEntry(t, req.UserID, protocol.LogBan, req.Reason)
 	entry.ErrIfOwner, entry.ErrIfNoUser, entry.Metadata = errBanRank, errNoUser, details.JSON()
 	entry.Cleanup.Since = protocol.CleanupSince(req.DeleteMessageSeconds, t.Now)
+	entry.LowerBots = s.botsBelow(t.Caller)
 	terms := persistence.BanTerms{Until: protocol.ValueOr(req.ExpiresAt, 0)}
 	if !s.callerActions(t.Caller).Has(protocol.ActionUnbanUser) {
 		terms.ErrIfShorter = errBanIsLonger
@@ -73,12 +74,14 @@ func (s *State) removeBySanction(
 		lost, err = store(ctx)
 		return err
 	}, func(t turn.Turn, logReaders []protocol.UserID) (out turn.Outcome, err error) {
-		removal := s.removal(act, until)
+		removals := append([]sanction{s.removal(act, until)}, s.botKicks(act, lost.Bots)...)
 		out.Reply = reply
-		if s.roster.has(act.Target) {
+		if len(lost.Bots) > 0 {
+			out, err = s.membersRemoved(t, []protocol.UserID{act.Target}, lost, reply)
+		} else if s.roster.has(act.Target) {
 			out, err = s.memberRemoved(t, act.Target, lost.Aliases, reply)
 		}
-		return s.withSanctionEvents(out, t.Now, logReaders, removal), err
+		return s.withSanctionEvents(out, t.Now, logReaders, removals...), err
 	})
 }
 

@@ -36,6 +36,7 @@ func (s *State) banRaiders(t turn.Turn, req protocol.BanRaiders) (turn.Outcome, 
 		Users: slices.DeleteFunc(slices.Clone(req.UserIDs), func(user protocol.UserID) bool { return !s.outranks(t.Caller, user) }),
 	}
 	ban.Act.Cleanup.Since = req.CleanupSince(t.Now)
+	ban.Act.LowerBots = s.botsBelow(t.Caller)
 	var details protocol.LogDetails
 	if since := ban.Act.Cleanup.Since; since != 0 {
 		details.DeleteMessageSeconds = int((t.Now-since)/seconds(60)+1) * 60 // the log shows whole minutes
@@ -71,31 +72,37 @@ func (s *State) removeRaiders(t turn.Turn, ban persistence.RaidBan) (turn.Outcom
 		if len(banned.Users) == 0 {
 			return turn.Outcome{Reply: &protocol.BannedRaiders{UserIDs: banned.Users}}, nil
 		}
-		removals := s.raidRemovals(ban.Act, banned.Users)
+		removals := append(s.raidRemovals(ban.Act, banned.Users), s.botKicks(ban.Act, banned.Lost.Bots)...)
 		out, err := s.raidersBanned(t, ban, banned)
 		return s.withSanctionEvents(out, t.Now, logReaders, removals...), err
 	})
 }
 
-// raidersBanned is memberRemoved for many users, with one request to each channel.
+// raidersBanned updates the state after a RaidBan, and closes the raid's alert.
 func (s *State) raidersBanned(t turn.Turn, ban persistence.RaidBan, banned persistence.BannedRaiders) (turn.Outcome, error) {
-	success := turn.Outcome{Reply: &protocol.BannedRaiders{UserIDs: banned.Users}}
 	if ban.Act.Action != protocol.LogKick {
 		s.protection.LastRaid, s.detector.joins, s.detector.texts = ban.Raid, nil, nil
 	}
+	out, err := s.membersRemoved(t, banned.Users, banned.Lost, &protocol.BannedRaiders{UserIDs: banned.Users})
+	if ban.Raid != nil {
+		out.Messages = append(out.Messages, s.closeRaidAlert(ban.Raid.ID, ban.Act.Moderator, protocol.ReportResolved))
+	}
+	return out, err
+}
+
+// membersRemoved is memberRemoved for many users and the bots that went with them, with one request to each channel.
+func (s *State) membersRemoved(t turn.Turn, users []protocol.UserID, lost persistence.LostAccess, reply any) (turn.Outcome, error) {
+	users = slices.Concat(users, lost.Bots)
 	var events []protocol.Event
-	members := slices.DeleteFunc(slices.Clone(banned.Users), func(user protocol.UserID) bool { return !s.roster.has(user) })
+	members := slices.DeleteFunc(slices.Clone(users), func(user protocol.UserID) bool { return !s.roster.has(user) })
 	for _, user := range members {
 		events = append(events, s.forgetMember(t.Now, user)...)
 	}
-	left := s.leaveMessage(rules.Distinct(banned.Lost.Aliases))
-	out, err := s.invalidateAccess(t, banned.Users, replyIfAcknowledged(success), events...)
-	out.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.CommunityTopic(s.id), Only: banned.Users, Leave: left.Topics()}}
+	left := s.leaveMessage(rules.Distinct(lost.Aliases))
+	out, err := s.invalidateAccess(t, users, replyIfAcknowledged(turn.Outcome{Reply: reply}), events...)
+	out.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.CommunityTopic(s.id), Only: users, Leave: left.Topics()}}
 	for _, user := range members {
 		out.Messages = append(out.Messages, toUser(user, left))
-	}
-	if ban.Raid != nil {
-		out.Messages = append(out.Messages, s.closeRaidAlert(ban.Raid.ID, ban.Act.Moderator, protocol.ReportResolved))
 	}
 	return out, err
 }

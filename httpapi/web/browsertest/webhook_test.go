@@ -83,6 +83,9 @@ func TestBanStopsWebhook(t *testing.T) {
 	profile := webtest.Ask[created](oskar, "GET", "/api/users/profile", nil)
 	webtest.Ask[any](bea, "POST", roles+"/assign", object{"userId": profile.ID, "roleId": crew.ID})
 	webtest.Ask[any](oskar, "POST", "/api/channels/"+path.Base(general)+"/webhooks", object{"name": "Alerts"})
+	pet := webtest.Ask[struct{ Bot struct{ User created } }](oskar, "POST", "/api/bots", object{"name": "Pet"})
+	bots := "/api/community/" + path.Base(path.Dir(general)) + "/bots"
+	webtest.Ask[any](bea, "POST", bots, object{"botId": pet.Bot.User.ID, "actions": []string{}})
 
 	bea.Go(path.Dir(general) + "/settings/bans")
 	bea.Click("Ban by username")
@@ -90,6 +93,7 @@ func TestBanStopsWebhook(t *testing.T) {
 	bea.Press("Enter")
 	bea.See("will stop working until the ban ends")
 	bea.See("Alerts")
+	bea.See("will be removed and its webhooks stopped")
 	bea.Screenshot("ban-webhook")
 	bea.Click("Ban oskar")
 	bea.See("Unban")

@@ -37,6 +37,7 @@ import { formatDuration } from "../text/duration";
 import { explain } from "../text/failure";
 import { list, moment } from "../text/format";
 import { command, read } from "../wire/connection";
+import { BanBots } from "./ban-bots";
 import { BanWebhooks } from "./ban-webhooks";
 import { reportModerated, useReloadWhenModerated } from "./moderated";
 import { ReasonField } from "./reason";
@@ -151,7 +152,10 @@ export function SanctionDialog({ communityId, userId = "", many, kind: initialKi
               }))}
             />
             {kind === "ban" && kinds.includes(kind) && (
-              <BanWebhooks communityId={communityId} userIds={many?.userIds ?? [userId]} />
+              <>
+                <BanBots communityId={communityId} userIds={many?.userIds ?? [userId]} />
+                <BanWebhooks communityId={communityId} userIds={many?.userIds ?? [userId]} />
+              </>
             )}
             <ReasonField
               label={isMember && !many ? text.moderation.reasonFor(name) : text.moderation.reason}
