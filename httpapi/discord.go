@@ -128,6 +128,9 @@ func (d discordExchange) store(purpose protocol.UploadFile, name, declaredType s
 	if err != nil {
 		return protocol.FileID{}, err
 	}
+	if f.MayHaveLocation { // Discord's replies have no field for it
+		d.x.w.Header().Add("Rookery-May-Have-Location", f.ID.String())
+	}
 	return f.ID, nil
 }
 
