@@ -141,7 +141,7 @@ func (d discordExchange) SetFileDetails(file protocol.FileID, details protocol.F
 func (d discordExchange) ServeFile(file protocol.FileID, reader protocol.UserID) error {
 	caller, err := d.x.s.linkCaller(d.x, reader)
 	if err != nil { // the link may be in a message of a webhook
-		if w, errWebhook := d.x.s.cfg.DB.Webhook(d.x.r.Context(), protocol.WebhookID(reader)); errWebhook == nil {
+		if w, errWebhook := d.x.s.cfg.DB.Webhook(d.x.r.Context(), protocol.WebhookID(reader)); errWebhook == nil && !w.IsStopped {
 			caller, err = w.Caller(), nil
 		}
 	}
