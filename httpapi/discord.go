@@ -70,7 +70,7 @@ func (d discordExchange) Authenticate() (protocol.Caller, error) {
 }
 
 func (d discordExchange) ActAs(caller protocol.Caller) protocol.Caller {
-	caller.Address, caller.Agent = addressText(d.x.address), d.x.r.UserAgent()
+	caller = d.x.describeClient(caller)
 	caller.Reason = protocol.ParseAuditReason(d.x.r.Header.Get(protocol.AuditReasonHeader))
 	d.x.Caller = caller
 	return caller
