@@ -34,7 +34,8 @@ func TestGuessablePasswordIsRefused(t *testing.T) {
 	}
 	link := callExpecting(t, api.WithToken(owner.Token), "", "POST /api/users/admin/"+id+"/password-reset")["token"].(string)
 	for _, guess := range guesses {
-		callExpecting(t, api.WithToken(token), guessable, "PATCH /api/account/password", "currentPassword", load.Password, "newPassword", guess)
+		callExpecting(t, api.WithToken(token), guessable, "PATCH /api/account/password",
+			"currentPassword", load.Password, "newPassword", guess)
 		callExpecting(t, api.WithToken(owner.Token), guessable, "PATCH /api/users/admin/"+id+"/password", "password", guess)
 		callExpecting(t, api, guessable, "POST /api/account/password-reset", "token", link, "newPassword", guess)
 		callExpecting(t, api, guessable, "POST /api/auth/reset-password", "token", link, "newPassword", guess)

@@ -58,7 +58,8 @@ func TestUntrustedLocalProxy(t *testing.T) {
 	var stored strings.Builder
 	for _, table := range tables {
 		var content string
-		if err := db.QueryRow(within(t), fmt.Sprintf(`SELECT coalesce(string_agg(r::text, ''), '') FROM %s r`, table)).Scan(&content); err != nil {
+		sql := fmt.Sprintf(`SELECT coalesce(string_agg(r::text, ''), '') FROM %s r`, table)
+		if err := db.QueryRow(within(t), sql).Scan(&content); err != nil {
 			t.Fatal(err)
 		}
 		if stored.WriteString(content); strings.Contains(content, "192.0.2.") {

@@ -30,7 +30,8 @@ func TestClusterTLS(t *testing.T) {
 	cert, key, ca := certificates(t)
 	start := func(program, secret string, join ...string) *node {
 		gossip := freeAddr(t)
-		args := []string{programPrefix + program, "--database-url", database, "--cluster-listen", gossip, "--cluster-secret", secret + secret + secret,
+		args := []string{programPrefix + program, "--database-url", database, "--cluster-listen", gossip,
+			"--cluster-secret", strings.Repeat(secret, 3), // a new one needs 32 characters
 			"--cluster-cert", cert, "--cluster-key", key, "--cluster-ca", ca}
 		if len(join) > 0 {
 			args = append(args, "--join", strings.Join(join, ","))
