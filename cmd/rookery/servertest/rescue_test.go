@@ -17,7 +17,9 @@ func TestRescueLocksOutAThief(t *testing.T) {
 	t.Parallel()
 	s := newEmailStage(t)
 	thief, other := s.newUser(t, "victim"), s.newUser(t, "other")
-	run := func(command, name string) string { return runCommand(t, "user", command, name, "--yes", "--data", s.data) }
+	run := func(command, name string) string {
+		return runCommand(t, "user", command, name, "--yes", "--data", s.data)
+	}
 	run("make-owner", thief.name)
 	thief.confirm("", thief.confirmationToken(thief.address))
 	emailedLink := thief.resetToken()
