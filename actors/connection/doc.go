@@ -25,8 +25,8 @@
 // Requests for one kind of actor reach the mailboxes in the order in which the client sent them. Most are sent at once.
 // If one must wait, for example for a lookup in Postgres, later ones of its kind wait too. None waits for the answer to
 // another, so users can send while Postgres is down. The order can change if the actor stops or moves with requests in
-// its mailbox. Later requests may overtake those that check a password. New messages and reads may overtake a read that
-// waits for its turn (package replybudget).
+// its mailbox. Later requests may overtake those that check a password, and a read that waits for its turn (package
+// replybudget).
 //
 // # Sessions
 //

@@ -10,8 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
-// Pages hang while Postgres is down. Those that wait for their turn must not keep the user from sending. Other
-// changes keep their order.
+// Pages hang while Postgres is down. Those that wait for their turn must not keep the user from sending.
 func TestMessagePassesWaitingPages(t *testing.T) {
 	env := newEnvironment(t)
 	answer := make(chan struct{})
@@ -25,14 +24,13 @@ func TestMessagePassesWaitingPages(t *testing.T) {
 	for i, name := range []string{"a", "b", "c", "waits"} {
 		c.sendNamed(i+1, "message.list", name)
 	}
-	c.sendNamed(5, "message.send", "message")
-	c.sendNamed(6, "message.delete", "deletion")
-	c.sendNamed(7, "community.update", "other kind")
-	c.expectAnyOrder(`{"id":5,"ok":1}`, `{"id":7,"ok":1}`)
-	env.expectSent("a", "b", "c", "message", "other kind")
+	c.sendNamed(5, "message.delete", "deletion")
+	c.sendNamed(6, "message.send", "message")
+	c.expectAnyOrder(`{"id":5,"ok":1}`, `{"id":6,"ok":1}`)
+	env.expectSent("a", "b", "c", "deletion", "message")
 	close(answer)
-	c.expectAnyOrder(`{"id":1,"ok":1}`, `{"id":2,"ok":1}`, `{"id":3,"ok":1}`, `{"id":4,"ok":1}`, `{"id":6,"ok":1}`)
-	env.expectSent("a", "b", "c", "message", "other kind", "waits", "deletion")
+	c.expectAnyOrder(`{"id":1,"ok":1}`, `{"id":2,"ok":1}`, `{"id":3,"ok":1}`, `{"id":4,"ok":1}`)
+	env.expectSent("a", "b", "c", "deletion", "message", "waits")
 }
 
 func TestRepliesThatDoNotFit(t *testing.T) {

@@ -30,10 +30,6 @@ func (r *request) sendsMessage() bool {
 	return r.op == &protocol.MessageSend.Operation || r.op == &protocol.DirectSend.Operation || r.op == &protocol.ThreadReply.Operation
 }
 
-// mayOvertakeReads reports whether the request may start before a read that waits for its turn. Such reads wait for others,
-// which may hang with Postgres, and users must still be able to send.
-func (r *request) mayOvertakeReads() bool { return r.op.IsRead() || r.sendsMessage() }
-
 // orderGroup names the requests that keep their order: those for one kind of actor. It is "" if the order is free.
 func (r *request) orderGroup() protocol.Kind {
 	switch {
@@ -57,14 +53,10 @@ func (c *conn) startRequests() {
 	if c.handshake != nil || c.pendingFocuses > 0 { // requests wait for the greeting
 		return
 	}
-	var blockedGroups, groupsAwaitingTurn []protocol.Kind
+	var blockedGroups []protocol.Kind
 	for _, r := range c.requests {
 		group := r.orderGroup()
 		if slices.Contains(blockedGroups, group) {
-			continue
-		}
-		if !r.started && slices.Contains(groupsAwaitingTurn, group) && !r.mayOvertakeReads() {
-			blockedGroups = append(blockedGroups, group)
 			continue
 		}
 		if !r.started {
@@ -72,11 +64,8 @@ func (c *conn) startRequests() {
 			c.unfinishedTasks++ // until onRequestDone
 			c.startInTurn(r)
 		}
-		switch {
-		case r.isSent || group == "":
-		case r.awaitsTurn:
-			groupsAwaitingTurn = append(groupsAwaitingTurn, group)
-		default:
+		// A read waits for its turn as long as others hang with Postgres, and users must still be able to send.
+		if !r.isSent && !r.awaitsTurn && group != "" {
 			blockedGroups = append(blockedGroups, group)
 		}
 	}
