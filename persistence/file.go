@@ -13,10 +13,13 @@ const (
 	// fileColumns are the columns of protocol.File.
 	fileColumns = `f.id, f.filename, f.mime_type, f.file_type, f.size, f.checksum, f.uploaded_by, f.uploaded_at,
 	f.deleted_at, f.resource_type, f.user_id, f.community_id, f.message_id, f.storage_type, f.width, f.height, f.memo, f.description,
-	f.may_have_location`
+	coalesce(f.may_have_location, false)`
 
 	// grantColumns are the columns of protocol.FileGrant: a file with the paths of its bytes and of its thumbnail.
-	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, ''), f.may_have_metadata`
+	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, ''), f.may_have_metadata OR ` + mayBeUncheckedPhoto
+
+	// mayBeUncheckedPhoto is an SQL condition. Releases up to 1.2.0 stored TIFF and raw photos as unknown files, or CR3 as a video.
+	mayBeUncheckedPhoto = `f.may_have_location IS NULL AND (f.mime_type = '` + protocol.TypeUnknown + `' OR f.filename ILIKE '%.cr3')`
 )
 
 // FileAccess is a file with all facts that decide whether a user may read it.

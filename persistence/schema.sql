@@ -825,7 +825,7 @@ CREATE TABLE file (
     description text NOT NULL DEFAULT ''::text,
     may_have_metadata boolean NOT NULL DEFAULT false,
     trash_id uuid,
-    may_have_location boolean NOT NULL DEFAULT false,
+    may_have_location boolean,
     PRIMARY KEY (id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE,

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence/filecheck/patch"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // tiffStart has a directory that points to a GPS directory, whose only value is the 17 bytes that follow.
@@ -93,25 +94,22 @@ func TestOnlyEarlierFilesAreMarked(t *testing.T) {
 	}
 }
 
-func TestEarlierRawPhotosAreMarked(t *testing.T) {
-	db := pgtest.Empty(t)
-	if err := db.MigrateTo(t.Context(), 203); err != nil {
-		t.Fatal(err)
-	}
-	_, err := db.Pool().Exec(t.Context(), `
-		INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path)
-		SELECT gen_random_uuid(), name, 'application/octet-stream', 'OTHER', 1, '', 'MESSAGE_ATTACHMENT', name
-		FROM unnest('{a.tif,b.CR3,c.nef.zip,draf}'::text[]) AS name`)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := db.MigrateTo(t.Context(), 208); err != nil {
-		t.Fatal(err)
-	}
-	var marked string
-	err = db.Pool().QueryRow(t.Context(), `
-		SELECT array_agg(filename ORDER BY filename)::text FROM file WHERE may_have_metadata`).Scan(&marked)
-	if marked != "{a.tif,b.CR3}" {
-		t.Errorf("marked %s: %v", marked, err)
+// A node of the previous release stores its files like this, also after the migration.
+func TestEarlierRawPhotosAreCleaned(t *testing.T) {
+	db := pgtest.New(t)
+	for _, c := range []struct {
+		name, mimeType string
+		want           bool
+	}{{"scan", protocol.TypeUnknown, true}, {"b.CR3", "video/mp4", true}, {"c.mp4", "video/mp4", false}} {
+		id := protocol.NewRandomID[protocol.FileID]()
+		_, err := db.Pool().Exec(t.Context(), `
+			INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path)
+			VALUES ($1, $2, $3, 'OTHER', 1, '', 'MESSAGE_ATTACHMENT', $2)`, id, c.name, c.mimeType)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if file, err := db.FileAccess(t.Context(), id, protocol.UserID{}); err != nil || file.MayHaveMetadata != c.want {
+			t.Errorf("%s: got %+v, %v", c.name, file, err)
+		}
 	}
 }

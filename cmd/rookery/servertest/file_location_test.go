@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -44,7 +45,8 @@ func TestPhotoLosesPosition(t *testing.T) {
 		form, contentType := uploadBody("files[0]", "a.nef", "image/x-nikon-nef", bytes.NewReader(sent), map[string]any{"content": "Look"})
 		body, _ := io.ReadAll(form)
 		posted := h.send("POST", h.path()+"?wait=true", string(body), "Content-Type: "+contentType)
-		if isTold := posted.Header.Get("Rookery-May-Have-Location") != ""; posted.StatusCode != 200 || isTold != isDamaged {
+		isTold := posted.Header.Get("Rookery-May-Have-Location") != ""
+		if posted.StatusCode != http.StatusOK || isTold != isDamaged {
 			t.Fatalf("webhook, damaged: %v: got %d %v %s", isDamaged, posted.StatusCode, posted.Header, posted.body)
 		}
 		if fetch(t, "GET", gjson.Get(posted.body, "attachments.0.url").Str, "").body != string(stored) {

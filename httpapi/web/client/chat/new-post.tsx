@@ -21,7 +21,7 @@ import { onKeys } from "../state/key";
 import { findOutsiders, resolveMentions } from "../state/mention-lookup";
 import { lacks, may } from "../state/permission";
 import { sendOnce } from "../state/send-once";
-import { addFiles, forgetFile, retryFiles, uploadsOf } from "../state/upload";
+import { addFiles, forgetFile, problemOf, retryFiles, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
@@ -68,7 +68,8 @@ export function NewPost({ channel, forum, onEnd }: Props) {
     if (busy || !form.current?.reportValidity()) return;
     if (draft.length + files.length === 0) return setError(text.forum.needsBody);
     if (isExposed) return setError(text.message.spoilerExposed);
-    if (files.some(({ state }) => state === "refused" || state === "lost")) return setError(text.message.fixFiles);
+    const problem = problemOf(files);
+    if (problem) return setError(problem);
     if (attachments.length < files.length) return setError(text.forum.stillUploading);
     setBusy(true);
     try {

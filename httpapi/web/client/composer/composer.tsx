@@ -20,7 +20,7 @@ import { instance } from "../state/me";
 import { sendMessage, sendSticker } from "../state/outbox";
 import { narrow } from "../state/panel";
 import { showTyping, stopTyping } from "../state/typing";
-import { addFiles, uploadsOf } from "../state/upload";
+import { addFiles, problemOf, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import * as css from "./composer.module.css";
 import { DropZone } from "./drop";
@@ -91,9 +91,8 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, o
     else showTyping(where, parentId);
   };
   const send = (typed: readonly DraftSpan[]) => {
-    const hasFailedFile = uploadsOf(draftId).some(({ state }) => state === "refused" || state === "lost");
     const { spans, silent, isExposed } = expandShorthand(typed, uploadsOf(draftId).length > 0);
-    const problem = hasFailedFile ? text.message.fixFiles : isExposed && text.message.spoilerExposed;
+    const problem = problemOf(uploadsOf(draftId)) ?? (isExposed && text.message.spoilerExposed);
     if (problem) toast(problem, "error");
     else {
       setShowsTools(false);

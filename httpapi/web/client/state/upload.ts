@@ -3,6 +3,7 @@ import type { Failure, FailureFacts } from "../sdk/failure";
 import { maxAttachments } from "../sdk/limits";
 import type { Memo } from "../sdk/types";
 import { newUuid } from "../sdk/uuid";
+import { text } from "../text";
 import { read } from "../wire/connection";
 import { refusals } from "../wire/refusal";
 import { upload } from "../wire/transfer";
@@ -142,6 +143,12 @@ function undoUpload(id: string) {
   running.get(id)?.abort();
   const { file, key, reason } = list.get(id) ?? {};
   discardOnServer({ file: file ?? reason?.file, key });
+}
+
+/** Says why a message with these files can't be sent yet, if one has failed. */
+export function problemOf(files: readonly Upload[]): string | undefined {
+  const failed = files.find(({ state }) => state === "refused" || state === "lost");
+  return failed && (failed.reason?.code === "location" ? text.message.mayHaveLocation : text.message.fixFiles);
 }
 
 /** Lets a photo go out although it may have a GPS position. */
