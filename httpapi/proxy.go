@@ -195,6 +195,9 @@ func sameOriginPage(r *http.Request) string {
 	return u.Scheme + "://" + u.Host
 }
 
+// localProxies finds the address that the outermost proxy on this machine reports.
+var localProxies, _ = ParseTrustProxy("loopback")
+
 // clientAddress returns the address of the client, and protocol.Caller.Forwarded. It logs a warning, once, if requests come
 // through an untrusted proxy on another machine, because rate limits then treat all users as one client.
 func (s *Server) clientAddress(r *http.Request) (_ netip.Addr, forwarded string) {
@@ -202,7 +205,7 @@ func (s *Server) clientAddress(r *http.Request) (_ netip.Addr, forwarded string)
 	switch {
 	case !s.cfg.TrustProxy.TrustsNone() || r.Header["X-Forwarded-For"] == nil:
 	case a.IsLoopback():
-		if reported := parseForwarded(lastItem(r.Header["X-Forwarded-For"])); reported.IsValid() {
+		if reported := localProxies.Client(r); reported != a {
 			forwarded = protocol.NetworkOf(reported)
 		}
 	case a.IsPrivate():
