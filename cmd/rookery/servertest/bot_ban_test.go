@@ -62,7 +62,7 @@ func TestBanKicksBotsOfUser(t *testing.T) {
 		"equal in raid": {appoint, promote("pet"), newcomer, do("witness", "raid.ban", raiders), stays, works},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBannedHook(t)
+			b := newBannedHook(t, sharedStage(t))
 			created := b.must("target", "bot.create", `{"name":"Pet"}`)
 			b.vars["pet"], b.tokens["pet"] = created.Get("bot.user.id").Str, created.Get("token").Str
 			add(b)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -15,9 +16,9 @@ type bannedHook struct {
 	hook *hook
 }
 
-func newBannedHook(t *testing.T) bannedHook {
+func newBannedHook(t *testing.T, stage *stage) bannedHook {
 	t.Helper()
-	it := newInteractionTest(t)
+	it := newInteractionTestIn(t, stage.newCommunity(t, personaOf('A')))
 	for _, name := range []string{"owner", "founder"} {
 		session := newID()
 		it.tokens[name] = it.stage.token(t, it.id(name), session)
@@ -50,6 +51,8 @@ func (b bannedHook) expectStopped(isStopped bool) {
 func TestBanStopsWebhook(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
+	database := pgtest.URL(t) // its own, because the test waits until no account is being deleted
+	stage := newStage(t, database, startCluster(t, database, 2)...)
 	const member, account = `{"communityId":"$community","userId":"$target"`, `{"id":"$target","banned":`
 	type step func(bannedHook)
 	do := func(caller, operation, request string) step {
@@ -108,7 +111,7 @@ func TestBanStopsWebhook(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newBannedHook(t)
+			b := newBannedHook(t, stage)
 			for _, step := range steps {
 				step(b)
 			}
@@ -119,7 +122,7 @@ func TestBanStopsWebhook(t *testing.T) {
 func TestStoppedWebhookRefusesEveryUse(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	b := newBannedHook(t)
+	b := newBannedHook(t, sharedStage(t))
 	h, path := b.hook, b.hook.path()
 	message := path + "/messages/" + h.idIn(h.expect(200, "POST", path+"?wait=true", `{"content":"before"}`), "id")
 	b.must("me", "moderation.ban", `{"communityId":"$community","userId":"$target"}`)
@@ -141,7 +144,7 @@ func TestStoppedWebhookRefusesEveryUse(t *testing.T) {
 func TestBanNamesVisibleWebhooks(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	b := newBannedHook(t)
+	b := newBannedHook(t, sharedStage(t))
 	for channel, creator := range map[string]string{"hidden": "target", "second": "dice"} {
 		b.stage.exec(t, `INSERT INTO webhook (id, channel_id, name, style, token_hash, created_by) VALUES ($1, $2, $3, 'DISCORD', $4, $5)`,
 			newID(), b.id(channel), creator, randomHash(), b.id(creator))
