@@ -54,7 +54,7 @@ func (o RestoreOptions) Apply(ctx context.Context, tx pgx.Tx) error {
 	}
 	if o.IsCopy {
 		b.Queue(upsertSalt, copySalt, rand.Text())
-		b.Queue(deleteAllSubscriptions) // earlier releases ignore the salt
+		b.Queue(deleteAllSubscriptions)
 	}
 	if o.IsCopy || o.EndsSessions { // the original must not accept the access tokens of a copy
 		b.Queue(upsertSalt, accessSalt, rand.Text())

@@ -19,7 +19,7 @@ type GetStart struct {
 	CommunityID string `query:"communityId" json:"communityId"`
 	// With "any", a channel's unread count is 0 or 1, which is much faster, and its last read message may be a deleted one.
 	Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"`
-	// With "true", the reply has Screen, and its channels have no last read message. Older servers ignore it.
+	// With "true", the reply has Screen, and its channels have no last read message.
 	Screen string `query:"screen" json:"screen,omitempty" rule:"optionalBlank,enum=true;false"`
 
 	// KnownChannels is StartDigests.Channels from an earlier reply whose lists the client has stored. It needs Screen.

@@ -81,7 +81,7 @@ func (s *Service) hashInto(ctx context.Context, username string, password, hash 
 	plain := *password
 	*password = ""
 	if invalid != nil {
-		return nil
+		return nil //nolint:nilerr // the actor reports it, after it has checked the permission
 	}
 	if err = protocol.CheckNewPassword(plain, username); err == nil {
 		*hash, err = s.cfg.Passwords.Hash(ctx, plain)

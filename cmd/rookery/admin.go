@@ -64,6 +64,7 @@ func (s *server) serveAdmin(ctx context.Context, dir string, addr net.Addr) (sto
 // act as an instance owner. The token is empty if the instance has no owner yet.
 func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, error) {
 	state := admin.State{URL: cmp.Or(s.cfg.publicURL, clientURL(addr)), OpenFileLimit: admin.OpenFileLimit()}
+	state.Revision = protocol.CurrentRevision
 	state.SetupLink = s.setupLink(addr)
 	state.Settings = s.cfg.adminSettings()
 	state.Settings.DatabaseURL = s.db.Pool().Config().ConnString() // cfg has no URL for the embedded Postgres

@@ -146,7 +146,6 @@ unless the settings or the data directory still have them, the server generates 
 	fmt.Fprintln(out, "automatic deletion pauses for 48 hours: check the retention periods before it resumes")
 	if archive.Options.IsCopy {
 		fmt.Fprintln(out, copyNotice)
-		fmt.Fprintln(out, "run it with this release or a later one: a release without --copy treats it as a real server")
 	}
 }
 

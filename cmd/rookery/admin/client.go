@@ -2,7 +2,6 @@ package admin
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -60,7 +59,7 @@ func connectAsOwner(ctx context.Context, dir string) (*client, error) {
 		err = fmt.Errorf("this node is out of the cluster: %s", c.OutReason)
 	case c.Token == "":
 		err = fmt.Errorf("this server has no owner yet: with the server running, create one at %s",
-			cmp.Or(c.SetupLink, c.URL))
+			c.SetupLink)
 	}
 	return c, err
 }

@@ -136,7 +136,7 @@ func (e *examination) checkServer(ctx context.Context) {
 		return
 	}
 	if c.Token == "" { // connect gets the token of an owner, if there is one
-		e.note(subject, "open "+cmp.Or(c.SetupLink, c.URL), "the server has no owner yet")
+		e.note(subject, "open "+c.SetupLink, "the server has no owner yet")
 		return
 	}
 	if e.nodes, err = call(ctx, c, protocol.NodeList, protocol.None{}); err != nil {

@@ -41,8 +41,10 @@ type State struct {
 	Token string `json:"token"`
 	// URL is where browsers reach the server. Links begin with it.
 	URL string `json:"url"`
-	// SetupLink is where the operator creates the first owner; empty: the server is of a release without that link.
+	// SetupLink is where the operator creates the first owner.
 	SetupLink string `json:"setupLink"`
+	// Revision is that of the server's release, which may be older than the command's. It's 0 up to 1.2.0.
+	Revision protocol.Revision `json:"revision"`
 	// OpenFileLimit is how many files and connections the process may have open.
 	OpenFileLimit uint64 `json:"openFiles"`
 	// OutReason says why the node is out of its cluster. Such a node gives no Token.

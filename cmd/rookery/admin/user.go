@@ -239,6 +239,9 @@ func (c *client) printResetLink(command *cli.Command, u protocol.AdminUser, link
 // rescue gets a user in who has lost every way to log in, and keeps out whoever has stolen one. An owner's password also works
 // if the server allows only SSO.
 func rescue(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
+	if c.Revision < 10 {
+		return errors.New("the running server is older than this command, and would leave the password working: restart it first")
+	}
 	const removed = "password, second factors, email address, linked accounts and bot tokens"
 	if err := confirm(command, "Remove "+u.Username+"'s "+removed+", and log them out?"); err != nil {
 		return err

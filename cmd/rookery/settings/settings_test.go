@@ -29,7 +29,7 @@ func parse(t *testing.T, args ...string) (v values, printed string, err error) {
 	s.Secret(&v.secret, "jwt-secret", "JWT_SECRET", "key")
 	s.Secret(&v.database, "database-url", "DATABASE_URL", "database")
 	s.Int(&v.queue, "write-queue", "ROOKERY_WRITE_QUEUE", 100, "rows")
-	s.Duration(&v.window, "resume-window", "ROOKERY_RESUME_WINDOW", time.Minute, "time", "window")
+	s.Duration(&v.window, "resume-window", "ROOKERY_RESUME_WINDOW", time.Minute, "time")
 	s.Bool(&v.secure, "secure-cookies", "ROOKERY_SECURE_COOKIES", false, "cookies")
 	var out bytes.Buffer
 	command := &cli.Command{Name: "serve", Flags: s.Flags(), Action: func(context.Context, *cli.Command) error {

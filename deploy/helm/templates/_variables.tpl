@@ -8,7 +8,7 @@ replace what the chart would set.
 {{- if has "DATABASE_URL" (include "rookery.givenVariables" . | fromJsonArray) }}
 {{- /* Kubernetes expands $(POD_IP) only in later variables. */}}
 - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-{{- /* IPv6 needs the brackets, and every release accepts them for IPv4 too. */}}
+{{- /* IPv6 needs the brackets, and IPv4 allows them. */}}
 {{- $_ := set $variables "ROOKERY_CLUSTER_LISTEN" (dict "value" "[$(POD_IP)]:7946") }}
 {{- end }}
 {{- if gt (int .Values.replicas) 1 }}
