@@ -15,8 +15,7 @@ import (
 
 const (
 	backupsDir     = "backups" // in the data directory
-	maxKeptBackups = 365
-	maxKeptPeriods = 120 // weeks or months
+	maxKeptPeriods = 120       // weeks or months
 )
 
 // backupConfig has the settings for scheduled backups.
@@ -51,8 +50,8 @@ func (c *backupConfig) check() error {
 	if min(c.keepWeekly, c.keepMonthly) < 0 || max(c.keepWeekly, c.keepMonthly) > maxKeptPeriods {
 		return fmt.Errorf("--backup-keep-weekly and --backup-keep-monthly must be from 0 to %d", maxKeptPeriods)
 	}
-	if c.keep < 1 || c.keep > maxKeptBackups {
-		return fmt.Errorf("--backup-keep must be from 1 to %d", maxKeptBackups)
+	if c.keep < 1 || c.keep > backup.MaxKeep {
+		return fmt.Errorf("--backup-keep must be from 1 to %d", backup.MaxKeep)
 	}
 	_, err := c.recipients()
 	return err
@@ -81,10 +80,10 @@ func (c *config) backupPlan() backup.Plan {
 	return plan
 }
 
-// hasLastingDataDir is false for a data directory that may be in a container without a volume, or one of many.
+// hasLastingDataDir is false if the data directory may be in a container without a volume, or other nodes back up too.
 func (c *config) hasLastingDataDir() bool {
 	if c.databaseURL == "" {
-		return c.clusterListen == ""
+		return c.clusterListen == "" || c.blobURL != "" // backups in the bucket would lack the uploads
 	}
 	return c.join == "" && c.filesDir == "" && c.blobURL == ""
 }

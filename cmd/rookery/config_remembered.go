@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -42,10 +43,16 @@ func (c *config) rememberSettings(ctx context.Context, db *persistence.DB, log *
 		keepMonthlySetting: strconv.Itoa(plan.KeepMonthly),
 	})
 	assumed := map[string]string{keepSetting: given[keepSetting]} // what recallBackupPlan has concluded from the stored backups
-	if !plan.IsDestinationUnset {
+	if plan.IsDefault {
 		assumed[backupToSetting] = ""
 	}
 	maps.DeleteFunc(given, func(name, _ string) bool { return !c.settings.IsSet(name) })
+	if plan.IsOff { // a pause doesn't drop the destination
+		delete(given, backupToSetting)
+	}
+	if plan.Keep == backup.MaxKeep && !c.settings.IsSet(keepSetting) {
+		log.Warn("up to 365 backups are kept, because an earlier start had a --" + keepSetting + " that this one lacks: set it again")
+	}
 	if keys, isGiven := given[encryptToSetting]; isGiven && keys == "" {
 		if before, _ := db.BackupKeys(ctx); before != "" { // the next statement reports an outage
 			log.Warn("backups are no longer encrypted, because --" + encryptToSetting + " is empty or off")
@@ -66,7 +73,8 @@ func (c *config) recallBackupPlan(ctx context.Context, db *persistence.DB) (back
 	if err != nil {
 		return plan, err
 	}
-	for name, count := range map[string]*int{keepSetting: &plan.Keep, keepWeeklySetting: &plan.KeepWeekly, keepMonthlySetting: &plan.KeepMonthly} {
+	counts := map[string]*int{keepSetting: &plan.Keep, keepWeeklySetting: &plan.KeepWeekly, keepMonthlySetting: &plan.KeepMonthly}
+	for name, count := range counts {
 		if earlier, err := strconv.Atoi(last[name]); err == nil && !c.settings.IsSet(name) {
 			*count = earlier
 		}
@@ -98,12 +106,14 @@ func (c *config) requireRememberedStorage(ctx context.Context, db *persistence.D
 		last[bucketSetting] = "URL"
 	}
 	maps.Copy(last, remembered)
-	const refusal = "this server last ran with --%[1]s %[2]s, which is not set now: set it again, or start once with %[3]s"
-	if bucket := last[bucketSetting]; bucket != "" && !c.settings.IsSet(bucketSetting) {
-		return fmt.Errorf(refusal, bucketSetting, bucket, "--blob-url off to store uploads in a directory")
+	if last[bucketSetting] != "" && !c.settings.IsSet(bucketSetting) {
+		return errors.New("this server last ran with --blob-url, which is not set now: set it again, or move the uploads out of " +
+			"the bucket by restoring an archive with --blob-url off; if the bucket has none, start once with --blob-url off")
 	}
-	if dir, own := last[filesSetting], absolutePath(c.blobConfig().Dir); dir != "" && !c.settings.IsSet(filesSetting) && !isSameDir(dir, own) {
-		return fmt.Errorf(refusal, filesSetting, dir, "--files "+own+" if you have moved the uploads there")
+	own := absolutePath(c.blobConfig().Dir)
+	if dir := last[filesSetting]; dir != "" && !c.settings.IsSet(filesSetting) && !isSameDir(dir, own) {
+		return fmt.Errorf("this server last ran with --files %s, which is not set now: set it again, or move the uploads, and start "+
+			"once with --files %s", dir, own)
 	}
 	return nil
 }

@@ -37,7 +37,7 @@ type storageAction func(ctx context.Context, command *cli.Command, db *persisten
 func withStorage(command cli.Command, run storageAction) *cli.Command {
 	command.HideHelpCommand = true
 	return withConfig(command, func(ctx context.Context, cfg *config, command *cli.Command) error {
-		if err := cmp.Or(requireDatabase(cfg), cfg.requireLastBucket(), becomeServerUser(cfg)); err != nil {
+		if err := cmp.Or(requireDatabase(cfg), becomeServerUser(cfg)); err != nil {
 			return err
 		}
 		db, err := openOrCreateDatabase(ctx, cfg)

@@ -139,6 +139,11 @@ func (u upgrader) backUp(ctx context.Context, db *persistence.DB, schema int64) 
 	if err := u.cfg.requireRememberedStorage(ctx, db); err != nil {
 		return "", err
 	}
+	if keys := u.cfg.backup.encryptTo; keys != "" { // a server that is restored from this backup must know that it was encrypted
+		if err := db.RememberSettings(ctx, map[string]string{encryptToSetting: keys}, map[string]string{}); err != nil {
+			return "", err
+		}
+	}
 	u.log.Info("the database needs an upgrade, so a backup comes first unless an owner has turned them off")
 	if schema < schedulerSchema {
 		dir := filepath.Join(u.cfg.data, backupsDir)

@@ -41,9 +41,7 @@ func TestDownloadHasNoKeys(t *testing.T) {
 	from.exec(`INSERT INTO instance_secret (name, value) SELECT n, n FROM unnest($1::text[]) AS n`, []string{
 		"shared/jwt-refresh", "shared/cluster", "shared/voice", "tls/key", "imported-refresh-key/1", "a future secret",
 	})
-	if err := from.db.RememberSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: "age1"}, map[string]string{}); err != nil {
-		t.Fatal(err)
-	}
+	from.must(from.db.RememberSettings(t.Context(), map[string]string{persistence.BackupKeysSetting: "age1"}, map[string]string{}))
 	from.exec(`INSERT INTO email_summary (user_id) VALUES ($1)`, ada)
 	from.exec(`INSERT INTO refresh_token (id, user_id, family_id, token_hash, expires_at, has_nonce)
 		SELECT gen_random_uuid(), $1, $1, sha256(n::text::bytea), now(), n FROM unnest('{t,f}'::bool[]) AS n`, ada)

@@ -8,6 +8,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// MaxKeep is the highest Plan.Keep.
+const MaxKeep = 365
+
 const (
 	keptManual   = 3 // manual backups, besides the scheduled ones
 	keptWhenFull = 2 // scheduled backups that are never deleted to make room, besides the weekly and monthly ones
@@ -24,13 +27,18 @@ func (p Plan) keepAfterBackup(complete []protocol.Backup) []protocol.Backup {
 	return append(keepNewest(complete, p.Keep), p.weeklyAndMonthly(complete)...)
 }
 
-// KeepForStored raises Keep until the rotation would keep all scheduled backups that are stored.
+// KeepForStored returns the Keep, from the plan's upward, that has led to the stored backups. If there are more than the plan keeps
+// and none was rotated out yet, any higher number could have, so it returns MaxKeep.
 func (p Plan) KeepForStored(state persistence.BackupState) int {
-	stored := slices.DeleteFunc(scheduledOf(state.Runs), func(b protocol.Backup) bool { return !b.IsStored })
+	succeeded := slices.DeleteFunc(scheduledOf(state.Runs), func(b protocol.Backup) bool { return !b.IsStored && !b.HasSucceeded() })
+	stored := slices.DeleteFunc(slices.Clone(succeeded), func(b protocol.Backup) bool { return !b.IsStored })
 	for ; ; p.Keep++ {
 		kept := p.keepAfterBackup(stored)
 		if !slices.ContainsFunc(stored, func(b protocol.Backup) bool { return !hasName(kept, b.Name) }) {
 			return p.Keep
+		}
+		if len(stored) == len(succeeded) {
+			return MaxKeep
 		}
 	}
 }

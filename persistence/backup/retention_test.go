@@ -96,12 +96,15 @@ func TestWrongClockReplacesNoWeeklyOrMonthlyBackup(t *testing.T) {
 
 func TestKeepForStored(t *testing.T) {
 	for _, c := range []struct{ keep, weekly, days, want int }{
-		{7, 0, 0, 7}, {7, 0, 30, 7}, {7, 4, 90, 7}, {3, 0, 30, 7}, {28, 0, 13, 13}, {28, 0, 90, 28},
+		{7, 0, 0, 7}, {7, 0, 30, 7}, {7, 4, 90, 7}, {3, 0, 30, 7}, {28, 0, 13, MaxKeep}, {28, 0, 90, 28},
 	} {
 		h := &history{plan: Plan{Keep: c.keep, KeepWeekly: c.weekly}}
 		h.backUp(newYear, c.days)
 		for i := range h.stored {
 			h.stored[i].IsStored = true
+		}
+		if c.days > len(h.stored) {
+			h.stored = append(h.stored, protocol.Backup{Kind: protocol.BackupScheduled, Name: "rotated out"})
 		}
 		if got := (Plan{Keep: 7, KeepWeekly: c.weekly}).KeepForStored(persistence.BackupState{Runs: h.stored}); got != c.want {
 			t.Errorf("%+v: got %d", c, got)

@@ -143,13 +143,17 @@ func (s *Scheduler) start(ctx context.Context, b protocol.Backup) error {
 		lock.Release()
 		return err
 	}
-	go func() { _ = s.run(lock, b.Name) }() // run logs and records its result
+	go func() {
+		defer panics.Log(s.log, "backup")
+		_ = s.run(lock, b.Name) // it logs and records its result
+	}()
 	return nil
 }
 
 // BackUpNow makes a scheduled backup ahead of its time, and waits for it. The name is empty if there is no schedule.
 // If ctx ends, the Scheduler stops.
 func (s *Scheduler) BackUpNow(ctx context.Context) (name string, err error) {
+	defer panics.Recover(&err)
 	defer context.AfterFunc(ctx, s.cancel)()
 	if status, err := s.Status(ctx); err != nil || status.NextAt == nil {
 		return "", err
@@ -179,7 +183,6 @@ func (s *Scheduler) record(ctx context.Context, b protocol.Backup) (name string,
 
 // run releases the lock. It returns nil if the backup is stored, even with a problem.
 func (s *Scheduler) run(lock *persistence.BackupLock, name string) error {
-	defer panics.Log(s.log, "backup")
 	s.running.Lock()
 	defer s.running.Unlock()
 	defer lock.Release()

@@ -18,6 +18,9 @@ import (
 // defaultBackups undoes the harness's setting.
 const defaultBackups = variablePrefix + "ROOKERY_BACKUP_TO="
 
+// forgetSettings leaves the database as release 1.2.0 would.
+const forgetSettings = `DELETE FROM instance_secret WHERE name = 'backup-settings'`
+
 // backUpNow returns the status after a manual backup.
 func backUpNow(t *testing.T, owner load.API) (status protocol.BackupStatus) {
 	t.Helper()
@@ -41,7 +44,7 @@ func TestForgottenBackupDestination(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
 	for name, forget := range map[string]string{
-		"remembered": `SELECT`, "before the database remembered it": `DELETE FROM instance_secret WHERE name = 'backup-settings'`,
+		"remembered": `SELECT`, "before the database remembered it": forgetSettings,
 	} {
 		t.Run(name, func(t *testing.T) {
 			database, to := pgtest.URL(t), t.TempDir()
@@ -51,6 +54,9 @@ func TestForgottenBackupDestination(t *testing.T) {
 			if _, err := connectDatabase(t, database).Exec(within(t), forget); err != nil {
 				t.Fatal(err)
 			}
+			stopNodes(t, n)
+			n.args[len(n.args)-1] = "off"
+			n.start()
 			n.restartWithout(t, "--backup-to")
 			status := backUpNow(t, owner)
 			if !strings.Contains(status.LastAttempt.Error, "--backup-to on") || len(status.Stored) != 1 || len(status.Former) > 0 {
@@ -87,8 +93,8 @@ func TestForgottenFileStorage(t *testing.T) {
 			serve := func(data string) []string {
 				return []string{"serve", "--listen", freeAddr(t), "--data", data, "--database-url", database}
 			}
-			expectCommandError(t, "last ran with "+flag+" "+value, serve(t.TempDir())...) // a container without a volume
-			if _, err := connectDatabase(t, database).Exec(within(t), `DELETE FROM instance_secret WHERE name = 'backup-settings'`); err != nil {
+			expectCommandError(t, "last ran with "+flag, serve(t.TempDir())...) // a container without a volume
+			if _, err := connectDatabase(t, database).Exec(within(t), forgetSettings); err != nil {
 				t.Fatal(err)
 			}
 			expectCommandError(t, "last ran with "+flag, serve(n.data)...) // only the data directory knows, as in 1.2.0
@@ -133,7 +139,8 @@ func TestDefaultBackupsOfCluster(t *testing.T) {
 	a.upload(nodes[0])
 	for i, n := range nodes {
 		status := backUpNow(t, n.api().WithToken(a.owner.Token))
-		if status.NextAt == nil || len(status.Stored) != i+1 || status.Stored[0].Files != 1 || status.LacksUploads || len(status.Former) > 0 {
+		isWhole := len(status.Stored) == i+1 && status.Stored[0].Files == 1 && !status.LacksUploads
+		if !isWhole || status.NextAt == nil || len(status.Former) > 0 {
 			t.Errorf("node %d: %+v", i, status)
 		}
 	}

@@ -45,8 +45,8 @@ func TestUpgradeBacksUpFirst(t *testing.T) {
 	if archives, _ := filepath.Glob(backups + "/*/*.tar.zst"); len(archives) != 1 {
 		t.Errorf("got the backups %v, want one", archives)
 	}
-	out, err := exec.CommandContext(within(t), previousProgram(t), "restore", "--data", t.TempDir(), "--database-url", pgtest.URL(t), backups).
-		CombinedOutput()
+	restore := []string{"restore", "--data", t.TempDir(), "--database-url", pgtest.URL(t), backups}
+	out, err := exec.CommandContext(within(t), previousProgram(t), restore...).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "users 1, messages 1, files 1,") {
 		t.Errorf("the previous release can't restore it: %v\n%s", err, out)
 	}
@@ -74,7 +74,8 @@ func TestUpgradeOfPreviewMakesArchive(t *testing.T) {
 	removeFile(t, filepath.Join(n.data, "last-start.json")) // or the restored archive would count as the backup
 	n.start()
 	archive := filepath.Join(n.data, "backups", "before-upgrade.tar.zst")
-	if out := runCommand(t, "restore", "--data", t.TempDir(), "--database-url", pgtest.URL(t), archive); !strings.Contains(out, "files 15,") {
+	out := runCommand(t, "restore", "--data", t.TempDir(), "--database-url", pgtest.URL(t), archive)
+	if !strings.Contains(out, "files 15,") {
 		t.Errorf("restore says:\n%s", out)
 	}
 }
@@ -90,6 +91,7 @@ func TestCommandsLeaveOlderServerAlone(t *testing.T) {
 			expectCommandError(t, "restart it with this release", slices.Insert(command, 2, "--data", data, "--database-url", database)...)
 		}
 	}
+	expectCommandError(t, "restart it first", "user", "rescue", "--data", n.data, "--yes", "owner")
 	if after := schemaOf(t, database); after != before {
 		t.Errorf("the schema has changed from %d to %d", before, after)
 	}
