@@ -141,12 +141,17 @@ func TestFirstUserRace(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.exec(`UPDATE instance_settings SET registration_mode = 'OPEN'`)
+	w.exec(`INSERT INTO instance_invite (id, code) SELECT gen_random_uuid(), 'user' || n FROM generate_series(0, 19) AS n`)
 	w.activate()
+	if r := w.register(registration("uninvited", "")); r.err == nil {
+		t.Error("a visitor has become the owner without an invite")
+	}
 	outs := make([]turn.Outcome, 20)
 	for i := range outs {
-		outs[i] = w.mustCommit(w.s.registerUser(w.turn(protocol.Caller{}), registration(fmt.Sprintf("user%d", i), "")))
+		name := fmt.Sprintf("user%d", i)
+		outs[i] = w.mustCommit(w.s.registerUser(w.turn(protocol.Caller{}), registration(name, name)))
 	}
-	if got := tally(race(t, outs)); got[""] != 20 {
+	if got := tally(race(t, outs)); got[""]+got[errInvite.Message] != 20 { // these invites end when there is an owner
 		t.Errorf("results = %v", got)
 	}
 	if n := w.count(`SELECT count(*) FROM app_user WHERE role = 'OWNER' AND verified`); n != 1 {

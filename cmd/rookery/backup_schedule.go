@@ -62,7 +62,6 @@ func (c *config) backupPlan() backup.Plan {
 	plan := backup.Plan{Keep: c.backup.keep, KeepWeekly: c.backup.keepWeekly, KeepMonthly: c.backup.keepMonthly}
 	plan.DataFolder = blob.Address(absolutePath(filepath.Join(c.data, backupsDir)))
 	plan.Schedule, _ = backup.ParseSchedule(c.backup.schedule) // check has parsed it
-	plan.HasNoKeySetting = !c.settings.IsSet(encryptToSetting)
 	plan.IsDefault = c.backup.to == ""
 	to := blob.Address(c.backup.to)
 	switch {

@@ -65,6 +65,7 @@ func (c *config) rememberSettings(ctx context.Context, db *persistence.DB, log *
 // stored backups show what it was.
 func (c *config) recallBackupPlan(ctx context.Context, db *persistence.DB) (backup.Plan, error) {
 	plan := c.backupPlan()
+	plan.HasNoKeySetting = !c.settings.IsSet(encryptToSetting)
 	last, err := db.RememberedSettings(ctx)
 	if err != nil {
 		return plan, err

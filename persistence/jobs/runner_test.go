@@ -93,7 +93,7 @@ func TestQueuesOfEarlierReleases(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
 	db := newDB(t)
-	queues := []string{"default", "chore", "task", "task2", "task3", "task7", "task8"}
+	queues := []string{"default", "chore", "task", "task2", "task3", "task7", "task8", "task9"}
 	stored, err := db.Pool().Exec(t.Context(), `
 		INSERT INTO river.river_job (kind, args, max_attempts, queue, state)
 		SELECT 'test.queue', '{}', 10, queue, state
