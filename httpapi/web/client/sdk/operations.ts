@@ -224,6 +224,7 @@ export const reads: ReadonlySet<string> = new Set([
   "webhook.deliveries",
   "webhook.get",
   "webhook.list",
+  "webhook.listForBan",
   "webhook.listInCommunity",
 ]);
 

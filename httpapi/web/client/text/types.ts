@@ -836,6 +836,8 @@ export type Texts = {
     "copyHint": string;
     "sameDisk": string;
     "sameDiskHint": string;
+    "lacksUploads": string;
+    "lacksUploadsHint": string;
     "last": string;
     "noBackups": string;
     "missingFiles": (values: { missing: Value; total: Value }) => string;
@@ -939,6 +941,8 @@ export type Texts = {
     "removeOf": (name: Value) => string;
     "removeTitle": (name: Value) => string;
     "removeNote": string;
+    "banRemovesAny": string;
+    "banRemoves": (values: { count: number; names: Value }) => string;
     "position": string;
     "positionHint": string;
     "above": (role: Value) => string;
@@ -3600,6 +3604,7 @@ export type Texts = {
     "offlineTitle": string;
     "offlineNote": (channels: Value) => string;
     "serverOfflineNote": string;
+    "serverPauseNote": string;
     "communityOfflineNote": string;
     "excludeNote": string;
     "offlineButton": string;
@@ -3781,6 +3786,7 @@ export type Texts = {
     "LAST_OWNER": string;
     "LINK_NEEDS_OWNER": string;
     "OWNER_REQUIRED": string;
+    "PASSWORD_GUESSABLE": string;
     "PASSWORD_INCORRECT": string;
     "PASSWORD_TOO_LONG": string;
     "CHALLENGE_EXPIRED": string;
@@ -3914,6 +3920,7 @@ export type Texts = {
     "TOO_MANY_SOUNDS": string;
     "TOO_MANY_WEBHOOKS": string;
     "WEBHOOK_NOT_FOUND": string;
+    "WEBHOOK_STOPPED": string;
     "ALIAS_GROUP_FULL": string;
     "ALIAS_GROUP_NAME_TAKEN": string;
     "TOO_MANY_ALIAS_GROUPS": string;
@@ -4946,6 +4953,10 @@ export type Texts = {
     "create": string;
     "created": (date: Value) => string;
     "createdBy": (values: { date: Value; name: Value }) => string;
+    "stopped": string;
+    "stoppedNote": string;
+    "inChannel": (values: { channel: Value; name: Value }) => string;
+    "banStops": (values: { count: number; names: Value }) => string;
     "edit": (name: Value) => string;
     "back": string;
     "name": string;
