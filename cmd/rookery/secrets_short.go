@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// minSecret is the least length of a new secret. Whoever has one token can try guesses at its key offline.
+// minSecret is the least length of a new secret. Anyone with a token can guess its key offline.
 const minSecret = 32
 
 // chosenSecret is a secret that the operator can choose.

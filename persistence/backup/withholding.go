@@ -25,7 +25,7 @@ var (
 		},
 		columns: []string{"email_summary.token"},
 	}
-	// Whoever can read the destination can read an unencrypted scheduled backup.
+	// Anyone with access to the destination can read an unencrypted scheduled backup.
 	fromPlainScheduled = withholding{rows: map[string]string{"instance_secret": persistence.IsNoAccessKey, "refresh_token": hasNonce}}
 )
 

@@ -236,7 +236,7 @@ func (c *client) printResetLink(command *cli.Command, u protocol.AdminUser, link
 	})
 }
 
-// rescue gets a user in who has lost every way to log in, and keeps out whoever has stolen one. An owner's password also works
+// rescue gets a user in who has lost every way to log in, and keeps out anyone who has stolen one. An owner's password also works
 // if the server allows only SSO.
 func rescue(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
 	if c.Revision < 10 {

@@ -269,7 +269,7 @@ func TestOnlyThePositionChanges(t *testing.T) {
 	})
 }
 
-// repeatingFile is start, and then pattern without end.
+// repeatingFile is start, and then pattern forever.
 type repeatingFile struct {
 	start, pattern string
 	bytesRead      int64
