@@ -22,7 +22,8 @@ func TestOnlyAnUntrustedLocalProxyDividesLimits(t *testing.T) {
 	} {
 		trust, _ := ParseTrustProxy(c.trust)
 		r := &http.Request{RemoteAddr: c.peer, Header: http.Header{"X-Forwarded-For": {c.header}}}
-		if address, forwarded := New(Config{TrustProxy: trust}).clientAddress(r); address.String() != c.address || forwarded != c.forwarded {
+		address, forwarded := New(Config{TrustProxy: trust}).clientAddress(r)
+		if address.String() != c.address || forwarded != c.forwarded {
 			t.Errorf("%+v: got %s and %q", c, address, forwarded)
 		}
 	}

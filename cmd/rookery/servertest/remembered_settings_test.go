@@ -119,7 +119,8 @@ func TestEmptyVariablesKeepTheSettingsFile(t *testing.T) {
 	t.Parallel()
 	key, _ := newBackupKey(t)
 	files, settings := t.TempDir(), filepath.Join(t.TempDir(), "rookery.toml")
-	if err := os.WriteFile(settings, fmt.Appendf(nil, "backup-encrypt-to = '%s'\nfiles = '%s'", key.Recipient(), files), 0o600); err != nil {
+	content := fmt.Appendf(nil, "backup-encrypt-to = '%s'\nfiles = '%s'", key.Recipient(), files)
+	if err := os.WriteFile(settings, content, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	n := startNode(t, "--database-url", pgtest.URL(t), "--config", settings, defaultBackups,
@@ -164,7 +165,8 @@ func TestDefaultBackupsInBucket(t *testing.T) {
 	restored := []string{"--data", t.TempDir(), "--database-url", pgtest.URL(t)}
 	expectCommandError(t, "lacks the uploads", slices.Concat([]string{"restore"}, restored, []string{source})...)
 	restored = append(restored, "--blob-url", bucket)
-	if out := runCommand(t, slices.Concat([]string{"restore"}, restored, []string{source})...); !strings.Contains(out, "lacks the 1 files") {
+	out := runCommand(t, slices.Concat([]string{"restore"}, restored, []string{source})...)
+	if !strings.Contains(out, "lacks the 1 files") {
 		t.Errorf("restore says:\n%s", out)
 	}
 	n = startNode(t, append(restored, defaultBackups)...)
