@@ -23,7 +23,9 @@ type botUser struct {
 
 func newBotUser(t *testing.T, n *node, id, token, channel string) *botUser {
 	t.Helper()
-	return &botUser{t: t, id: id, channel: channel, api: n.api().WithToken(token), socket: dialNative(t, n, token)}
+	socket := dialNative(t, n, token)
+	socket.awaitEvent("ready") // or a bot could answer before the socket receives events
+	return &botUser{t: t, id: id, channel: channel, api: n.api().WithToken(token), socket: socket}
 }
 
 func registerBotUser(t *testing.T, n *node, owner *load.Owner) *botUser {
