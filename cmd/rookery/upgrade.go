@@ -21,7 +21,7 @@ const (
 	schedulerSchema    = 184
 )
 
-// An upgrader migrates the database. No other code in this program does.
+// An upgrader migrates the database for serve and all commands. Only a restore creates the schema of its archive itself.
 type upgrader struct {
 	cfg *config
 	log *slog.Logger
@@ -64,7 +64,7 @@ func (u upgrader) migrate(ctx context.Context, db *persistence.DB) error {
 	if err != nil {
 		return adviseGrants(ctx, db, err)
 	}
-	isEmbedded := u.cfg.databaseURL == "" // then this process has started Postgres, and a leader is left from a crash
+	isEmbedded := u.cfg.databaseURL == "" // its server has stopped by now, so a leader is left from a crash
 	if isInUse && !isEmbedded && schema < persistence.OldestCompatibleSchema() {
 		return errors.New("a server that is too old for this one uses the database, which stays unchanged: stop all its nodes, " +
 			"or wait 15 seconds if they have crashed")
