@@ -59,6 +59,7 @@ type ModerationAct struct {
 	Cleanup   CleanupTerms // of a ban, kick or timeout
 
 	LowerBots []protocol.UserID // the members who are bots and whom the moderator outranks. A ban kicks those that its target owns
+	Limit     RankLimit         // for the sanction that the act ends or replaces
 
 	ErrIfOwner     error // returned if the target is an instance owner; nil: instance owners are treated like other users
 	ErrIfUnchanged error // returned if there is no ban or timeout to end, or a mute is already as requested
@@ -88,18 +89,12 @@ type BanTerms struct {
 
 // BanMember stores a ban and ends the membership, if there is one. lost lists the user's former alias groups.
 func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, terms BanTerms) (lost LostAccess, err error) {
-	b := &pgx.Batch{}
+	b := act.Limit.batch(selectBanHasRank, act.At, act.Community, act.Target)
 	if lost.Bots, err = queueBotKickLog(ctx, db.pool, b, act, act.Target); err != nil {
 		return lost, TranslateError(err, "list bots of a banned user")
 	}
 	if terms.Until != 0 {
-		b.Queue(selectIsBannedAt, act.Community, terms.Until, act.Target).QueryRow(func(row pgx.Row) error {
-			var isLonger bool
-			if err := row.Scan(&isLonger); err != nil || !isLonger {
-				return err
-			}
-			return terms.ErrIfShorter
-		})
+		queueRefusal(b, terms.ErrIfShorter, selectIsBannedAt, act.Community, terms.Until, act.Target)
 	}
 	queueTrashMembers(ctx, b, act, terms.Until, act.Target)
 	b.Queue(putBans, act.Community, act.At, []protocol.UserID{act.Target}, act.Moderator, act.Reason, terms.Until, act.Cleanup.Since != 0)
@@ -132,17 +127,18 @@ func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (l
 
 // UnbanMember ends a ban, even an expired one. The user does not become a member again.
 func (db *DB) UnbanMember(ctx context.Context, lease Lease, act ModerationAct) error {
-	return db.moderateIfChanged(ctx, lease, act, endBan, act.Community, act.Target)
+	b := act.Limit.batch(selectBanHasRank, act.At, act.Community, act.Target)
+	return db.moderateIfChanged(ctx, lease, act, b, endBan, act.Community, act.Target)
 }
 
 // RemoveTimeout ends a timeout. It also succeeds for an expired one, whose row still exists.
 func (db *DB) RemoveTimeout(ctx context.Context, lease Lease, act ModerationAct) error {
-	return db.moderateIfChanged(ctx, lease, act, deleteTimeout, act.Community, act.Target, act.At)
+	b := act.Limit.batch(selectTimeoutHasRank, act.At, act.Community, act.Target)
+	return db.moderateIfChanged(ctx, lease, act, b, deleteTimeout, act.Community, act.Target, act.At)
 }
 
-// moderateIfChanged is moderate for one statement. It fails with act.ErrIfUnchanged if that affects no row.
-func (db *DB) moderateIfChanged(ctx context.Context, lease Lease, act ModerationAct, statement string, args ...any) error {
-	b := &pgx.Batch{}
+// moderateIfChanged is moderate with one more statement. It fails with act.ErrIfUnchanged if that affects no row.
+func (db *DB) moderateIfChanged(ctx context.Context, lease Lease, act ModerationAct, b *pgx.Batch, statement string, args ...any) error {
 	b.Queue(statement, args...).Exec(func(done pgconn.CommandTag) error {
 		if done.RowsAffected() == 0 {
 			return act.ErrIfUnchanged
@@ -154,7 +150,7 @@ func (db *DB) moderateIfChanged(ctx context.Context, lease Lease, act Moderation
 
 // TimeoutMember prevents a member from writing until a time. It replaces an earlier timeout.
 func (db *DB) TimeoutMember(ctx context.Context, lease Lease, act ModerationAct, until protocol.Instant) error {
-	b := &pgx.Batch{}
+	b := act.Limit.batch(selectTimeoutHasRank, act.At, act.Community, act.Target)
 	b.Queue(putTimeout, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
 	queueCleanup(ctx, b, act, act.Target)
 	b.Queue(limitCleanups, act.Community, act.Target, until)

@@ -9,7 +9,7 @@ import (
 )
 
 // VoiceSanction is a table of members who are restricted in all calls of a community.
-type VoiceSanction struct{ insert, remove, list string }
+type VoiceSanction struct{ insert, remove, list, hasRank string }
 
 // The members who may not speak, and those who may not listen.
 var (
@@ -24,18 +24,21 @@ func newVoiceSanction(table string) *VoiceSanction {
 			ON CONFLICT (community_id, user_id) DO NOTHING`),
 		remove: query(`DELETE FROM ` + table + ` WHERE community_id = $1 AND user_id = $2`),
 		list:   sanctionListQuery(table, "", "''", `b.created_at <= $2`),
+
+		hasRank: sanctionHasRank(table, `b.community_id = $2 AND b.user_id = $3`),
 	}
 }
 
 // ImposeVoiceSanction mutes or deafens a user. It returns act.ErrIfUnchanged if that is so already.
 func (db *DB) ImposeVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSanction, act ModerationAct) error {
-	return db.moderateIfChanged(ctx, lease, act, kind.insert,
+	return db.moderateIfChanged(ctx, lease, act, &pgx.Batch{}, kind.insert,
 		protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.At)
 }
 
 // LiftVoiceSanction ends a sanction. It returns act.ErrIfUnchanged if there is none.
 func (db *DB) LiftVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSanction, act ModerationAct) error {
-	return db.moderateIfChanged(ctx, lease, act, kind.remove, act.Community, act.Target)
+	b := act.Limit.batch(kind.hasRank, act.Community, act.Target)
+	return db.moderateIfChanged(ctx, lease, act, b, kind.remove, act.Community, act.Target)
 }
 
 // VoiceSanctions lists a page of sanctions.

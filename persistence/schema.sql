@@ -157,6 +157,7 @@ CREATE TABLE audit_entry (
     reason text,
     changes jsonb NOT NULL DEFAULT '[]'::jsonb,
     undone boolean NOT NULL DEFAULT false,
+    user_role_ids uuid[],
     PRIMARY KEY (id),
     FOREIGN KEY (actor_id) REFERENCES app_user(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -171,6 +172,7 @@ CREATE INDEX audit_entry_server_idx ON audit_entry USING btree (created_at, id) 
 CREATE INDEX audit_entry_target_id_idx ON audit_entry USING btree (target_id, created_at) WHERE target_name IS NOT NULL;
 CREATE INDEX audit_entry_user_id_idx ON audit_entry USING btree (user_id, created_at) WHERE user_id IS NOT NULL;
 CREATE TRIGGER copies_forget_authors AFTER UPDATE OF actor_id, user_id ON audit_entry FOR EACH ROW EXECUTE FUNCTION copies_forget_authors();
+CREATE TRIGGER sanction_keeps_roles BEFORE INSERT ON audit_entry FOR EACH ROW WHEN (new.kind = 'moderation.warn'::text) EXECUTE FUNCTION sanction_keeps_roles();
 
 -- 00110_automod.sql
 CREATE TABLE automod_rule (
@@ -533,6 +535,7 @@ CREATE TABLE community_ban (
     active boolean NOT NULL DEFAULT true,
     delete_messages_since timestamp(3) with time zone,
     cleanup_act_id uuid,
+    user_role_ids uuid[],
     PRIMARY KEY (id),
     UNIQUE (community_id, user_id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -545,6 +548,7 @@ CREATE INDEX community_ban_expires_at_idx ON community_ban USING btree (expires_
 CREATE INDEX community_ban_list_idx ON community_ban USING btree (community_id, created_at, id) WHERE active;
 CREATE INDEX community_ban_moderator_id_idx ON community_ban USING btree (moderator_id) WHERE moderator_id IS NOT NULL;
 CREATE INDEX community_ban_user_id_idx ON community_ban USING btree (user_id);
+CREATE TRIGGER sanction_keeps_roles BEFORE INSERT OR UPDATE OF created_at, user_id ON community_ban FOR EACH ROW EXECUTE FUNCTION sanction_keeps_roles();
 CREATE TRIGGER staff_message_follows_ban AFTER UPDATE ON community_ban FOR EACH ROW WHEN (old.active IS DISTINCT FROM new.active OR old.expires_at IS DISTINCT FROM new.expires_at OR old.reason IS DISTINCT FROM new.reason) EXECUTE FUNCTION staff_message_follows_ban();
 
 -- 00004_moderation.sql
@@ -556,6 +560,7 @@ CREATE TABLE community_timeout (
     reason text,
     created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     expires_at timestamp(3) with time zone NOT NULL,
+    user_role_ids uuid[],
     PRIMARY KEY (id),
     UNIQUE (community_id, user_id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -566,6 +571,7 @@ CREATE INDEX community_timeout_community_id_expires_at_idx ON community_timeout 
 CREATE INDEX community_timeout_list_idx ON community_timeout USING btree (community_id, created_at, id);
 CREATE INDEX community_timeout_moderator_id_idx ON community_timeout USING btree (moderator_id) WHERE moderator_id IS NOT NULL;
 CREATE INDEX community_timeout_user_id_idx ON community_timeout USING btree (user_id);
+CREATE TRIGGER sanction_keeps_roles BEFORE INSERT OR UPDATE OF created_at, user_id ON community_timeout FOR EACH ROW EXECUTE FUNCTION sanction_keeps_roles();
 
 -- 00113_voice_moderation.sql
 CREATE TABLE community_voice_deafen (
@@ -574,6 +580,7 @@ CREATE TABLE community_voice_deafen (
     user_id uuid NOT NULL,
     moderator_id uuid,
     created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    user_role_ids uuid[],
     PRIMARY KEY (id),
     UNIQUE (community_id, user_id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -582,6 +589,7 @@ CREATE TABLE community_voice_deafen (
 );
 CREATE INDEX community_voice_deafen_moderator_id_idx ON community_voice_deafen USING btree (moderator_id) WHERE moderator_id IS NOT NULL;
 CREATE INDEX community_voice_deafen_user_id_idx ON community_voice_deafen USING btree (user_id);
+CREATE TRIGGER sanction_keeps_roles BEFORE INSERT ON community_voice_deafen FOR EACH ROW EXECUTE FUNCTION sanction_keeps_roles();
 
 -- 00094_ban_mute_privacy.sql
 CREATE TABLE community_voice_mute (
@@ -590,6 +598,7 @@ CREATE TABLE community_voice_mute (
     user_id uuid NOT NULL,
     moderator_id uuid,
     created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    user_role_ids uuid[],
     PRIMARY KEY (id),
     UNIQUE (community_id, user_id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -598,6 +607,7 @@ CREATE TABLE community_voice_mute (
 );
 CREATE INDEX community_voice_mute_moderator_id_idx ON community_voice_mute USING btree (moderator_id) WHERE moderator_id IS NOT NULL;
 CREATE INDEX community_voice_mute_user_id_idx ON community_voice_mute USING btree (user_id);
+CREATE TRIGGER sanction_keeps_roles BEFORE INSERT ON community_voice_mute FOR EACH ROW EXECUTE FUNCTION sanction_keeps_roles();
 
 -- 00105_email.sql
 CREATE TABLE confirmed_email (
@@ -3390,6 +3400,24 @@ BEGIN
             WHEN 'Moderator' THEN 'MODERATOR'
             WHEN 'Member' THEN 'MEMBER' END
         END;
+    RETURN NEW;
+END $function$;
+
+-- 00211_sanction_rank.sql
+CREATE FUNCTION sanction_keeps_roles()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF TG_OP = 'UPDATE' THEN
+        -- A ban or timeout reuses the row of the previous one, whose roles count only if it was still in force.
+        IF OLD.expires_at <= NEW.created_at OR to_jsonb(OLD) @> '{"active": false}' THEN
+            NEW.user_role_ids := NULL;
+        END IF;
+    END IF;
+    NEW.user_role_ids := ARRAY (
+        SELECT role_id FROM role_assignment WHERE user_id = NEW.user_id AND community_id = NEW.community_id
+        UNION SELECT unnest(NEW.user_role_ids));
     RETURN NEW;
 END $function$;
 

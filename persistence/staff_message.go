@@ -124,8 +124,11 @@ func (db *DB) WarnMember(ctx context.Context, lease Lease, warning NewStaffMessa
 }
 
 // WithdrawWarning takes a warning out of the member's record. The audit log keeps it.
-func (db *DB) WithdrawWarning(ctx context.Context, lease Lease, w protocol.WithdrawWarning) error {
+func (db *DB) WithdrawWarning(ctx context.Context, lease Lease, w protocol.WithdrawWarning, limit RankLimit) error {
 	return db.fencedTx(ctx, lease, "withdraw warning", func(tx pgx.Tx) error {
+		if err := tx.SendBatch(ctx, limit.batch(selectWarningHasRank, w.WarningID, w.CommunityID, w.UserID)).Close(); err != nil {
+			return err
+		}
 		return execExpectingChange(ctx, tx, errNoSanction, withdrawWarning, w.CommunityID, w.UserID, w.WarningID)
 	})
 }

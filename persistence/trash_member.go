@@ -111,11 +111,11 @@ type RestoredMembers struct {
 }
 
 // RestoreMembers undoes a kick, a ban, or the removal of a role from many members.
-func (db *DB) RestoreMembers(ctx context.Context, lease Lease, item TrashItemRow, by protocol.UserID,
+func (db *DB) RestoreMembers(ctx context.Context, lease Lease, item TrashItemRow, by protocol.UserID, limit RankLimit,
 	now protocol.Instant) (r RestoredMembers, err error) {
 	err = db.restoreTrashItem(ctx, lease, item.ID, func(tx pgx.Tx) (err error) {
 		if item.Kind == protocol.TrashedBan {
-			b := &pgx.Batch{}
+			b := limit.batch(selectTrashedBanHasRank, now, item.Community, item.ID)
 			b.Queue(forgetUndoneBan, item.ID, item.Community, item.At)
 			b.Queue(passToLaterBan, item.ID, item.Community, item.At)
 			queueList(b, &r.Unbanned, pgx.RowTo[protocol.UserID], revertBans, item.ID, item.Community, item.At, by, now)

@@ -14,6 +14,7 @@ var (
 	errTimeoutRank = protocol.Forbidden(protocol.ReasonOutranked, "Cannot timeout a user with equal or higher role")
 	errNotMember   = protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this community")
 	errLiftRank    = protocol.Forbidden(protocol.ReasonOutranked, "Cannot remove the timeout of a user with equal or higher role")
+	errFormerRank  = protocol.Forbidden(protocol.ReasonOutranked, "Cannot change the sanction of a user who had an equal or higher role")
 	errNotBanned   = protocol.NotFound(protocol.ReasonNotBanned, "User is not banned")
 	errBanIsLonger = protocol.Forbidden(protocol.ReasonBanIsLonger, "User is already banned for longer. Shortening a ban needs UNBAN_USER")
 	errOwnTimeout  = protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot remove your own timeout")
@@ -31,8 +32,21 @@ func moderationReply(text string) *protocol.Moderated {
 func (s *State) logEntry(t turn.Turn, target protocol.UserID, action string, reason *string) persistence.ModerationAct {
 	return persistence.ModerationAct{
 		Community: s.id, Moderator: t.Caller.UserID, Target: target, Action: action,
-		Reason: rules.TruncateReason(reason), At: t.Now,
+		Reason: rules.TruncateReason(reason), At: t.Now, Limit: s.rankLimit(t.Caller),
 	}
+}
+
+// rankLimit says which sanctions are beyond the caller. The current rank isn't enough to go by: a ban removes the roles, and so
+// does leaving.
+func (s *State) rankLimit(caller protocol.Caller) persistence.RankLimit {
+	limit := persistence.RankLimit{Err: errFormerRank}
+	actor := s.callerStanding(caller)
+	for _, role := range s.roles {
+		if !s.roster.order.MayLift(actor, role) {
+			limit.Roles = append(limit.Roles, role.ID)
+		}
+	}
+	return limit
 }
 
 // refuseToModerateNonMember fails with errNotMember, or with errRank if the user is an instance owner, whom nobody outranks.

@@ -21,9 +21,10 @@ func (s *State) restoreMembers(t turn.Turn, item persistence.TrashItemRow) (turn
 			}
 		}
 		by := t.Caller.UserID
+		limit := s.rankLimit(t.Caller)
 		var restored persistence.RestoredMembers
 		return s.awaitSanction(func(ctx context.Context) (err error) {
-			restored, err = s.db.RestoreMembers(ctx, t.Lease, item, by, t.Now)
+			restored, err = s.db.RestoreMembers(ctx, t.Lease, item, by, limit, t.Now)
 			return err
 		}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
 			unbans := make([]sanction, len(restored.Unbanned))

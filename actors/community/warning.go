@@ -27,7 +27,8 @@ func (s *State) withdrawWarning(t turn.Turn, req protocol.WithdrawWarning) (turn
 	if !s.outranks(t.Caller, req.UserID) {
 		return turn.Outcome{}, errWarnRank
 	}
+	limit := s.rankLimit(t.Caller)
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.WithdrawWarning(ctx, t.Lease, req)
+		return s.db.WithdrawWarning(ctx, t.Lease, req, limit)
 	}, turn.ReplyWith(&protocol.Done{}))
 }

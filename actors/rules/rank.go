@@ -82,6 +82,13 @@ func (o RoleOrder) MayChangeRolesOf(actor, target Standing) bool {
 	return Outranks(actor, target) || o.IsTop(actor) && !target.isOwner()
 }
 
+// MayLift reports whether a role that a user had when they were sanctioned lets the actor lift, shorten or replace that sanction.
+// The role counts where it stands now. Holders of the top role may, because they can take any role from each other.
+// The actor must also outrank the user as they are now.
+func (o RoleOrder) MayLift(actor Standing, formerRole protocol.Role) bool {
+	return o.IsTop(actor) || Outranks(actor, Standing{Rank: o.Rank(formerRole)})
+}
+
 // HighestFirst returns the roles by position, with Member last. Roles with the same position keep their order.
 func HighestFirst(roles []protocol.Role) []protocol.Role {
 	o, sorted := OrderOf(roles), append([]protocol.Role{}, roles...)
