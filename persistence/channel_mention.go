@@ -3,13 +3,30 @@ package persistence
 import (
 	"context"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/rookery-chat/rookery/protocol"
 )
+
+// isHiddenFromSome is an SQL condition: a member may be unable to see the channel c, so no message may have its name.
+var isHiddenFromSome = `(c.is_private OR NOT ` + isOpenToMembers + `)`
+
+var selectHiddenChannels = query(`SELECT c.id FROM channel c WHERE c.id = ANY ($1::uuid[]) AND ` + isHiddenFromSome)
+
+// HiddenChannelsIn returns those of the IDs that belong to channels whose names a message must not have.
+func HiddenChannelsIn(ctx context.Context, tx pgx.Tx, ids []protocol.AnyID) ([]protocol.AnyID, error) {
+	return Collect(ctx, tx, pgx.RowTo[protocol.AnyID], selectHiddenChannels, ids)
+}
+
+// HiddenChannels is HiddenChannelsIn without a transaction.
+func (db *DB) HiddenChannels(ctx context.Context, ids []protocol.AnyID) ([]protocol.AnyID, error) {
+	return listRows(ctx, db, "find hidden channels", pgx.RowTo[protocol.AnyID], selectHiddenChannels, ids)
+}
 
 // selectMentionedChannels returns those of the channels $3 that are in the community of the channel $2 and that the user $1
 // can see; $4: the user is an instance owner or a webhook, who may mention all. The name is null unless every member can see the channel.
 var selectMentionedChannels = query(`
-	SELECT c.id, CASE WHEN NOT c.is_private AND NOT c.view_overridden THEN c.name END
+	SELECT c.id, CASE WHEN NOT ` + isHiddenFromSome + ` THEN c.name END
 	FROM channel c JOIN channel here ON here.id = $2 AND here.community_id = c.community_id
 	WHERE c.id = ANY ($3::uuid[]) AND c.deleted_at IS NULL AND ($4::boolean
 		OR EXISTS (SELECT FROM channel_permission($1, 'READ_CHANNEL', c.community_id, c.id, ` + isGated + `, c.view_overridden)))`)

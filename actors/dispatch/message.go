@@ -65,11 +65,37 @@ func (d *Dispatcher) NameChannels(ctx context.Context, caller protocol.Caller, i
 	return (&call{d: d, caller: caller, kind: in.Kind(), actorID: in.ID().String()}).nameChannels(ctx, spans)
 }
 
-func isChannelMention(s protocol.SpanInput) bool { return s.Type == protocol.SpanChannel }
+func isChannelMention(s protocol.SpanInput) bool {
+	return s.Type == protocol.SpanChannel || s.Type == protocol.SpanCommunity
+}
+
+// hideChannelNames replaces the text of each SpanCommunity that names a hidden channel. Clients write that text themselves.
+func (c *call) hideChannelNames(ctx context.Context, spans []protocol.SpanInput) error {
+	ids := make([]protocol.AnyID, len(spans)) // zero for other spans, and for malformed IDs
+	for i, s := range spans {
+		if s.Type == protocol.SpanCommunity {
+			ids[i], _ = protocol.ParseID[protocol.AnyID](protocol.ValueOr(s.CommunityID, ""))
+		}
+	}
+	if !slices.ContainsFunc(ids, func(id protocol.AnyID) bool { return !id.IsZero() }) {
+		return nil
+	}
+	hidden, err := c.d.cfg.DB.HiddenChannels(ctx, ids)
+	for i := range spans {
+		if slices.Contains(hidden, ids[i]) {
+			spans[i].Text = new(protocol.PrivateChannelMention)
+		}
+	}
+	return err
+}
 
 // nameChannels writes the text of channel mentions. A mention becomes plain text unless the caller can see that channel,
 // and writes in the same community.
 func (c *call) nameChannels(ctx context.Context, spans []protocol.SpanInput) (err error) {
+	err = c.hideChannelNames(ctx, spans)
+	if err != nil || !slices.ContainsFunc(spans, func(s protocol.SpanInput) bool { return s.Type == protocol.SpanChannel }) {
+		return err
+	}
 	ids := make([]protocol.ChannelID, len(spans)) // zero for other spans, and for malformed IDs
 	for i, s := range spans {
 		if s.Type == protocol.SpanChannel {

@@ -1,6 +1,7 @@
 package importdb
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/jackc/pgx/v5"
@@ -33,6 +34,31 @@ func removeDeletedNames(ctx context.Context, tx pgx.Tx, messages []*Message) err
 				s.Text, s.UserID = new(protocol.DeletedUserMention), nil
 				m.SearchText = protocol.SearchText(m.Spans)
 				m.recordChange("it mentions a user who was deleted here: the name is removed")
+			}
+		}
+	}
+	return err
+}
+
+// hideChannelNames removes the names of hidden channels from mentions. A source does that too, but doesn't know what is hidden here.
+func hideChannelNames(ctx context.Context, tx pgx.Tx, messages []*Message) error {
+	channelOf := func(s *protocol.Span) *protocol.AnyID { return cmp.Or((*protocol.AnyID)(s.ChannelID), s.CommunityID) }
+	var mentioned []protocol.AnyID
+	for _, m := range messages {
+		for i := range m.Spans {
+			mentioned = appendIfSet(mentioned, channelOf(&m.Spans[i]))
+		}
+	}
+	if len(mentioned) == 0 {
+		return nil
+	}
+	ids, err := persistence.HiddenChannelsIn(ctx, tx, mentioned)
+	hidden := setOf(ids)
+	for _, m := range messages {
+		for i := range m.Spans {
+			if id := channelOf(&m.Spans[i]); id != nil && hidden[*id] && !m.Spans[i].IsText() {
+				m.Spans[i].Text = new(protocol.PrivateChannelMention)
+				m.SearchText = protocol.SearchText(m.Spans)
 			}
 		}
 	}

@@ -73,6 +73,9 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Mess
 	if err := removeDeletedNames(ctx, tx, messages); err != nil {
 		return fmt.Errorf("look for deleted users: %w", err)
 	}
+	if err := hideChannelNames(ctx, tx, messages); err != nil {
+		return fmt.Errorf("look for hidden channels: %w", err)
+	}
 	ids := make([]protocol.MessageID, len(messages))
 	for n, m := range messages {
 		ids[n] = m.ID

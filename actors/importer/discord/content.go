@@ -61,11 +61,13 @@ func (c *content) addMarkdown(markdown string) string {
 	return markup.Plain(spans)
 }
 
-// plain converts Discord's Markdown to a plain string, with mentions as names. It adds nothing to the message.
-func (c *content) plain(markdown string) string { return markup.Plain(c.parseMarkdown(markdown)) }
+// plain converts Discord's Markdown to a plain string, with mentions as names or tags. It adds nothing to the message.
+func (c *content) plain(markdown string) string { return withTags(c.parseMarkdown(markdown)) }
 
 // label is like plain, for a text that is not read as Markdown.
-func (c *content) label(text string) string { return markdown.SpellOutTimes(c.plain(text)) }
+func (c *content) label(text string) string {
+	return markdown.SpellOutTimes(markup.Plain(c.parseMarkdown(text)))
+}
 
 // parseMarkdown converts Discord's Markdown to spans: pieces of text, and mentions.
 func (c *content) parseMarkdown(markdown string) []importer.Span {

@@ -41,7 +41,6 @@ func (c *content) addEmbeds(list json.RawMessage, text string, isFromPerson bool
 			c.addPreview(exported, link)
 			continue
 		}
-		// c.plain converts Markdown to plain text.
 		converted := protocol.Embed{
 			Author: exported.Author.Name, AuthorURL: exported.Author.URL, Title: c.label(exported.Title), URL: exported.URL,
 			Description: c.plain(exported.Description), Color: slack.Color(exported.Color),

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
@@ -92,11 +93,24 @@ func (t *text) channelSpan(id string) importer.Span {
 	case p.isHidden && p.parent != "": // the core turns it into a link to this server
 		return importer.Span{Text: "https://discord.com/channels/" + p.guild.ID + "/" + id}
 	case p.isHidden:
-		return importer.Span{Text: "#channel", Channel: p.destination()}
+		return importer.Span{Text: protocol.PrivateChannelMention, Channel: p.destination()}
 	case p.parent != "" || p.isDirect(): // only a thread has a parent
 		return importer.Span{Text: "#" + p.channel.Name}
 	}
 	return importer.Span{Text: "#" + p.channel.Name, Channel: p.destination()}
+}
+
+// withTags joins spans for a text that can't have any, such as a topic. A hidden channel becomes a tag, which clients resolve for
+// those who see it.
+func withTags(spans []importer.Span) string {
+	var b strings.Builder
+	for _, s := range spans {
+		if s.Channel != "" && s.Text == protocol.PrivateChannelMention {
+			s.Text = "<#" + importer.IDs(protocol.DiscordOrigin).Channel(s.Channel).String() + ">"
+		}
+		b.WriteString(s.Text)
+	}
+	return b.String()
 }
 
 // convertName converts the mention at the start of content that is written as a name, such as @Ann or #general. By

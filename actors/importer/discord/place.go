@@ -9,7 +9,6 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
-	"github.com/rookery-chat/rookery/actors/importer/markup"
 )
 
 // place is a channel, thread or direct conversation with all its exports.
@@ -43,6 +42,9 @@ func (p *place) isThread() bool {
 	return strings.HasSuffix(p.channel.Type, "Thread") || slices.Contains([]string{"10", "11", "12"}, p.channel.Type)
 }
 
+// isPrivate reports whether the messages of p get a private channel.
+func (e *Export) isPrivate(p *place) bool { return !e.options.Public || p.isPrivateThread() }
+
 // destination returns the key of the channel or conversation that gets the messages.
 func (p *place) destination() importer.Key { return importer.Key(cmp.Or(p.parent, p.channel.ID)) }
 
@@ -65,6 +67,7 @@ func (e *Export) findPlaces() {
 			e.indexChannelName(p)
 		}
 		p.parent = e.parentOf(p)
+		p.isHidden = !p.isDirect() && e.isPrivate(p)
 	}
 }
 
@@ -150,12 +153,12 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 func (e *Export) destinationChannel(p *place) importer.Channel {
 	c := importer.Channel{
 		Key: p.destination(), Community: importer.Key(p.guild.ID), Voice: p.isVoice(),
-		Private: !e.options.Public || p.isPrivateThread(), CreatedAt: timeOf(string(p.destination())),
+		Private: e.isPrivate(p), CreatedAt: timeOf(string(p.destination())),
 	}
 	if p.parent == "" {
 		topic := e.newText(nil /* mentioned users */)
 		topic.addMarkdown(p.channel.Topic)
-		c.Name, c.Topic = p.channel.Name, markup.Plain(topic.Spans())
+		c.Name, c.Topic = p.channel.Name, withTags(topic.Spans())
 	} else {
 		c.Name = p.channel.Category // the export of a thread names its channel in this field
 		c.Forum = e.places[p.parent] == nil && p.channel.Type != "GuildNewsThread"

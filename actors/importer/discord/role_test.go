@@ -53,7 +53,8 @@ func TestRolesAndNicknames(t *testing.T) {
 		}
 	}
 	want := []string{
-		"topic See #general :bean:", "role Garden crew #1ABC9C", "role Garden ", ada + ` "" [5]`, ben + ` "" []`, `3 "Cleo" []`,
+		"topic See <#" + importer.IDs(e.Origin()).Channel(generals).String() + "> :bean:",
+		"role Garden crew #1ABC9C", "role Garden ", ada + ` "" [5]`, ben + ` "" []`, `3 "Cleo" []`,
 		"[role 6 @Garden crew] @role [role 6 @Garden crew], [role 5 @Garden] @Gardener `@Garden`", ben + ` "Ben" [6 5]`, "Hello",
 	}
 	if !slices.Equal(got, want) || len(out.LeftOut) > 0 {

@@ -203,7 +203,7 @@ func TestContent(t *testing.T) {
 	} {
 		r := read(t, writeFolder(t, map[string]string{
 			"general.json": document(t, generalChannel, exported, want.message), "media/graph-0A2D0.png": "png", "media/wave-0A2D1.png": "png", "media/builds-0052D.png": "png",
-		}), Options{})
+		}), Options{Public: true})
 		r.reports = slices.DeleteFunc(r.reports, func(report string) bool { return strings.HasPrefix(report, "media/") }) // of other cases
 		if name == "hidden preview" {
 			r.wantReports(t, "general.json: message 1200000000000001000 | repaired messages | the link of a preview is in a spoiler, in code, or uncertain: only the link is imported")

@@ -7,6 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // possibleMention matches a word that could mention a user (@name) or a channel (~name).
@@ -58,7 +59,11 @@ func (s *Source) findMentioned(sign, name string, team archive.Name) (span impor
 		if channel == nil {
 			return importer.Span{}, false
 		}
-		return importer.Span{Channel: s.keys.channel(team, channel.name), Text: "#" + channel.title}, true
+		span = importer.Span{Channel: s.keys.channel(team, channel.name), Text: "#" + channel.title}
+		if channel.isPrivate {
+			span.Text = protocol.PrivateChannelMention
+		}
+		return span, true
 	}
 	if displayName, known := s.known.users[lower]; known {
 		return importer.Span{User: s.keys.user(archive.Name(lower)), Text: "@" + displayName}, true

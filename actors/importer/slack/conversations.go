@@ -88,7 +88,9 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 			if c.id != "" && !seen[c.id] {
 				seen[c.id] = true
 				w.conversations = append(w.conversations, c)
-				s.channels[c.id] = c.name
+				if !list.isPrivate && !list.isDirect {
+					s.channels[c.id] = c.name
+				}
 			}
 			return nil
 		})

@@ -32,7 +32,7 @@ type Source struct {
 	top        string // folder with the lists, with a slash at its end; empty: the root of the archive
 	workspaces []*workspace
 	people     people
-	channels   map[string]string // names of all channels by id
+	channels   map[string]string // names of the public channels by id
 	emoji      map[string]string // paths of the images of custom emoji, by name
 	givenName  string            // Config.Name
 }

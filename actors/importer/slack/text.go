@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
@@ -27,7 +28,7 @@ func (s *Source) convertPiece(p slack.Piece) importer.Span {
 		name := cmp.Or(s.people.names[p.ID], p.Text, p.ID)
 		return importer.Span{User: importer.Key(p.ID), Text: "@" + strings.TrimPrefix(name, "@")}
 	case slack.ChannelPiece:
-		name := cmp.Or(s.channels[p.ID], p.Text, "private-channel") // an export may not list private channels
+		name := cmp.Or(s.channels[p.ID], protocol.PrivateChannelMention) // not p.Text: an export may not list private channels
 		return importer.Span{Channel: importer.Key(p.ID), Text: "#" + strings.TrimPrefix(name, "#")}
 	default:
 		return importer.Span{Text: p.Text, Here: p.Kind == slack.HerePiece, Everyone: p.Kind == slack.EveryonePiece}

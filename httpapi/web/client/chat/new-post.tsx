@@ -7,6 +7,7 @@ import { FormatButton } from "../composer/format";
 import { expandShorthand } from "../composer/shorthand";
 import { emojiLabel } from "../emoji/image";
 import { pickEmoji } from "../emoji/picker";
+import { spansOfBotText } from "../markdown/bot-spans";
 import { Markdown } from "../markdown/markdown";
 import { Button, IconButton } from "../parts/button";
 import { TextField } from "../parts/field";
@@ -30,7 +31,7 @@ import { PublicNote } from "./public-note";
 import { existingTags, TagField } from "./tags";
 
 export function Guidelines(props: { text: string }) {
-  const spans = useMemo(() => [{ type: "PLAINTEXT", text: props.text } as const], [props.text]);
+  const spans = useMemo(() => spansOfBotText(props.text), [props.text]);
   return (
     <div>
       <Markdown spans={spans} />

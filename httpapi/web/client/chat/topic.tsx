@@ -1,5 +1,6 @@
 import { ChevronDown } from "lucide";
 import { useMemo } from "preact/hooks";
+import { spansOfBotText } from "../markdown/bot-spans";
 import { Markdown } from "../markdown/markdown";
 import type { Spans } from "../markdown/render";
 import { IconButton } from "../parts/button";
@@ -10,7 +11,7 @@ import * as css from "./topic.module.css";
 
 /** The topic of a channel in one line, and a button that shows all of it. */
 export function Topic({ name, topic }: { name: string; topic: string }) {
-  const spans = useMemo(() => [{ type: "PLAINTEXT", text: topic } as const], [topic]);
+  const spans = useMemo(() => spansOfBotText(topic), [topic]);
   return (
     <div class={css.topic}>
       <div class={css.line}>
