@@ -9,10 +9,11 @@ import (
 // MayUseCommand reports whether a user who may write in a conversation may use a command there. isAdmin is true for
 // Community Admins and instance owners whose privileges aren't suspended.
 func MayUseCommand(c *protocol.CommandDefinition, in protocol.Place, actions protocol.ActionSet, isAdmin bool) bool {
+	isForAdults := c.Discord != nil && c.Discord.NSFW // no channel or account has an age here
 	if in.Kind() == protocol.KindDM {
-		return !c.NotInDMs
+		return !c.NotInDMs && !isForAdults
 	}
-	return !c.OnlyInDMs && (isAdmin || !c.AdminsOnly && c.Needs.Without(actions).IsEmpty())
+	return !c.OnlyInDMs && (isAdmin || !c.AdminsOnly && !isForAdults && c.Needs.Without(actions).IsEmpty())
 }
 
 // answering is what a bot may do without a permission of its own while it answers an interaction.

@@ -11,6 +11,7 @@ func TestMayUseCommand(t *testing.T) {
 	type definition = protocol.CommandDefinition
 	channel, group := protocol.InChannel(protocol.ChannelID{1}), protocol.InGroup(protocol.GroupID{1})
 	kick, none := protocol.NewActionSet(protocol.ActionKickUser), protocol.ActionSet{}
+	nsfw := definition{Discord: &protocol.DiscordCommandFields{NSFW: true}}
 	for name, c := range map[string]struct {
 		command       definition
 		in            protocol.Place
@@ -25,6 +26,9 @@ func TestMayUseCommand(t *testing.T) {
 		"for DMs, in a channel":        {definition{OnlyInDMs: true}, channel, none, true, false},
 		"a DM has no permissions":      {definition{Needs: kick}, group, none, false, true},
 		"for communities, but in a DM": {definition{NotInDMs: true}, group, none, true, false},
+		"age-restricted":               {nsfw, channel, kick, false, false},
+		"age-restricted, as an admin":  {nsfw, channel, none, true, true},
+		"age-restricted, in a DM":      {nsfw, group, none, false, false},
 	} {
 		if got := MayUseCommand(&c.command, c.in, c.actions, c.isAdmin); got != c.want {
 			t.Errorf("%s: got %v", name, got)

@@ -3,7 +3,6 @@ package discordapi
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -33,7 +32,7 @@ func (r *request) storeFileDetails(payload string) error {
 // detailsOf cuts a long description, because programs for earlier releases may send any.
 func detailsOf(a *discord.AttachmentRequest) (d protocol.FileDetails, err error) {
 	d.Description = names.Clean(fmt.Sprintf("%.*s", protocol.MaxFileDescription, a.Description))
-	d.IsSpoiler = a.IsSpoiler || strings.HasPrefix(a.Filename, protocol.SpoilerPrefix)
+	d.IsSpoiler = a.AsksForSpoiler()
 	if a.Waveform == "" {
 		return d, nil
 	}

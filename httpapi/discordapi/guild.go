@@ -8,7 +8,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
 )
 
-func init() { register(route{method: "PATCH", path: "/guilds/{guild}", handle: editGuild}) }
+func init() {
+	register(route{method: "PATCH", path: "/guilds/{guild}", handle: editGuild, unapplied: unappliedOfGuild})
+}
 
 func editGuild(r *request) (any, error) {
 	var body struct {

@@ -13,7 +13,7 @@ import (
 // An invite leads to a community and not to a channel.
 func init() {
 	register(
-		route{method: "POST", path: "/channels/{channel}/invites", handle: createInvite},
+		route{method: "POST", path: "/channels/{channel}/invites", handle: createInvite, unapplied: unappliedOfInvite},
 		route{method: "GET", path: "/channels/{channel}/invites", handle: listChannelInvites},
 		route{method: "GET", path: "/guilds/{guild}/invites", handle: listGuildInvites},
 		route{method: "GET", path: "/invites/{code}", handle: getInvite},
@@ -30,6 +30,9 @@ func createInvite(r *request) (any, error) {
 	c, err := r.managedChannel()
 	if err := cmp.Or(err, r.read(&body)); err != nil {
 		return nil, err
+	}
+	if len(r.files) > 0 { // target_users_file
+		return nil, discord.Unsupported("invites that only some users can accept")
 	}
 	fields := translate.Fields{"communityId": c.outline.Native.Community.ID}
 	if seconds := protocol.ValueOr(body.MaxAge, day); seconds != 0 {

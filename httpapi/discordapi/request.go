@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
+	"github.com/rookery-chat/rookery/protocol/unapplied"
 )
 
 // maxBody limits JSON, in bytes. It can contain a picture in base64.
@@ -178,6 +179,9 @@ func (r *request) read(into any) error {
 	body, err := r.jsonBody()
 	if err != nil {
 		return err
+	}
+	if f := unapplied.Find(body, r.row.unapplied); f != nil {
+		return discord.Unsupported(f.Feature)
 	}
 	return decode(body, into)
 }

@@ -107,6 +107,12 @@ func editRole(r *request) (any, error) {
 	if err := cmp.Or(err, r.read(&body)); err != nil {
 		return nil, err
 	}
+	if body.Permissions != nil && role.Kind == protocol.RoleMember && !body.Permissions.Has(discord.Administrator) {
+		// Other roles only add to this one, so they can do without the bit.
+		if err := checkHistory(^discord.PermissionsOf(protocol.ParseActionSet(role.Actions)), ^*body.Permissions); err != nil {
+			return nil, err
+		}
+	}
 	fields := body.fields(r.community)
 	fields["roleId"] = role.ID
 	if before := protocol.ParseActionSet(role.Actions); body.Permissions != nil && body.Permissions.Apply(before) != before {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/unapplied"
 )
 
 // route is a row of the table of routes.
@@ -15,6 +16,8 @@ type route struct {
 	// handle returns the reply, which is sent as JSON. nil means the status 204, unless handle has written to request.w.
 	handle func(r *request) (any, error)
 	status int // of a reply; 0: 200
+
+	unapplied []unapplied.Field // of the body
 
 	public      bool // needs no token, and has no rate limit until the handler calls request.limit
 	unversioned bool // also served directly under /api

@@ -12,8 +12,11 @@ import (
 
 func init() {
 	register(
-		route{method: "POST", path: "/channels/{channel}/messages/{message}/threads", handle: startThreadFromMessage, status: http.StatusCreated},
-		route{method: "POST", path: "/channels/{channel}/threads", handle: startThread, status: http.StatusCreated},
+		route{
+			method: "POST", path: "/channels/{channel}/messages/{message}/threads", handle: startThreadFromMessage,
+			status: http.StatusCreated, unapplied: unappliedOfThread,
+		},
+		route{method: "POST", path: "/channels/{channel}/threads", handle: startThread, status: http.StatusCreated, unapplied: unappliedOfThread},
 		route{method: "GET", path: "/guilds/{guild}/threads/active", handle: listActiveThreads},
 		route{method: "GET", path: "/channels/{channel}/threads/archived/public", handle: listArchivedThreads},
 		route{method: "GET", path: "/channels/{channel}/threads/archived/private", handle: listPrivateThreads},
@@ -132,6 +135,9 @@ func (r *request) tagsOf(ids []discord.Snowflake) ([]protocol.AnyID, error) {
 
 // editThread sends only what differs, because libraries repeat fields that a bot may have no permission to change.
 func (r *request) editThread(c translate.Conversation, body *channelRequest) (any, error) {
+	if protocol.ValueOr(body.Slowmode, 0) != 0 {
+		return nil, discord.Unsupported(threadSlowmode)
+	}
 	old, err := r.Channel(c)
 	if err != nil {
 		return nil, err

@@ -3,19 +3,23 @@ package webhook
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/loosejson"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 	"github.com/rookery-chat/rookery/protocol/slack"
+	"github.com/rookery-chat/rookery/protocol/unapplied"
 )
 
-// slackMessage is a message for Slack or Mattermost. Its field channel is ignored: a webhook posts only to its own.
+// slackMessage is a message for Slack or Mattermost. A webhook posts only to its own channel, whichever the message names.
 type slackMessage struct {
 	Text     loosejson.Text    `json:"text"`
 	Username loosejson.Text    `json:"username"`
@@ -23,11 +27,27 @@ type slackMessage struct {
 	Blocks   []json.RawMessage `json:"blocks"`
 	Cards    []slack.Card      `json:"attachments"`
 
+	UnfurlsLinks json.RawMessage `json:"unfurl_links"`
+	UnfurlsMedia json.RawMessage `json:"unfurl_media"`
+
 	// An older form has the fields of one card at the top level.
 	Fallback loosejson.Text    `json:"fallback"`
 	Pretext  loosejson.Text    `json:"pretext"`
 	Color    loosejson.Text    `json:"color"`
 	Fields   []slack.CardField `json:"fields"`
+}
+
+// privateDeliveries ask that only one user sees a message.
+var privateDeliveries = []unapplied.Field{
+	{Name: "channel", Restricts: func(v gjson.Result) bool { return strings.HasPrefix(v.Str, "@") }, Feature: "DMs from webhooks"},
+	{Name: "response_type", Restricts: func(v gjson.Result) bool { return v.Str == "ephemeral" }, Feature: "ephemeral messages from webhooks"},
+}
+
+func (m *slackMessage) read(payload []byte) error {
+	if f := unapplied.Find(payload, privateDeliveries); f != nil {
+		return fmt.Errorf("Rookery does not support %s (%s)", f.Feature, f.Name) //nolint:staticcheck // begins with a name
+	}
+	return decode(payload, m)
 }
 
 // cards returns the attachments, after the card at the top level. A fallback alone would only repeat the other content.
@@ -49,7 +69,7 @@ func IsSlack(payload []byte) bool {
 // Slack decodes a message in Slack's format. The error completes the sentence "The payload is refused because".
 func Slack(payload []byte) (*discord.WebhookMessageRequest, error) {
 	var m slackMessage
-	if err := decode(payload, &m); err != nil {
+	if err := m.read(payload); err != nil {
 		return nil, err
 	}
 	converter := &slack.Converter{}
@@ -60,7 +80,7 @@ func Slack(payload []byte) (*discord.WebhookMessageRequest, error) {
 // Mattermost decodes a message in Mattermost's format, which is Slack's with Markdown as its text. Errors are as for Slack.
 func Mattermost(payload []byte) (*discord.WebhookMessageRequest, error) {
 	var m slackMessage
-	if err := decode(payload, &m); err != nil {
+	if err := m.read(payload); err != nil {
 		return nil, err
 	}
 	return m.request(mattermostEveryone.ReplaceAllString(mattermostText(string(m.Text)), "$1@everyone"), func(card slack.Card) protocol.Embed {
@@ -103,6 +123,9 @@ func (m *slackMessage) request(text string, embedOf func(slack.Card) protocol.Em
 	}
 	req := &discord.WebhookMessageRequest{Username: discord.String(m.Username), AvatarURL: m.IconURL}
 	req.Content, req.Embeds = discord.Some(text), discord.Some(embeds)
+	if unapplied.IsOff(gjson.ParseBytes(m.UnfurlsLinks)) || unapplied.IsOff(gjson.ParseBytes(m.UnfurlsMedia)) {
+		req.Flags = discord.Some(discord.FlagSuppressEmbeds) // cards stay
+	}
 	return req
 }
 

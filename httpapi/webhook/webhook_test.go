@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // The messages that testdata/payloads.txt describes are checked on a running server, by TestWebhookPayloads in servertest.
@@ -61,6 +62,30 @@ func TestGitHubSignature(t *testing.T) {
 	for _, c := range [][3]string{{"{} ", signature, "secret"}, {"{}", signature, "other"}, {"{}", "", "secret"}, {"{}", signature[:20], "secret"}} {
 		if IsSignedByGitHub([]byte(c[0]), c[1], c[2]) {
 			t.Errorf("%q is accepted", c)
+		}
+	}
+}
+
+func TestSlackIgnoresNoRestriction(t *testing.T) {
+	t.Parallel()
+	for fields, want := range map[string]string{
+		`"channel":"#dev","response_type":"in_channel"`: "posted",
+		`"unfurl_links":true,"unfurl_media":null`:       "posted",
+		`"channel":"@mia"`:                              "refused",
+		`"response_type":"ephemeral"`:                   "refused",
+		`"unfurl_links":0`:                              "no previews",
+		`"unfurl_media":false`:                          "no previews",
+	} {
+		for _, format := range []func([]byte) (*discord.WebhookMessageRequest, error){Slack, Mattermost} {
+			got := "posted"
+			if req, err := format([]byte(`{"text":"hi",` + fields + `}`)); err != nil {
+				got = "refused"
+			} else if req.Flags.OrZero() == discord.FlagSuppressEmbeds {
+				got = "no previews"
+			}
+			if got != want {
+				t.Errorf("%s: %s, want %s", fields, got, want)
+			}
 		}
 	}
 }

@@ -1,6 +1,11 @@
 package discord
 
-import "encoding/json"
+import (
+	"encoding/json"
+	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 // Values of Message.Type.
 const (
@@ -167,6 +172,11 @@ type AttachmentRequest struct {
 	Description string    `json:"description"`
 	IsSpoiler   bool      `json:"is_spoiler"`
 	Memo
+}
+
+// AsksForSpoiler reports whether the file is to be covered.
+func (a *AttachmentRequest) AsksForSpoiler() bool {
+	return a.IsSpoiler || strings.HasPrefix(a.Filename, protocol.SpoilerPrefix)
 }
 
 // AllowedMentions limits whom a message notifies.

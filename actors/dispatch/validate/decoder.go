@@ -117,7 +117,7 @@ func (d *Decoder) Decode(caller protocol.Caller, in protocol.Input) Result {
 	*cmd.Field(d.callerField).Addr().Interface().(*protocol.Caller) = caller
 	req := cmd.Field(d.reqField)
 	inBody := d.splitBody(in.Body)
-	var errs requestErrors
+	errs := requestErrors{fields: unappliedFailures(in.Body, unappliedFields[d.op])}
 	if err := boundedjson.Check(in.Body, req.Type()); err != nil {
 		errs.overLimit = protocol.BadRequest(protocol.ReasonValidationFailed, err.Error())
 	}

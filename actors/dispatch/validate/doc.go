@@ -12,4 +12,5 @@
 //     rules that apply to JSON values. go-playground/validator stops at a field's first error and sees only Go values.
 //   - A rule about strings fails for every value that is not a string. So a missing required field breaks all its
 //     rules. Rules after "array" check the elements and are skipped without an array.
+//   - Unknown fields are ignored, except those of unapplied.go: their senders would rely on a restriction that nothing enforces.
 package validate

@@ -273,6 +273,10 @@ func TestDiscordFiles(t *testing.T) {
 	expectDownload(strings.Replace(text, "/attachments/", "/attachments/AAAA", 1), http.StatusNotFound)
 	discordCall[any](b, "PATCH", "/channels/$general/messages/"+m.ID.String(), `{"attachments":[{"id":"`+m.Attachments[1].ID.String()+`"}]}`)
 	expectDownload(text, http.StatusNotFound)
+	spoiler := strings.NewReader(`{"attachments":[{"id":"` + m.Attachments[1].ID.String() + `","is_spoiler":true}]}`)
+	if res := b.send("PATCH", "/channels/$general/messages/"+m.ID.String(), spoiler); !strings.Contains(res.body, "does not support") {
+		t.Errorf("making a sent file a spoiler: %d %s", res.StatusCode, res.body)
+	}
 	expectDownload(m.Attachments[1].URL, http.StatusOK)
 
 	body, contentType := uploadBody("file", "me.png", "image/png", &picture, map[string]any{"resourceType": protocol.FileUserAvatar})

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -161,7 +162,11 @@ func (v *View) EditFields(c Conversation, old *protocol.Message, req *discord.Me
 			isListed := func(listed discord.AttachmentRequest) bool {
 				return listed.ID == discord.NewSnowflake(old.SentAt, a.ID)
 			}
-			if !req.Attachments.Given || slices.ContainsFunc(req.Attachments.OrZero(), isListed) {
+			i := slices.IndexFunc(req.Attachments.OrZero(), isListed)
+			if i >= 0 && req.Attachments.OrZero()[i].AsksForSpoiler() && !strings.HasPrefix(a.Filename, protocol.SpoilerPrefix) {
+				return nil, discord.Unsupported("making a sent file a spoiler; upload it again")
+			}
+			if !req.Attachments.Given || i >= 0 {
 				kept = append(kept, a.ID)
 			}
 		}
