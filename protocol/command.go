@@ -60,7 +60,7 @@ type CommandDefinition struct {
 	Discord *DiscordCommandFields `json:"discord,omitempty"`
 }
 
-// DiscordCommandFields are fields of a Discord command that have no effect here.
+// DiscordCommandFields are fields of a Discord command that have no exact equivalent here.
 type DiscordCommandFields struct {
 	Permissions      string `json:"permissions,omitempty"`
 	Contexts         []int  `json:"contexts,omitempty"`

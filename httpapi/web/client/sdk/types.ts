@@ -3677,7 +3677,7 @@ export interface DiscordBot {
   name: string;
 }
 
-/** Fields of a Discord command that have no effect here. */
+/** Fields of a Discord command that have no exact equivalent here. */
 export interface DiscordCommandFields {
   contexts?: number[];
   integrationTypes?: number[];
@@ -3685,7 +3685,7 @@ export interface DiscordCommandFields {
   permissions?: string;
 }
 
-/** Fields of a Discord command that have no effect here. */
+/** Fields of a Discord command that have no exact equivalent here. */
 export interface DiscordCommandFieldsInput {
   contexts?: number[];
   integrationTypes?: number[];
