@@ -12,7 +12,10 @@ import (
 
 func init() {
 	register(
-		route{method: "POST", path: "/guilds/{guild}/channels", handle: createChannel, status: http.StatusCreated, unapplied: unappliedOfChannel},
+		route{
+			method: "POST", path: "/guilds/{guild}/channels", handle: createChannel,
+			status: http.StatusCreated, unapplied: unappliedOfChannel,
+		},
 		route{method: "PATCH", path: "/channels/{channel}", handle: editChannel, unapplied: unappliedOfChannel},
 		route{method: "DELETE", path: "/channels/{channel}", handle: deleteChannel},
 	)

@@ -16,7 +16,10 @@ func init() {
 			method: "POST", path: "/channels/{channel}/messages/{message}/threads", handle: startThreadFromMessage,
 			status: http.StatusCreated, unapplied: unappliedOfThread,
 		},
-		route{method: "POST", path: "/channels/{channel}/threads", handle: startThread, status: http.StatusCreated, unapplied: unappliedOfThread},
+		route{
+			method: "POST", path: "/channels/{channel}/threads", handle: startThread,
+			status: http.StatusCreated, unapplied: unappliedOfThread,
+		},
 		route{method: "GET", path: "/guilds/{guild}/threads/active", handle: listActiveThreads},
 		route{method: "GET", path: "/channels/{channel}/threads/archived/public", handle: listArchivedThreads},
 		route{method: "GET", path: "/channels/{channel}/threads/archived/private", handle: listPrivateThreads},

@@ -3,7 +3,7 @@ package webhook
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
+	"errors"
 	"regexp"
 	"strings"
 	"unicode"
@@ -40,12 +40,12 @@ type slackMessage struct {
 // privateDeliveries ask that only one user sees a message.
 var privateDeliveries = []unapplied.Field{
 	{Name: "channel", Restricts: func(v gjson.Result) bool { return strings.HasPrefix(v.Str, "@") }, Feature: "DMs from webhooks"},
-	{Name: "response_type", Restricts: func(v gjson.Result) bool { return v.Str == "ephemeral" }, Feature: "ephemeral messages from webhooks"},
+	{Name: "response_type", Restricts: func(v gjson.Result) bool { return v.Str == "ephemeral" }, Feature: "ephemeral messages"},
 }
 
 func (m *slackMessage) read(payload []byte) error {
 	if f := unapplied.Find(payload, privateDeliveries); f != nil {
-		return fmt.Errorf("Rookery does not support %s (%s)", f.Feature, f.Name) //nolint:staticcheck // begins with a name
+		return errors.New(f.Refusal())
 	}
 	return decode(payload, m)
 }

@@ -13,6 +13,11 @@ type Field struct {
 	Feature   string // completes "Rookery does not support"
 }
 
+// Refusal is the text of the error.
+func (f *Field) Refusal() string {
+	return "Rookery does not support " + f.Feature + " (" + f.Name + ")"
+}
+
 // Find returns the first field in a body whose value restricts, or nil.
 func Find(body []byte, fields []Field) (found *Field) {
 	if len(fields) == 0 {

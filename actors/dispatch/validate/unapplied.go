@@ -28,5 +28,5 @@ func unappliedFailures(body []byte, fields []unapplied.Field) []protocol.FieldEr
 	if f == nil {
 		return nil
 	}
-	return []protocol.FieldError{{Field: f.Name, Rule: "isSupported", Message: "Rookery does not support " + f.Feature + " (" + f.Name + ")"}}
+	return []protocol.FieldError{{Field: f.Name, Rule: "isSupported", Message: f.Refusal()}}
 }
