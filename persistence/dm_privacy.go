@@ -90,7 +90,8 @@ var (
 
 	selectPrivacySettings = query(`SELECT dm_privacy, public_as, publishes_imported FROM app_user WHERE id = $1`)
 	updatePrivacySettings = query(`
-		UPDATE app_user SET dm_privacy = $2, public_as = coalesce($3, public_as), publishes_imported = coalesce($4, publishes_imported),
+		UPDATE app_user SET dm_privacy = coalesce(nullif($2, ''), dm_privacy), public_as = coalesce($3, public_as),
+			publishes_imported = coalesce($4, publishes_imported),
 			decided_on_imported = decided_on_imported OR $4 IS NOT NULL WHERE id = $1`)
 )
 

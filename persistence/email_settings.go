@@ -15,6 +15,9 @@ const smtpPasswordPurpose = "smtp password"
 var (
 	selectEmailSettings = query(`SELECT host, port, tls, username, sender, public_url, encrypted_password FROM email_settings`)
 
+	// There may be no row to lock.
+	lockEmailSettings = query(`SELECT pg_advisory_xact_lock(hashtext('email settings'), 0)`)
+
 	upsertEmailSettings = query(`
 		INSERT INTO email_settings (host, port, tls, username, sender, public_url, encrypted_password) VALUES ($1, $2, $3, $4, $5, $6, $7)
 		ON CONFLICT (singleton) DO UPDATE
@@ -57,16 +60,27 @@ func (db *DB) SMTPPassword(saved *SavedEmailSettings, destination protocol.Email
 	return string(password), err
 }
 
-// SaveEmailSettings replaces the settings and the password.
-func (db *DB) SaveEmailSettings(ctx context.Context, s protocol.EmailSettings, password string) (err error) {
-	var encrypted []byte
-	if password != "" {
-		if encrypted, err = db.Encrypt(smtpPasswordPurpose, smtpLogin(s), []byte(password)); err != nil {
+// SaveEmailSettings replaces the settings and the password with those that change returns. saved is nil if there are none yet.
+func (db *DB) SaveEmailSettings(
+	ctx context.Context, change func(saved *SavedEmailSettings) (s protocol.EmailSettings, password string, err error),
+) error {
+	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, lockEmailSettings); err != nil {
 			return err
 		}
-	}
-	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, upsertEmailSettings, s.Host, s.Port, s.TLS, s.Username, s.From, s.PublicURL, encrypted)
+		saved, err := firstRowOrNil(ctx, tx, scanStruct[SavedEmailSettings], selectEmailSettings)
+		if err != nil {
+			return err
+		}
+		s, password, err := change(saved)
+		var encrypted []byte
+		if err == nil && password != "" {
+			encrypted, err = db.Encrypt(smtpPasswordPurpose, smtpLogin(s), []byte(password))
+		}
+		if err != nil {
+			return err
+		}
+		_, err = tx.Exec(ctx, upsertEmailSettings, s.Host, s.Port, s.TLS, s.Username, s.From, s.PublicURL, encrypted)
 		return err
 	}), "save email settings")
 }

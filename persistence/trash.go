@@ -25,6 +25,7 @@ const isLiveOrTrashed = `(c.deleted_at IS NULL OR c.kept_until IS NOT NULL)`
 
 var (
 	selectTrashSettings = query(`SELECT trash_days FROM instance_settings`)
+	lockTrashSettings   = query(`SELECT trash_days FROM instance_settings FOR NO KEY UPDATE`)
 	updateTrashSettings = query(`UPDATE instance_settings SET trash_days = $1`)
 
 	expireTrashedChannels    = query(`UPDATE channel SET kept_until = NULL WHERE deleted_at IS NOT NULL AND kept_until <= $1`)
@@ -41,11 +42,19 @@ func (db *DB) TrashSettings(ctx context.Context) (protocol.TrashSettings, error)
 }
 
 // SetTrashSettings changes nothing for what is in the trash already.
-func (db *DB) SetTrashSettings(ctx context.Context, settings protocol.TrashSettings) error {
-	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, updateTrashSettings, settings.Days)
+func (db *DB) SetTrashSettings(
+	ctx context.Context, settings protocol.TrashSettings, base *protocol.Base,
+) (protocol.TrashSettings, error) {
+	err := db.InTx(ctx, func(tx pgx.Tx) error {
+		err := base.MergeRead(&settings, func() (any, error) {
+			return firstRowOrNil(ctx, tx, scanStruct[protocol.TrashSettings], lockTrashSettings)
+		})
+		if err == nil {
+			_, err = tx.Exec(ctx, updateTrashSettings, settings.Days)
+		}
 		return err
-	}), "store the settings of the trash")
+	})
+	return settings, TranslateError(err, "store the settings of the trash")
 }
 
 // ExpireTrash leaves everything whose time is up to PurgeDeleted.

@@ -112,7 +112,7 @@ type (
 	SetApprovalSettings struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Required    bool        `json:"required" rule:"bool"`
-		Questions   []string    `json:"questions" rule:"optional,arrayMax=5,array"`
+		Questions   []string    `json:"questions" merge:"whole" rule:"optional,arrayMax=5,array"`
 	}
 	// ListOwnApplications returns the caller's applications, and the forms of an invite.
 	ListOwnApplications struct {

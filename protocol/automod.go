@@ -67,7 +67,7 @@ type CreateAutoModRule struct {
 	ID AnyID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// UpdateAutoModRule replaces all settings of an AutoMod rule.
+// UpdateAutoModRule replaces all settings of an AutoMod rule. With base, it changes only the settings that it sends.
 type UpdateAutoModRule struct {
 	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RuleID      AnyID           `path:"ruleId" json:"ruleId" rule:"pathUUID"`

@@ -5,8 +5,8 @@ type PrivacySettings struct {
 	// Who may write to the user, call them, and add them to groups: everyone; friends and the members of the user's
 	// communities; or only friends. "everyone" excludes users who are banned from one of the user's communities, unless
 	// they are friends or share another community. A community to which someone else has added the user is shared only
-	// once the user accepts its rules or an invite, or writes there.
-	DirectMessages string `json:"directMessages" rule:"enum=everyone;communities;friends" enum:"everyone,communities,friends"`
+	// once the user accepts its rules or an invite, or writes there. A request without it keeps the value.
+	DirectMessages string `json:"directMessages" rule:"optional,enum=everyone;communities;friends" enum:"everyone,communities,friends"`
 
 	// What published channels show of the user. A request without it keeps the value.
 	PublicAs *string `json:"publicAs,omitempty" rule:"optional,enum=named;anonymous;hidden" enum:"named,anonymous,hidden"`

@@ -20,6 +20,7 @@
 // DefineEvent defines an event with the type of its payload, and reason.go has the reasons of errors.
 //
 // In an update request, an absent or null field leaves the stored value unchanged; only in a Patch does null remove it.
+// An operation that saves a form also accepts a Base, see edit.go.
 //
 // A feature's file, such as member.go, has what clients see. The file beside it, member_node.go, has the grants and the other
 // messages that only actors and nodes send each other. "The answer is *Done" names the reply to such a message.
@@ -32,6 +33,7 @@
 // bannerUrl hold file ids. The tags path and query name a REST parameter. The tags enum and required are documentation.
 // The tag rule lists the edge's checks, which rule.go explains. In max=50|Too long, the rule max has the argument 50 and
 // its own error message. In a rule such as queryInt=50, the argument is the default value of a query parameter.
+// The tags alias and baseAlias name the fields in which Semaphore Chat sends a value and its Base. Base.Merge explains the tag merge.
 //
 // # Concurrency
 //

@@ -1,6 +1,9 @@
 package protocol
 
-import "time"
+import (
+	"encoding/json"
+	"time"
+)
 
 // ErrorDetails repeats as data what the text of an error says, so that clients can say it in their own words. The error's code
 // determines which fields are set.
@@ -16,6 +19,8 @@ type ErrorDetails struct {
 	Entry   string        `json:"entry,omitempty"`   // with VALIDATION_FAILED: the bad element of a list
 	AutoMod *AutoModBlock `json:"autoMod,omitempty"` // with AUTOMOD_BLOCKED
 	Ban     *ServerBan    `json:"ban,omitempty"`     // with ACCOUNT_BANNED, for a login with correct credentials
+
+	Current json.RawMessage `json:"current,omitempty"` // with EDIT_CONFLICT: the stored values of the fields that conflict with base
 }
 
 // BrokenRule names a field of a request and the validation rule that it breaks.

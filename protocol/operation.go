@@ -242,6 +242,7 @@ type Command[Req any] struct {
 	Caller  Caller
 	Req     Req
 	Invalid *Error // why the request breaks a rule; nil: it is valid. Only callers with the permission may see this error
+	Base    *Base  `json:",omitempty"` // nil: the request has none
 	Trace   string `json:",omitempty"` // the parent of the actor's tracing span; empty: the request is not traced
 }
 
@@ -254,12 +255,13 @@ type CommandParts struct {
 	Caller  Caller
 	Req     any // a pointer into the command, like Trace
 	Invalid *Error
+	Base    *Base
 	Trace   *string
 }
 
 // Parts implements AnyCommand. Add no other method: each is compiled for hundreds of types of request, in every package that uses them.
 func (c *Command[Req]) Parts() CommandParts {
-	return CommandParts{ID: c.ID, Caller: c.Caller, Req: &c.Req, Invalid: c.Invalid, Trace: &c.Trace}
+	return CommandParts{ID: c.ID, Caller: c.Caller, Req: &c.Req, Invalid: c.Invalid, Base: c.Base, Trace: &c.Trace}
 }
 
 // None is a request or reply without content.

@@ -147,7 +147,7 @@ type (
 		ReplyInThreads *bool `json:"replyInThreads,omitempty" rule:"optional,bool"`
 
 		Position       *int    `json:"position" rule:"optional,int,min=1,max=100000"` // default: the lowest above Member
-		Color          *string `json:"color" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
+		Color          *string `json:"color" alias:"colour" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
 		Hoist          *bool   `json:"hoist" rule:"optional,bool"` // default: true
 		Mentionable    *bool   `json:"mentionable" rule:"optional,bool"`
 		SelfAssignable *bool   `json:"selfAssignable" rule:"optional,bool"`
@@ -157,12 +157,13 @@ type (
 
 		ID RoleID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 	}
-	// UpdateRole changes a role. Absent fields keep their value.
+	// UpdateRole changes a role. Absent fields keep their value. Semaphore Chat's names also work: colour for color, and baseActions,
+	// baseColour and baseHoist for those fields of base.
 	UpdateRole struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		RoleID      RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
 		Name        *string     `json:"name" rule:"optional,name,max=50|Role name must not exceed 50 characters,string"` // empty: unchanged
-		Actions     *[]string   `json:"actions" rule:"optional,eachAction,array"`
+		Actions     *[]string   `json:"actions" baseAlias:"baseActions" rule:"optional,eachAction,array"`
 
 		// ExactActions says that Actions is the complete list. Without it, the role also gets or keeps the actions that were
 		// split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them.
@@ -171,8 +172,8 @@ type (
 		ReplyInThreads *bool `json:"replyInThreads,omitempty" rule:"optional,bool"`
 
 		Position       *int          `json:"position" rule:"optional,int,min=1,max=100000"` // ignored for Member
-		Color          Patch[string] `json:"color" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
-		Hoist          *bool         `json:"hoist" rule:"optional,bool"`
+		Color          Patch[string] `json:"color" alias:"colour" baseAlias:"baseColour" merge:"ignoreCase" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
+		Hoist          *bool         `json:"hoist" baseAlias:"baseHoist" rule:"optional,bool"`
 		Mentionable    *bool         `json:"mentionable" rule:"optional,bool"`
 		SelfAssignable *bool         `json:"selfAssignable" rule:"optional,bool"`
 
@@ -213,7 +214,7 @@ type (
 	UpdateInstanceRole struct {
 		RoleID  RoleID    `path:"roleId" json:"roleId" rule:"pathUUID"`
 		Name    *string   `json:"name" rule:"optional,name,max=50|Role name must not exceed 50 characters,string"` // empty: unchanged
-		Actions *[]string `json:"actions" rule:"optional,arrayMin=1|Role must have at least one permission,eachAction,array"`
+		Actions *[]string `json:"actions" baseAlias:"baseActions" rule:"optional,arrayMin=1|Role must have at least one permission,eachAction,array"`
 	}
 	// DeleteInstanceRole deletes a role of the instance.
 	DeleteInstanceRole struct {

@@ -12,7 +12,7 @@ const (
 // ReorderRoles is the request of RoleReorder.
 type ReorderRoles struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	RoleIDs     []RoleID    `json:"roleIds" rule:"arrayMax=1000,eachUUID,array"`
+	RoleIDs     []RoleID    `json:"roleIds" merge:"whole" rule:"arrayMax=1000,eachUUID,array"`
 }
 
 // RoleReorder changes the order of a community's roles, and returns them, the highest first. RoleIDs lists every role once, the

@@ -36,7 +36,7 @@ type (
 		Name        *string       `json:"name" rule:"optional,name,max=100,nonempty,string"`
 		Description *string       `json:"description" rule:"optional,trim,atMost=1000,string"`
 		ChannelID   *ChannelID    `json:"channelId" rule:"optional,uuid"`
-		Location    string        `json:"location" rule:"optional,name,atMost=100,string"`
+		Location    string        `json:"location" merge:"optional" rule:"optional,name,atMost=100,string"`
 		CoverID     Patch[FileID] `json:"coverId" rule:"optional,uuid"`
 		Schedule    *Schedule     `json:"schedule" rule:"optional,object"`
 		Status      *string       `json:"status" rule:"optional,enum=scheduled;active;completed;canceled"`

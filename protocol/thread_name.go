@@ -58,8 +58,8 @@ type UpdateThread struct {
 	Name            *string   `json:"name" rule:"optional,name,max=100,string,nonempty"`
 	TagIDs          *[]AnyID  `json:"tagIds" rule:"optional,arrayMax=5,array,eachUUID"`
 	Locked          *bool     `json:"locked" rule:"optional,bool"`
-	Solved          *bool     `json:"solved" rule:"optional,bool"`     // false also withdraws the accepted answer
-	UntilReply      bool      `json:"untilReply" rule:"optional,bool"` // with Solved: the next reply reopens the thread
+	Solved          *bool     `json:"solved" rule:"optional,bool"`                      // false also withdraws the accepted answer
+	UntilReply      bool      `json:"untilReply" merge:"optional" rule:"optional,bool"` // with Solved: the next reply reopens the thread
 
 	AnswerID *MessageID `json:"answerId,omitempty" rule:"optional,uuid"` // accepts a reply to a post, which makes the post solved
 

@@ -23,13 +23,24 @@ type RevisionDependent interface {
 	NeededRevision() Revision
 }
 
-// RevisionNeededBy returns the revision that a message or the request of a command needs, or 0.
-func RevisionNeededBy(msg any) Revision {
-	if cmd, isCommand := msg.(AnyCommand); isCommand {
-		msg = cmd.Parts().Req
-	}
-	if dependent, isDependent := msg.(RevisionDependent); isDependent {
-		return dependent.NeededRevision()
+func revisionIf(isNeeded bool, revision Revision) Revision {
+	if isNeeded {
+		return revision
 	}
 	return 0
+}
+
+// RevisionNeededBy returns the revision that a message or the request of a command needs, or 0.
+func RevisionNeededBy(msg any) (needed Revision) {
+	if cmd, isCommand := msg.(AnyCommand); isCommand {
+		parts := cmd.Parts()
+		msg = parts.Req
+		if parts.Base != nil {
+			needed = BaseRevision
+		}
+	}
+	if dependent, isDependent := msg.(RevisionDependent); isDependent {
+		return max(needed, dependent.NeededRevision())
+	}
+	return needed
 }

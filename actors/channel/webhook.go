@@ -48,11 +48,21 @@ func (s *State) updateWebhook(t turn.Turn, req protocol.UpdateWebhook) (turn.Out
 	if protocol.ValueOr(req.MentionsEveryone, false) && !s.ActionsOf(t.Caller).Has(protocol.ActionMentionEveryone) {
 		return turn.Outcome{}, errMentionEveryone
 	}
-	if req.NewChannelID != nil && *req.NewChannelID != s.id { // the permission was given for this channel
-		req.MentionsEveryone = new(false)
-	}
 	community := s.settings.Community
 	return turn.AwaitResult(func(ctx context.Context) (protocol.Webhook, error) {
+		err := t.Base.MergeRead(&req, func() (any, error) {
+			stored, err := s.db.Webhook(ctx, req.WebhookID)
+			if err == nil && stored.ChannelID != s.id { // the caller may have no rights there
+				err = protocol.ErrWebhookNotFound
+			}
+			return stored.Webhook, err
+		})
+		if err != nil {
+			return protocol.Webhook{}, err
+		}
+		if req.NewChannelID != nil && *req.NewChannelID != s.id { // the permission was given for this channel
+			req.MentionsEveryone = new(false)
+		}
 		return s.db.UpdateWebhook(ctx, t.Lease, community, req)
 	}, s.announceWebhook(protocol.EventWebhookUpdated))
 }

@@ -63,6 +63,9 @@ func (s *State) aliasChangeOutcome(group protocol.AliasGroupID, c persistence.Al
 
 func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.AliasGroup, error) {
+		if err := t.Base.MergeRead(&req, func() (any, error) { return s.db.Alias(ctx, req.GroupID) }); err != nil {
+			return nil, err
+		}
 		return s.db.RenameAlias(ctx, t.Lease, s.id, req.GroupID, req.Name)
 	}, func(_ turn.Turn, g *protocol.AliasGroup) (turn.Outcome, error) { return turn.Outcome{Reply: g}, nil })
 }

@@ -14,12 +14,16 @@ import (
 type approvedMemberTimer struct{ user protocol.UserID }
 
 func (s *State) configureApproval(t turn.Turn, req protocol.SetApprovalSettings) (turn.Outcome, error) {
-	questions, err := rules.ApplicationQuestions(req.Questions)
-	if err != nil {
-		return turn.Outcome{}, err
-	}
-	settings := protocol.ApprovalSettings{Required: req.Required, Questions: questions}
+	var settings protocol.ApprovalSettings
 	return turn.Await(func(ctx context.Context) error {
+		if err := t.Base.MergeRead(&req, func() (any, error) { return s.db.ApprovalSettings(ctx, s.id) }); err != nil {
+			return err
+		}
+		questions, err := rules.ApplicationQuestions(req.Questions)
+		if err != nil {
+			return err
+		}
+		settings = protocol.ApprovalSettings{Required: req.Required, Questions: questions}
 		return s.db.SetApprovalSettings(ctx, t.Lease, s.id, settings)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		out := turn.Outcome{Reply: &settings}

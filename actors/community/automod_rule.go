@@ -52,8 +52,12 @@ func (s *State) createAutoModRule(t turn.Turn, req protocol.CreateAutoModRule) (
 }
 
 func (s *State) updateAutoModRule(t turn.Turn, req protocol.UpdateAutoModRule) (turn.Outcome, error) {
-	if s.autoModRuleIndex(req.RuleID) < 0 {
+	i := s.autoModRuleIndex(req.RuleID)
+	if i < 0 {
 		return turn.Outcome{}, errNoAutoModRule
+	}
+	if err := t.Base.Merge(&req, map[string]any{"rule": s.ruleAsSeenBy(t.Caller, s.autoMod.rules[i])}); err != nil {
+		return turn.Outcome{}, err
 	}
 	return s.putAutoModRule(t, req.RuleID, req.Rule)
 }

@@ -68,6 +68,9 @@ func (s *State) renameCategory(t turn.Turn, req protocol.RenameCategory) (turn.O
 	}
 	categories := slices.Clone(s.categories)
 	i := slices.IndexFunc(categories, func(k protocol.Category) bool { return k.ID == req.ID })
+	if err := t.Base.Merge(&req, categories[i]); err != nil {
+		return turn.Outcome{}, err
+	}
 	categories[i].Name = req.Name
 	return s.changeLayout(t, categories, s.channels, func() any { return new(s.categories[i]) })
 }

@@ -86,6 +86,9 @@ func (s *State) renameEmoji(t turn.Turn, req protocol.RenameEmoji) (turn.Outcome
 	if !exists {
 		return turn.Outcome{}, errNoEmoji
 	}
+	if err := t.Base.Merge(&req, e); err != nil {
+		return turn.Outcome{}, err
+	}
 	e.Name = req.Name
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.RenameEmoji(ctx, t.Lease, e.ID, e.Name)

@@ -26,6 +26,9 @@ func (s *State) updateForum(t turn.Turn, req protocol.UpdateForum) (turn.Outcome
 	if c.Forum == nil {
 		return turn.Outcome{}, rules.ErrNotForum
 	}
+	if err := t.Base.Merge(&req, c.Forum); err != nil {
+		return turn.Outcome{}, err
+	}
 	forum, err := rules.ChangeForum(*c.Forum, req)
 	if err != nil {
 		return turn.Outcome{}, err

@@ -95,6 +95,11 @@ func (s *State) addGuards(t turn.Turn, _ protocol.AddGuards) (turn.Outcome, erro
 }
 
 func (s *State) chooseAudience(t turn.Turn, req protocol.ChooseAudience) (turn.Outcome, error) {
+	if s.row.Audience != "" { // otherwise no one has a choice to lose
+		if err := t.Base.Merge(&req, s.row); err != nil {
+			return turn.Outcome{}, err
+		}
+	}
 	g, row := guardsFor(req.Audience, locales.Match(s.row.Language).Template(), s.roles, s.autoMod.rules, s.protection), s.row
 	row.Audience = req.Audience
 	old, now := s.protection.Settings, g.protection.Settings

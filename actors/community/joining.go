@@ -72,6 +72,9 @@ func (s *State) joinChannel() (c protocol.Channel, exists bool) {
 }
 
 func (s *State) updateJoining(t turn.Turn, req protocol.UpdateJoining) (turn.Outcome, error) {
+	if err := t.Base.Merge(&req, s.joiningFor(t.Caller)); err != nil {
+		return turn.Outcome{}, err
+	}
 	updated := protocol.JoiningSettings{Rules: req.Rules.Or(s.joining.Rules), JoinChannelID: req.JoinChannelID.Or(s.joining.JoinChannelID)}
 	if text := protocol.ValueOr(updated.Rules, ""); text == "" {
 		updated.Rules = nil

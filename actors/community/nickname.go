@@ -57,7 +57,13 @@ func (s *State) setNickname(t turn.Turn, req protocol.SetNickname) (turn.Outcome
 	if err := rules.CheckTimeout(s.timeouts[t.Caller.UserID], t.Now); err != nil && !t.Caller.Owner {
 		return turn.Outcome{}, err
 	}
-	return s.screenNickname(t, user, nickname)
+	edit := struct {
+		Nickname string `json:"nickname"` // not a pointer, since nil would remove it
+	}{nickname}
+	if err := t.Base.Merge(&edit, map[string]any{"nickname": s.nicknames[user]}); err != nil {
+		return turn.Outcome{}, err
+	}
+	return s.screenNickname(t, user, edit.Nickname)
 }
 
 // storeNickname stores and publishes a nickname that is allowed, and then sends the alerts about it.

@@ -49,6 +49,9 @@ func describeProtection(p persistence.RaidProtection, now protocol.Instant) *pro
 }
 
 func (s *State) updateRaidSettings(t turn.Turn, req protocol.UpdateRaidSettings) (turn.Outcome, error) {
+	if err := t.Base.Merge(&req, s.protection.Settings); err != nil {
+		return turn.Outcome{}, err
+	}
 	p, old := s.protection, s.protection.Settings
 	p.Settings = protocol.RaidSettings{
 		JoinThreshold:     protocol.ValueOr(req.JoinThreshold, old.JoinThreshold),

@@ -194,6 +194,9 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 	if !ok {
 		return s.refuseUnknownRole(req.RoleID)
 	}
+	if err := mergeRoleEdit(t.Base, &req, old); err != nil {
+		return turn.Outcome{}, err
+	}
 	role := s.changedRole(t, old, req)
 	if err := s.checkRoleChange(t, old, role, req.Actions != nil); err != nil {
 		return turn.Outcome{}, err
@@ -219,6 +222,19 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 		}
 		return s.rolesChanged(t, changed, nil /* no new roles */, gainedOrLost, func() any { return &role })
 	})
+}
+
+// mergeRoleEdit is Base.Merge, except that ReplyInThreads doesn't undo what someone else has decided about that action.
+func mergeRoleEdit(base *protocol.Base, req *protocol.UpdateRole, stored protocol.Role) error {
+	hasReplies := func() bool {
+		return protocol.ParseActionSet(protocol.ValueOr(req.Actions, nil)).Has(protocol.ActionReplyInThreads)
+	}
+	wasSent := hasReplies()
+	err := base.Merge(req, stored)
+	if req.ReplyInThreads != nil && hasReplies() != wasSent {
+		req.ReplyInThreads = new(hasReplies())
+	}
+	return err
 }
 
 // changedRole returns a role with the changes of a request.

@@ -80,6 +80,15 @@ func (s *State) actionsGivenBy(role protocol.Role) protocol.ActionSet {
 
 // reorderRoles changes no permissions, so channels need not know.
 func (s *State) reorderRoles(t turn.Turn, req protocol.ReorderRoles) (turn.Outcome, error) {
+	var order []protocol.RoleID
+	for _, r := range rules.HighestFirst(s.roles) {
+		if r.Kind != protocol.RoleMember {
+			order = append(order, r.ID)
+		}
+	}
+	if err := t.Base.Merge(&req, map[string]any{"roleIds": order}); err != nil {
+		return turn.Outcome{}, err
+	}
 	moved, err := rules.Reorder(s.roles, req.RoleIDs, s.callerStanding(t.Caller))
 	if err != nil {
 		return turn.Outcome{}, err

@@ -47,6 +47,9 @@ func (s *State) createEvent(t turn.Turn, req protocol.CreateEvent) (turn.Outcome
 func (s *State) updateEvent(t turn.Turn, req protocol.UpdateEvent) (turn.Outcome, error) {
 	reopens := protocol.ValueOr(req.Status, "") == protocol.StatusScheduled
 	return s.editEvent(t, req.EventID, reopens, func(e protocol.ScheduledEvent) (protocol.ScheduledEvent, error) {
+		if err := t.Base.Merge(&req, e); err != nil {
+			return e, err
+		}
 		return scheduledevent.Update(e, req, t.Now)
 	})
 }

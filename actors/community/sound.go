@@ -1,6 +1,7 @@
 package community
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -40,9 +41,21 @@ func (s *State) createSound(t turn.Turn, req protocol.CreateSound) (turn.Outcome
 	})
 }
 
+// storedSound waits for Postgres.
+func (s *State) storedSound(ctx context.Context, id protocol.SoundID) (protocol.Sound, error) {
+	sounds, err := s.db.Sounds(ctx, s.id)
+	if i := slices.IndexFunc(sounds, func(sound protocol.Sound) bool { return sound.ID == id }); i >= 0 {
+		return sounds[i], nil
+	}
+	return protocol.Sound{}, cmp.Or(err, error(protocol.ErrSoundNotFound))
+}
+
 func (s *State) updateSound(t turn.Turn, req protocol.UpdateSound) (turn.Outcome, error) {
 	req.Emoji.Value = rules.SoundEmoji(req.Emoji.Value)
 	return turn.AwaitResult(func(ctx context.Context) (protocol.Sound, error) {
+		if err := t.Base.MergeRead(&req, func() (any, error) { return s.storedSound(ctx, req.SoundID) }); err != nil {
+			return protocol.Sound{}, err
+		}
 		return s.db.UpdateSound(ctx, t.Lease, req)
 	}, func(_ turn.Turn, stored protocol.Sound) (turn.Outcome, error) {
 		return turn.Outcome{Reply: &stored, Events: s.soundEvents(protocol.EventSoundUpdated, stored.ID)}, nil

@@ -71,6 +71,9 @@ func (s *State) updateSticker(t turn.Turn, req protocol.UpdateSticker) (turn.Out
 	if current == nil {
 		return turn.Outcome{}, errNoSticker
 	}
+	if err := t.Base.Merge(&req, current); err != nil {
+		return turn.Outcome{}, err
+	}
 	changed := *current
 	changed.Name = protocol.ValueOr(req.Name, current.Name)
 	changed.Description = protocol.ValueOr(req.Description.Or(&current.Description), "")

@@ -9,6 +9,7 @@ import (
 
 // updateThread names a thread, or changes its name, tags or state.
 func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outcome, error) {
+	base := t.Base
 	return s.withThreadAndAnswer(t, req, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if err := s.rules.CheckOperation(t.Caller, &protocol.ThreadUpdate.Operation); err != nil {
 			return turn.Outcome{}, err
@@ -17,6 +18,9 @@ func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outco
 			return turn.Outcome{}, err
 		}
 		if err := s.checkWritesIn(t, true /* isThread */); err != nil && e.msg.Thread() == nil { // a post's author needs no replies to change it
+			return turn.Outcome{}, err
+		}
+		if err := base.Merge(&req, e.msg.Thread()); err != nil {
 			return turn.Outcome{}, err
 		}
 		thread, err := rules.ChangeThread(e.msg, req, s.rules.Forum(), t.Caller.UserID, s.rules.ActionsOf(t.Caller), t.Now)

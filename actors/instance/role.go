@@ -37,6 +37,10 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateInstanceRole) (turn.O
 func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.Outcome, error) {
 	// The transaction calls change to apply the request to the stored role r. An error refuses the request.
 	change := func(callerRights persistence.InstanceRights, r *protocol.Role) error {
+		req := req // a repeated transaction must merge the original
+		if err := t.Base.Merge(&req, r); err != nil {
+			return err
+		}
 		if req.Name != nil && *req.Name != "" && *req.Name != r.Name { // an empty name changes nothing
 			if r.IsDefault {
 				return errRenameDefault

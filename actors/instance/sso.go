@@ -10,6 +10,16 @@ import (
 
 func (s *State) saveSSOProvider(t turn.Turn, req protocol.SaveSSOProvider) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (persistence.PublicSSO, error) {
+		err := t.Base.MergeRead(&req, func() (any, error) {
+			stored, err := s.db.SSOProviderBySlug(ctx, req.Slug)
+			return stored.SSOProvider, err
+		})
+		if err != nil {
+			return persistence.PublicSSO{}, err
+		}
+		if (req.RequiredClaim == "") != (req.RequiredValue == "") { // the edge has checked the pair, but someone else has changed a half
+			return persistence.PublicSSO{}, protocol.ErrEditConflict
+		}
 		return s.db.SaveSSOProvider(ctx, t.Lease, req)
 	}, s.ssoChanged)
 }

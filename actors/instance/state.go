@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// generalChannel is the name of the channel that new members of a community can use from the start.
+// generalChannel is the name of the first text channel of a community.
 const generalChannel = "general"
 
 // State is what the actor of the instance has in memory.
@@ -75,6 +75,9 @@ func (s *State) getSettings(turn.Turn, protocol.GetInstanceSettings) (turn.Outco
 }
 
 func (s *State) updateSettings(t turn.Turn, req protocol.UpdateInstanceSettings) (turn.Outcome, error) {
+	if err := t.Base.Merge(&req, s.settingsForClients()); err != nil {
+		return turn.Outcome{}, err
+	}
 	return s.changeSettings(t, req, func() any { return s.settingsForClients() })
 }
 
@@ -115,6 +118,9 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 func (s *State) setQuota(t turn.Turn, req protocol.SetUserQuota) (turn.Outcome, error) {
 	return turn.AwaitReply(func(ctx context.Context) (protocol.UserStorage, error) {
 		if err := s.checkMayChangeAccount(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
+			return protocol.UserStorage{}, err
+		}
+		if err := t.Base.MergeRead(&req, func() (any, error) { return s.db.UserStorage(ctx, req.UserID) }); err != nil {
 			return protocol.UserStorage{}, err
 		}
 		return s.db.SetUserQuota(ctx, t.Lease, req.UserID, req.QuotaBytes)

@@ -9,6 +9,13 @@ import (
 
 func (s *State) setTerms(t turn.Turn, req protocol.Terms) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
+		err := t.Base.MergeRead(&req, func() (any, error) {
+			stored, err := s.db.Terms(ctx)
+			return protocol.Terms{Text: stored.Text}, err
+		})
+		if err != nil {
+			return err
+		}
 		return s.db.SetTerms(ctx, t.Lease, req.Text)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.rows.HasTerms = req.Text != ""

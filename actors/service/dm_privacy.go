@@ -42,6 +42,9 @@ func (s *Service) setPrivacySettings(c command[protocol.PrivacySettings]) (proto
 	if err == nil {
 		err = s.closeRefusingGroups(c, c.Caller.UserID)
 	}
+	if err == nil && c.Req.DirectMessages == "" { // every reply has it
+		return s.cfg.DB.PrivacySettings(c, c.Caller.UserID)
+	}
 	return c.Req, err
 }
 

@@ -16,7 +16,7 @@ type Mailer interface {
 	Status(ctx context.Context) (protocol.EmailStatus, error)
 	SendTest(ctx context.Context, to persistence.EmailRecipient) (protocol.TestEmailResult, error)
 	IsEnabled() bool
-	SaveSettings(ctx context.Context, req protocol.SaveEmailSettings) error
+	SaveSettings(ctx context.Context, req protocol.SaveEmailSettings, base *protocol.Base) error
 	DeleteSettings(ctx context.Context) error
 }
 
@@ -52,7 +52,7 @@ func init() {
 	atEdge(protocol.EmailStatusGet, (*Service).emailStatus)
 	atEdge(protocol.EmailTest, (*Service).sendTestEmail)
 	atEdge(protocol.EmailSaveSettings, func(s *Service, c command[protocol.SaveEmailSettings]) (protocol.Success, error) {
-		return protocol.Success{Success: true}, s.cfg.Email.SaveSettings(c, c.Req)
+		return protocol.Success{Success: true}, s.cfg.Email.SaveSettings(c, c.Req, c.Base)
 	})
 	atEdge(protocol.EmailDeleteSettings, func(s *Service, c command[protocol.None]) (protocol.Success, error) {
 		return protocol.Success{Success: true}, s.cfg.Email.DeleteSettings(c)

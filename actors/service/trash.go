@@ -16,7 +16,7 @@ func (s *Service) trashSettings(c command[protocol.None]) (protocol.TrashSetting
 }
 
 func (s *Service) setTrashSettings(c command[protocol.TrashSettings]) (protocol.TrashSettings, error) {
-	return c.Req, s.cfg.DB.SetTrashSettings(c, c.Req)
+	return s.cfg.DB.SetTrashSettings(c, c.Req, c.Base)
 }
 
 func (s *Service) trashedAccounts(c command[protocol.ListTrashedAccounts]) (protocol.TrashPage, error) {

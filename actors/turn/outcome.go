@@ -23,6 +23,8 @@ type Turn struct {
 
 	// The command's entry in the audit log, to which the handler can add what the request doesn't say; nil: it has none.
 	Audit *protocol.AuditRecord
+	// The values from which the caller's form started; nil: the command has none. Later turns of the request lack it.
+	Base *protocol.Base
 }
 
 // Outcome describes what a handler has decided. The zero value replies with success and does nothing else.

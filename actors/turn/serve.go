@@ -52,6 +52,7 @@ func (a *activation[S]) serve(r request) {
 	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // only commands of clients need a permission, messages of actors do not
 		parts := cmd.Parts()
 		t.Caller = parts.Caller
+		t.Base = parts.Base
 		if a.kind.BeforeCommand != nil {
 			a.kind.BeforeCommand(a.state, t)
 		}

@@ -11,6 +11,11 @@ import (
 
 // updateBot changes this user, who is a bot. Package service has checked that the caller is its owner.
 func (s *State) updateBot(t turn.Turn, req protocol.UpdateBot) (turn.Outcome, error) {
+	stored := map[string]any{"name": s.user.DisplayName, "description": s.user.Bio, "avatar": s.user.AvatarID}
+	// Only Postgres has isPublic. A change of a switch never conflicts, whatever is stored.
+	if err := t.Base.Merge(&req, stored); err != nil {
+		return turn.Outcome{}, err
+	}
 	avatar, err := rules.PictureID(req.Avatar)
 	if err != nil {
 		return turn.Outcome{}, err

@@ -14,6 +14,9 @@ import (
 
 // updateProfile changes the public profile and publishes it to friends, and to users who share a community or group.
 func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Outcome, error) {
+	if err := t.Base.Merge(&req, s.user, map[string]any{"avatar": s.user.AvatarID, "banner": s.user.BannerID}); err != nil {
+		return turn.Outcome{}, err
+	}
 	avatar, errAvatar := rules.PictureID(req.Avatar) // parses the id of the uploaded file
 	banner, errBanner := rules.PictureID(req.Banner)
 	if err := cmp.Or(errAvatar, errBanner); err != nil {

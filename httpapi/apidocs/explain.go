@@ -32,6 +32,9 @@ func explain(op *protocol.Operation, limits string) string {
 	} else if op.Permission != protocol.ActionNone {
 		text += fmt.Sprintf(" Needs the permission %s.", op.Permission)
 	}
+	if op.AcceptsBase() {
+		text += " Accepts `base`, which keeps the changes of others."
+	}
 	if op.Reauth {
 		text += " Needs a recent `session.reauthenticate`."
 	}

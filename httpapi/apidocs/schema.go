@@ -112,6 +112,9 @@ func (s *schemas) component(t reflect.Type, fields []field, d direction) object 
 	if !s.isBuilt[form{t, d}] {
 		s.isBuilt[form{t, d}] = true // before the fields, because a type can contain itself
 		schema := s.describe(s.objectOf(fields, d), description.Type(t))
+		if d == inRequest && slices.ContainsFunc(protocol.Edits(), func(op *protocol.Operation) bool { return op.Request() == t }) {
+			schema["properties"].(object)[protocol.BaseField] = object{"type": "object", "description": aboutBase}
+		}
 		isPreferred := (d == inRequest) == slices.Contains(publishedAsRequests, t)
 		if s.components[name] == nil || isPreferred {
 			s.components[name] = schema
@@ -119,6 +122,9 @@ func (s *schemas) component(t reflect.Type, fields []field, d direction) object 
 	}
 	return object{"$ref": componentPrefix + name}
 }
+
+const aboutBase = "The values that you had read, for the fields that you change. Then a list changes only by its difference from " +
+	"the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT."
 
 func (s *schemas) objectOf(fields []field, d direction) object {
 	properties := object{}

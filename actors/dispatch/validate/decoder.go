@@ -25,6 +25,8 @@ type Decoder struct {
 
 	idField, callerField, reqField, invalidField int // indexes of these fields in command
 
+	acceptsBase bool
+
 	fields []field        // of the request type
 	byName map[string]int // from the JSON name of a field to its index in fields
 
@@ -47,7 +49,7 @@ type field struct {
 // NewDecoder returns the Decoder of an operation. It panics when the request type does not fit the operation.
 func NewDecoder(op *protocol.Operation) *Decoder {
 	d := &Decoder{
-		op: op, command: op.Command(),
+		op: op, command: op.Command(), acceptsBase: op.AcceptsBase(),
 		byName: map[string]int{}, keyField: -1, groupField: -1, newIDField: -1,
 	}
 	d.idField, d.callerField = fieldIndex(d.command, "ID"), fieldIndex(d.command, "Caller")
@@ -78,6 +80,9 @@ func (d *Decoder) compile(request reflect.Type) {
 			d.groupField = len(d.fields)
 		}
 		d.byName[name] = len(d.fields)
+		if alias := f.Tag.Get("alias"); alias != "" {
+			d.byName[alias] = len(d.fields)
+		}
 		d.fields = append(d.fields, field{
 			name: name, path: f.Tag.Get("path"), query: f.Tag.Get("query"), index: i,
 			queryText: f.Tag.Get("query") != "" && f.Type.Kind() == reflect.String,
@@ -131,6 +136,9 @@ func (d *Decoder) Decode(caller protocol.Caller, in protocol.Input) Result {
 			result.Group = v.Str
 		}
 		field.decode(v, req.Field(field.index), &errs)
+	}
+	if d.acceptsBase {
+		cmd.FieldByName("Base").Set(reflect.ValueOf(d.decodeBase(in.Body, inBody, &errs)))
 	}
 	if hasNUL(in.Body) { // field.convert checks only top-level strings, not those inside arrays and objects
 		errs.parameter = errNUL

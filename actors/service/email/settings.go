@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
@@ -83,27 +84,33 @@ func (s *Sender) Status(ctx context.Context) (protocol.EmailStatus, error) {
 }
 
 // SaveSettings validates and stores the settings. It doesn't connect to the SMTP server.
-func (s *Sender) SaveSettings(ctx context.Context, req protocol.SaveEmailSettings) error {
+func (s *Sender) SaveSettings(ctx context.Context, req protocol.SaveEmailSettings, base *protocol.Base) error {
 	if s.isSetByFlags() {
 		return errSetByFlags
 	}
-	c := Config{Host: req.Host, Port: req.Port, TLS: req.TLS, User: req.Username, Password: req.Password, From: req.From}
-	c.PublicURL, _ = names.Origin(cmp.Or(s.Flags.PublicURL, req.PublicURL)) // Mistake reports an empty one
-	c.Normalize()
-	saved, err := s.DB.EmailSettings(ctx)
-	if err == nil && c.Password == "" {
-		c.Password, err = s.DB.SMTPPassword(saved, c.withoutPassword())
-	}
+	err := s.DB.SaveEmailSettings(ctx, func(saved *persistence.SavedEmailSettings) (protocol.EmailSettings, string, error) {
+		c, err := s.changedConfig(saved, req, base)
+		return c.withoutPassword(), c.Password, err
+	})
 	if err != nil {
 		return err
 	}
-	if field, _ := c.Mistake(); field != "" {
-		return protocol.Invalid([]protocol.FieldError{{Field: field, Rule: "isEmailSetting", Message: field + " " + requirements[field]}})
-	}
-	if err := s.DB.SaveEmailSettings(ctx, c.withoutPassword(), c.Password); err != nil {
-		return err
-	}
 	return s.Refresh(ctx)
+}
+
+// changedConfig returns the settings after a request, or an error if they are invalid. saved may be nil.
+func (s *Sender) changedConfig(saved *persistence.SavedEmailSettings, req protocol.SaveEmailSettings, base *protocol.Base) (Config, error) {
+	err := base.Merge(&req, saved)
+	c := Config{Host: req.Host, Port: req.Port, TLS: req.TLS, User: req.Username, Password: req.Password, From: req.From}
+	c.PublicURL, _ = names.Origin(cmp.Or(s.Flags.PublicURL, req.PublicURL)) // Mistake reports an empty one
+	c.Normalize()
+	if err == nil && c.Password == "" {
+		c.Password, err = s.DB.SMTPPassword(saved, c.withoutPassword())
+	}
+	if field, _ := c.Mistake(); err == nil && field != "" {
+		err = protocol.Invalid([]protocol.FieldError{{Field: field, Rule: "isEmailSetting", Message: field + " " + requirements[field]}})
+	}
+	return c, err
 }
 
 // DeleteSettings turns email off.

@@ -11,10 +11,10 @@ import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { maxBotDescription, maxBotName } from "../sdk/limits";
 import type { Bot } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { uploadPicture } from "../state/picture";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import { command } from "../wire/connection";
 import { BotRefusals } from "./bot-refusals";
 import { BotSetup } from "./bot-token";
 import * as css from "./bots.module.css";
@@ -34,9 +34,15 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
   const [isPublic, setIsPublic] = useState(bot.isPublic);
   const preview = usePreview(picture);
   const applicationId = useDiscordId({ kind: "user", id: user.id });
+  const edit = useEdit({
+    name: user.displayName,
+    description: user.bio,
+    avatar: user.avatarUrl,
+    isPublic: bot.isPublic,
+  });
   const save = async ({ name, description }: Values) => {
     const avatar = picture instanceof File ? await uploadPicture(picture, "USER_AVATAR", bot.ownerId ?? "") : picture;
-    await command("bot.update", { botId: user.id, name, description, avatar, isPublic });
+    await edit("bot.update", { botId: user.id }, { name, description, avatar, isPublic });
     onSave();
     onClose();
   };

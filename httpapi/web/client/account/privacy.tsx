@@ -18,7 +18,7 @@ export function Privacy() {
   if (!settings) return <LoadError of={stored} />;
   const change = (next: Partial<PrivacySettings>) => {
     stored.set({ ...settings, ...next });
-    command("privacy.set", { directMessages: settings.directMessages, ...next }).catch((failure) => {
+    command("privacy.set", next).catch((failure) => {
       stored.set(settings);
       toastFailure(failure);
     });

@@ -5,7 +5,7 @@ import { IconButton } from "../parts/button";
 import { Crop } from "../parts/crop";
 import { TextArea, TextField } from "../parts/field";
 import { FileButton } from "../parts/file-button";
-import { Form, type Values } from "../parts/form";
+import { Form } from "../parts/form";
 import { toast, toastFailure } from "../parts/toast";
 import { maxBio, maxDisplayName, maxStatus } from "../sdk/limits";
 import type { PublicUser } from "../sdk/types";
@@ -23,8 +23,11 @@ export function Profile() {
   const draft = useDraft({ displayName: user?.displayName ?? "", status: user?.status ?? "", bio: user?.bio ?? "" });
   if (!user) return null;
   const expiry = draft.values.status === user.status && user.statusExpiresAt; // a new text doesn't expire
-  const save = async ({ displayName = "", status = "", bio = "" }: Values) => {
-    await updateProfile({ displayName: displayName.trim() || user.username, status, bio });
+  const save = async () => {
+    me.value = await draft.save("profile.update", {}, (values) => ({
+      ...values,
+      displayName: values.displayName.trim() || null,
+    }));
     draft.reset();
     toast(text.form.saved);
   };

@@ -5,7 +5,7 @@ import { openConfirm } from "../parts/confirm";
 import { CopyField } from "../parts/copy-field";
 import { useDiscordId } from "../parts/copy-id";
 import { TextField } from "../parts/field";
-import { Form, FormActions, type Values } from "../parts/form";
+import { Form, FormActions } from "../parts/form";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
@@ -101,10 +101,15 @@ function Settings({ webhook, onChange }: Props) {
   const { avatar } = draft.values;
   const preview = usePreview(avatar);
   const update = (change: object) => command("webhook.update", { ...idsOf(webhook), ...change }).then(onChange);
-  const save = async ({ name, secret }: Values) => {
+  const save = async () => {
     const avatarId = await uploadPicture(avatar, channelId, "MESSAGE_AVATAR");
     draft.set({ avatar: avatarId });
-    await update({ name, secret: secret || undefined, ...(avatarId !== webhook.avatarId && { avatarId }) });
+    const target = { ...idsOf(webhook), secret: draft.values.secret || undefined };
+    const saved = await draft.save("webhook.update", target, (values) => ({
+      name: values.name,
+      avatarId: values.avatar instanceof File ? avatarId : values.avatar,
+    }));
+    onChange(saved);
     draft.reset();
     toast(text.webhook.saved);
   };

@@ -22,7 +22,7 @@ interface Props {
 export function EditCategory({ communityId, category, onClose }: Props) {
   const draft = useDraft({ name: categoriesIn(communityId).value?.find(({ id }) => id === category?.id)?.name ?? "" });
   const submit = async ({ name = "" }: Values) => {
-    if (category) await command("category.rename", { communityId, id: category.id, name });
+    if (category) await draft.save("category.rename", { communityId, id: category.id });
     else await command("category.create", { communityId, name });
     if (category) draft.reset();
     else onClose();

@@ -1,9 +1,10 @@
-import { useState } from "preact/hooks";
 import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
 import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
+import { Failure } from "../sdk/failure";
 import { maxChannelName } from "../sdk/limits";
 import type { Channel } from "../sdk/types";
 import { useDraft } from "../settings/draft";
@@ -15,13 +16,15 @@ import { channelOf } from "../state/channel";
 import { hasNamesake } from "../state/channel-name";
 import { may, mayInCommunity, permissionsOf } from "../state/permission";
 import { text } from "../text";
-import { explain, explainFacts } from "../text/failure";
-import { command } from "../wire/connection";
+import { explain } from "../text/failure";
 import { AudienceChoice } from "./audience";
 import { CategoryField, SlowMode, TopicField, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
 import { move } from "./move";
 import { DialogWithPermissions } from "./permission-tabs";
+
+const explainName = (reason: Failure): Values =>
+  reason.errorCode === "CHANNEL_NAME_TAKEN" ? { name: explain(reason) } : {};
 
 /** The dialog with the settings of a channel and, if it is private, its members. */
 export function EditChannel(props: { channel: Channel; firstTab?: string; onClose: () => void }) {
@@ -36,7 +39,6 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
     userLimit,
   });
   const { name, categoryId } = draft.values;
-  const [error, setError] = useState("");
   const mayChange = may("UPDATE_CHANNEL", channel);
   // Users who can't manage permissions lack that tab. They can still limit a channel to a list of members.
   const hasPermissionsTab = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", channel.communityId);
@@ -44,29 +46,21 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
   const save = async () => {
     const renamed = { ...current, name: name.trim() };
     if (isMoved && hasNamesake({ ...renamed, categoryId: categoryId || null }))
-      return setError(explainFacts({ code: "conflict", errorCode: "CHANNEL_NAME_TAKEN" }));
+      throw new Failure("conflict", 409, "The category has such a channel.", { errorCode: "CHANNEL_NAME_TAKEN" });
     // The new name may be free only in the new category.
     const isRenamedLast =
       isMoved && renamed.name !== current.name && !hasNamesake({ ...current, categoryId: categoryId || null });
+    const target = { id: channel.id };
     const rename = () =>
-      isRenamedLast && command("channel.update", { id: channel.id, name: renamed.name }).catch(toastFailure);
-    try {
-      const { categoryId: _, ...settings } = draft.changes;
-      await command("channel.update", {
-        ...settings,
-        id: channel.id,
-        name: isRenamedLast ? current.name : renamed.name,
-      });
-      if (isMoved) await move(current, { categoryId: categoryId || undefined }, rename);
-      setError("");
-      draft.reset();
-      toast(text.form.saved);
-    } catch (reason) {
-      setError(explain(reason));
-    }
+      isRenamedLast && draft.save("channel.update", target, ({ name }) => ({ name: name.trim() })).catch(toastFailure);
+    await draft.save("channel.update", target, ({ categoryId: _, name, ...settings }) =>
+      isRenamedLast ? settings : { ...settings, name: name.trim() },
+    );
+    if (isMoved) await move(current, { categoryId: categoryId || undefined }, rename);
+    draft.reset();
+    toast(text.form.saved);
   };
-  const submit = (event: SubmitEvent) => {
-    event.preventDefault();
+  const submit = () => {
     const warning = draft.changes.isPrivate ? warningForClosing([current]) : "";
     return afterRetentionWarning({ channelId: channel.id }, current, draft.changes, () => afterWarning(warning, save));
   };
@@ -74,40 +68,44 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
   const overview = (
     <div class={css.form}>
       {mayChange && (
-        <form class={css.form} onSubmit={submit}>
-          <TextField
-            {...draft.field("name")}
-            label={text.channel.channelName}
-            error={error}
-            required
-            maxLength={maxChannelName}
-            autocomplete="off"
-          />
-          {channel.type === "TEXT" && <TopicField {...draft.control("topic")} />}
-          <CategoryField communityId={channel.communityId} {...draft.control("categoryId")} />
-          {!hasPermissionsTab && !permissionsOf(channel)?.restricted && (
-            <AudienceChoice isLimited={draft.values.isPrivate} onChange={(isPrivate) => draft.set({ isPrivate })} />
-          )}
-          {draft.changes.isPrivate && <p class={css.note}>{text.channel.privateHint}</p>}
-          {channel.type === "TEXT" && <SlowMode {...draft.control("slowmodeSeconds")} />}
-          {draft.values.slowmodeSeconds > 0 && (
-            <Rows>
-              <SwitchRow
-                label={text.channel.slowThreads}
-                checked={draft.values.slowmodeInThreads}
-                onChange={draft.control("slowmodeInThreads").onChange}
-              />
-            </Rows>
-          )}
-          {channel.type === "VOICE" && <UserLimit {...draft.control("userLimit")} />}
-          {may("DELETE_CHANNEL", channel) && (
+        <Form submit={submit} explainFields={explainName}>
+          {({ errors }) => (
             <>
-              <KeepMessages {...draft.control("messageRetentionDays")} />
-              <KeepFiles {...draft.control("fileRetentionDays")} />
+              <TextField
+                {...draft.field("name")}
+                label={text.channel.channelName}
+                error={errors.name}
+                required
+                maxLength={maxChannelName}
+                autocomplete="off"
+              />
+              {channel.type === "TEXT" && <TopicField {...draft.control("topic")} />}
+              <CategoryField communityId={channel.communityId} {...draft.control("categoryId")} />
+              {!hasPermissionsTab && !permissionsOf(channel)?.restricted && (
+                <AudienceChoice isLimited={draft.values.isPrivate} onChange={(isPrivate) => draft.set({ isPrivate })} />
+              )}
+              {draft.changes.isPrivate && <p class={css.note}>{text.channel.privateHint}</p>}
+              {channel.type === "TEXT" && <SlowMode {...draft.control("slowmodeSeconds")} />}
+              {draft.values.slowmodeSeconds > 0 && (
+                <Rows>
+                  <SwitchRow
+                    label={text.channel.slowThreads}
+                    checked={draft.values.slowmodeInThreads}
+                    onChange={draft.control("slowmodeInThreads").onChange}
+                  />
+                </Rows>
+              )}
+              {channel.type === "VOICE" && <UserLimit {...draft.control("userLimit")} />}
+              {may("DELETE_CHANNEL", channel) && (
+                <>
+                  <KeepMessages {...draft.control("messageRetentionDays")} />
+                  <KeepFiles {...draft.control("fileRetentionDays")} />
+                </>
+              )}
+              <SaveBar {...draft.bar} />
             </>
           )}
-          <SaveBar {...draft.bar} />
-        </form>
+        </Form>
       )}
       {showsPeople && <ChannelPeople channel={current} />}
     </div>

@@ -13,19 +13,24 @@ import { newUuid } from "../sdk/uuid";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { text } from "../text";
-import { command } from "../wire/connection";
 import * as css from "./forum-settings.module.css";
+
+const hasOpenTag = (tags: ForumTag[]) => tags.some(({ moderated }) => !moderated);
+
+function cleaned(forum: Forum): Forum {
+  const tags = forum.tags.map((tag) => ({ ...tag, name: tag.name.trim() })).filter(({ name }) => name);
+  return { ...forum, tags, tagRequired: forum.tagRequired && hasOpenTag(tags) };
+}
 
 /** The form with the guidelines, the tags and the order of a forum. */
 export function ForumSettings({ id, forum }: { id: string; forum: Forum }) {
-  const { values: draft, set: change, bar, reset } = useDraft(forum);
-  const tags = draft.tags.map((tag) => ({ ...tag, name: tag.name.trim() })).filter(({ name }) => name);
+  const { values: draft, set: change, bar, reset, save } = useDraft(forum);
+  const { tags, tagRequired } = cleaned(draft);
   const hasDuplicate = new Set(tags.map(({ name }) => name.toLowerCase())).size < tags.length;
-  const canRequire = tags.some(({ moderated }) => !moderated);
-  const tagRequired = draft.tagRequired && canRequire;
+  const canRequire = hasOpenTag(tags);
   const submit = async () => {
     if (hasDuplicate) return;
-    await command("forum.update", { id, ...draft, tags, tagRequired });
+    await save("forum.update", { id }, cleaned);
     reset();
     toast(text.form.saved);
   };

@@ -5,7 +5,8 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { maxThreadName } from "../sdk/limits";
 import type { Message } from "../sdk/types";
-import { changeThread, channelAround, moderatesThread } from "../state/thread-name";
+import { useEdit } from "../settings/edit";
+import { channelAround, moderatesThread } from "../state/thread-name";
 import { text } from "../text";
 import { existingTags, TagField } from "./tags";
 
@@ -14,8 +15,13 @@ export function EditThread({ first, onClose }: { first: Message; onClose: () => 
   const thread = first.extra?.thread;
   const forum = channelAround(first)?.forum;
   const [changedTags, setTags] = useState<string[]>();
+  const edit = useEdit(thread ?? {});
   const submit = async ({ name }: Values) => {
-    await changeThread(first, { name, tagIds: changedTags && existingTags(forum, changedTags) });
+    await edit(
+      "thread.update",
+      { parentMessageId: first.id },
+      { name, ...(changedTags && { tagIds: existingTags(forum, changedTags) }) },
+    );
     onClose();
   };
   return (

@@ -20,8 +20,7 @@ export function ConsentBar({ communityId }: { communityId: string }) {
   const names = published.filter(({ id }) => waiting?.includes(id)).map(({ name }) => `#${name}`);
   if (names.length === 0) return null;
   const store = async (publishesImported: boolean) => {
-    const { directMessages } = await read("privacy.get", {});
-    await command("privacy.set", { directMessages, publishesImported });
+    await command("privacy.set", { publishesImported });
     for (const question of questions.all().values()) question.set({ channelIds: [] });
     toast(text.publication.consentSaved);
   };

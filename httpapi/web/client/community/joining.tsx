@@ -13,7 +13,6 @@ import { communityOf } from "../state/community";
 import { joiningOf } from "../state/joining";
 import { may } from "../state/permission";
 import { text } from "../text";
-import { command } from "../wire/connection";
 import { Questions } from "./approval";
 
 type Settings = Record<"rules" | "joinChannelId", string>;
@@ -24,25 +23,26 @@ export function Joining({ communityId }: { communityId: string }) {
   const stored: Settings = { rules: source.value?.rules ?? "", joinChannelId: source.value?.joinChannelId ?? "" };
   const draft = useDraft(stored);
   const approval = useRead("settings", "application.settings", { communityId });
-  // The questions are one text, because a draft compares its values by identity.
   const approvalDraft = useDraft({
     audience: (communityOf(communityId)?.audience ?? (approval.value?.required ? "APPROVAL" : "")) as Audience,
-    questions: JSON.stringify(approval.value?.questions ?? []),
+    questions: approval.value?.questions ?? [],
   });
   if (!source.value) return <LoadError of={source} />;
-  const { audience } = approvalDraft.values;
+  const { audience, questions } = approvalDraft.values;
   const required = audience === "APPROVAL";
-  const questions: string[] = JSON.parse(approvalDraft.values.questions);
   const save = async () => {
     if (approvalDraft.bar.changes > 0) {
-      if (approvalDraft.changes.audience) await chooseAudience(communityId, audience);
-      const asked = questions.filter((question) => question.trim());
-      approval.set(await command("application.configure", { communityId, required, questions: asked }));
+      if (approvalDraft.changes.audience) await chooseAudience(communityId, approvalDraft);
+      const saved = await approvalDraft.save("application.configure", { communityId }, (values) => ({
+        required: values.audience === "APPROVAL",
+        questions: values.questions.filter((question) => question.trim()),
+      }));
+      approval.set(saved);
       approvalDraft.reset();
     }
     if (draft.bar.changes === 0) return;
-    const changes = Object.fromEntries(Object.entries(draft.changes).map(([key, value]) => [key, value || null]));
-    source.set(await command("joining.update", { communityId, ...changes }));
+    const fieldsOf = (values: Settings) => ({ ...values, joinChannelId: values.joinChannelId || null });
+    source.set(await draft.save("joining.update", { communityId }, fieldsOf));
     draft.reset();
   };
   const undo = () => {
@@ -63,7 +63,7 @@ export function Joining({ communityId }: { communityId: string }) {
         />
       )}
       {approval.value && required && (
-        <Questions questions={questions} onChange={(next) => approvalDraft.set({ questions: JSON.stringify(next) })} />
+        <Questions questions={questions} onChange={(next) => approvalDraft.set({ questions: next })} />
       )}
       <SelectField
         label={text.joining.joinChannel}

@@ -1,4 +1,3 @@
-import { useState } from "preact/hooks";
 import { withDirection } from "../grammar/direction";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
@@ -11,6 +10,7 @@ import { Tile } from "../parts/tile";
 import { AudienceOffer } from "../safety/audience";
 import { maxCommunityDescription, maxCommunityName, maxNotifiedByDefault } from "../sdk/limits";
 import type { Community } from "../sdk/types";
+import { useDraft } from "../settings/draft";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { languageOptions } from "../settings/language-options";
 import { warningForClosing } from "../settings/offline-warning";
@@ -25,19 +25,6 @@ import { text } from "../text";
 import { command } from "../wire/connection";
 import * as css from "./overview.module.css";
 import { OwnerSection } from "./owner";
-
-/** The changes that are not saved yet. */
-interface Draft {
-  name?: string;
-  description?: string;
-  language?: string;
-  defaultNotificationLevel?: Community["defaultNotificationLevel"];
-  avatar?: Picture;
-  banner?: Picture;
-  messageRetentionDays?: number | null;
-  fileRetentionDays?: number | null;
-  logRetentionDays?: number | null;
-}
 
 /**
  * The page with the name, description, pictures and retention periods of a community, and the button that deletes it.
@@ -56,24 +43,22 @@ export function Overview({ communityId: id }: { communityId: string }) {
 }
 
 function About({ community }: { community: Community }) {
-  const [draft, setDraft] = useState<Draft>({});
-  const stored = { ...community, description: community.description ?? "", language: community.language ?? "en" };
-  const current = { ...stored, ...draft };
-  const set = (change: Draft) => setDraft({ ...draft, ...change });
-  const changedKeys = (Object.keys(draft) as (keyof Draft)[]).filter((key) => draft[key] !== stored[key]);
+  const draft = useDraft({
+    ...community,
+    description: community.description ?? "",
+    avatar: community.avatar as Picture,
+    banner: community.banner as Picture,
+  });
+  const { values: current, set } = draft;
   const save = async () => {
-    const [avatar, banner] = await Promise.all([
-      uploadPicture(current.avatar, community.id, "COMMUNITY_AVATAR"),
-      uploadPicture(current.banner, community.id, "COMMUNITY_BANNER"),
-    ]);
-    const { id, name, description, messageRetentionDays, fileRetentionDays, logRetentionDays } = current;
-    const retention = mayInCommunity("DELETE_COMMUNITY", id)
-      ? { messageRetentionDays, fileRetentionDays, logRetentionDays }
-      : {};
-    // Only if changed: a community has no language until someone chooses one.
-    const chosen = { language: draft.language, defaultNotificationLevel: draft.defaultNotificationLevel };
-    await command("community.update", { id, name: name.trim(), description, avatar, banner, ...chosen, ...retention });
-    setDraft({});
+    await draft.save("community.update", { id: community.id }, async (values) => {
+      const [avatar, banner] = await Promise.all([
+        uploadPicture(values.avatar, community.id, "COMMUNITY_AVATAR"),
+        uploadPicture(values.banner, community.id, "COMMUNITY_BANNER"),
+      ]);
+      return { ...values, name: values.name.trim(), avatar, banner };
+    });
+    draft.reset();
   };
   return (
     <div class={page.form}>
@@ -99,8 +84,8 @@ function About({ community }: { community: Community }) {
       <SelectField
         label={text.community.language}
         hint={text.community.languageHint}
-        value={current.language}
-        options={languageOptions(stored.language)}
+        value={current.language ?? "en"}
+        options={languageOptions(community.language ?? "en")}
         onChange={(language) => set({ language })}
       />
       <SelectField
@@ -143,9 +128,8 @@ function About({ community }: { community: Community }) {
         </>
       )}
       <SaveBar
-        changes={changedKeys.length}
-        onUndo={() => setDraft({})}
-        onSave={() => afterRetentionWarning({ communityId: community.id }, community, draft, save)}
+        {...draft.bar}
+        onSave={() => afterRetentionWarning({ communityId: community.id }, community, draft.changes, save)}
       />
     </div>
   );

@@ -9,6 +9,7 @@ import { SelectField } from "../parts/select";
 import { toastFailure } from "../parts/toast";
 import { maxEventDescription, maxEventLocation, maxEventName } from "../sdk/limits";
 import type { ScheduledEvent } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { eventFields, setInterest } from "../state/event-detail";
@@ -38,6 +39,7 @@ export function EditEvent({ communityId, event, onClose }: Props) {
   const [initial] = useState(() => (event ? draftOf(event) : newDraft(channels[0]?.id)));
   const [draft, setDraft] = useState(initial);
   const change = (changes: Partial<Draft>) => setDraft((before) => ({ ...before, ...changes }));
+  const edit = useEdit(event ?? {});
   const cover = usePreview(draft.cover);
   const fields = useRef<HTMLDivElement>(null);
   const { repeat } = scheduleOf(draft);
@@ -51,7 +53,8 @@ export function EditEvent({ communityId, event, onClose }: Props) {
     }
     const coverId = await uploadPicture(draft.cover, communityId, "EVENT_COVER");
     change({ cover: coverId }); // another attempt needs no second upload
-    await (event ? update(event, draft, coverId) : create(communityId, draft, coverId));
+    if (event) await edit("scheduledEvent.update", eventFields(event), { ...changesOf(draft, event), coverId });
+    else await create(communityId, draft, coverId);
     onClose();
   };
   const textField = (name: "name" | "description" | "location", errors: Values) => ({
@@ -133,9 +136,4 @@ async function create(communityId: string, draft: Draft, coverId: string | null)
   );
   await setInterest(event, true).catch(toastFailure); // the organizer needs the reminder most
   go(pathOf.event(communityId, event.id));
-}
-
-async function update(event: ScheduledEvent, draft: Draft, coverId: string | null) {
-  const changes = { ...changesOf(draft, event), ...(coverId !== event.coverId && { coverId }) };
-  if (Object.keys(changes).length > 0) await command("scheduledEvent.update", { ...eventFields(event), ...changes });
 }

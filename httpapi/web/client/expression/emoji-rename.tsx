@@ -4,14 +4,15 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { maxEmojiName } from "../sdk/limits";
 import type { CustomEmoji } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { typedAs } from "../state/emoji";
 import { text } from "../text";
-import { command } from "../wire/connection";
 
 /** The dialog that renames a custom emoji. */
 export function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; onClose: () => void }) {
+  const edit = useEdit(emoji);
   const submit = async ({ name = "" }: Values) => {
-    await command("emoji.rename", { communityId: emoji.communityId, emojiId: emoji.id, name: name.toLowerCase() });
+    await edit("emoji.rename", { communityId: emoji.communityId, emojiId: emoji.id }, { name: name.toLowerCase() });
     onClose();
   };
   return (

@@ -12,6 +12,7 @@ import { Row, Rows } from "../parts/rows";
 import type { Failure } from "../sdk/failure";
 import { maxSoundName, maxSoundSeconds } from "../sdk/limits";
 import type { Sound } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { decimal } from "../text/format";
@@ -96,8 +97,9 @@ export function NewSound({ communityId, filename, audio, hasNext, onNext, onCanc
 }
 
 export function EditSound({ sound, onClose }: { sound: Sound; onClose: () => void }) {
+  const edit = useEdit(sound);
   const save = (label: Label) =>
-    command("sound.update", { communityId: sound.communityId, soundId: sound.id, ...label }).then(onClose);
+    edit("sound.update", { communityId: sound.communityId, soundId: sound.id }, label).then(onClose);
   return (
     <Dialog title={text.sound.edit(sound.name)} onClose={onClose}>
       <SoundForm initial={sound} button={text.sound.save} save={save} onCancel={onClose} />

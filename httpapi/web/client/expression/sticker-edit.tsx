@@ -4,14 +4,15 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { maxStickerDescription, maxStickerKeywords, maxStickerName } from "../sdk/limits";
 import type { CommunitySticker } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { text } from "../text";
-import { command } from "../wire/connection";
 
 /** The dialog that changes the texts of a sticker. */
 export function EditSticker({ sticker, onClose }: { sticker: CommunitySticker; onClose: () => void }) {
+  const edit = useEdit(sticker);
   const submit = async ({ name, keywords, description }: Values) => {
     const { communityId, id: stickerId } = sticker;
-    await command("sticker.update", { communityId, stickerId, name, keywords, description });
+    await edit("sticker.update", { communityId, stickerId }, { name, keywords, description });
     onClose();
   };
   return (

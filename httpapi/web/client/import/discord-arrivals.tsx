@@ -62,7 +62,8 @@ function ProviderForm({ settings: { providers, redirectPrefix }, knownClientId, 
   const slug = saved?.slug ?? (providers.some((other) => other.slug === issuer) ? "discord-import" : issuer);
   const turnOn = async ({ clientId = "", clientSecret }: Values) => {
     const { name = "Discord", requiredClaim, requiredValue, roleMappings } = saved ?? {};
-    const provider = { slug, name, issuer, clientId, clientSecret, requiredClaim, requiredValue, roleMappings };
+    const kept = { name, requiredClaim, requiredValue, roleMappings }; // equal to their base, so they aren't written
+    const provider = { slug, issuer, clientId, clientSecret, ...kept, base: saved && kept };
     const save = (enabled: boolean) =>
       confirmed(() => command("sso.saveProvider", { ...provider, enabled, allowsRegistration: true }));
     await save(false);

@@ -6,9 +6,9 @@ import { LocalLinkWarning } from "../parts/local-link-warning";
 import { SelectField } from "../parts/select";
 import type { Failure } from "../sdk/failure";
 import type { EmailStatus } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
-import { command } from "../wire/connection";
 import { verbatim } from "./sso-roles";
 
 const tlsModes = ["starttls", "tls", "none"] as const;
@@ -29,10 +29,11 @@ interface Props {
 export function EmailSettingsDialog({ status, onSaved, onClose }: Props) {
   const saved = status.settings;
   const [tls, setTls] = useState(saved?.tls ?? "starttls");
+  const edit = useEdit(saved ?? {});
   const suggestedUrl = saved?.publicUrl ?? location.origin;
   const save = async ({ host = "", port, username, password, from = "", publicUrl }: Values) => {
     await confirmed(() =>
-      command("email.saveSettings", { host, port: Number(port), tls, username, password, from, publicUrl }),
+      edit("email.saveSettings", { password }, { host, port: Number(port), tls, username, from, publicUrl }),
     );
     onSaved();
     onClose();

@@ -24,7 +24,6 @@ import { instance } from "../state/me";
 import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { gigabyte, megabyte } from "../text/format";
-import { command } from "../wire/connection";
 import { FactorPolicy } from "./factors";
 import { FirstContactsField } from "./first-contacts";
 import { ServerIcon } from "./server-icon";
@@ -58,7 +57,7 @@ function SettingsForm({
   onSaved: (next: InstanceSettings) => void;
 }) {
   const isReadOnly = !mayOnServer("UPDATE_INSTANCE_SETTINGS");
-  const draft = useDraft({
+  const shown = {
     ...settings,
     description: settings.description ?? "",
     allowsPublishing: !!settings.allowsPublishing,
@@ -68,18 +67,18 @@ function SettingsForm({
     visitors: String(settings.visitorsPerDay ?? ""),
     quota: String(Math.round(settings.defaultStorageQuotaBytes / gigabyte)),
     largest: String(Math.round(settings.maxFileSizeBytes / megabyte)),
-  });
+  };
+  const draft = useDraft(shown);
   const mode = draft.values.registrationMode;
   const save = async () => {
-    // The fields show rounded sizes. A size that the user does not change keeps its exact value.
-    const { quota, largest, invited, visitors, ...changes } = draft.changes;
-    const saved = await command("instance.update", {
-      ...changes,
-      invitedPerDay: invited ? Number(invited) : undefined,
-      visitorsPerDay: visitors ? Number(visitors) : undefined,
-      defaultStorageQuotaBytes: quota ? Math.round(Number(quota) * gigabyte) : undefined,
-      maxFileSizeBytes: largest ? Number(largest) * megabyte : undefined,
-    });
+    const saved = await draft.save("instance.update", {}, ({ quota, largest, invited, visitors, ...fields }) => ({
+      ...fields,
+      invitedPerDay: Number(invited),
+      visitorsPerDay: Number(visitors),
+      // The fields show rounded sizes. A size that the user does not change keeps its exact value.
+      ...(quota !== shown.quota && { defaultStorageQuotaBytes: Math.round(Number(quota) * gigabyte) }),
+      ...(largest !== shown.largest && { maxFileSizeBytes: Number(largest) * megabyte }),
+    }));
     onSaved(saved);
     draft.reset();
     const { name, registrationMode, memberInvites, maxFileSizeBytes, messageRetentionDays } = saved;

@@ -8,6 +8,7 @@ import { SwitchRow } from "../parts/switch";
 import type { Failure } from "../sdk/failure";
 import { maxProviderName } from "../sdk/limits";
 import type { SSOProvider, SSOSettings } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -45,6 +46,7 @@ export function ProviderDialog({ provider, settings, onSaved, onClose }: Props) 
   const [allowsRegistration, setAllowsRegistration] = useState(provider?.allowsRegistration ?? true);
   const [removesSecret, setRemovesSecret] = useState(false);
   const [roleMappings, setRoleMappings] = useState(provider?.roleMappings ?? []);
+  const edit = useEdit(provider ?? {});
   const slugFor = (name = "") => provider?.slug ?? freeSlug(name, settings.providers);
   const save = async ({
     name = "",
@@ -57,9 +59,14 @@ export function ProviderDialog({ provider, settings, onSaved, onClose }: Props) 
   }: Values) => {
     const slug = slugFor(name);
     const clientSecret = removesSecret ? "" : values.clientSecret?.trim() || undefined;
-    const connection = { slug, name, issuer, clientId, clientSecret, scopes };
+    const target = { slug, clientSecret };
+    const connection = { name, issuer, clientId, scopes };
     const access = { enabled, allowsRegistration, requiredClaim, requiredValue, roleMappings };
-    await confirmed(() => command("sso.saveProvider", { ...connection, ...access }));
+    await confirmed(() =>
+      provider
+        ? edit("sso.saveProvider", target, { ...connection, ...access })
+        : command("sso.saveProvider", { ...target, ...connection, ...access }),
+    );
     await onSaved(slug);
   };
   return (

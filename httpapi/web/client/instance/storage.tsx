@@ -8,13 +8,14 @@ import { LoadError } from "../parts/load-error";
 import { useRead } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import type { UserStorage } from "../sdk/types";
+import { useEdit } from "../settings/edit";
 import { Heading } from "../settings/heading";
 import { PageHead, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
 import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { bytes, gigabyte, percent } from "../text/format";
-import { command, read } from "../wire/connection";
+import { read } from "../wire/connection";
 import { Shares } from "./shares";
 
 /** The page that shows the used storage by file type and by user. */
@@ -93,8 +94,11 @@ interface QuotaProps {
 }
 
 function QuotaDialog({ user: { userId, username, quotaBytes }, onChange, onClose }: QuotaProps) {
+  const edit = useEdit({ quotaBytes });
+  const shown = (quotaBytes / gigabyte).toFixed(1);
   const save = async ({ quota = "" }) => {
-    onChange(await command("storage.quota", { userId, quotaBytes: Math.round(Number(quota) * gigabyte) }));
+    if (quota !== shown)
+      onChange(await edit("storage.quota", { userId }, { quotaBytes: Math.round(Number(quota) * gigabyte) }));
     onClose();
   };
   return (
@@ -108,7 +112,7 @@ function QuotaDialog({ user: { userId, username, quotaBytes }, onChange, onClose
               label={text.instance.room}
               hint={text.instance.roomHint}
               error={errors.quota ?? errors.quotaBytes}
-              defaultValue={(quotaBytes / gigabyte).toFixed(1)}
+              defaultValue={shown}
               end={text.instance.gigabytes}
               min={0}
               step="any"

@@ -12,14 +12,13 @@ import { instance } from "../state/me";
 import { mayOnServer } from "../state/permission";
 import { termsPath } from "../state/terms";
 import { text } from "../text";
-import { command } from "../wire/connection";
 
 /** The page on which admins write the server's terms. */
 export function Terms() {
   const terms = useRead("settings", "instance.terms", {});
   const draft = useDraft({ text: terms.value?.text ?? "" });
   const save = async () => {
-    const saved = await command("instance.setTerms", draft.values);
+    const saved = await draft.save("instance.setTerms", {});
     terms.set(saved);
     draft.reset();
     instance.value &&= { ...instance.value, hasTerms: saved.text !== "" };

@@ -1,4 +1,3 @@
-import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
@@ -6,22 +5,24 @@ import { formatDays } from "../parts/period";
 import { SelectField } from "../parts/select";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { useDraft } from "../settings/draft";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
 import { isServerOwner } from "../state/permission";
 import { text } from "../text";
-import { command } from "../wire/connection";
 
 /** The setting for how long deleted items can be restored. */
 export function TrashPeriod() {
   const settings = useRead("settings", "trash.settings", {});
-  const [chosen, setChosen] = useState<number>();
+  const draft = useDraft({ days: settings.value?.days ?? 0 });
   if (!settings.value) return <LoadError of={settings} />;
-  const stored = settings.value.days;
-  const days = chosen ?? stored;
-  const choices = [...new Set([0, 1, 7, 14, 30, 90, stored])].sort((a, b) => a - b);
-  const save = async () => settings.set(await confirmed(() => command("trash.configure", { days })));
+  const { days } = draft.values;
+  const choices = [...new Set([0, 1, 7, 14, 30, 90, settings.value.days, days])].sort((a, b) => a - b);
+  const save = async () => {
+    settings.set(await confirmed(() => draft.save("trash.configure", {})));
+    draft.reset();
+  };
   return (
     <>
       <Heading>{text.trash.title}</Heading>
@@ -31,10 +32,10 @@ export function TrashPeriod() {
           hint={text.trash.periodHint}
           value={`${days}`}
           options={choices.map((n) => ({ value: `${n}`, name: n === 0 ? text.trash.dontKeep : formatDays(n) }))}
-          onChange={(value) => setChosen(Number(value))}
+          onChange={(value) => draft.set({ days: Number(value) })}
           disabled={!isServerOwner(me.value)}
         />
-        {days !== stored && <Button onClick={() => save().catch(toastFailure)}>{text.trash.changePeriod}</Button>}
+        {draft.bar.changes > 0 && <Button onClick={() => save().catch(toastFailure)}>{text.trash.changePeriod}</Button>}
       </div>
     </>
   );

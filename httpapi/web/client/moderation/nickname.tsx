@@ -2,13 +2,13 @@ import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { maxNickname } from "../sdk/limits";
+import { useEdit } from "../settings/edit";
 import { communityOf } from "../state/community";
 import { me } from "../state/me";
 import { nicknameIn } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { command } from "../wire/connection";
 
 interface Props {
   communityId: string;
@@ -20,11 +20,12 @@ interface Props {
 export function ChangeNickname({ communityId, userId, onClose }: Props) {
   const isOwn = userId === me.value?.id;
   const name = nameOf(userOf(userId));
+  const edit = useEdit({ nickname: nicknameIn(communityId, userId) });
   const save = async ({ nickname = "" }: Values) => {
-    const change = { communityId, nickname: nickname.trim() };
+    const change = { nickname: nickname.trim() };
     await (isOwn && mayInCommunity("CHANGE_NICKNAME", communityId)
-      ? command("nickname.setOwn", change)
-      : command("nickname.set", { ...change, userId }));
+      ? edit("nickname.setOwn", { communityId }, change)
+      : edit("nickname.set", { communityId, userId }, change));
     onClose();
   };
   return (

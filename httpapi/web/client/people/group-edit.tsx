@@ -6,18 +6,19 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { maxGroupName } from "../sdk/limits";
+import { useEdit } from "../settings/edit";
 import { groupOf } from "../state/group";
 import { text } from "../text";
-import { command } from "../wire/connection";
 
 /** The dialog that changes the name and the picture of a direct message group. */
 export function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () => void }) {
   const currentGroup = groupOf(groupId);
   const [picture, setPicture] = useState<Picture>(currentGroup?.avatar ?? null);
   const shown = usePreview(picture);
+  const edit = useEdit(currentGroup ?? {});
   const save = async ({ name = "" }: Values) => {
     const avatar = await uploadPicture(picture, groupId, "GROUP_AVATAR");
-    await command("dm.update", { id: groupId, name: name.trim() || null, avatar });
+    await edit("dm.update", { id: groupId }, { name: name.trim() || null, avatar });
     onClose();
   };
   return (

@@ -10,6 +10,7 @@ import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { maxAliasName } from "../sdk/limits";
+import { useDraft } from "../settings/draft";
 import { PersonPicker, PersonRow } from "../settings/person";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
@@ -37,6 +38,7 @@ export function Group({ id: groupId, communityId, onChange, onClose }: Props) {
     return found;
   });
   const group = loaded.value;
+  const draft = useDraft({ name: group?.name ?? "" });
   if (!group)
     return loaded.failure ? (
       <Dialog title={text.community.pages.groups} onClose={onClose}>
@@ -46,9 +48,8 @@ export function Group({ id: groupId, communityId, onChange, onClose }: Props) {
   const reloadAfter = (change: Promise<unknown>) => change.then(() => loaded.reload()).then(onChange, toastFailure);
   const rename = async (event: SubmitEvent) => {
     event.preventDefault();
-    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
     try {
-      await command("alias.rename", { groupId, name });
+      await draft.save("alias.rename", { groupId });
       onChange();
       onClose();
     } catch (reason) {
@@ -94,9 +95,8 @@ export function Group({ id: groupId, communityId, onChange, onClose }: Props) {
       <form class={css.form} onSubmit={rename}>
         {mayInCommunity("UPDATE_ALIAS_GROUP", communityId) && (
           <TextField
-            name="name"
+            {...draft.field("name")}
             label={text.member.groupName}
-            value={group.name}
             error={error}
             required
             maxLength={maxAliasName}

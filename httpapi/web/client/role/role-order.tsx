@@ -7,8 +7,9 @@ import { reveal } from "../parts/reveal";
 import { Row, Rows } from "../parts/rows";
 import { Sortable } from "../parts/sortable";
 import type { Role } from "../sdk/types";
+import { useDraft } from "../settings/draft";
 import { isAboveRole } from "../state/rank";
-import { isMemberRole, reorderRoles, rolesIn } from "../state/role";
+import { isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { RoleDot } from "./role-dot";
@@ -16,24 +17,30 @@ import { roleName } from "./role-name";
 
 /** The dialog that changes the order of the roles below the user's highest one. */
 export function RoleOrder({ communityId, onClose }: { communityId: string; onClose: () => void }) {
-  const [order, setOrder] = useState<readonly string[]>([]);
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
   const roles = (rolesIn(communityId).value ?? []).map((role) => ({ ...role, name: roleName(role) }));
   const ordered = roles.filter((role) => !isMemberRole(role));
+  const draft = useDraft({ order: ordered.map(({ id }) => id) });
   const fixed = ordered.filter((role) => !isAboveRole(communityId, role));
   // A role that somebody creates while the dialog is open comes last.
-  const placeOf = ({ id }: Role) => (order.includes(id) ? order.indexOf(id) : order.length);
-  const movable = ordered.filter((role) => !fixed.includes(role)).sort((a, b) => placeOf(a) - placeOf(b));
+  const movableIn = (order: string[]) => {
+    const placeOf = ({ id }: Role) => (order.includes(id) ? order.indexOf(id) : order.length);
+    return ordered.filter((role) => !fixed.includes(role)).sort((a, b) => placeOf(a) - placeOf(b));
+  };
+  const movable = movableIn(draft.values.order);
   const move = ({ id }: Role, to: number) => {
     const ids = movable.map((role) => role.id).filter((other) => other !== id);
-    setOrder([...ids.slice(0, to), id, ...ids.slice(to)]);
+    draft.set({ order: [...ids.slice(0, to), id, ...ids.slice(to)] });
   };
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     setBusy(true);
     try {
-      await reorderRoles(communityId, [...fixed, ...movable]);
+      const saved = await draft.save("role.reorder", { communityId }, ({ order }) => ({
+        roleIds: [...fixed, ...movableIn(order)].map(({ id }) => id),
+      }));
+      rolesIn(communityId).set(saved);
       onClose();
     } catch (reason) {
       setError(explain(reason));

@@ -1,4 +1,3 @@
-import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { CopyId } from "../parts/copy-id";
@@ -8,6 +7,7 @@ import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { maxRoleName } from "../sdk/limits";
 import type { Action, Role } from "../sdk/types";
+import { useDraft } from "../settings/draft";
 import { afterWarning, warningForRole } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
 import { withUndoNote } from "../settings/undo-note";
@@ -45,31 +45,45 @@ const newSettings: Settings = {
   pickOne: false,
 };
 
-const settingsOf = ({ color, hoist, mentionable, selfAssignable, group = "", pickOne = false }: Role): Settings => ({
+/** Each action is a value of its own, so that those which the user hasn't touched follow the changes of others. */
+type Values = Settings & { name: string } & Partial<Record<Action, boolean>>;
+
+function settingsOf({
   color,
   hoist,
   mentionable,
   selfAssignable,
-  group,
-  pickOne,
-});
+  group = "",
+  pickOne = false,
+}: Role | Values): Settings {
+  return { color, hoist, mentionable, selfAssignable, group, pickOne };
+}
+
+const switched = (actions: Action[], on: boolean): Partial<Values> =>
+  Object.fromEntries(actions.map((action) => [action, on]));
+const valuesOf = (role: Role): Values => ({ ...settingsOf(role), name: role.name, ...switched(role.actions, true) });
+const isAction = (key: string): key is Action => key === key.toUpperCase();
+const actionsOf = (values: Values) =>
+  Object.keys(values)
+    .filter(isAction)
+    .filter((action) => values[action]);
+const fieldsOf = (values: Values) => ({ ...settingsOf(values), name: values.name.trim(), actions: actionsOf(values) });
 
 /** The form for the name, the settings and the permissions of a role. */
 export function RoleEditor({ communityId, role, original, onCreate, onDuplicate }: Props) {
-  const savedActions = new Set(role?.actions);
-  const savedName = role?.name ?? "";
-  const saved = role ? settingsOf(role) : newSettings;
-  const [name, setName] = useState(
-    original ? plain(text.role.copyName(roleName(original))).slice(0, maxRoleName) : savedName,
-  );
-  const [actions, setActions] = useState<ReadonlySet<Action>>(new Set((original ?? role)?.actions));
-  const [edited, setEdited] = useState<Partial<Settings>>(original ? settingsOf(original) : {});
-  const settings = { ...saved, ...edited };
+  const saved = role ? valuesOf(role) : { ...newSettings, name: "" };
+  const copy = original && {
+    ...valuesOf(original),
+    name: plain(text.role.copyName(roleName(original))).slice(0, maxRoleName),
+  };
+  const draft = useDraft<Values>(saved, copy);
+  const { name } = draft.values;
+  const settings = settingsOf(draft.values);
+  const actions = new Set(actionsOf(draft.values));
   const all = permissions().flatMap(({ entries }) => entries);
-  const isChanged = (of: Action[]) => of.some((action) => actions.has(action) !== savedActions.has(action));
+  const isChanged = (of: Action[]) => of.some((action) => action in draft.changes);
   const changedPermissions = all.filter((entry) => isChanged(entry.actions)).length;
-  const changedSettings = Object.entries(edited).filter(([key, value]) => saved[key as keyof Settings] !== value);
-  const changes = changedPermissions + changedSettings.length + (name !== savedName ? 1 : 0);
+  const changes = changedPermissions + Object.keys(draft.changes).filter((key) => !isAction(key)).length;
   const whyLocked = role && whyNotEditable(communityId, role);
   // The server refuses new permissions for a role that allows something which the user may not do himself.
   const exceedsUser = !!role && !mayGrant(role, communityId);
@@ -80,20 +94,13 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
     if (!mayGrant(entry, communityId)) return text.role.notHeld;
     return settings.selfAssignable && !entry.everyday && !isOn(entry) ? text.role.notSelfAssignable : undefined;
   };
-  const undo = () => {
-    setName(savedName);
-    setActions(savedActions);
-    setEdited({});
-  };
   const save = async () => {
     if (!name.trim()) return void document.querySelector<HTMLInputElement>("input[name=role]")?.reportValidity();
-    const change = { communityId, name: name.trim(), ...edited };
-    const replyInThreads = actions.has("REPLY_IN_THREADS");
-    const whole = { ...change, actions: [...actions], exactActions: true, replyInThreads };
-    if (role) await command("role.update", { roleId: role.id, ...(changedPermissions > 0 ? whole : change) });
-    else onCreate((await createRole({ ...newSettings, ...whole })).id);
+    const target = { communityId, exactActions: true, replyInThreads: actions.has("REPLY_IN_THREADS") };
+    if (role) await draft.save("role.update", { ...target, roleId: role.id }, fieldsOf);
+    else onCreate((await createRole({ ...target, ...fieldsOf(draft.values) })).id);
     await rolesIn(communityId).reload();
-    setEdited({}); // the server may spell the group differently
+    draft.reset();
   };
   const warnAndSave = async () =>
     afterWarning(
@@ -115,7 +122,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
           disabled={!!whyLocked}
           maxLength={maxRoleName}
           autocomplete="off"
-          onInput={(event) => setName(event.currentTarget.value)}
+          onInput={(event) => draft.set({ name: event.currentTarget.value })}
         />
       )}
       {(whyLocked || exceedsUser) && <p class={page.note}>{whyLocked || text.role.roleAbove}</p>}
@@ -126,7 +133,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
         settings={settings}
         disabled={!!whyLocked}
         notSelfAssignable={moderating.length > 0 ? text.role.turnOffFirst(list(moderating)) : undefined}
-        onChange={(change) => setEdited({ ...edited, ...change })}
+        onChange={draft.set}
       />
       {permissions().map((group) => (
         <section key={group.name} class={css.group}>
@@ -140,7 +147,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
                 changed={isChanged(entry.actions)}
                 disabled={!!whyLocked || exceedsUser}
                 reason={whyNot(entry)}
-                onChange={(on) => setActions(withActions(actions, entry.actions, on))}
+                onChange={(on) => draft.set(switched(entry.actions, on))}
               />
             ))}
           </Rows>
@@ -162,7 +169,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
         {role && <CopyId kind="role" id={role.id} communityId={communityId} as={Button} />}
         <HelpLink to="moderators/create-role" />
       </div>
-      <SaveBar changes={changes} onUndo={undo} onSave={warnAndSave} />
+      <SaveBar changes={changes} onUndo={draft.reset} onSave={warnAndSave} />
     </div>
   );
 }
@@ -170,15 +177,6 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
 function whyNotEditable(communityId: string, role: Role): string | undefined {
   if (!mayInCommunity("UPDATE_ROLE", communityId)) return text.role.mayNotEdit;
   return mayManageRole(communityId, role) ? undefined : text.role.notBelow;
-}
-
-function withActions(actions: ReadonlySet<Action>, changed: Action[], on: boolean): ReadonlySet<Action> {
-  const next = new Set(actions);
-  for (const action of changed) {
-    if (on) next.add(action);
-    else next.delete(action);
-  }
-  return next;
 }
 
 async function confirmDeletion(communityId: string, role: Role) {

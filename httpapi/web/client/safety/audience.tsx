@@ -7,7 +7,6 @@ import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { communities } from "../state/community";
 import { text } from "../text";
-import { command } from "../wire/connection";
 
 export type Audience = ChooseAudience["audience"] | "";
 
@@ -17,9 +16,11 @@ const audiences = [
   { value: "APPROVAL", icon: ClipboardCheck },
 ] as const;
 
-export async function chooseAudience(communityId: string, audience: Audience) {
-  if (!audience) return;
-  await command("guard.choose", { communityId, audience });
+export async function chooseAudience<T extends { audience: Audience }>(
+  communityId: string,
+  draft: ReturnType<typeof useDraft<T>>,
+) {
+  const { audience } = await draft.save("guard.choose", { communityId }, (values) => ({ audience: values.audience }));
   communities.change((all) => all.map((one) => (one.id === communityId ? { ...one, audience } : one)));
   reportModerated({ communityId });
 }
@@ -47,7 +48,7 @@ export function AudienceOffer({ community }: { community: Community }) {
         value={audience}
         onChange={(chosen) => draft.set({ audience: chosen })}
       />
-      <SaveBar {...draft.bar} onSave={() => chooseAudience(community.id, audience)} />
+      <SaveBar {...draft.bar} onSave={() => chooseAudience(community.id, draft)} />
     </>
   );
 }

@@ -11,6 +11,7 @@ import { toast } from "../parts/toast";
 import { Failure } from "../sdk/failure";
 import { maxAutoModRuleName } from "../sdk/limits";
 import type { AutoModRule } from "../sdk/types";
+import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { withUndoNote } from "../settings/undo-note";
 import { offerUndo } from "../settings/undo-offer";
@@ -27,21 +28,17 @@ interface Props {
   onClose: () => Promise<void>;
 }
 
-/** The server omits what is empty, false or 0. */
-const comparable = (value: unknown) => (Array.isArray(value) ? value.join("\n") : value) || "";
-
 /** The form for one AutoMod rule. */
 export function RuleEditor({ communityId, stored, onClose }: Props) {
-  const [rule, setRule] = useState(stored);
+  const draft = useDraft(stored);
+  const { values: rule, set: change } = draft;
   const [errors, setErrors] = useState<FieldsProps["errors"]>({});
   const [resets, setResets] = useState(0);
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => root.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus(), [errors]);
 
   const ruleId = stored.id;
-  const keys = Object.keys(rule) as (keyof AutoModRule)[];
-  const changes = keys.filter((key) => comparable(rule[key]) !== comparable(stored[key])).length;
-  const change = (next: Partial<AutoModRule>) => setRule((before) => ({ ...before, ...next }));
+  const { changes } = draft.bar;
   const showingErrors = <T,>(request: Promise<T>) => {
     setErrors({});
     return request.catch((failure) => {
@@ -51,9 +48,7 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
   };
   const save = async () => {
     await showingErrors(
-      ruleId
-        ? command("automod.update", { communityId, ruleId, rule })
-        : command("automod.create", { communityId, rule }),
+      ruleId ? draft.save("automod.update", { communityId, ruleId }) : command("automod.create", { communityId, rule }),
     );
     await onClose();
     toast(text.autoMod.saved);
@@ -64,7 +59,7 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
       if (!failure.details?.brokenRules) throw failure;
     });
   const reset = () => {
-    setRule(stored);
+    draft.reset();
     setErrors({});
     setResets(resets + 1);
   };

@@ -11,9 +11,9 @@ import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import type { AutoModRule } from "../sdk/types";
+import { saveEdit } from "../settings/edit";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
-import { command } from "../wire/connection";
 import { RuleEditor } from "./automod-rule";
 
 type Kind = AutoModRule["kind"];
@@ -67,10 +67,8 @@ export function AutoMod({ communityId }: { communityId: string }) {
     await list.reload();
     setOpen(undefined);
   };
-  /** An update replaces the whole rule, so this reads it first: another admin may have edited it. */
   const setEnabled = async (ruleId: string, enabled: boolean) => {
-    const rule = (await list.reload())?.find(({ id }) => id === ruleId);
-    if (rule) await command("automod.update", { communityId, ruleId, rule: { ...rule, enabled } }).catch(toastFailure);
+    await saveEdit("automod.update", { communityId, ruleId }, { enabled: !enabled }, { enabled }).catch(toastFailure);
     await list.reload();
   };
   return (

@@ -1,14 +1,13 @@
-import { useState } from "preact/hooks";
 import { reportModerated } from "../moderation/moderated";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import type { RaidSettings } from "../sdk/types";
+import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
-import { command } from "../wire/connection";
 import type { ProtectionProps } from "./raids";
 
 const [minute, hour, day] = [60, 3600, 86_400];
@@ -17,16 +16,14 @@ export const lockdownDurations = [10 * minute, hour, 6 * hour, day, 7 * day];
 
 /** The settings for detecting raids, and the verification level. */
 export function RaidSettingsForm({ communityId, protection: { settings }, onChange }: ProtectionProps) {
-  const [draft, setDraft] = useState<Partial<RaidSettings>>({});
-  const changed = (Object.keys(draft) as (keyof RaidSettings)[]).filter((key) => draft[key] !== settings[key]);
-  const current = { ...settings, ...draft };
+  const draft = useDraft(settings);
+  const current = draft.values;
   const save = async () => {
-    onChange(await command("raid.updateSettings", { communityId, ...draft }));
-    setDraft({});
+    onChange(await draft.save("raid.updateSettings", { communityId }));
+    draft.reset();
     reportModerated({ communityId });
   };
-  const edit = (key: keyof RaidSettings) => (value: number | boolean) =>
-    setDraft((before) => ({ ...before, [key]: value }));
+  const edit = (key: keyof RaidSettings) => (value: number | boolean) => draft.set({ [key]: value });
   const field = (key: Exclude<keyof RaidSettings, "pauseInvites" | "holdNewcomers" | "holdReported">) => ({
     label: text.raid[key],
     value: current[key],
@@ -65,7 +62,7 @@ export function RaidSettingsForm({ communityId, protection: { settings }, onChan
           />
         </Rows>
       </section>
-      <SaveBar changes={changed.length} onUndo={() => setDraft({})} onSave={save} />
+      <SaveBar {...draft.bar} onSave={save} />
     </>
   );
 }

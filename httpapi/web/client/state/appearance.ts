@@ -54,7 +54,10 @@ export async function changeLook(change: Look) {
   apply({ ...look.peek(), ...change });
   if (!("theme" in change || "accent" in change)) return;
   const { theme, accent = defaultAccent } = look.peek();
-  const { updatedAt } = await command("appearance.update", { themeMode: theme, accentColor: accent });
+  const { updatedAt } = await command("appearance.update", {
+    themeMode: "theme" in change ? theme : undefined, // another device may have changed the other one
+    accentColor: "accent" in change ? accent : undefined,
+  });
   remember(versionKey, updatedAt);
 }
 

@@ -57,11 +57,6 @@ export async function createRole(settings: CreateRole): Promise<Role> {
   return role;
 }
 
-/** Puts all roles but Member in a new order, the highest first. */
-export async function reorderRoles(communityId: string, roles: readonly Role[]) {
-  rolesIn(communityId).set(await command("role.reorder", { communityId, roleIds: roles.map(({ id }) => id) }));
-}
-
 onRolesChanged((communityId) => {
   rolesIn(communityId).invalidate();
   holderCounts(communityId).invalidate();

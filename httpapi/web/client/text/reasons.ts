@@ -70,6 +70,19 @@ type ExplainedByKind =
 /** A new reason of the server is a type error until it has a text, or is in ExplainedByKind. */
 type ReasonTexts<R extends Reason> = Record<Exclude<R, ExplainedByKind>, string> & Partial<Record<R, string>>;
 
+/** The fields whose values people write themselves. Others hold IDs or constants. */
+const writtenFields = /^(bio|description|displayName|explanation|guidelines|location|name|nickname|rules|text|topic)$/;
+const maxQuoted = 100;
+
+/** The beginning of each text that someone else has saved in the meantime. */
+function theirTexts({ current }: ErrorDetails): string[] {
+  return Object.entries(current ?? {}).flatMap(([field, value]) => {
+    const characters = typeof value === "string" && writtenFields.test(field) ? [...value] : [];
+    if (characters.length === 0) return [];
+    return characters.slice(0, maxQuoted).join("") + (characters.length > maxQuoted ? "…" : "");
+  });
+}
+
 export function textOfReason(reason: Reason, details: ErrorDetails = {}): string | undefined {
   const reasons = text.reasons;
   const { autoMod, communities, maxBytes, mimeType, address = "", diagnosis = "" } = details;
@@ -84,6 +97,14 @@ export function textOfReason(reason: Reason, details: ErrorDetails = {}): string
         .join(" ");
     case "AUTOMOD_BLOCKED":
       return reasons[reason](autoMod?.explanation || reasons.autoModCauses[autoMod?.cause ?? "WORDS"]);
+    case "EDIT_CONFLICT":
+      return [
+        reasons[reason],
+        ...theirTexts(details).map((quote) => reasons.theirText(quote)),
+        details.current && reasons.saveAgain,
+      ]
+        .filter(Boolean)
+        .join(" ");
     case "FILE_TOO_LARGE":
       return maxBytes ? reasons.fileOverLimit(bytes(maxBytes)) : reasons[reason];
     case "FILE_TYPE_NOT_ALLOWED":
