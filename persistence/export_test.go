@@ -45,7 +45,7 @@ func PeopleSearches(part string, community protocol.CommunityID) map[string][]an
 	}
 	none := protocol.UserID{}
 	return map[string][]any{
-		searchUsers:         with(none, 10, protocol.CommunityID{}, none, false),
+		searchUsers:         with(none, 10, protocol.CommunityID{}, none, false, nil, "{"+community.String()+"}", nil),
 		searchMembersByName: with(none, 10, community),
 		selectAdminUsers:    with(10, none, nil, ""),
 	}

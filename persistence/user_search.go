@@ -12,9 +12,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol/letters"
 )
 
-// searchWindow is the maximum number of users with a matching name that a search reads. A search can leave out the members
-// of a community. Without this limit, it would read all users if nearly all of them are members.
+// searchWindow is the maximum number of users with a matching name that a search reads. A search can leave out strangers, and the
+// members of a community. Without this limit, it would read all users if it leaves out nearly all of them.
 const searchWindow = `10000`
+
+// maxListedMembers is the number of members in the caller's communities up to which a search reads only them. Beyond it, they are
+// frequent enough to be found among the users with a matching name.
+const maxListedMembers = 2000
 
 // byUsername is an SQL expression by which lists of users are sorted. An index has the same order.
 const byUsername = `u.username COLLATE "C"`
@@ -47,18 +51,31 @@ var (
 			AND NOT ` + isApplicant + `
 		ORDER BY ` + byUsername + ` LIMIT $2`)
 
+	// selectCircle reads a circle of the user $1, with at most $2 members.
+	selectCircle = query(`
+		SELECT ARRAY (` + acquaintances + `), shared.ids, ARRAY (
+			SELECT m.user_id FROM unnest(shared.ids) AS c (id), LATERAL (
+				SELECT user_id FROM membership WHERE community_id = c.id ORDER BY user_id LIMIT $2) AS m LIMIT $2)
+		FROM (SELECT ARRAY (SELECT own.community_id FROM (` + permittedCommunities("$1", protocol.ActionReadMember) + `) AS own
+			WHERE ` + isLiveCommunity("own.community_id") + `) AS ids OFFSET 0) AS shared`)
+
+	selectIDByName = query(`SELECT id FROM app_user WHERE username = $1`)
+
 	// searchUsers finds at most $5 users by name, but no placeholders, who could not answer. The outer WHERE leaves out the
 	// members of the community $6, so that the caller can invite the others. That would reveal who is a member. So it leaves
-	// out nobody unless the caller $7 is a member too, or an instance owner ($8).
+	// out nobody unless the caller $7 is a member too, or an instance owner ($8). $9 to $11 are a searchScope.
 	searchUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM (
 			SELECT ` + publicUserColumns + ` FROM app_user u
 			WHERE NOT u.placeholder AND ($1 = '' OR ` + nameContains + `) AND ` + afterUser + `
 				AND ($8 OR NOT ` + isApplicant + `) -- only owners find applicants
+				AND ($9::uuid[] IS NULL OR u.id = ANY ($9))
 			ORDER BY ` + byUsername + ` LIMIT ` + searchWindow + `
 		) AS u
-		WHERE $6::uuid IS NULL OR NOT EXISTS (SELECT FROM membership m WHERE m.community_id = $6 AND m.user_id = u.id
-			AND ($8 OR EXISTS (SELECT FROM membership own WHERE own.community_id = $6 AND own.user_id = $7)))
+		WHERE ($6::uuid IS NULL OR NOT EXISTS (SELECT FROM membership m WHERE m.community_id = $6 AND m.user_id = u.id
+			AND ($8 OR EXISTS (SELECT FROM membership own WHERE own.community_id = $6 AND own.user_id = $7))))
+			AND ($10::uuid[] IS NULL OR u.id = ANY ($11::uuid[])
+				OR ` + RowExists(`FROM membership m WHERE m.user_id = u.id AND array_position($10, m.community_id) > 0`) + `)
 		ORDER BY ` + byUsername + ` LIMIT $5`)
 )
 
@@ -85,12 +102,67 @@ type UserSearch struct {
 	Community     protocol.CommunityID // leave out the members of this community; zero: leave out nobody
 	Caller        protocol.UserID      // who searches
 	CallerIsOwner bool                 // Caller is an owner of the instance
+	FindsEveryone bool                 // and not only the circle of Caller
 }
 
-// SearchUsers finds users by a part of their username or display name, ignoring case and accents. It
-// sorts them by username. If more than searchWindow users match, it may find only some of them.
+// circle has those whom a user can find by a part of their name.
+type circle struct {
+	Acquaintances []protocol.UserID      // the user, the user's friends, and the members of the user's groups
+	Communities   []protocol.CommunityID // whose members the user may list
+	Members       []protocol.UserID      // of Communities; incomplete if there are more than maxListedMembers
+}
+
+// searchScope restricts searchUsers. The zero value doesn't.
+type searchScope struct {
+	only        []protocol.UserID      // the users to read
+	communities []protocol.CommunityID // a user must be in one of these,
+	orAmong     []protocol.UserID      // or among these
+}
+
+func (c circle) scope() searchScope {
+	if len(c.Members) <= maxListedMembers {
+		return searchScope{only: slices.Concat(c.Acquaintances, c.Members)}
+	}
+	return searchScope{communities: c.Communities, orAmong: c.Acquaintances}
+}
+
+// SearchUsers finds the users of the caller's circle by a part of their username or display name, ignoring case and accents, and
+// sorts them by username. Before them comes the user with exactly that username, who can be anyone. If more than searchWindow users
+// match, it may find only some of them.
 func (db *DB) SearchUsers(ctx context.Context, s UserSearch) ([]protocol.PublicUser, error) {
-	args := append(nameArgs(s.Part), s.After, s.Limit, s.Community, s.Caller, s.CallerIsOwner)
+	var scope searchScope
+	if !s.FindsEveryone {
+		c, err := readRowOrError(ctx, db, "read whom a user can find", errNoUser, scanStruct[circle], selectCircle, s.Caller, maxListedMembers+1)
+		if err != nil {
+			return nil, err
+		}
+		scope = c.scope()
+	}
+	username := strings.ToLower(strings.TrimPrefix(strings.TrimSpace(s.Part), "@"))
+	exact, err := readValueOrZero[protocol.UserID](ctx, db, "look up a username", selectIDByName, username)
+	if err != nil {
+		return nil, err
+	}
+	found := []protocol.PublicUser{}
+	switch {
+	case exact.IsZero():
+	case s.After.IsZero():
+		anyName := s
+		anyName.Part = ""
+		if found, err = db.searchUsersIn(ctx, searchScope{only: []protocol.UserID{exact}}, anyName); err != nil {
+			return nil, err
+		}
+	case s.After == exact: // the previous page had nothing else
+		s.After = protocol.UserID{}
+	}
+	others, err := db.searchUsersIn(ctx, scope, s)
+	found = append(found, slices.DeleteFunc(others, func(u protocol.PublicUser) bool { return u.ID == exact })...)
+	return found[:min(len(found), s.Limit)], err
+}
+
+// searchUsersIn reads one user more than s.Limit, because SearchUsers may drop one.
+func (db *DB) searchUsersIn(ctx context.Context, scope searchScope, s UserSearch) ([]protocol.PublicUser, error) {
+	args := append(nameArgs(s.Part), s.After, s.Limit+1, s.Community, s.Caller, s.CallerIsOwner, scope.only, scope.communities, scope.orAmong)
 	return listRows(ctx, db, "search users", scanStruct[protocol.PublicUser], searchUsers, args...)
 }
 

@@ -60,6 +60,7 @@ func TestSearchUsers(t *testing.T) {
 	check := func(when string, cases []testCase) {
 		t.Helper()
 		for _, c := range cases {
+			c.search.FindsEveryone = true
 			got, err := db.SearchUsers(t.Context(), c.search)
 			if err != nil || !slices.Equal(names(got), c.want) {
 				t.Errorf("%s: %+v: %v, %v, want %v", when, c.search, names(got), err, c.want)
@@ -117,6 +118,64 @@ func TestSearchUsers(t *testing.T) {
 		t.Fatal(p, err)
 	}
 	check("renamed", []testCase{{persistence.UserSearch{Part: "zoe", Limit: 9}, []string{"ada"}}})
+}
+
+// A user finds the same people whether the search lists the members of their communities, or has too many for that.
+func TestSearchFindsOnlyTheCircle(t *testing.T) {
+	testenv.Part(t, "packages")
+	t.Parallel()
+	db := pgtest.New(t)
+	ids := map[string]protocol.UserID{}
+	for i, name := range []string{"me", "x-asked", "x-friend", "x-hidden", "x-mate", "x-member", "x-trashed", "mate", "loner"} {
+		ids[name] = uid(i)
+		run(t, db, `INSERT INTO app_user (id, username, password_hash) VALUES ($1, $2, 'x')`, uid(i), name)
+	}
+	run(t, db, `UPDATE app_user SET display_name = 'Stalemate' WHERE username = 'me'`)
+	for i, c := range []struct{ other, actions string }{{"x-member", "{READ_MEMBER}"}, {"x-hidden", "{}"}, {"x-trashed", "{READ_MEMBER}"}} {
+		id := uid(90 + i)
+		run(t, db, `INSERT INTO community (id, name) VALUES ($1, $2)`, id, c.other)
+		run(t, db, `INSERT INTO membership (id, user_id, community_id) SELECT gen_random_uuid(), unnest($2::uuid[]), $1`,
+			id, []protocol.UserID{ids["me"], ids[c.other]})
+		run(t, db, `INSERT INTO role (id, name, community_id, actions) VALUES ($1, 'r', $1, $2)`, id, c.actions)
+		run(t, db, `INSERT INTO role_assignment (id, user_id, community_id, role_id) VALUES ($1, $2, $1, $1)`, id, ids["me"])
+	}
+	run(t, db, `UPDATE community SET deleted_at = now() WHERE name = 'x-trashed'`)
+	run(t, db, `INSERT INTO friendship (id, user_a_id, user_b_id, status) VALUES ($2, $2, $1, 'ACCEPTED'), ($3, $1, $3, 'PENDING')`,
+		ids["me"], ids["x-friend"], ids["x-asked"])
+	run(t, db, `INSERT INTO direct_message_group (id, is_group) VALUES ($1, true)`, uid(99))
+	run(t, db, `INSERT INTO direct_message_group_member (id, group_id, user_id) VALUES ($2, $1, $2), ($3, $1, $3)`,
+		uid(99), ids["me"], ids["x-mate"])
+	check := func(size string) {
+		for _, c := range []struct {
+			caller, part, after string
+			limit               int
+			want                string
+		}{
+			{"me", "", "", 4, "me x-friend x-mate x-member"},
+			{"me", "x-", "", 9, "x-friend x-mate x-member"},
+			{"me", "lone", "", 9, ""},
+			{"me", " @Loner ", "", 9, "loner"},
+			{"me", "x-mate", "", 9, "x-mate"},
+			{"me", "me", "", 2, "me x-member"},
+			{"loner", "", "", 9, "loner"},
+			{"loner", "x-", "", 9, ""},
+			// The exact match is on the first page, and only there.
+			{"me", "mate", "", 9, "mate me x-mate"},
+			{"me", "mate", "", 1, "mate"},
+			{"me", "mate", "mate", 1, "me"},
+			{"me", "mate", "me", 9, "x-mate"},
+		} {
+			got, err := db.SearchUsers(t.Context(), persistence.UserSearch{Caller: ids[c.caller], Part: c.part, After: ids[c.after], Limit: c.limit})
+			if err != nil || strings.Join(names(got), " ") != c.want {
+				t.Errorf("%s community, %+v: %v, %v", size, c, names(got), err)
+			}
+		}
+	}
+	check("small")
+	run(t, db, `WITH crowd AS (INSERT INTO app_user (id, username, password_hash)
+			SELECT gen_random_uuid(), 'z' || n, 'x' FROM generate_series(1, 2100) AS n RETURNING id)
+		INSERT INTO membership (id, user_id, community_id) SELECT id, id, $1 FROM crowd`, uid(90))
+	check("large")
 }
 
 // A search for a rare name uses the index of names, and does not read all users.

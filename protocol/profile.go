@@ -18,8 +18,10 @@ type GetUserByName struct {
 	Name string `path:"name" json:"name"`
 }
 
-// SearchUsers searches users by a part of their username or display name. It ignores case and accents, and sorts by username. An
-// empty text matches everyone.
+// SearchUsers searches by a part of the username or display name, among the caller's friends, the members of the caller's DMs, and
+// the members of the communities in which the caller has READ_MEMBER. With the server permission READ_USER, it searches all users. It
+// ignores case and accents, and an empty text matches each of them. Any other user is found only by the exact username. That match
+// comes first, and the rest is sorted by username.
 type SearchUsers struct {
 	Query             string `query:"q" json:"q"`
 	CommunityID       string `query:"communityId" json:"communityId"`             // leave out members of this community

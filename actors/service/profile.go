@@ -48,6 +48,7 @@ func (s *Service) searchUsers(c command[protocol.SearchUsers]) ([]protocol.Publi
 		return s.cfg.DB.SearchUsers(c, persistence.UserSearch{
 			Part: c.Req.Query, After: lastOfPreviousPage, Limit: c.Req.Limit, Community: community,
 			Caller: c.Caller.UserID, CallerIsOwner: c.Caller.Owner,
+			FindsEveryone: c.Caller.Owner || c.Caller.Actions.Has(protocol.ActionReadUser),
 		})
 	})
 }
