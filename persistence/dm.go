@@ -101,13 +101,15 @@ type Group struct {
 	HasCall   bool // a call is running
 	HasBots   bool
 
-	IsUncounted bool // CountFirstMessage must precede the first message or call
+	IsUncounted bool           // CountFirstMessage must precede the first message or call
+	Unposted    []MemberChange // left by an earlier activation
 }
 
 // GroupLog reads a group and its newest messages (the Log, limited by scope) in one round trip. A nil *Group means no such group.
 func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope) (*Group, *Log, error) {
 	var g *Group
 	log, members, blocked := &Log{}, []protocol.UserID{}, false
+	var unposted []MemberChange
 	b := &pgx.Batch{}
 	queueRowOrNil(b, &g, func(row pgx.CollectableRow) (r Group, err error) {
 		err = row.Scan(&r.Name, &r.Avatar, &r.IsGroup, &r.CreatedAt, &r.Pair[0], &r.Pair[1], &r.HasCall,
@@ -116,12 +118,14 @@ func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope)
 	}, selectGroup, id)
 	queueList(b, &members, pgx.RowTo[protocol.UserID], selectGroupMembers, id)
 	queueRowOrZero(b, &blocked, selectGroupBlocked, id)
+	queueList(b, &unposted, scanStruct[MemberChange], selectMemberChanges, id)
 	log.queue(b, protocol.InGroup(id), scope)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return nil, nil, TranslateError(err, "load direct message group "+id.String())
 	}
 	if g != nil {
 		g.Members, g.Blocked = members, blocked
+		g.Unposted = unposted
 	}
 	return g, log, nil
 }
@@ -145,7 +149,7 @@ type NewGroup struct {
 
 // pair returns the two users of a one-to-one conversation, or else zero IDs.
 func (n NewGroup) pair() (a, b protocol.UserID) {
-	if n.IsGroup || len(n.Members) != 2 { // a client may send IsGroup false with any number of members
+	if n.IsGroup || len(n.Members) != 2 { // a user can open a conversation without anyone else
 		return a, b
 	}
 	return n.Members[0], n.Members[1]
@@ -242,11 +246,11 @@ func (db *DB) ReturnToGroup(ctx context.Context, lease Lease, id protocol.GroupI
 	return db.fencedExec(ctx, lease, "return to direct message group", insertGroupMembers, id, users, at, newMembershipIDs(users))
 }
 
-// AddToGroup adds users to a group at the request of adder, who is a member. It returns the errors of
-// lockNewMembers. users must not contain duplicates.
+// AddToGroup adds users to a group at the request of adder, who is a member. It returns the change to post, or the
+// errors of lockNewMembers. users must not contain duplicates.
 func (db *DB) AddToGroup(ctx context.Context, lease Lease, id protocol.GroupID, adder protocol.UserID,
-	users []protocol.UserID, at protocol.Instant) error {
-	err := db.fencedTx(ctx, lease, "add to direct message group", func(tx pgx.Tx) error {
+	users []protocol.UserID, at protocol.Instant) (changes []MemberChange, err error) {
+	err = db.fencedTx(ctx, lease, "add to direct message group", func(tx pgx.Tx) (err error) {
 		if err := refuseBots(ctx, tx, users...); err != nil {
 			return err
 		}
@@ -256,10 +260,13 @@ func (db *DB) AddToGroup(ctx context.Context, lease Lease, id protocol.GroupID, 
 		if err := db.chargeFirstContacts(ctx, tx, adder, users...); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, insertGroupMembers, id, users, at, newMembershipIDs(users))
+		if _, err := tx.Exec(ctx, insertGroupMembers, id, users, at, newMembershipIDs(users)); err != nil {
+			return err
+		}
+		changes, err = recordMemberChange(ctx, tx, id, adder, users)
 		return err
 	})
-	return db.alertIfOverBudget(ctx, adder, err)
+	return changes, db.alertIfOverBudget(ctx, adder, err)
 }
 
 // UpdateGroup stores the new name and picture of a group. A new picture must be user's upload of a group avatar.
@@ -280,13 +287,20 @@ func (db *DB) UpdateGroup(ctx context.Context, lease Lease, id protocol.GroupID,
 	})
 }
 
-// LeaveGroup ends a membership, and marks the group as deleted if it has no other members.
+// LeaveGroup ends a membership, and marks the group as deleted if it has no other members. It returns the change to post, if any.
 func (db *DB) LeaveGroup(ctx context.Context, lease Lease, id protocol.GroupID, user protocol.UserID,
-	at protocol.Instant) error {
-	b := &pgx.Batch{}
-	b.Queue(deleteGroupMember, id, user)
-	b.Queue(markEmptyGroupsDeleted, []protocol.GroupID{id}, at)
-	return db.fencedBatch(ctx, lease, "leave direct message group", b)
+	at protocol.Instant) (changes []MemberChange, err error) {
+	err = db.fencedTx(ctx, lease, "leave direct message group", func(tx pgx.Tx) (err error) {
+		b := &pgx.Batch{}
+		b.Queue(deleteGroupMember, id, user)
+		b.Queue(markEmptyGroupsDeleted, []protocol.GroupID{id}, at)
+		if err := tx.SendBatch(ctx, b).Close(); err != nil {
+			return err
+		}
+		changes, err = recordMemberChange(ctx, tx, id, user, nil /* no one was added */)
+		return err
+	})
+	return changes, err
 }
 
 // DirectGroup reads a group as its members see it. It returns NotFound if there is no such group.

@@ -30,8 +30,8 @@ var (
 			AND greatest(f.user_a_id, f.user_b_id) = greatest(sender.id, recipient.id)`) + `
 		OR ` + RowExists(`FROM direct_message_group_member own
 			JOIN direct_message_group_member other ON other.group_id = own.group_id AND other.user_id = recipient.id,
-			LATERAL (SELECT author_id FROM message WHERE direct_message_group_id = own.group_id ORDER BY seq DESC LIMIT 50) AS m
-			WHERE own.user_id = sender.id AND m.author_id = recipient.id`) + `
+			LATERAL (SELECT author_id, extra FROM message WHERE direct_message_group_id = own.group_id ORDER BY seq DESC LIMIT 50) AS m
+			WHERE own.user_id = sender.id AND m.author_id = recipient.id AND `+isWritten) + `
 		OR ` + RowExists(`FROM member_join j JOIN membership brought USING (community_id, user_id)
 			WHERE j.user_id = recipient.id AND j.inviter_id = sender.id AND brought.unasked AND `+isChosen("brought")) + `)`
 

@@ -41,7 +41,8 @@ func readNotificationsWhere(condition string) string {
 const nameOfThread = `(SELECT nullif(head.extra #>> '{thread,name}', '') FROM message head WHERE head.id = coalesce(m.parent_message_id, m.id))`
 
 // describedExtra is an SQL expression: the extra of the message m if its text describes that in English, or null.
-const describedExtra = `CASE WHEN coalesce(m.extra -> 'fallbackSpans', m.extra -> 'announces') IS NOT NULL THEN m.extra END`
+const describedExtra = `CASE WHEN coalesce(m.extra -> 'fallbackSpans', m.extra -> 'announces', m.extra -> 'memberChange') IS NOT NULL
+	THEN m.extra END`
 
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
 // clients get them, with the text of the message if the user may still read it (conversationReadable).

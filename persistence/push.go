@@ -72,7 +72,7 @@ var (
 	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
 	// message from the user $2.
 	selectCallRecipients = query(`
-		SELECT ` + recipientColumns + `
+		SELECT ` + isGroupDM("$1") + `, ` + recipientColumns + `
 		FROM direct_message_group_member g JOIN app_user u ON u.id = g.user_id AND NOT u.banned AND u.leaving_at IS NULL
 		JOIN push_subscription s ON s.user_id = g.user_id
 		LEFT JOIN user_notification_settings t ON t.user_id = g.user_id
@@ -146,9 +146,15 @@ type Recipient struct {
 	Language string // a tag; may be empty
 }
 
+// CallRecipient is a browser to ring.
+type CallRecipient struct {
+	IsGroupDM bool
+	Recipient
+}
+
 // CallRecipients lists the browsers that may be notified when a user starts a call in a direct message group.
-func (db *DB) CallRecipients(ctx context.Context, group protocol.GroupID, caller protocol.UserID) ([]Recipient, error) {
-	return listRows(ctx, db, "list recipients of a call", scanStruct[Recipient], selectCallRecipients, group, caller)
+func (db *DB) CallRecipients(ctx context.Context, group protocol.GroupID, caller protocol.UserID) ([]CallRecipient, error) {
+	return listRows(ctx, db, "list recipients of a call", scanStruct[CallRecipient], selectCallRecipients, group, caller)
 }
 
 // Recipients lists the browsers of users, unless their availability is "do not disturb".

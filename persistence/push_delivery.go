@@ -24,6 +24,11 @@ func enqueuePushes(notifications string) string {
 		FROM ` + notifications + ` n, LATERAL (SELECT id FROM push_subscription WHERE user_id = n.user_id OFFSET 0) AS s WHERE NOT n.read`
 }
 
+// isGroupDM returns an SQL condition: a conversation is a group DM. id may be null.
+func isGroupDM(id string) string {
+	return RowExists(`FROM direct_message_group dm WHERE dm.id = ` + id + ` AND dm.is_group`)
+}
+
 var (
 	// announceJobs sends the notification for which the job queue listens.
 	announceJobs = query(`
@@ -48,7 +53,7 @@ var (
 						AND NOT later.dismissed AND (later.channel_id = n.channel_id
 							OR later.direct_message_group_id = n.direct_message_group_id)`) + `)
 		)
-		SELECT n.*, ` + recipientColumns + `
+		SELECT n.*, ` + isGroupDM("n.direct_message_group_id") + `, ` + recipientColumns + `
 		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id
 		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id
 		WHERE ` + acceptsPushes("n.user_id", "n.community_id", "n.channel_id", "n.direct_message_group_id"))
@@ -58,7 +63,7 @@ var (
 	selectAlertDeliveries = query(`
 		SELECT NULL::uuid, d.user_id, 'CHANNEL_MESSAGE', x.channel_id, NULL::uuid, x.community_id, x.name,
 			a.username, coalesce(` + nicknameOf("a.id", "x.community_id") + `, a.display_name), m.spans,
-			` + describedExtra + `, ` + attachmentList + `, m.sent_at, m.id, ` + recipientColumns + `
+			` + describedExtra + `, ` + attachmentList + `, m.sent_at, m.id, false, ` + recipientColumns + `
 		FROM message m
 		CROSS JOIN LATERAL (SELECT ` + channelTerms + ` FROM channel c WHERE c.id = m.channel_id AND c.deleted_at IS NULL
 			AND ` + isLiveCommunity("c.community_id") + ` AND ` + defaultLevelIn("c.community_id") + ` = 'all' OFFSET 0) AS x
@@ -105,6 +110,7 @@ type Delivery struct {
 	Files             []protocol.Attachment
 	At                protocol.Instant
 	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
+	IsGroupDM         bool
 	Recipient
 }
 

@@ -2409,6 +2409,17 @@ CREATE TABLE unfollowed_thread (
     FOREIGN KEY (message_id) REFERENCES message(id) ON DELETE CASCADE
 );
 
+-- 00210_member_change.sql
+CREATE TABLE unposted_member_change (
+    id uuid NOT NULL,
+    group_id uuid NOT NULL,
+    author_id uuid NOT NULL,
+    added uuid[] NOT NULL,
+    PRIMARY KEY (id),
+    FOREIGN KEY (group_id) REFERENCES direct_message_group(id) ON DELETE CASCADE
+);
+CREATE INDEX unposted_member_change_group_id_idx ON unposted_member_change USING btree (group_id);
+
 -- 00033_untold_change.sql
 CREATE TABLE untold_change (
     kind text COLLATE "C" NOT NULL,

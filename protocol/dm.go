@@ -7,7 +7,7 @@ const (
 )
 
 // CreateDirect creates a DM or group DM with other users. If UserIDs names one other user and IsGroup is not true, it returns the
-// existing DM of the two users, if they have one.
+// existing DM of the two users, if they have one. With several other users, it always creates a group DM.
 //
 // The rule "name" removes invisible characters and extra spaces. The rule "atMost" limits the length of a string, and
 // "arrayMax" that of a list.
@@ -41,13 +41,14 @@ type UpdateDirect struct {
 	Avatar Patch[string] `json:"avatar" rule:"optional,string"` // ID of a file that the caller has uploaded as GROUP_AVATAR
 }
 
-// AddDirectMembers adds users to a group DM of the caller. A group has at most MaxGroupMembers members.
+// AddDirectMembers adds users to a group DM of the caller, and posts a message that says so. A group has at most MaxGroupMembers
+// members.
 type AddDirectMembers struct {
 	ID      GroupID  `path:"id" json:"id" rule:"pathUUID"`
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=50,eachUUID,array"`
 }
 
-// LeaveDirect removes the caller from a DM or group DM.
+// LeaveDirect removes the caller from a DM or group DM. In a group DM, it posts a message that says so.
 type LeaveDirect GetDirect
 
 // CloseDirect hides a DM from the caller's list until someone writes there. The caller stays a member, and DirectList still returns

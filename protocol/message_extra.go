@@ -63,6 +63,22 @@ type MessageExtra struct {
 
 	// Announces is what the server announces about the author. Clients say that in the reader's language, in place of the text.
 	Announces string `json:"announces,omitempty" enum:"JOIN,POLL_RESULTS,CALL,PIN"`
+
+	// MemberChange marks a message that the server has written in a group DM: the author has added the users whom it mentions, or
+	// has left. Clients say that in the reader's language, in place of the text. It can't be edited, forwarded or deleted.
+	MemberChange string `json:"memberChange,omitempty" enum:"ADDED,LEFT"`
+}
+
+// The values of MessageExtra.MemberChange. They aren't values of Announces, because the web client of release 1.2.0 shows an unknown
+// announcement as a deleted poll.
+const (
+	GroupMembersAdded = "ADDED"
+	GroupMemberLeft   = "LEFT"
+)
+
+// IsAnnouncement reports whether the server has written the message about its author. e may be nil.
+func (e *MessageExtra) IsAnnouncement() bool {
+	return e != nil && (e.Announces != "" || e.MemberChange != "")
 }
 
 // AnnouncesJoin means that the author of a message has joined the community.

@@ -181,6 +181,7 @@ type (
 	CallDeclined struct {
 		GroupID GroupID `json:"dmGroupId"`
 		UserID  UserID  `json:"userId"`
+		IsGroup bool    `json:"isGroup,omitempty"` // the call is in a group DM
 	}
 	// CallJoined reports that a user has joined the call of a DM. The DM's members get it.
 	CallJoined struct {

@@ -29,4 +29,4 @@ func (s *State) newAnnouncement(t turn.Turn, id protocol.MessageID, author proto
 	}
 }
 
-func isAnnouncement(m *protocol.Message) bool { return m.Extra != nil && m.Extra.Announces != "" }
+func isAnnouncement(m *protocol.Message) bool { return m.Extra.IsAnnouncement() }

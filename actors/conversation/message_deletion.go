@@ -24,7 +24,7 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 			return s.deleteFromTrash(t, req.ID), nil
 		}
 		owner := ownerFor(t.Caller, e.msg)
-		if !rules.CanDelete(t.Caller.UserID, owner, s.rules.ActionsOf(t.Caller)) {
+		if !rules.CanDelete(t.Caller.UserID, owner, s.rules.ActionsOf(t.Caller)) || isMemberChange(e.msg) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
 		keepsReplies := req.KeepReplies || e.msg.Thread() != nil

@@ -28,7 +28,7 @@ func New() *turn.Kind[State] {
 		Name:      protocol.KindDM,
 		Leased:    true, // after another node has taken over the group, Postgres refuses writes by this actor
 		Load:      load,
-		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) },
+		FirstTurn: (*State).start,
 		Authorize: (*State).authorize,
 		Readers:   func(s *State) []cluster.Key { return cluster.KeysOf(s.Members()) },
 		Redeliver: (*State).redeliver, // repeats a change of members until all nodes have acknowledged it
@@ -73,6 +73,15 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.MessageDeleteByModerator, refuse[protocol.RemoveMessage](errModerate))
 	turn.On(k, protocol.ReactionClear, refuse[protocol.ClearReactions](errModerate))
 	return k
+}
+
+// start also posts the changes of members whose messages an earlier activation has failed to store.
+func (s *State) start(t turn.Turn) turn.Outcome {
+	out := s.conversation.Start(t)
+	if s.group == nil {
+		return out
+	}
+	return s.conversation.PostMemberChanges(t, s.group.Unposted, out)
 }
 
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {

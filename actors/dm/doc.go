@@ -4,7 +4,8 @@
 // # Rules
 //
 //   - A group is either a pair (a one-to-one conversation of two users), or has up to MaxGroupMembers members and
-//     optionally a name and a picture. The field IsGroup is false for a pair.
+//     optionally a name and a picture. The field IsGroup is false for a pair, and stays true however much a group shrinks.
+//   - Outside of pairs, a message says who has added whom, and who has left. Not even its author can delete it.
 //   - Members may do everything, and nobody else may do anything, not even an instance owner. One exception:
 //     users who have left may delete their own messages.
 //   - In a group of two members nobody can write when one blocks the other. In a larger group a block has no effect.
@@ -18,4 +19,5 @@
 //     group already. From then on only the group's actor changes the members.
 //   - A change of members is unacknowledged until all nodes have moved the sockets (see package turn). Otherwise a
 //     crash could leave the sockets of a former member in the topic forever, since that user cannot leave again.
+//   - The transaction of that change also records that its message is due. After a crash, the next activation posts it.
 package dm

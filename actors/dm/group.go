@@ -259,32 +259,35 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 	if err := s.checkPrivacy(t.Caller.UserID); err != nil { // a third member would lift the refusal
 		return turn.Outcome{}, err
 	}
+	var changes []persistence.MemberChange
 	return turn.AwaitResult(func(ctx context.Context) (hasBots bool, err error) {
-		if err := s.db.AddToGroup(ctx, t.Lease, s.id, t.Caller.UserID, added, t.Now); err != nil {
+		if changes, err = s.db.AddToGroup(ctx, t.Lease, s.id, t.Caller.UserID, added, t.Now); err != nil {
 			return false, err
 		}
 		hasBots, readErr := s.db.GroupHasBots(ctx, s.id)
 		return hasBots || readErr != nil, nil // a wrong true only costs events that reach nobody
-	}, func(_ turn.Turn, hasBots bool) (turn.Outcome, error) {
+	}, func(t turn.Turn, hasBots bool) (turn.Outcome, error) {
 		s.group.HasBots = hasBots
 		out := s.joinTopic(added)
 		out.Reply = &protocol.DirectGrant{ID: s.id}
-		return s.applyAddedMembers(added, out), nil
+		return s.conversation.PostMemberChanges(t, changes, s.applyAddedMembers(added, out)), nil
 	})
 }
 
 // leaveGroup ends the caller's membership. If two members remain and one blocks the other, they can no longer write.
 func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, error) {
+	user := t.Caller.UserID
+	var changes []persistence.MemberChange
 	return turn.AwaitResult(func(ctx context.Context) (blocked bool, err error) {
-		if err := s.db.LeaveGroup(ctx, t.Lease, s.id, t.Caller.UserID, t.Now); err != nil {
+		if changes, err = s.db.LeaveGroup(ctx, t.Lease, s.id, user, t.Now); err != nil {
 			return false, err
 		}
 		// This read may fail or miss a new block. That is harmless, because removeMember triggers updateBlock.
 		blocked, _ = s.db.IsGroupBlocked(ctx, s.id)
 		return blocked, nil
-	}, func(_ turn.Turn, blocked bool) (turn.Outcome, error) {
+	}, func(t turn.Turn, blocked bool) (turn.Outcome, error) {
 		s.group.Blocked = blocked
-		return s.removeMember(t.Caller.UserID), nil
+		return s.conversation.PostMemberChanges(t, changes, s.removeMember(user)), nil
 	})
 }
 

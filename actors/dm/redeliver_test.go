@@ -22,11 +22,12 @@ func TestRedeliverMembers(t *testing.T) {
 		pair          [2]protocol.UserID
 		before, after []protocol.UserID
 		change        any
+		posts         int // messages about the change
 	}{
-		{name: "leave", before: []protocol.UserID{alice, bob}, change: leave, after: []protocol.UserID{bob}},
+		{name: "leave", before: []protocol.UserID{alice, bob}, change: leave, after: []protocol.UserID{bob}, posts: 1},
 		{name: "last member leaves", before: []protocol.UserID{alice}, change: leave},
 		{
-			name: "add", before: []protocol.UserID{alice, bob}, after: []protocol.UserID{alice, bob, carol},
+			name: "add", before: []protocol.UserID{alice, bob}, after: []protocol.UserID{alice, bob, carol}, posts: 1,
 			change: &protocol.Command[protocol.AddDirectMembers]{Caller: byAlice, Req: protocol.AddDirectMembers{UserIDs: []protocol.UserID{carol}}},
 		},
 		{
@@ -35,7 +36,7 @@ func TestRedeliverMembers(t *testing.T) {
 		},
 	}
 
-	// The first node has a closed writer, so it cannot store that a change was acknowledged.
+	// The first node has a closed writer, so it cannot store that a change was acknowledged, nor the message about it.
 	closed := writebehind.New(db.DB, writebehind.Config{})
 	if err := closed.Close(t.Context()); err != nil {
 		t.Fatal(err)
@@ -44,7 +45,7 @@ func TestRedeliverMembers(t *testing.T) {
 	groups := make([]protocol.GroupID, len(changes))
 	for i, c := range changes {
 		groups[i] = db.newGroup(c.pair, c.before)
-		if err := first.ask(groups[i], c.change); err != nil {
+		if err := first.ask(groups[i], c.change); (err != nil) != (c.posts > 0) {
 			t.Errorf("%s: %v", c.name, err)
 		}
 	}
@@ -68,6 +69,14 @@ func TestRedeliverMembers(t *testing.T) {
 	next.stop()
 	if err := writer.Close(t.Context()); err != nil {
 		t.Error(err)
+	}
+	for i, c := range changes {
+		var posts, unposted int
+		err := db.Pool().QueryRow(t.Context(), `SELECT count(*), (SELECT count(*) FROM unposted_member_change)
+			FROM message WHERE direct_message_group_id = $1 AND author_id = $2`, groups[i], alice).Scan(&posts, &unposted)
+		if err != nil || posts != c.posts || unposted != 0 {
+			t.Errorf("%s: %d messages and %d unposted changes, %v, want %d and 0", c.name, posts, unposted, err, c.posts)
+		}
 	}
 	var unacknowledged int
 	if err := db.Pool().QueryRow(t.Context(), `SELECT count(*) FROM untold_change`).Scan(&unacknowledged); err != nil || unacknowledged != 0 {

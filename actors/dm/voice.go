@@ -44,7 +44,7 @@ func registerVoice(k *turn.Kind[State]) {
 func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.None{}}
 	if s.call.MayBeRunning { // a call may be running
-		e := protocol.CallDeclined{GroupID: s.id, UserID: t.Caller.UserID}
+		e := protocol.CallDeclined{GroupID: s.id, UserID: t.Caller.UserID, IsGroup: s.group.IsGroup}
 		out.Events = []protocol.Event{protocol.EventDMVoiceCallDeclined.With(e).To(protocol.GroupTopic(s.id))}
 		hint := &protocol.VoiceHint{User: t.Caller.UserID, HasDeclined: true}
 		out.Messages = []turn.Message{{Kind: protocol.KindVoiceRoom, ID: s.id.String(), Msg: hint}}

@@ -67,7 +67,7 @@ func partsOf(extra *protocol.MessageExtra) (parts []part) {
 	} else if extra.Announces == protocol.AnnouncesPollResults {
 		parts = append(parts, part{fallback: "The poll was deleted."})
 	}
-	if extra.Announces != "" {
+	if extra.IsAnnouncement() {
 		parts = append(parts, part{notForwardable: true})
 	}
 	for i := range extra.Embeds {

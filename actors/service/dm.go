@@ -21,7 +21,24 @@ func init() {
 // request the list when they receive a message in a group.
 func (s *Service) listGroups(c command[protocol.None]) ([]protocol.DirectGroup, error) {
 	s.awaitUnstored(c, c.Caller, false /* alsoChannels */)
-	return s.cfg.DB.DirectGroups(c, c.Caller.UserID, protocol.MaxGroups)
+	groups, err := s.cfg.DB.DirectGroups(c, c.Caller.UserID, protocol.MaxGroups)
+	for i := range groups {
+		nameSmallGroup(&groups[i], c.Caller)
+	}
+	return groups, err
+}
+
+// nameSmallGroup names an unnamed group of one or two for Semaphore's clients, which would give it the title of a one-to-one DM.
+func nameSmallGroup(g *protocol.DirectGroup, reader protocol.Caller) {
+	if !reader.UsesFlags || !g.IsGroup || protocol.ValueOr(g.Name, "") != "" || len(g.Members) > 2 {
+		return
+	}
+	g.Name = new("Only you (group)")
+	for _, m := range g.Members {
+		if m.UserID != reader.UserID {
+			g.Name = new("Group with " + protocol.ValueOr(m.User.DisplayName, m.User.Username))
+		}
+	}
 }
 
 // awaitGroupMessages waits until Postgres has all messages that the caller may have seen. Otherwise they would reopen the group.
@@ -36,7 +53,9 @@ func (s *Service) loadGroup(c anyCommand, reply any) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return toReply(s.cfg.DB.DirectGroup(c, grant.ID))
+	group, err := s.cfg.DB.DirectGroup(c, grant.ID)
+	nameSmallGroup(&group, c.Parts().Caller)
+	return toReply(group, err)
 }
 
 func (s *Service) listGroupMessages(c command[protocol.ListGroupMessages], g *protocol.PageGrant) (any, error) {

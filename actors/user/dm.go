@@ -21,10 +21,8 @@ func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcom
 	if len(group.Members) > protocol.MaxGroupMembers {
 		return turn.Outcome{}, protocol.BadRequest(protocol.ReasonDMGroupFull, fmt.Sprintf("A DM group can have at most %d members", protocol.MaxGroupMembers))
 	}
-	group.IsGroup = len(group.Members) > 2 // two members get a one-to-one conversation by default
-	if req.IsGroup != nil {                // a client may also ask for a group with only one other user
-		group.IsGroup = *req.IsGroup
-	}
+	// A client may ask for a group with only one other user, but can't pass off three as a one-to-one conversation.
+	group.IsGroup = len(group.Members) > 2 || protocol.ValueOr(req.IsGroup, false)
 	return turn.AwaitResult(func(ctx context.Context) (protocol.GroupID, error) {
 		return s.db.OpenGroup(ctx, group)
 	}, func(_ turn.Turn, id protocol.GroupID) (turn.Outcome, error) {

@@ -742,6 +742,10 @@ func (w Push) CallBody() string {
 	return w.l.text("push.call.body")
 }
 
+func (w Push) CallGroupTitle(name string) string {
+	return w.l.text("push.call.groupTitle", "name", name)
+}
+
 func (w Push) CallTitle(name string) string {
 	return w.l.text("push.call.title", "name", name)
 }
@@ -804,6 +808,10 @@ func (w Push) EventSoon() string {
 
 func (w Push) EventStarted() string {
 	return w.l.text("push.event.started")
+}
+
+func (w Push) GroupMessageFrom(name string) string {
+	return w.l.text("push.groupMessageFrom", "name", name)
 }
 
 func (w Push) Mentioned(name string) string {

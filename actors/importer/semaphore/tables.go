@@ -235,10 +235,13 @@ func pairMember(aggregate string) string {
 		FROM "DirectMessageGroupMember" m WHERE m."groupId" = t.id)`
 }
 
+// isGroupDM is an SQL expression. Semaphore lets a conversation of three or more pass for a one-to-one conversation.
+const isGroupDM = `(SELECT t."isGroup" OR count(DISTINCT m."userId") > 2 FROM "DirectMessageGroupMember" m WHERE m."groupId" = t.id)`
+
 var conversations = []table{
 	{name: "DirectMessageGroup", kind: importer.KindConversation, into: importdb.Groups,
 		order: oldestFirst, columns: []column{
-			{"name", textUpTo(maxName)}, {"createdAt", pastTime}, {"isGroup", boolOrDefault(true)},
+			{"name", textUpTo(maxName)}, {"createdAt", pastTime}, {isGroupDM, boolOrDefault(true)},
 			{pairMember("min"), foreignKey}, {pairMember("max"), foreignKey},
 		}},
 	{name: "DirectMessageGroupMember", kind: kindDMMember, into: importdb.GroupMembers, columns: []column{

@@ -34,8 +34,8 @@ func (s *Sender) ring(ctx context.Context, call protocol.CallStarted) error {
 	var sends errgroup.Group
 	sends.SetLimit(maxSendsPerCall)
 	for _, to := range recipients {
-		p := callPayload(locales.Match(to.Language).Push(), call)
-		sends.Go(func() error { return s.ringBrowser(ctx, &to, p) })
+		p := callPayload(locales.Match(to.Language).Push(), call, to.IsGroupDM)
+		sends.Go(func() error { return s.ringBrowser(ctx, &to.Recipient, p) })
 	}
 	return sends.Wait()
 }
@@ -50,9 +50,13 @@ func (s *Sender) ringBrowser(ctx context.Context, to *persistence.Recipient, p p
 }
 
 // callPayload returns the notification for a call. A click opens the group, where the user can join the call.
-func callPayload(words locales.Push, call protocol.CallStarted) payload {
+func callPayload(words locales.Push, call protocol.CallStarted, isGroupDM bool) payload {
+	title := words.CallTitle
+	if isGroupDM {
+		title = words.CallGroupTitle
+	}
 	return payload{
-		Title: words.CallTitle(nameOf(words, call.Starter.Username, call.Starter.DisplayName)), Body: words.CallBody(),
+		Title: title(nameOf(words, call.Starter.Username, call.Starter.DisplayName)), Body: words.CallBody(),
 		// Browsers replace a notification that has the same tag without a sound, so each call has its own.
 		Tag:     "call-" + call.GroupID.String() + "-" + strconv.FormatInt(time.Now().UnixMilli(), 10),
 		Data:    map[string]string{"type": "CALL", "directMessageGroupId": call.GroupID.String()},

@@ -43,6 +43,7 @@ type clickData struct {
 	Type                 string                `json:"type"`
 	MessageID            *protocol.MessageID   `json:"messageId"`
 	MarkReadToken        string                `json:"markReadToken"`
+	IsGroup              bool                  `json:"isGroup,omitempty"` // for Semaphore's app
 }
 
 // payloadOf returns the notification for a delivery, such as "#general" with the body "Ada: hello".
@@ -67,9 +68,12 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	default:
 		body = words.Message(author, text)
 	}
+	if delivery.IsGroupDM { // without the group's name, which could be that of a person
+		title = words.GroupMessageFrom(author)
+	}
 	click := clickData{
 		delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message,
-		protocol.MarkReadToken(delivery.Subscription.ID, delivery.ID),
+		protocol.MarkReadToken(delivery.Subscription.ID, delivery.ID), delivery.IsGroupDM,
 	}
 	tag := delivery.ID // which Semaphore Chat also gives the notification of an open page
 	if delivery.Type == protocol.NoticeChannelMessage && delivery.Channel != nil {

@@ -89,6 +89,7 @@ func TestPayload(t *testing.T) {
 		{persistence.Delivery{Type: protocol.NoticeUserMention, Channel: &channel, ChannelName: &name, AuthorDisplayName: &shown, Spans: spans}, "#general", "Ada: hello @bob"},
 		{persistence.Delivery{Type: protocol.NoticeUserMention, Channel: &channel, ChannelName: &name, AuthorName: "ada"}, "#general", "ada mentioned you"},
 		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: spans}, "Message from ada", "hello @bob"},
+		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", IsGroupDM: true}, "Group message from ada", "New message"},
 		{persistence.Delivery{Type: protocol.NoticeDirectMessage}, "Message from Someone", "New message"},
 		{persistence.Delivery{Type: protocol.NoticeChannelMessage, Channel: &channel, ChannelName: &name, AuthorName: "ada"}, "#general", "ada sent a message"},
 		{persistence.Delivery{Type: protocol.NoticeThreadReply, AuthorName: "ada"}, "New notification", "ada replied to a thread"},

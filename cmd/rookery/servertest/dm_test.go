@@ -228,8 +228,8 @@ func (d *directTest) testGroup(t *testing.T) (id, last string) {
 	}
 	d.dan.expectStatus(t, http.StatusForbidden, "GET", "/api/direct-messages/"+id, nil)
 	d.cid.call(t, "POST", "/api/direct-messages/"+id+"/members", map[string]any{"userIds": []string{d.dan.id}}, &group)
-	if len(group.Members) != 4 || group.LastMessage == nil || group.LastMessage.ID.String() != first {
-		t.Errorf("group with a new member: got %+v, want 4 members and the last message %s", group, first)
+	if len(group.Members) != 4 || group.LastMessage == nil || group.LastMessage.AuthorID.String() != d.cid.id {
+		t.Errorf("group with a new member: got %+v, want 4 members and the message that cid has added one", group)
 	}
 	last = d.bob.say(t, id, "welcome dan")
 	d.dan.awaitEvent("newDirectMessage", last)
