@@ -4,6 +4,7 @@ import { Avatar } from "../parts/avatar";
 import { OverlayBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { isGroupDM } from "../state/group";
 import { sendMessage } from "../state/outbox";
 import { go, pathOf } from "../state/route";
 import { nameOf } from "../state/user";
@@ -30,15 +31,16 @@ function IncomingCall({ ring }: { ring: Ring }) {
     sendMessage({ kind: "group", id: groupId }, [{ type: "PLAINTEXT", text: message }]);
     decline(groupId);
   };
+  const callFrom = isGroupDM(groupId) ? text.call.groupCallFrom : text.call.callFrom;
   return (
-    <section class={css.ring} role="alertdialog" aria-label={text.call.callFrom(nameOf(starter))}>
+    <section class={css.ring} role="alertdialog" aria-label={callFrom(nameOf(starter))}>
       <header class={css.who}>
         <span class={css.waves}>
           <Avatar user={starter} size="message" />
         </span>
         <span class={css.names}>
           <b>{nameOf(starter)}</b>
-          <small>{text.call.callsYou}</small>
+          <small>{isGroupDM(groupId) ? text.call.callsGroup : text.call.callsYou}</small>
         </span>
         <Clock since={ring.since} />
       </header>
@@ -81,15 +83,14 @@ function IncomingCall({ ring }: { ring: Ring }) {
 
 function MissedCall({ ring }: { ring: Ring }) {
   const { dmGroupId: groupId, starter } = ring;
+  const missed = isGroupDM(groupId) ? text.call.missedInGroup : text.call.missed;
   return (
     <section class={css.ring} role="status">
       <header class={css.who}>
         <Avatar user={starter} size="message" />
         <span class={css.names}>
           <b>{nameOf(starter)}</b>
-          <small>
-            {rich((slot) => text.call.missed(slot(<time>{clock(new Date(ring.since).toISOString())}</time>)))}
-          </small>
+          <small>{rich((slot) => missed(slot(<time>{clock(new Date(ring.since).toISOString())}</time>)))}</small>
         </span>
         <Button size="small" icon={Phone} onClick={() => joinAndOpen(groupId)}>
           {text.call.callBack}

@@ -30,7 +30,7 @@ import { toast, toastFailure } from "../parts/toast";
 import type { Action, Message } from "../sdk/types";
 import { conversationOf } from "../state/conversation";
 import { isEditable, startEdit } from "../state/editing";
-import { ownSpans, shownSpans } from "../state/extra";
+import { isFromServer, ownSpans, shownSpans } from "../state/extra";
 import { me } from "../state/me";
 import { panel } from "../state/panel";
 import { may } from "../state/permission";
@@ -196,6 +196,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         run: () => openDialog(ReportDialog, { about: { message }, communityId }),
       },
     (own || mayDelete) &&
+      !message.extra?.memberChange &&
       !(message.extra?.thread?.emptied && message.replyCount > 0) && {
         icon: Trash2,
         label: text.chat.deleteMessage,
@@ -232,7 +233,7 @@ export const hasAuthor = (message: Message): message is Message & { authorId: st
   !!message.authorId && !isDeleted(message.authorId);
 
 const canForward = ({ extra }: Message) =>
-  !(extra?.poll || extra?.announces || extra?.forwarded?.deleted || extra?.thread?.emptied);
+  !(extra?.poll || isFromServer({ extra }) || extra?.forwarded?.deleted || extra?.thread?.emptied);
 
 /** Makes the draft below a list a reply to a message. Its text box gets the focus, also on touch screens. */
 function startReply({ id, authorId, extra }: Message, { parent, conversation }: MessageWindow, anchor: Element) {

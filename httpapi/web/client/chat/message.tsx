@@ -1,5 +1,5 @@
 import { useComputed } from "@preact/signals";
-import { CircleCheck, Info, Pin, UserPlus } from "lucide";
+import { CircleCheck, Info, Pin, UserMinus, UserPlus } from "lucide";
 import { Attachments } from "../attachment/attachments";
 import { CallIcon, CallLine } from "../call/message";
 import { EventLinks } from "../event/links";
@@ -15,7 +15,18 @@ import type { Message } from "../sdk/types";
 import { isPrivate } from "../state/bot-answer";
 import { channelOf } from "../state/channel";
 import { editing, editsBesideThread } from "../state/editing";
-import { announcement, authorKey, componentRows, faceOf, ownAttachments, ownSpans, pollIn } from "../state/extra";
+import {
+  addedMembers,
+  announcement,
+  authorKey,
+  componentRows,
+  faceOf,
+  isFromServer,
+  nameOfAdded,
+  ownAttachments,
+  ownSpans,
+  pollIn,
+} from "../state/extra";
 import { me } from "../state/me";
 import { hasRole, nameStyle } from "../state/member-role";
 import { nameHere } from "../state/nickname";
@@ -29,7 +40,7 @@ import { answerId, thread } from "../state/thread";
 import { authorOf, isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import { clock, moment } from "../text/format";
+import { clock, list, moment } from "../text/format";
 import { rich } from "../text/rich";
 import { Controls, Thinking, UsedCommand } from "./bot-parts";
 import { DayLine } from "./day-line";
@@ -112,9 +123,10 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
       hasRole(communityIdOf(message), roleId) ||
       (type === "USER_MENTION" && userId === me.value?.id),
   );
-  const isForMe = (mentioned && !message.extra?.forwarded) || (message.replyNotifies && repliesToMe(message));
-  const rowsBelow = componentRows(message).length;
   const isLine = !!announcement(message);
+  const isForMe =
+    (mentioned && !isLine && !message.extra?.forwarded) || (message.replyNotifies && repliesToMe(message));
+  const rowsBelow = componentRows(message).length;
   const names = [css.message, follows && css.follows, isForMe && css.forMe].filter(Boolean).join(" ");
   return (
     <li data-message={message.id} data-private={isPrivate(message)} tabIndex={-1} class={names}>
@@ -145,7 +157,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
           {message.extra?.silent && !message.extra.bot && <small class={css.edited}>{text.message.silent}</small>}
           {(follows || isLine) && message.pinned && <Pinned />}
         </div>
-        {message.extra && !message.extra.announces && <Extra message={message} />}
+        {message.extra && !isFromServer(message) && <Extra message={message} />}
         <EventLinks message={message} />
         <Attachments files={ownAttachments(message)} />
         {(rowsBelow > 0 || isPrivate(message)) && (
@@ -210,9 +222,9 @@ function Face({ message }: { message: Message }) {
 
 /** What the server announces takes one small line, with an icon in place of the avatar. */
 function Line({ message }: { message: Message }) {
-  const { announces, call } = message.extra ?? {};
+  const call = message.extra?.call;
   const name = <Name message={message} />;
-  const sentence = announces === "JOIN" ? text.chat.joinedLine : announces === "PIN" && text.chat.pinnedLine;
+  const sentence = sentenceAbout(message);
   return (
     <p class={css.line}>
       {call ? (
@@ -229,15 +241,23 @@ function Line({ message }: { message: Message }) {
   );
 }
 
+/** The sentence of a line, with a place for the author's name. */
+function sentenceAbout(message: Message) {
+  const { announces, memberChange } = message.extra ?? {};
+  if (memberChange === "LEFT") return text.chat.leftGroupLine;
+  if (memberChange)
+    return (name: string) => text.chat.addedMembersLine({ name, names: list(addedMembers(message).map(nameOfAdded)) });
+  return announces === "JOIN" ? text.chat.joinedLine : announces === "PIN" && text.chat.pinnedLine;
+}
+
+const lineIcons = { JOIN: UserPlus, ADDED: UserPlus, LEFT: UserMinus, PIN: Pin, CALL: Info, POLL_RESULTS: Info };
+
 function LineIcon({ message }: { message: Message }) {
-  const { announces, call } = message.extra ?? {};
+  const { announces, memberChange, call } = message.extra ?? {};
+  const kind = memberChange ?? announces;
   return (
     <span class={css.lineIcon}>
-      {call ? (
-        <CallIcon message={message} summary={call} />
-      ) : (
-        <Icon of={announces === "JOIN" ? UserPlus : announces === "PIN" ? Pin : Info} />
-      )}
+      {call ? <CallIcon message={message} summary={call} /> : <Icon of={(kind && lineIcons[kind]) ?? Info} />}
     </span>
   );
 }

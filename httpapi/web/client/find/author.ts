@@ -4,7 +4,7 @@ import { isRefusal } from "../state/resource";
 import type { User } from "../state/user";
 import { read } from "../wire/connection";
 
-/** Finds people by a part of their name: the members of a community, or anyone if no member has such a name. */
+/** Finds people by a part of their name: the members of a community, or else others whom the user can find. */
 export async function findAuthors(part: string, communityId: string | undefined, limit: number): Promise<User[]> {
   const users = communityId ? await findMembers(communityId, part, limit) : [];
   return users.length > 0 ? users : read("user.search", { q: part, limit }); // former members have messages, too

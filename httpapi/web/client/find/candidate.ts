@@ -88,12 +88,12 @@ const threadsIn = ({ target, name }: Candidate): Candidate[] =>
 /** The user's direct messages, and people whom the server has found. */
 const conversationsAndPeople = (found: User[]): Candidate[] => {
   const conversations = (groups.value ?? []).map((group): Candidate => {
-    const [other, ...more] = othersIn(group);
-    const user = more.length === 0 && group.members.find(({ userId }) => userId === other)?.user;
+    const [other] = othersIn(group);
+    const user = !group.isGroup && group.members.find(({ userId }) => userId === other)?.user;
     return {
       key: group.id,
       name: nameOfGroup(group.id),
-      detail: user ? user.username : undefined,
+      detail: group.isGroup ? text.people.groupDM : user ? user.username : undefined,
       target: user ? { kind: "person", user } : { kind: "group" },
       run: () => go(pathOf.group(group.id)),
     };

@@ -91,6 +91,7 @@ export function DestinationDialog({ title, preview, action, accepts = () => true
           ))}
         </div>
         {destinations.length === 0 && <p role="status">{text.reply.noDestinations}</p>}
+        {destinations.length === 0 && <small>{text.people.exactUsername}</small>}
         {failure && (
           <p class={css.failure} role="alert">
             {explain(failure)}

@@ -3,6 +3,7 @@ import type { NewNotification } from "../sdk/types";
 import { newUuid } from "../sdk/uuid";
 import { channelOf } from "../state/channel";
 import { conversationOf } from "../state/conversation";
+import { isGroupDM, nameOfGroup } from "../state/group";
 import { unreadItems } from "../state/notification";
 import { unreadReminders } from "../state/saved";
 import { isSilenced } from "../state/silence";
@@ -27,7 +28,8 @@ export async function alertUser(notice: NewNotification) {
   alertedAt.set(id, Date.now());
   if (!(await soundAlert(notice.notificationId, id, channelOf(id)?.categoryId ?? null, notice.communityId))) return;
   const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
-  const title = `${notificationTitle(notice.type, author)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
+  const place = notice.channelName ? `#${notice.channelName}` : isGroupDM(id) && nameOfGroup(id);
+  const title = [notificationTitle(notice.type, author, id), place].filter(Boolean).join(" · ");
   const body = notice.message ? describeMessage(notice.message, notice.communityId) : "";
   // A push notification for the same conversation has the same tag, and replaces this one.
   await showOnDesktop(title, body, id || notice.notificationId, pathOfNotification(notice), id);

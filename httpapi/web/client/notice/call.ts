@@ -1,6 +1,7 @@
 import { isRinging, onRing, type Ring } from "../call/incoming";
 import { playRing } from "../call/tone";
 import { ringTimeMs } from "../sdk/limits";
+import { isGroupDM } from "../state/group";
 import { onInitialData } from "../state/initial-data";
 import { pathOf } from "../state/route";
 import { isSilenced } from "../state/silence";
@@ -53,7 +54,8 @@ async function showCall({ dmGroupId, starter, since }: Ring) {
   const tag = `call-${dmGroupId}`;
   const worker = await registration();
   if (!worker || (await worker.getNotifications({ tag })).length > 0) return;
-  await worker.showNotification(text.call.callFrom(nameOf(starter)), {
+  const callFrom = isGroupDM(dmGroupId) ? text.call.groupCallFrom : text.call.callFrom;
+  await worker.showNotification(callFrom(nameOf(starter)), {
     body: text.call.openToAnswer,
     tag,
     icon: "/icon-192.png",

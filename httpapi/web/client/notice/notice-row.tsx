@@ -72,7 +72,9 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
       <a href={path} onClick={open}>
         <span class={css.what}>
           <span>
-            {rich((slot) => notificationTitle(notice.type, slot(<b>{nameIn(notice.communityId, author)}</b>)))}
+            {rich((slot) =>
+              notificationTitle(notice.type, slot(<b>{nameIn(notice.communityId, author)}</b>), group?.id),
+            )}
           </span>
           {threadId && all.length > 1 && <small>{text.chat.replyCount(all.length)}</small>}
           {isWholeConversation && unread > 1 && <small>{text.chat.newBelow(unread)}</small>}

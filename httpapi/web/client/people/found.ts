@@ -7,7 +7,7 @@ import { isNamed } from "./named";
 const maxResults = 20;
 const pause = 150;
 
-/** Searches for people whose names contain a text, without the user. `found` is undefined until there is a result. */
+/** Searches for people by a part of their name, and for strangers by username. `found` is undefined until there is a result. */
 export function useFoundPeople(part: string) {
   const settled = useDebounced(part, pause);
   const search = useLoad("users", settled, async () => {
@@ -18,6 +18,6 @@ export function useFoundPeople(part: string) {
   const last = search.value;
   if (!last || last.part === part) return { search, found: last?.users };
   // Until the next result arrives, the previous one is filtered by the new text.
-  const fitting = last.users.filter(({ username, displayName }) => isNamed([username, displayName], part));
+  const fitting = last.users.filter(({ username, displayName }) => isNamed([`@${username}`, displayName], part));
   return { search, found: fitting.length > 0 ? fitting : undefined };
 }

@@ -106,6 +106,7 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
           </button>
         ))}
       </div>
+      <small class={css.none}>{text.people.exactUsername}</small>
     </div>
   );
 }

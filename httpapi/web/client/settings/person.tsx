@@ -133,7 +133,7 @@ export function PersonPicker({
       {results?.map(({ userId }) => (
         <SearchResult key={userId} userId={userId} action={action} onClick={() => pick(userId)} />
       ))}
-      {results?.length === 0 && <small>{text.member.nobodyFound}</small>}
+      {results?.length === 0 && <small>{communityId ? text.member.nobodyFound : text.people.exactUsername}</small>}
     </div>
   );
 }

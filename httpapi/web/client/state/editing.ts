@@ -3,6 +3,7 @@ import type { Message } from "../sdk/types";
 import { recall, remember } from "../wire/memory";
 import type { Conversation } from "./conversation";
 import { draftOf, keepDraft, plainText } from "./draft";
+import { isFromServer } from "./extra";
 import { me } from "./me";
 import { answerTo, editAgain, outgoingIn } from "./outbox";
 import { thread } from "./thread";
@@ -43,7 +44,7 @@ export function stopEdit() {
 
 export const isEditable = ({ authorId, deletedAt, extra }: Message) =>
   authorId === me.value?.id &&
-  !(deletedAt || extra?.announces || extra?.poll || extra?.forwarded || extra?.thread?.emptied);
+  !(deletedAt || isFromServer({ extra }) || extra?.poll || extra?.forwarded || extra?.thread?.emptied);
 
 /** Starts to edit the user's last message, in a conversation or in its open thread. One that can't be sent returns to the text box. */
 export async function editLast(where: Conversation, parent?: string) {

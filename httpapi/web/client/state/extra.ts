@@ -1,14 +1,26 @@
 import type { Message, Span } from "../sdk/types";
 import { text } from "../text";
-import type { User } from "./user";
+import { list } from "../text/format";
+import { isDeleted, nameOf, type User, userOf } from "./user";
 
 // Messages of programs, announcements and imported messages have a field "extra" besides their text.
 
 export type Written = Pick<Message, "spans" | "extra"> & Partial<Pick<Message, "editedAt">>;
 
+/** Whether the server has written a message about its author. */
+export const isFromServer = ({ extra }: Pick<Written, "extra">) => !!(extra?.announces || extra?.memberChange);
+
+/** The users whom the author of a message has added to a group. */
+export const addedMembers = ({ spans }: Written) => spans.filter(({ type }) => type === "USER_MENTION");
+
+export const nameOfAdded = ({ userId, text: mention }: Span) =>
+  !userId || isDeleted(userId) ? text.chat.deletedUser : nameOf(userOf(userId)) || (mention ?? "");
+
 /** The sentence that the server has written, if any. Members could edit it in an earlier release. */
-export function announcement({ extra, editedAt }: Written) {
-  if (!extra?.announces || extra.endedPoll || editedAt) return undefined;
+export function announcement({ spans, extra, editedAt }: Written) {
+  if (!extra || !isFromServer({ extra }) || extra.endedPoll || editedAt) return undefined;
+  if (extra.memberChange === "LEFT") return text.chat.leftGroup;
+  if (extra.memberChange) return text.chat.addedMembers(list(addedMembers({ spans }).map(nameOfAdded)));
   if (extra.call) return text.call.started;
   if (extra.announces === "PIN") return text.chat.pinNotice;
   return extra.announces === "JOIN" ? text.chat.joined : text.chat.pollDeleted;
@@ -58,7 +70,7 @@ export function ownSpans(message: Written) {
   const { spans, extra } = message;
   if (extra?.fallbackSpans) return spans.slice(0, -extra.fallbackSpans);
   const translated = announcement(message) ?? pollText(message);
-  return translated ? spans.map((span) => ({ ...span, text: translated })) : spans;
+  return translated ? spans.slice(0, 1).map((span) => ({ ...span, text: translated })) : spans;
 }
 
 /** The attachments that embeds and stickers do not show. */
@@ -78,7 +90,7 @@ export const faceOf = ({ authorId, extra }: Message, author: User | undefined): 
 
 /** What reports whether two messages appear to have the same author. */
 export const authorKey = ({ authorId, extra }: Pick<Message, "authorId" | "extra">) =>
-  [authorId, extra?.name, extra?.avatarId, extra?.announces].join();
+  [authorId, extra?.name, extra?.avatarId, extra?.announces, extra?.memberChange].join();
 
 /** The rows of components above an embed, which is counted from 1. Without a number, those below the message. */
 export const componentRows = ({ extra }: Message, embed = 0) =>

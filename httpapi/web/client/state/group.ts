@@ -34,16 +34,24 @@ export const botIn = (groupId: string) => groupOf(groupId)?.members.find(({ user
 /** A group without a name is called after its members. This many are named, the others are counted. */
 const maxNames = 3;
 
+/** Whether a conversation is a group DM, however few members it has left. */
+export const isGroupDM = (id: string | null | undefined) => groupOf(id ?? "")?.isGroup ?? false;
+
 /** The name of a group, or the names of the people in it. */
 export function nameOfGroup(id: string): string {
   const group = groupOf(id);
-  if (!group) return "";
+  return group ? titleOf(group) : "";
+}
+
+/** Only a DM of two is called after a single person. */
+export function titleOf(group: DirectGroup): string {
   if (group.name) return group.name;
   if (group.otherUserDeleted) return text.chat.deletedUser;
   const others = othersIn(group);
-  if (others.length === 0) return text.people.nobodyElse;
+  if (others.length === 0) return group.isGroup ? text.people.emptyGroup : text.people.nobodyElse;
   const knownUsers = new Map(group.members.map(({ userId, user }) => [userId, user]));
   const names = others.slice(0, maxNames).map((userId) => nameOf(userOf(userId) ?? knownUsers.get(userId)));
+  if (group.isGroup && others.length === 1) return text.people.groupWith(list(names));
   return list(others.length > maxNames ? [...names, text.chat.others(others.length - maxNames)] : names);
 }
 
@@ -150,6 +158,7 @@ const summaryOf = ({ id, authorId, spans, sentAt, extra }: Message) => ({
   spans,
   sentAt,
   call: extra?.call,
+  extra: extra?.memberChange && extra,
 });
 
 function handleMessage({ message }: { message: Message }) {

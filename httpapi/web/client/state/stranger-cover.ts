@@ -18,7 +18,9 @@ export function needsCover(message: Sent, loaded: () => readonly Message[]) {
   const { directMessageGroupId, authorId, attachments, extra } = message;
   if (!directMessageGroupId || (attachments.length === 0 && !extra?.embeds)) return false;
   const group = groupOf(directMessageGroupId);
-  const hasAnswered = [message, group?.lastMessage, ...loaded()].some((row) => row?.authorId === me.value?.id);
+  const hasAnswered = [message, group?.lastMessage, ...loaded()].some(
+    (row) => row?.authorId === me.value?.id && !row?.extra?.memberChange,
+  );
   if (hasAnswered || userOf(authorId ?? "")?.bot) return false;
   if (group && othersIn(group).some((id) => relationTo(id) === "friends")) return false;
   return !authorId || !isAcquaintance(authorId);
