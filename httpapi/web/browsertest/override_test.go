@@ -1,7 +1,6 @@
 package browsertest
 
 import (
-	"fmt"
 	"path"
 	"testing"
 
@@ -10,7 +9,7 @@ import (
 )
 
 // TestChannelPermissions has the owner make a channel read-only, hide it, and show it to one member again. The member's
-// page follows each change. As an admin, the member then joins a private channel, and opens it for a role.
+// page follows each change. As an admin, the member then joins a private channel.
 func TestChannelPermissions(t *testing.T) {
 	testenv.Part(t, "browser")
 	t.Parallel()
@@ -97,11 +96,6 @@ func TestChannelPermissions(t *testing.T) {
 	oskar.Click("Add oskar")
 	oskar.Click("Save")
 	oskar.SeeNot("unsaved")
-	isPrivate := `ask("GET", "/api/channels/" + location.pathname.split("/")[3]).then((c) => c.isPrivate === %t)`
-	oskar.Until(fmt.Sprintf(isPrivate, true))
-	oskar.Click("Moderator")
-	oskar.Click("Save")
-	oskar.Until(fmt.Sprintf(isPrivate, false))
 	closeDialogs(oskar)
 	oskar.See("No messages yet")
 }

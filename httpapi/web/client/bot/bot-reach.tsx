@@ -29,9 +29,11 @@ interface Props {
   onChange: (reach: Reach) => void;
 }
 
+const mayList = ({ isPrivate, communityId }: Channel) => isPrivate && mayInCommunity("CREATE_MEMBER", communityId);
+
 const mayOpen = (channel: Channel) =>
   may("READ_MESSAGE", channel) &&
-  mayInCommunity(channel.isPrivate ? "CREATE_MEMBER" : "MANAGE_CHANNEL_PERMISSIONS", channel.communityId);
+  (mayList(channel) || mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", channel.communityId));
 
 export function ReachFields({ communityId, reach, onChange }: Props) {
   const roles = (mayInCommunity("UPDATE_ROLE", communityId) && rolesIn(communityId).value) || [];
@@ -87,11 +89,12 @@ export async function grantReach(communityId: string, bot: CommunityBot, { above
   if (aboveRoleId) await moveRole(communityId, bot.roleId, aboveRoleId).catch(report(text.bot.position));
 }
 
-const openChannel = ({ id, isPrivate }: Channel, { user, roleId }: CommunityBot): Promise<unknown> =>
-  isPrivate
-    ? command("channelmember.add", { channelId: id, userId: user.id })
+const openChannel = (channel: Channel, { user, roleId }: CommunityBot): Promise<unknown> =>
+  mayList(channel)
+    ? command("channelmember.add", { channelId: channel.id, userId: user.id })
     : command("override.change", {
-        id,
+        id: channel.id,
+        includesView: true,
         overwrites: [{ targetType: "ROLE", roleId, allow: ["READ_CHANNEL"], deny: [] }],
       });
 

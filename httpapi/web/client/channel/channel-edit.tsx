@@ -14,7 +14,7 @@ import { afterRetentionWarning } from "../settings/retention-warning";
 import { SaveBar } from "../settings/save-bar";
 import { channelOf } from "../state/channel";
 import { hasNamesake } from "../state/channel-name";
-import { may, mayInCommunity, permissionsOf } from "../state/permission";
+import { isRestricted, may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { AudienceChoice } from "./audience";
@@ -81,7 +81,7 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
               />
               {channel.type === "TEXT" && <TopicField {...draft.control("topic")} />}
               <CategoryField communityId={channel.communityId} {...draft.control("categoryId")} />
-              {!hasPermissionsTab && !permissionsOf(channel)?.restricted && (
+              {!hasPermissionsTab && (current.isPrivate || !isRestricted(current)) && (
                 <AudienceChoice isLimited={draft.values.isPrivate} onChange={(isPrivate) => draft.set({ isPrivate })} />
               )}
               {draft.changes.isPrivate && <p class={css.note}>{text.channel.privateHint}</p>}

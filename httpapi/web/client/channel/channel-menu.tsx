@@ -49,7 +49,10 @@ export function ManageChannelItems({ channel }: { channel: Channel }) {
     mayChange ||
     mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", channel.communityId) ||
     (channel.type === "TEXT" && may("MANAGE_WEBHOOKS", channel));
-  const maySeePeople = channel.isPrivate && may("READ_MEMBER", channel);
+  const maySeePeople =
+    channel.isPrivate &&
+    may("READ_MEMBER", channel) &&
+    (may("CREATE_MEMBER", channel) || may("DELETE_MEMBER", channel));
   return (
     <>
       {(hasSettings || maySeePeople) && (

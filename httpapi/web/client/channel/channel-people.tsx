@@ -14,7 +14,7 @@ import { may } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
 
-/** The members of a private channel. Users with the permission can add and remove people. */
+/** The listed members of a private channel, for users who add or remove them but can't manage its permissions. */
 export function ChannelPeople({ channel }: { channel: Channel }) {
   const { id: channelId, communityId } = channel;
   const members = channelMembers(channelId);

@@ -1,6 +1,6 @@
 import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
-import type { Channel } from "../sdk/types";
+import type { Channel, MoveChannel } from "../sdk/types";
 import { categoriesIn, channelGroupsIn } from "../state/category";
 import { channelOf, channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
@@ -32,13 +32,14 @@ export async function move(item: Movable, place: Place, announce?: Announce) {
     categoriesIn(communityId).set(await command("category.move", { communityId, id, beforeId: place.beforeId }));
     return done();
   }
-  const moveChannel = async (syncPermissions: boolean) => {
-    channelsIn(communityId).set(await command("channel.move", { id, ...place, syncPermissions }));
+  const moveChannel = async (sync?: Pick<MoveChannel, "syncPermissions" | "includesView">) => {
+    channelsIn(communityId).set(await command("channel.move", { id, ...place, ...sync }));
     done();
   };
   const category = categoryToSyncWith(channelOf(id) ?? item, place);
-  if (category) openDialog(SyncOffer, { channel: item, category, move: moveChannel });
-  else await moveChannel(false);
+  const sync = (includesView: boolean) => moveChannel({ syncPermissions: true, includesView });
+  if (category) openDialog(SyncOffer, { channel: item, category, sync, keep: moveChannel });
+  else await moveChannel();
 }
 
 function categoryToSyncWith(channel: Channel, { categoryId }: Place) {

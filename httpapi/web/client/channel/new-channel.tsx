@@ -19,12 +19,11 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { plain } from "../text/rich";
 import { command } from "../wire/connection";
-import { loadAccess, privateMembersOf, setPrivateMembers } from "./access";
+import { loadAccessToCopy } from "./access";
 import { Audience, AudienceChoice } from "./audience";
-import { audienceOf, withAudience, withoutAudience } from "./audience-draft";
+import { type AccessDraft, audienceOf, withAudience } from "./audience-draft";
 import { CategoryField, SlowMode, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
-import type { Override } from "./override-draft";
 import { type Preset, Presets, presetOf, presetsFor, requestFor } from "./presets";
 
 interface Props {
@@ -53,15 +52,15 @@ export function NewChannel({ communityId, categoryId: firstCategory = "", origin
   const mayOverride = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId);
   const model = original ?? (categoryId ? { id: categoryId, communityId } : undefined);
   const access = useLoad("settings", `${model?.id} ${mayOverride}`, async () =>
-    model && mayOverride ? loadAccess(model) : null,
+    model && mayOverride ? loadAccessToCopy(model) : null,
   );
-  const [audience, setAudience] = useState<readonly Override[]>();
-  const inherited = access.value?.shown ?? [];
+  const [audience, setAudience] = useState<AccessDraft>();
+  const inherited = access.value?.overrides ?? [];
   const inheritedPreset = presetOf(access.value?.preset ?? "NORMAL", inherited);
   const [chosenPreset, choosePreset] = useState<Preset>();
   const preset = presetsFor(type).find((one) => one === chosenPreset && one !== inheritedPreset);
-  const overrides = withAudience(preset ? [] : inherited, audienceOf(audience ?? inherited));
-  const [isPrivate, setPrivate] = useState(false);
+  const overrides = withAudience(preset ? [] : inherited, audienceOf(audience?.overrides ?? inherited));
+  const draft = { overrides, isPrivate: (audience ?? access.value)?.isPrivate ?? false, unlisted: [] };
   const [slowmodeSeconds, setSlowmodeSeconds] = useState(original?.slowmodeSeconds ?? 0);
   const [userLimit, setUserLimit] = useState(original?.userLimit ?? 0);
   const [error, setError] = useState("");
@@ -71,26 +70,23 @@ export function NewChannel({ communityId, categoryId: firstCategory = "", origin
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
     setBusy(true);
     try {
-      const members = access.value && privateMembersOf(access.value, overrides);
       const slow = type === "TEXT" ? slowmodeSeconds : 0;
       const channel = await command(kind === "FORUM" ? "forum.create" : "channel.create", {
         communityId,
         name,
         type,
         categoryId: categoryId || undefined,
-        ...((original || audience || preset) &&
-          requestFor(inheritedPreset, members ? withoutAudience(overrides) : overrides)),
-        isPrivate: isPrivate || !!members || !!access.value?.staysPrivate,
+        ...(mayOverride && (original || audience || preset) && requestFor(inheritedPreset, overrides)),
+        isPrivate: draft.isPrivate,
         topic: original?.topic ?? undefined,
         slowmodeSeconds: slow,
         ...(type === "VOICE" && { userLimit }),
       });
       if (preset && preset !== "NORMAL") await command("override.set", { id: channel.id, preset }).catch(toastFailure);
       if (original) await copySettings(original, channel).catch(toastFailure);
-      if (members) await setPrivateMembers(channel.id, members).catch(toastFailure);
       onClose();
       if (type === "TEXT") go(pathOf.channel(communityId, channel.id));
-      if (channel.isPrivate && !members) openDialog(ChannelEntry, { channel });
+      if (channel.isPrivate && !mayOverride) openDialog(ChannelEntry, { channel });
     } catch (reason) {
       setError(explain(reason));
       setBusy(false);
@@ -121,9 +117,10 @@ export function NewChannel({ communityId, categoryId: firstCategory = "", origin
         />
         <CategoryField communityId={communityId} value={categoryId} onChange={setCategoryId} />
         <LoadError of={access} />
-        {!mayOverride && <AudienceChoice isLimited={isPrivate} onChange={setPrivate} />}
-        {mayOverride && !access.value?.staysPrivate && (
-          <Audience communityId={communityId} overrides={overrides} onChange={setAudience} />
+        {mayOverride ? (
+          <Audience communityId={communityId} draft={draft} onChange={setAudience} />
+        ) : (
+          <AudienceChoice isLimited={draft.isPrivate} onChange={(isPrivate) => setAudience({ ...draft, isPrivate })} />
         )}
         {mayOverride && <Presets type={type} value={preset ?? inheritedPreset} onChoose={choosePreset} />}
         {type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
@@ -150,7 +147,7 @@ async function copySettings(original: Channel, { id, forum, communityId }: Chann
     });
 }
 
-/** The dialog after creating a private channel, in which the user adds members. */
+/** The dialog in which a user who can't manage permissions adds members to their new private channel. */
 function ChannelEntry({ channel, onClose }: { channel: Channel; onClose: () => void }) {
   return (
     <Dialog title={text.channel.channelTitle(channel.name)} onClose={onClose}>

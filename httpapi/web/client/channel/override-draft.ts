@@ -43,6 +43,22 @@ export function countChanges(saved: readonly Override[], draft: readonly Overrid
   return [...new Set([...before.keys(), ...after.keys()])].filter((key) => before.get(key) !== after.get(key)).length;
 }
 
+/** The overrides with each state that differs from `before` to `after`. */
+export function withChanges(overrides: readonly Override[], before: readonly Override[], after: readonly Override[]) {
+  const [from, to] = [statesIn(before), statesIn(after)];
+  const byTarget = new Map(overrides.map((override) => [targetOf(override), override]));
+  for (const override of [...before, ...after]) {
+    const target = targetOf(override);
+    for (const action of [...override.allow, ...override.deny]) {
+      const key = `${target} ${action}`;
+      if (from.get(key) === to.get(key)) continue;
+      const current = byTarget.get(target) ?? { ...override, allow: [], deny: [] };
+      byTarget.set(target, withState(current, action as Action, to.get(key) ?? "inherit"));
+    }
+  }
+  return withoutEmpty([...byTarget.values()]);
+}
+
 const statesIn = (overrides: readonly Override[]) =>
   new Map(
     overrides.flatMap((override) =>

@@ -13,6 +13,7 @@ import { PersonPicker } from "../settings/person";
 import { me } from "../state/me";
 import { roleName, roleSummaries, rolesOf } from "../state/member-role";
 import { isServerOwner, mayInCommunity } from "../state/permission";
+import { hasTopRole } from "../state/rank";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { managingIn, overridableIn } from "./override-action";
@@ -26,8 +27,9 @@ interface Props {
   /** The first one is for everyone. */
   overrides: readonly Override[];
   onChange: (overrides: readonly Override[]) => void;
-  /** Only the members of the channel see it, whatever an override allows. */
   isPrivate: boolean;
+  /** The next request can't change who sees the channel. */
+  isViewFixed: boolean;
   /** Closes the dialog; undefined while that would drop changes. */
   onLeave?: () => void;
 }
@@ -49,7 +51,7 @@ function deniesUser(overrides: readonly Override[], action: Action, communityId:
 }
 
 /** The list of those who have an override, and beside it the permissions of the selected one. */
-export function OverrideEditor({ communityId, type, overrides, isPrivate, onChange, onLeave }: Props) {
+export function OverrideEditor({ communityId, type, overrides, isPrivate, isViewFixed, onChange, onLeave }: Props) {
   const [target, select] = useState(everyone);
   const [managing] = useState(() => managingIn(overrides));
   const roles = roleSummaries(communityId).value ?? [];
@@ -69,15 +71,22 @@ export function OverrideEditor({ communityId, type, overrides, isPrivate, onChan
     onChange(overrides.flatMap((override) => (override === selected ? next : override)));
   const warningAbout = (action: Action) => {
     const warning = ownDenialWarnings[action];
+    // Denials for everyone and for roles mean nothing for seeing a private channel, and otherwise spare the user's role.
+    const isSpared = action === "READ_CHANNEL" ? isPrivate || isViewFixed : !hasTopRole(communityId);
     return (
       warning &&
-      deniesUser(overrides, action, communityId) && (
+      deniesUser(isSpared ? overrides.filter(({ userId }) => userId) : overrides, action, communityId) && (
         <span class={page.error} role="status">
           {warning}
         </span>
       )
     );
   };
+  const hintAbout = (action: Action) => {
+    if (action === "REPLY_IN_THREADS") return text.override.followsSending;
+    return warningAbout(action) || (isPrivate && action === "READ_CHANNEL" && text.override.privateView);
+  };
+  const mayChangeView = !isViewFixed && !(isPrivate && selected.targetType === "EVERYONE");
   const otherRoles = roles.filter(({ id }) => !targets.has(id));
   const selectedRole = roleOf(selected);
   return (
@@ -123,17 +132,13 @@ export function OverrideEditor({ communityId, type, overrides, isPrivate, onChan
         </h4>
         <Rows>
           {[...overridableIn(type), ...managing].map((action) => (
-            <Row
-              key={action}
-              title={text.override.actions[action]}
-              hint={action === "REPLY_IN_THREADS" ? text.override.followsSending : warningAbout(action)}
-            >
+            <Row key={action} title={text.override.actions[action]} hint={hintAbout(action)}>
               <span class={css[stateOf(selected, action)]}>
                 <Choice
                   label={text.override.actions[action]}
                   options={states}
                   value={stateOf(selected, action)}
-                  disabled={(isPrivate && action === "READ_CHANNEL") || !mayInCommunity(action, communityId)}
+                  disabled={(action === "READ_CHANNEL" && !mayChangeView) || !mayInCommunity(action, communityId)}
                   onChange={(state) => replaceSelected(withState(selected, action, state))}
                 />
               </span>

@@ -5,126 +5,154 @@ import { openConfirm } from "../parts/confirm";
 import { HelpLink } from "../parts/help-link";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
+import { openDialog } from "../parts/open";
 import * as css from "../parts/page.module.css";
+import { reveal } from "../parts/reveal";
 import { Row, Rows } from "../parts/rows";
-import { toast, toastFailure } from "../parts/toast";
+import { toast } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import type { Failure } from "../sdk/failure";
 import type { Category, Channel, SetOverrides } from "../sdk/types";
-import { afterWarning, warningForOverrides, warningForSync } from "../settings/offline-warning";
+import { afterWarning, warningForClosing, warningForOverrides } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
 import { categoriesIn } from "../state/category";
 import { channelsIn } from "../state/channel";
+import { channelMembers } from "../state/channel-member";
 import { reloadPermissions } from "../state/community-permission";
-import { may } from "../state/permission";
+import { me } from "../state/me";
+import { roleSummaries, rolesOf } from "../state/member-role";
+import { isServerOwner, may } from "../state/permission";
+import { hasTopRole } from "../state/rank";
+import { isMemberRole } from "../state/role";
 import { text } from "../text";
 import { list } from "../text/format";
 import { command } from "../wire/connection";
-import { loadAccess, privateMembersOf, setPrivateMembers } from "./access";
+import { patiently } from "../wire/patiently";
+import { type Access, accessOf, loadAccess } from "./access";
 import { Audience } from "./audience";
 import * as own from "./audience.module.css";
-import { audienceOf, withAudience, withoutAudience } from "./audience-draft";
-import { ChannelPeople } from "./channel-people";
+import { type AccessDraft, audienceOf, isLimited, rebased, viewRequestFor, withoutAudience } from "./audience-draft";
 import { OpeningRoles } from "./opening-roles";
-import { countChanges, type Override, withEveryone } from "./override-draft";
+import { countChanges, stateOf, withEveryone } from "./override-draft";
 import { OverrideEditor } from "./override-editor";
 import { type Preset, Presets, presetOf, requestFor } from "./presets";
+import { SyncOffer } from "./sync-offer";
 
-/** Sends a change. With `keepAccess` the server refuses it if it would lock the user out. */
-type Change = (keepAccess: boolean) => Promise<unknown>;
+/** Sends a change, and returns the result. With `keepAccess` the server refuses it if it would lock the user out. */
+type Change = (keepAccess: boolean) => Promise<Access>;
+
+interface Edit {
+  /** What the user started from. The server refuses the draft if that has changed. */
+  saved: Access;
+  draft: AccessDraft;
+  preset?: Preset;
+  hasConflicted?: boolean;
+}
 
 /** The tab that says who sees a channel or category, and what they can do there. */
 export function Overrides({ of, onClose }: { of: Channel | Category; onClose: () => void }) {
   const { id, communityId } = of;
   const channel = "type" in of ? of : undefined;
   const source = useLoad("settings", `${id} ${channel?.isPrivate}`, () => loadAccess(of));
-  const [draft, setDraft] = useState<readonly Override[]>();
-  const [chosenPreset, choosePreset] = useState<Preset>();
-  const saved = source.value;
-  if (!saved) return <LoadError of={source} />;
-  const overrides = draft ?? saved.shown;
-  const differs = (part: (all: readonly Override[]) => Override[]) =>
-    countChanges(part(saved.shown), part(overrides)) > 0;
-  const preset = presetOf(differs(withoutAudience) ? "CUSTOM" : saved.preset, overrides);
-  const changes = countChanges(saved.shown, overrides) + (chosenPreset ? 1 : 0);
+  const [unsaved, setEdit] = useState<Edit>();
+  const latest = source.value;
+  if (!latest) return <LoadError of={source} />;
+  const edit: Edit = unsaved ?? { saved: latest, draft: latest };
+  const { saved, draft } = edit;
+  const { overrides } = draft;
+  const isCustomized = countChanges(withoutAudience(saved.overrides), withoutAudience(overrides)) > 0;
+  const preset = presetOf(isCustomized ? "CUSTOM" : saved.preset, overrides);
+  const endsPrivate = saved.isPrivate && !draft.isPrivate;
+  const changes =
+    countChanges(saved.overrides, overrides) +
+    draft.unlisted.length +
+    Number(draft.isPrivate !== saved.isPrivate) +
+    Number(!!edit.preset);
+  const setDraft = (draft: AccessDraft) => setEdit({ ...edit, draft });
 
-  const undo = () => {
-    setDraft(undefined);
-    choosePreset(undefined);
-  };
-  const finish = async () => {
-    await source.reload();
-    undo();
+  const finish = (result: Access) => {
+    source.set(result);
+    setEdit(undefined);
     reloadPermissions(communityId);
-    toast(text.override.saved);
+    const memberRoleId = roleSummaries(communityId).value?.find(isMemberRole)?.id ?? "";
+    toast(endsPrivate && isLimited(result, result, memberRoleId) ? text.override.stillHidden : text.override.saved);
+  };
+  const recover = async (failure: Failure) => {
+    const now = failure.errorCode === "EDIT_CONFLICT" && (await source.reload());
+    if (!now || source.failure) throw failure;
+    channelMembers(id).invalidate();
+    setEdit({ ...edit, saved: now, draft: rebased(saved, draft, now), hasConflicted: true });
+  };
+  const confirmLockOut = (change: Change) => {
+    const { lockOutTitle: title, lockOutNote: note, lockOut: button } = text.override;
+    openConfirm({ title, note, button, action: () => change(false).then(finish, recover) });
   };
   const apply = (change: Change) =>
-    change(!channel || may("READ_CHANNEL", channel)).then(finish, (failure: Failure) => {
-      if (failure.errorCode !== "LOCKS_OUT") throw failure;
-      const { lockOutTitle, lockOutNote, lockOut } = text.override;
-      return confirm(lockOutTitle, lockOutNote, lockOut, () => change(false).then(finish));
-    });
-  // This comes after the overrides, so that the channel is never open to everyone in between.
-  const endPrivate = async () =>
-    channel?.isPrivate && !saved.staysPrivate && command("channel.update", { id, isPrivate: false });
+    change(!channel || may("READ_CHANNEL", channel)).then(finish, (failure: Failure) =>
+      failure.errorCode === "LOCKS_OUT" ? confirmLockOut(change) : recover(failure),
+    );
   const save: Change = async (keepAccess) => {
-    const set = (request: Pick<SetOverrides, "preset" | "overwrites">) =>
-      channel
-        ? command("override.set", { id, keepAccess, ...request })
-        : command("override.setOfCategory", {
-            communityId,
-            id,
-            keepAccess,
-            ...request,
-            preset: request.preset as Category["preset"],
-          });
-    const members = privateMembersOf(saved, overrides);
-    const audience = audienceOf(differs(audienceOf) && !members ? overrides : saved.stored);
-    await set(requestFor(preset, withAudience(chosenPreset === "NORMAL" ? [] : overrides, audience)));
-    if (chosenPreset && chosenPreset !== "NORMAL") await set({ preset: chosenPreset });
-    if (differs(audienceOf)) await (members ? setPrivateMembers(id, members) : endPrivate());
+    const set = async (from: Access, to: AccessDraft, fields: Pick<SetOverrides, "preset" | "overwrites">) => {
+      const request = { id, keepAccess, expectedRevision: from.revision, ...fields };
+      const preset = fields.preset as Category["preset"];
+      const result = accessOf(
+        await (channel
+          ? command("override.set", { ...request, ...viewRequestFor(from, to) })
+          : command("override.setOfCategory", { ...request, communityId, preset })),
+      );
+      // If a later request fails, only what is still unsaved remains in the form.
+      source.set(result);
+      setEdit({ saved: result, draft: { ...result, unlisted: draft.unlisted }, preset: edit.preset });
+      return result;
+    };
+    let result = await set(
+      saved,
+      draft,
+      requestFor(preset, edit.preset === "NORMAL" ? audienceOf(overrides) : overrides),
+    );
+    if (edit.preset && edit.preset !== "NORMAL") result = await set(result, result, { preset: edit.preset });
+    await unlist(id, draft.unlisted).finally(() => channelMembers(id).invalidate());
+    return result;
   };
-  const warnAndSave = async () => afterWarning(await warningForOverrides(of, overrides), () => apply(save));
-  const sync = async (synced: Channel) => {
-    const warning = await warningForSync(synced, synced.categoryId);
-    const { replaceTitle, replaceNote, replace } = text.override;
-    const action = () => apply((keepAccess) => command("override.sync", { id, keepAccess }).then(endPrivate));
-    if (preset === "CUSTOM" || audienceOf(overrides).length + changes > 0)
-      confirm(replaceTitle, `${replaceNote} ${warning}`, replace, action);
-    else await afterWarning(warning, action);
-  };
+  const warnAndSave = async () =>
+    afterWarning(
+      channel && draft.isPrivate ? warningForClosing([channel]) : await warningForOverrides(of, overrides),
+      async () => (leavesList(draft, communityId) ? confirmLockOut(save) : apply(save)),
+    );
+  const sync = (includesView: boolean) =>
+    apply((keepAccess) => command("override.sync", { id, keepAccess, includesView }).then(accessOf));
   return (
     <div class={css.form}>
+      {edit.hasConflicted && (
+        <p class={css.error} role="alert" ref={reveal}>
+          {text.override.conflict}
+        </p>
+      )}
       {channel ? (
-        <SyncState
-          channel={channel}
-          isSynced={saved.isSynced && (saved.staysPrivate || !channel.isPrivate)}
-          onSync={() => sync(channel).catch(toastFailure)}
-        />
+        <SyncState channel={channel} access={saved} sync={sync} />
       ) : (
         <CategoryLead id={id} communityId={communityId} />
       )}
-      {channel && saved.staysPrivate ? (
-        <ChannelPeople channel={channel} />
-      ) : (
-        <Audience communityId={communityId} overrides={overrides} onChange={setDraft} />
-      )}
+      <Audience communityId={communityId} channel={channel} saved={saved} draft={draft} onChange={setDraft} />
       <Presets
         type={channel?.type}
-        value={chosenPreset ?? preset}
-        onChoose={(next) => choosePreset(next === preset ? undefined : next)}
+        value={edit.preset ?? preset}
+        onChoose={(next) => setEdit({ ...edit, preset: next === preset ? undefined : next })}
       />
-      {chosenPreset && <p class={css.note}>{text.override.presetReplaces}</p>}
-      <details class={own.advanced} hidden={!!chosenPreset} open={presetOf(saved.preset, saved.stored) === "CUSTOM"}>
+      {edit.preset && <p class={css.note}>{text.override.presetReplaces}</p>}
+      <details class={own.advanced} hidden={!!edit.preset} open={presetOf(saved.preset, saved.overrides) === "CUSTOM"}>
         <summary>{text.override.overrides}</summary>
         <div class={css.form}>
-          <p class={css.note}>{text.override.order}</p>
+          <p class={css.note}>
+            {text.override.order} {!hasTopRole(communityId) && text.override.sparesHigher}
+          </p>
           <OverrideEditor
             communityId={communityId}
             type={channel?.type}
             overrides={withEveryone(overrides)}
-            isPrivate={saved.staysPrivate}
-            onChange={setDraft}
+            isPrivate={draft.isPrivate}
+            isViewFixed={endsPrivate}
+            onChange={(overrides) => setDraft({ ...draft, overrides })}
             onLeave={changes > 0 ? undefined : onClose}
           />
           <OpeningRoles communityId={communityId} overrides={overrides} />
@@ -133,37 +161,66 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
       <p>
         <HelpLink to="moderators/private-channel" />
       </p>
-      <SaveBar changes={changes} onUndo={undo} onSave={warnAndSave} />
+      <SaveBar changes={changes} onUndo={() => setEdit(undefined)} onSave={warnAndSave} />
     </div>
   );
 }
 
-const confirm = (title: string, note: string, button: string, action: () => Promise<unknown>) =>
-  openConfirm({ title, note, button, action });
+/** Takes members off the list of a private channel. The user leaves last, because that can end their right to go on. */
+async function unlist(channelId: string, userIds: readonly string[]) {
+  const isOwn = (id: string) => Number(id === me.peek()?.id);
+  for (const userId of [...userIds].sort((a, b) => isOwn(a) - isOwn(b)))
+    await patiently(() => command("channelmember.remove", { channelId, userId })).catch((failure: Failure) => {
+      if (failure.errorCode !== "MEMBER_NOT_FOUND") throw failure;
+    });
+}
 
-/** Names the channels of a category that its permissions don't reach. */
+/** Whether the user takes themselves off the list, and has no role that would still show them the channel. */
+function leavesList({ unlisted, overrides }: AccessDraft, communityId: string): boolean {
+  const user = me.value;
+  if (!user || isServerOwner(user) || !unlisted.includes(user.id)) return false;
+  const roleIds = rolesOf(communityId, user.id).map(({ id }) => id);
+  return !overrides.some(
+    (one) => one.roleId && roleIds.includes(one.roleId) && stateOf(one, "READ_CHANNEL") === "allow",
+  );
+}
+
+/** Names the channels of a category that its permissions don't reach, or don't show to anyone. */
 function CategoryLead({ id, communityId }: Pick<Category, "id" | "communityId">) {
-  const unsynced = channelsIn(communityId).value?.filter((c) => c.categoryId === id && !c.permissionsSynced) ?? [];
+  const channels = channelsIn(communityId).value?.filter((c) => c.categoryId === id) ?? [];
+  const namesOf = (matches: (channel: Channel) => boolean) =>
+    list(channels.filter(matches).map(({ name }) => `#${name}`));
+  const unsynced = namesOf((c) => !c.permissionsSynced);
+  const ownAudience = namesOf((c) => c.permissionsSynced && c.isPrivate);
   return (
     <p class={css.lead}>
-      {text.override.categoryLead}{" "}
-      {unsynced.length > 0 && <b>{text.override.unsynced(list(unsynced.map(({ name }) => `#${name}`)))}</b>}
+      {text.override.categoryLead} {unsynced && <b>{text.override.unsynced(unsynced)}</b>}{" "}
+      {ownAudience && <b>{text.override.ownAudience(ownAudience)}</b>}
     </p>
   );
 }
 
+interface SyncProps {
+  channel: Channel;
+  access: Access;
+  sync: (includesView: boolean) => Promise<unknown>;
+}
+
 /** Says whether a channel follows its category. Without a category it shows nothing. */
-function SyncState({ channel, isSynced, onSync }: { channel: Channel; isSynced: boolean; onSync: () => void }) {
+function SyncState({ channel, access: { isSynced, isPrivate }, sync }: SyncProps) {
   const category = categoriesIn(channel.communityId).value?.find(({ id }) => id === channel.categoryId);
   if (!category) return null;
+  const syncedHint = isPrivate ? text.override.syncedPrivateHint : text.override.syncedHint;
   return (
     <Rows>
       <Row
         start={<Icon of={isSynced ? Link2 : Link2Off} />}
         title={(isSynced ? text.override.synced : text.override.notSynced)(category.name)}
-        hint={isSynced ? text.override.syncedHint : text.override.notSyncedHint}
+        hint={isSynced ? syncedHint : text.override.notSyncedHint}
       >
-        {!isSynced && <Button onClick={onSync}>{text.override.syncNow}</Button>}
+        {!isSynced && (
+          <Button onClick={() => openDialog(SyncOffer, { channel, category, sync })}>{text.override.syncNow}</Button>
+        )}
       </Row>
     </Rows>
   );

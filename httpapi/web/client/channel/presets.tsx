@@ -3,7 +3,7 @@ import { Icon } from "../parts/icon";
 import type { Channel } from "../sdk/types";
 import { text } from "../text";
 import { withoutAudience } from "./audience-draft";
-import type { Override } from "./override-draft";
+import { type Override, withoutEmpty } from "./override-draft";
 import * as css from "./presets.module.css";
 
 export type Preset = Exclude<Channel["preset"], "CUSTOM" | "MODS_ONLY"> | "STAGE";
@@ -18,7 +18,8 @@ export function presetOf(label: Channel["preset"], overrides: readonly Override[
 }
 
 /** The fields of a request that stores overrides, with the label by which the server remembers their preset. */
-export function requestFor(preset: Preset | "CUSTOM", overwrites: Override[]) {
+export function requestFor(preset: Preset | "CUSTOM", overrides: readonly Override[]) {
+  const overwrites = withoutEmpty(overrides);
   const hasLabel = preset !== "STAGE" && preset !== "NORMAL" && withoutAudience(overwrites).length > 0;
   return { overwrites, preset: hasLabel ? preset : overwrites.length > 0 ? "CUSTOM" : "NORMAL" } as const;
 }

@@ -5,10 +5,10 @@ import { isPublished } from "../state/permission";
 import { text } from "../text";
 import * as css from "./dock.module.css";
 
-/** Stands at the text boxes of a published channel, also while roles keep its pages offline. */
+/** Stands at the text boxes of a published channel, also while it is hidden and its pages are offline. */
 export function PublicNote({ channelId }: { channelId: string }) {
   const channel = channelOf(channelId);
-  if (!channel?.publication || channel.isPrivate) return null;
+  if (!channel?.publication) return null;
   const note = isPublished(channel) ? text.publication.note : text.publication.pausedNote;
   return (
     <p class={css.note} role="status">

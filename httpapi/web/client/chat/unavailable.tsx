@@ -3,7 +3,7 @@ import { Button } from "../parts/button";
 import { Centered } from "../parts/centered";
 import { channelsIn } from "../state/channel";
 import { communityOf } from "../state/community";
-import { isShown, permissionsKnown, permissionsOf } from "../state/permission";
+import { isRestricted, isShown, permissionsKnown, permissionsOf } from "../state/permission";
 import { isRefusal } from "../state/resource";
 import { go, pathOf } from "../state/route";
 import type { MessageWindow } from "../state/window";
@@ -26,8 +26,8 @@ export function whyUnavailable(messages: MessageWindow, communityId?: string): E
     return channels || isRefused ? { title: trouble.channelGone, more: trouble.channelGoneHint } : undefined;
   if (!isRefused && permissionsOf(channel)?.actions.includes("READ_MESSAGE") !== false) return undefined;
   // Members who manage channels find all private channels in their list.
-  const hint = channel.isPrivate ? trouble.privateChannelHint : trouble.noPermissionToRead;
   const permissions = permissionsOf(channel);
+  const hint = isRestricted(channel) && !permissions?.view ? trouble.privateChannelHint : trouble.noPermissionToRead;
   const more =
     !permissions?.view && permissions?.actions.includes("UPDATE_CHANNEL") ? trouble.managedChannelHint : hint;
   return { title: trouble.noAccessTo(`#${channel.name}`), more };

@@ -1,6 +1,5 @@
 import { channelOf } from "../state/channel";
 import { isRestricted } from "../state/permission";
-import { ChannelPeople } from "./channel-people";
 import { GroupPeople } from "./group-people";
 import { MemberList } from "./member-list";
 
@@ -13,7 +12,6 @@ interface Props {
 /** The people who can read a conversation, in the panel beside it. */
 export function Members({ communityId, conversationId }: Props) {
   const channel = channelOf(conversationId);
-  if (channel?.isPrivate) return <ChannelPeople channel={channel} />;
   if (communityId)
     return (
       <MemberList

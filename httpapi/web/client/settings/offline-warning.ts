@@ -44,8 +44,8 @@ export async function warningForOverrides(of: Channel | Category, overrides: rea
 const usualMemberRole: Pick<Role, "id" | "actions"> = { id: "", actions: ["READ_CHANNEL", "READ_MESSAGE"] };
 
 /** For giving a channel the overrides of a category. */
-export async function warningForSync(channel: Channel, categoryId: string | null | undefined): Promise<string> {
-  if (!categoryId || !isPublished(channel)) return "";
+export async function warningForSync(channel: Channel, categoryId: string): Promise<string> {
+  if (!isPublished(channel)) return "";
   const { overwrites } = await read("override.getOfCategory", { communityId: channel.communityId, id: categoryId });
   return warningForOverrides(channel, overwrites);
 }

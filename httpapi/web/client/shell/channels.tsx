@@ -9,7 +9,7 @@ import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import type { Channel } from "../sdk/types";
 import { channelsIn } from "../state/channel";
-import { isShown, lacks, mayInCommunity } from "../state/permission";
+import { isRestricted, isShown, lacks, mayInCommunity } from "../state/permission";
 import { go, lastChannelIn, pathOf, rememberChannel, route } from "../state/route";
 import { keyNamesOf } from "../state/shortcut";
 import { text } from "../text";
@@ -73,7 +73,7 @@ function useLastChannel(communityId: string, openChannel: string | undefined, ch
   const last = lastChannelIn(communityId);
   const next =
     channels.find(({ id }) => id === last) ??
-    channels.find((c) => !c.archivedAt && !c.isPrivate && !lacks("READ_MESSAGE", c)) ??
+    channels.find((c) => !c.archivedAt && !isRestricted(c) && !lacks("READ_MESSAGE", c)) ??
     channels[0];
   const currentRoute = route.value;
   const hasNoChannel =
