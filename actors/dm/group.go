@@ -175,6 +175,9 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 	if err := s.checkPrivacy(t.Caller.UserID); err != nil {
 		return turn.Outcome{}, err
 	}
+	if err := t.Base.Merge(&req, map[string]any{"name": s.group.Name, "avatar": s.group.Avatar}); err != nil {
+		return turn.Outcome{}, err
+	}
 	avatar, err := rules.PictureID(req.Avatar)
 	if err != nil {
 		return turn.Outcome{}, err
