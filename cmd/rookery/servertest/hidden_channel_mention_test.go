@@ -13,7 +13,7 @@ import (
 func TestMentionHidesChannelName(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	s := newNotificationTest(t, pgtest.URL(t))
+	s := &semaphore09{notificationTest: newNotificationTest(t, pgtest.URL(t))}
 	private, denied := s.newChannel("secret-list", true), s.newChannel("secret-override", false)
 	deny := protocol.Override{TargetType: protocol.TargetEveryone, Allow: []string{}, Deny: []string{"READ_CHANNEL"}}
 	s.owner.call("PUT", "/api/channels/"+denied+"/overwrites", map[string]any{"preset": "CUSTOM", "overwrites": []any{deny}}, nil)
