@@ -41,11 +41,15 @@ var auditedRetention = chosenDays("c", "message") + ` AS "messageRetentionDays",
 
 func sortedArray(array string) string { return `ARRAY (SELECT unnest(` + array + `) ORDER BY 1)` }
 
-// auditedOverrides selects the overrides of the channel or category c, by role or user.
-func auditedOverrides(column string) string {
-	return `(SELECT jsonb_object_agg(o.target_id, jsonb_build_object('allowed', ` + sortedArray("o.allow") + `, 'denied', ` + sortedArray("o.deny") + `))
+// auditedOverrides selects the overrides o of the channel or category c, by role or user. allow is what o allows.
+func auditedOverrides(column, allow string) string {
+	return `(SELECT jsonb_object_agg(o.target_id, jsonb_build_object('allowed', ` + sortedArray(allow) + `, 'denied', ` + sortedArray("o.deny") + `))
 		FROM permission_override o WHERE o.` + column + ` = c.id) AS overrides`
 }
+
+// effectiveAllow is o.allow as rules.Channel.EffectiveOverrides has it.
+const effectiveAllow = `CASE WHEN NOT ` + isGated + ` OR o.role_id = ANY (c.open_roles) THEN o.allow
+	ELSE array_remove(o.allow, 'READ_CHANNEL') END`
 
 var (
 	_ = auditSubject(protocol.AuditServer, `
@@ -106,11 +110,11 @@ var (
 			c.publication -> 'language' AS "pageLanguage", c.publication -> 'includesEarlier' AS "publishesEarlier",
 			c.publication -> 'includesBots' AS "publishesBots", c.publication ? 'inviteId' AS "invitesVisitors",
 			c.publication ? 'showsGuidelines' AS "publishesGuidelines",
-			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id")+`
+			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id", effectiveAllow)+`
 		FROM channel c WHERE c.id = target.id AND c.deleted_at IS NULL`)
 
 	_ = auditSubject(protocol.AuditCategory, `
-		SELECT c.name, c.position, `+auditedOverrides("category_id")+` FROM category c WHERE c.id = target.id`)
+		SELECT c.name, c.position, `+auditedOverrides("category_id", "o.allow")+` FROM category c WHERE c.id = target.id`)
 
 	_ = auditSubject(protocol.AuditAlias, `
 		SELECT g.name, ARRAY (SELECT m.user_id FROM alias_group_member m WHERE m.alias_group_id = g.id ORDER BY 1) AS members

@@ -44,11 +44,12 @@ var (
 	insertBroadcast = query(`
 		WITH again AS (UPDATE notice SET broadcast_pass = 2, after_user = NULL WHERE message_id = $1)
 		INSERT INTO broadcast (message_id, community_id, kinds, created_at, shown_to)
-		SELECT id, $2, $3, sent_at, CASE WHEN EXISTS (
+		SELECT m.id, $2, $3, m.sent_at, CASE WHEN ` + isGated + ` AND c.view_overridden OR EXISTS (
 			SELECT FROM permission_override o LEFT JOIN role r ON r.id = o.role_id
 			WHERE o.channel_id = m.channel_id AND 'READ_CHANNEL' = ANY (o.deny) AND o.user_id IS NULL AND (r.id IS NULL OR r.kind = 'MEMBER')
-		) THEN ARRAY (SELECT target_id FROM permission_override WHERE channel_id = m.channel_id AND 'READ_CHANNEL' = ANY (allow)) END
-		FROM message m WHERE id = $1
+		) THEN ARRAY (SELECT target_id FROM permission_override WHERE channel_id = m.channel_id AND 'READ_CHANNEL' = ANY (allow)
+			UNION ALL SELECT user_id FROM channel_membership WHERE channel_id = c.id AND ` + isGated + `) END
+		FROM message m JOIN channel c ON c.id = m.channel_id WHERE m.id = $1
 		ON CONFLICT DO NOTHING`)
 
 	// hasNewBroadcast is an SQL condition for the membership h.
@@ -126,7 +127,7 @@ func chooseBroadcast(ctx context.Context, tx pgx.Tx, n *Notice) error {
 	}
 	var community protocol.CommunityID
 	var private protocol.ChannelID
-	if n.MentionsChannel && n.Private {
+	if n.MentionsChannel && n.onlyListReads() {
 		private = n.In.Channel
 	} else if n.MentionsChannel {
 		community = n.Community

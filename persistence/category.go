@@ -25,13 +25,15 @@ var (
 		FROM unnest($1::uuid[], $2::integer[], $3::uuid[], $4::boolean[], $5::text[]) AS n (id, position, category_id, synced, name) WHERE c.id = n.id`)
 )
 
-// LayoutChange is a change of a community's categories and of the places of its channels.
+// LayoutChange is a change of a community's categories, and of the places and permissions of its channels.
 type LayoutChange struct {
 	Categories []protocol.Category // new, renamed or moved
 	Moved      []protocol.Channel  // with a new position or category
 	Deleted    *protocol.Category
 	Trash      *TrashItemRow // keeps Deleted restorable
 	Overrides  []OverrideChange
+	Privacy    []PrivacyChange
+	Lost       *LostSight // by Overrides and Privacy
 }
 
 // ChangeLayout stores a change in one transaction.
@@ -56,9 +58,19 @@ func queueLayoutChange(b *pgx.Batch, change LayoutChange) {
 		}
 		b.Queue(moveChannels, ids, positions, categories, synced, names)
 	}
-	for _, overrides := range change.Overrides {
-		QueueOverrides(b, overrides)
+	change.Lost.queue(b)
+	queuePrivacy := func(isPrivate bool) {
+		for _, p := range change.Privacy {
+			if p.Channel.IsPrivate == isPrivate {
+				p.queue(b)
+			}
+		}
 	}
+	queuePrivacy(true) // in this order, triggers never see a channel open that is hidden before and after
+	for _, overrides := range change.Overrides {
+		queueOverrides(b, overrides, change.Lost != nil)
+	}
+	queuePrivacy(false)
 	if change.Deleted != nil {
 		b.Queue(deleteCategory, change.Deleted.ID)
 	}

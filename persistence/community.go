@@ -68,36 +68,30 @@ var (
 
 // CommunityRows is everything that the actor of a community keeps in memory.
 type CommunityRows struct {
-	Community       *protocol.Community // nil: there is no such community
-	Channels        []protocol.Channel  // in the order in which clients show them
-	Categories      []protocol.Category // likewise
-	Members         []MemberGroup
-	Order           MemberOrder // for sorting the members: by name, and by who was online recently
-	PrivateChannels []PrivateChannel
-	Overrides       []OverrideList
-	Roles           []protocol.Role      // oldest first
-	Owners          []protocol.UserID    // members who are owners of the instance
-	Timeouts        []Timeout            // that have not expired
-	Protection      *RaidProtection      // nil: never changed
-	Newcomers       []Newcomer           // who are still members, the earliest first
-	Calls           []protocol.ChannelID // in which a call is running
-	Joining         JoiningRows
-	Emoji           []protocol.CustomEmoji
-	Stickers        []protocol.CommunitySticker // oldest first
-	AutoMod         []protocol.AutoModRule      // oldest first
-	FromDiscord     bool                        // see rules.Member.IsConfined
+	Community   *protocol.Community // nil: there is no such community
+	Channels    []protocol.Channel  // in the order in which clients show them
+	Categories  []protocol.Category // likewise
+	Members     []MemberGroup
+	Order       MemberOrder // for sorting the members: by name, and by who was online recently
+	Listed      []ListEntry // of the private channels
+	Overrides   []OverrideList
+	Roles       []protocol.Role      // oldest first
+	Owners      []protocol.UserID    // members who are owners of the instance
+	Timeouts    []Timeout            // that have not expired
+	Protection  *RaidProtection      // nil: never changed
+	Newcomers   []Newcomer           // who are still members, the earliest first
+	Calls       []protocol.ChannelID // in which a call is running
+	Joining     JoiningRows
+	Emoji       []protocol.CustomEmoji
+	Stickers    []protocol.CommunitySticker // oldest first
+	AutoMod     []protocol.AutoModRule      // oldest first
+	FromDiscord bool                        // see rules.Member.IsConfined
 }
 
 // MemberGroup lists the members of a community who have the same roles.
 type MemberGroup struct {
 	Roles []protocol.RoleID // sorted; empty: no role
 	Users []protocol.UserID
-}
-
-// PrivateChannel lists the members of a private channel.
-type PrivateChannel struct {
-	Channel protocol.ChannelID
-	Users   []protocol.UserID
 }
 
 // Timeout is the time until which a member can neither write nor speak.
@@ -125,7 +119,7 @@ func (r *CommunityRows) queue(b *pgx.Batch, id protocol.CommunityID, now protoco
 	queueRowOrZero(b, &r.Order, selectMemberOrder, id, now)
 	queueList(b, &r.Channels, scanStruct[protocol.Channel], selectChannels, id)
 	queueList(b, &r.Categories, scanStruct[protocol.Category], selectCategories, id)
-	queueList(b, &r.PrivateChannels, scanStruct[PrivateChannel], selectPrivateChannels, id)
+	queueList(b, &r.Listed, scanStruct[ListEntry], selectListEntries, id)
 	queueList(b, &r.Overrides, scanStruct[OverrideList], selectOverrides, id)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRoles, id)
 	queueList(b, &r.Owners, pgx.RowTo[protocol.UserID], selectMemberOwners, id)

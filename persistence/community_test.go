@@ -109,7 +109,7 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 		"create community":     db.CreateCommunity(ctx, stale, n),
 		"create channel":       db.CreateChannel(ctx, stale, n.Channels[0], ada, persistence.LayoutChange{}),
 		"add member":           last(db.AddMember(ctx, stale, persistence.NewMember{})),
-		"update channel":       last(db.UpdateChannel(ctx, stale, n.Channels[0], n.Channels[0], ada, nil, at)),
+		"update channel":       db.UpdateChannel(ctx, stale, n.Channels[0], persistence.LayoutChange{}),
 		"move channels":        db.ChangeLayout(ctx, stale, persistence.LayoutChange{Moved: n.Channels}),
 		"delete channel":       db.DeleteChannel(ctx, stale, n.Channels[0].ID, persistence.Readers{}, n.Founder, at),
 		"update community":     db.UpdateCommunity(ctx, stale, n.Community, n.Community, ada, at),

@@ -62,10 +62,6 @@ var (
 	selectMemberRow = query(`
 		SELECT ` + membershipColumns + ` FROM membership m WHERE m.community_id = $1 AND m.user_id = $2`)
 
-	selectPrivateChannelsOfMember = query(`
-		SELECT c.id FROM channel_membership cm JOIN channel c ON c.id = cm.channel_id
-		WHERE c.community_id = $1 AND cm.user_id = $2 AND ` + isGated + ` AND c.deleted_at IS NULL`)
-
 	// insertMembership leaves it to a trigger whether a person must accept the rules. A bot ($5) never must.
 	insertMembership = query(`
 		INSERT INTO membership (id, joined_at, user_id, community_id, pending, unasked)
@@ -142,10 +138,9 @@ func (db *DB) Membership(ctx context.Context, community protocol.CommunityID, us
 type NewMember struct {
 	Membership protocol.Membership
 	Role       protocol.Role
-	CreateRole bool               // the community does not have this role any more, so AddMember must create it
-	Channel    protocol.ChannelID // zero: none
-	AddedBy    protocol.UserID    // zero: the user joins with an invite
-	Invite     string             // the code with which the user joins; empty: none
+	CreateRole bool            // the community does not have this role any more, so AddMember must create it
+	AddedBy    protocol.UserID // zero: the user joins with an invite
+	Invite     string          // the code with which the user joins; empty: none
 
 	BotRole    *protocol.Role  // the new role of a bot; nil: the member must be a person
 	MovedRoles []protocol.Role // that make room for BotRole
@@ -207,9 +202,6 @@ func (db *DB) addMember(ctx context.Context, tx pgx.Tx, n NewMember) (added Adde
 		b.Queue(putNewcomer, m.UserID, m.CommunityID)
 		queueRowOrNil(b, &added.Newcomer, scanStruct[Newcomer], selectNewcomer, m.CommunityID, m.UserID)
 	}
-	if !n.Channel.IsZero() {
-		b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), m.JoinedAt, m.UserID, n.Channel, n.AddedBy)
-	}
 	if err := tx.SendBatch(ctx, b).Close(); err != nil || bot {
 		return added, err
 	}
@@ -268,8 +260,8 @@ func (db *DB) LeaveCommunity(ctx context.Context, lease Lease, community protoco
 type MemberRows struct {
 	Membership      *protocol.Membership // nil: not a member
 	Roles           []protocol.Role
-	PrivateChannels []protocol.ChannelID // private channels that the member may enter
-	Overrides       []OverrideList       // only the entries for the member
+	Listed          []ListEntry    // in private channels
+	Overrides       []OverrideList // only the entries for the member
 	IsInstanceOwner bool
 	IsOwner         bool             // of the community
 	Newcomer        *Newcomer        // nil: the member isn't new
@@ -284,7 +276,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	b := &pgx.Batch{}
 	queueRowOrNil(b, &r.Membership, scanLeadingFields[protocol.Membership], selectMemberRow, community, user)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRolesInCommunity, user, community)
-	queueList(b, &r.PrivateChannels, pgx.RowTo[protocol.ChannelID], selectPrivateChannelsOfMember, community, user)
+	queueList(b, &r.Listed, scanStruct[ListEntry], selectListEntriesOfMember, community, user)
 	queueList(b, &r.Overrides, scanStruct[OverrideList], selectOverridesOfMember, community, user)
 	queueRowOrNil(b, &r.Newcomer, scanStruct[Newcomer], selectNewcomer, community, user)
 	queueRowOrZero(b, &r.TimedOutUntil, selectTimeoutEnd, community, user)

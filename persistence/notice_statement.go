@@ -184,10 +184,16 @@ func nextBatch(column, tableWhere string) string {
 		AND ` + column + ` > coalesce($12::uuid, '00000000-0000-0000-0000-000000000000') ORDER BY ` + column + ` LIMIT $13)`
 }
 
+// onlyListReads is Notice.onlyListReads as an SQL condition.
+const onlyListReads = `($7::boolean AND NOT $16::boolean)`
+
+// onlyListReads reports whether the channel is private, and no override can open it to a role.
+func (n *Notice) onlyListReads() bool { return n.Private && !n.ViewOverridden }
+
 // nextWithLevelAll is nextBatch for a table of notification levels. It leaves out those who aren't members of the community or
 // of the private channel, even the server's owners, who could read it.
 func nextWithLevelAll(tableWhere string) string {
-	return nextBatch(`user_id`, `(SELECT user_id FROM `+tableWhere+` = 'all') AS chosen WHERE $11::boolean AND CASE WHEN $7::boolean
+	return nextBatch(`user_id`, `(SELECT user_id FROM `+tableWhere+` = 'all') AS chosen WHERE $11::boolean AND CASE WHEN `+onlyListReads+`
 		THEN `+RowExists(`FROM channel_membership h WHERE h.user_id = chosen.user_id AND h.channel_id = $2`)+`
 		ELSE `+RowExists(`FROM membership h WHERE h.user_id = chosen.user_id AND h.community_id = $6`)+` END`)
 }
@@ -195,8 +201,8 @@ func nextWithLevelAll(tableWhere string) string {
 // nextWithDefaultAll is nextBatch for the members whose default level is "all". The index of that level covers the whole server,
 // so a place with less than a batch of members looks at these instead.
 var nextWithDefaultAll = `(WITH few AS MATERIALIZED (
-		SELECT user_id FROM channel_membership WHERE $11::boolean AND $7::boolean AND channel_id = $2
-		UNION ALL SELECT user_id FROM membership WHERE $11::boolean AND NOT $7::boolean AND community_id = $6 LIMIT $13
+		SELECT user_id FROM channel_membership WHERE $11::boolean AND ` + onlyListReads + ` AND channel_id = $2
+		UNION ALL SELECT user_id FROM membership WHERE $11::boolean AND NOT ` + onlyListReads + ` AND community_id = $6 LIMIT $13
 	) ` + nextBatch(`user_id`, `few WHERE (SELECT count(*) FROM few) < $13
 		AND (SELECT s.default_channel_level FROM user_notification_settings s WHERE s.user_id = few.user_id) = 'all'`) + `
 	UNION ALL ` + nextWithLevelAll(`user_notification_settings WHERE (SELECT count(*) FROM few) >= $13 AND default_channel_level`) + `)`
@@ -232,7 +238,7 @@ func (n *Notice) statement() string {
 		return notifyPresent
 	case !n.MentionsChannel:
 		return notifyNamed
-	case n.Private:
+	case n.onlyListReads():
 		return notifyChannel
 	default:
 		return notifyCommunity

@@ -1,7 +1,6 @@
 package persistence
 
 import (
-	"context"
 	"slices"
 
 	"github.com/jackc/pgx/v5"
@@ -9,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isGated is an SQL condition: only its members may enter the channel c. is_private is also true for hidden channels.
+// isGated is an SQL condition: the channel c is private. is_private is also true for channels that overrides hide.
 const isGated = `(c.is_private AND NOT c.private_by_override)`
 
 // overrideJSON is an SQL expression: the row o as a protocol.Override.
@@ -80,30 +79,23 @@ type OverrideChange struct {
 	Overrides   []protocol.Override
 	Synced      bool // the channels follow their category from now on
 	ViewChanged bool // somebody may gain or lose sight of the channels
-	Lost        *LostSight
-}
-
-// ChangeOverrides stores a change in one transaction.
-func (db *DB) ChangeOverrides(ctx context.Context, lease Lease, change OverrideChange) error {
-	b := &pgx.Batch{}
-	QueueOverrides(b, change)
-	return db.fencedBatch(ctx, lease, "change overrides", b)
 }
 
 // QueueOverrides adds a change to a batch. Only RestoreRole also inserts overrides: channels have columns that depend on them.
-func QueueOverrides(b *pgx.Batch, change OverrideChange) {
+func QueueOverrides(b *pgx.Batch, change OverrideChange) { queueOverrides(b, change, false) }
+
+func queueOverrides(b *pgx.Batch, change OverrideChange, isLostSightKnown bool) {
 	var allowsView, deniesView bool
 	for _, o := range change.Overrides {
 		allowsView = allowsView || slices.Contains(o.Allow, protocol.ActionReadChannel.String())
 		deniesView = deniesView || slices.Contains(o.Deny, protocol.ActionReadChannel.String())
 	}
-	change.Lost.queue(b)
 	b.Queue(deleteOverrides, change.Channels, change.Category)
 	if len(change.Overrides) > 0 {
 		b.Queue(insertOverrides, change.Channels, change.Category, change.Overrides)
 	}
 	b.Queue(updateOverridden, change.Channels, change.Preset, change.Synced, allowsView || deniesView, deniesView, change.ViewChanged)
-	if change.ViewChanged && change.Lost == nil {
+	if change.ViewChanged && !isLostSightKnown {
 		b.Queue(reviewChannels, change.Channels)
 	}
 	if change.Category != nil {

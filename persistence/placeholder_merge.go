@@ -68,9 +68,9 @@ var (
 	// moveChannelMemberships and moveAliasMemberships must run after moveMemberships, because they leave out
 	// communities of which the user $2 is no member.
 	moveChannelMemberships = query(`
-		WITH former AS (DELETE FROM channel_membership WHERE user_id = $1 RETURNING channel_id)
-		INSERT INTO channel_membership (id, joined_at, user_id, channel_id)
-		SELECT gen_random_uuid(), $3, $2, c.id
+		WITH former AS (DELETE FROM channel_membership WHERE user_id = $1 RETURNING channel_id, follows_roles)
+		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, follows_roles)
+		SELECT gen_random_uuid(), $3, $2, c.id, f.follows_roles
 		FROM former f JOIN channel c ON c.id = f.channel_id JOIN membership m ON m.community_id = c.community_id AND m.user_id = $2
 		ON CONFLICT (user_id, channel_id) DO NOTHING`)
 

@@ -356,6 +356,8 @@ CREATE TABLE channel (
     deleter_id uuid,
     former_readers jsonb,
     reserved_seqs bigint NOT NULL DEFAULT 0,
+    open_roles uuid[],
+    hidden_by uuid,
     PRIMARY KEY (id),
     FOREIGN KEY (category_id) REFERENCES category(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -388,6 +390,7 @@ CREATE TABLE channel_membership (
     user_id uuid NOT NULL,
     channel_id uuid NOT NULL,
     added_by uuid,
+    follows_roles boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     UNIQUE (user_id, channel_id),
     FOREIGN KEY (added_by) REFERENCES app_user(id) ON DELETE SET NULL,
@@ -2697,7 +2700,7 @@ BEGIN
     RETURN NEW;
 END $function$;
 
--- 00163_voice_chat.sql
+-- 00212_private_channel.sql
 CREATE FUNCTION channel_permission(of_user uuid, permission text, in_community uuid, in_channel uuid, gated boolean, view_overridden boolean)
  RETURNS TABLE(granted boolean)
  LANGUAGE sql
@@ -2705,21 +2708,33 @@ CREATE FUNCTION channel_permission(of_user uuid, permission text, in_community u
 AS $function$
     SELECT true FROM community_permission(of_user, permission) AS p
     WHERE p.community_id = in_community
-        AND coalesce(CASE WHEN view_overridden THEN coalesce(
-            CASE WHEN permission = 'READ_MESSAGE' THEN (
-                SELECT nullif(voice_chat_permission(of_user, in_community, in_channel), true)
-                FROM channel v WHERE v.id = in_channel AND v.type = 'VOICE') END,
-            (SELECT true FROM app_user u WHERE u.id = of_user AND u.role = 'OWNER'),
-            (SELECT 'READ_CHANNEL' = ANY (o.allow) FROM permission_override o
-                WHERE o.channel_id = in_channel AND o.target_id = of_user AND 'READ_CHANNEL' = ANY (o.allow || o.deny)),
-            (SELECT bool_or('READ_CHANNEL' = ANY (o.allow)) FROM role_assignment a
-                JOIN permission_override o ON o.channel_id = in_channel AND o.target_id = a.role_id
-                WHERE a.user_id = of_user AND a.community_id = in_community AND 'READ_CHANNEL' = ANY (o.allow || o.deny)),
-            (SELECT 'READ_CHANNEL' = ANY (o.allow) FROM permission_override o
-                WHERE o.channel_id = in_channel AND o.target_id = '00000000-0000-0000-0000-000000000000'
-                    AND 'READ_CHANNEL' = ANY (o.allow || o.deny))
-        ) END, p.granted)
-        AND (NOT gated OR EXISTS (SELECT FROM channel_membership cm WHERE cm.user_id = of_user AND cm.channel_id = in_channel))
+        AND coalesce(
+            CASE WHEN view_overridden THEN coalesce(
+                CASE WHEN permission = 'READ_MESSAGE' THEN (
+                    SELECT nullif(voice_chat_permission(of_user, in_community, in_channel), true)
+                    FROM channel v WHERE v.id = in_channel AND v.type = 'VOICE') END,
+                (SELECT true FROM app_user u WHERE u.id = of_user AND u.role = 'OWNER'),
+                (SELECT 'READ_CHANNEL' = ANY (o.allow) FROM permission_override o
+                    WHERE o.channel_id = in_channel AND o.target_id = of_user AND 'READ_CHANNEL' = ANY (o.allow || o.deny))
+            ) END,
+            CASE WHEN gated THEN (
+                SELECT true FROM channel_membership cm WHERE cm.user_id = of_user AND cm.channel_id = in_channel AND NOT cm.follows_roles
+            ) END,
+            CASE WHEN view_overridden THEN coalesce(
+                (SELECT bool_or('READ_CHANNEL' = ANY (o.allow)) FROM role_assignment a
+                    JOIN permission_override o ON o.channel_id = in_channel AND o.target_id = a.role_id
+                    WHERE a.user_id = of_user AND a.community_id = in_community AND 'READ_CHANNEL' = ANY (o.allow || o.deny)),
+                (SELECT 'READ_CHANNEL' = ANY (o.allow) FROM permission_override o
+                    WHERE o.channel_id = in_channel AND o.target_id = '00000000-0000-0000-0000-000000000000'
+                        AND 'READ_CHANNEL' = ANY (o.allow || o.deny))
+            ) END,
+            p.granted)
+        AND (NOT gated
+            OR (SELECT true FROM channel_membership cm WHERE cm.user_id = of_user AND cm.channel_id = in_channel)
+            OR view_overridden AND (SELECT true FROM channel opened
+                JOIN permission_override o ON o.channel_id = in_channel AND o.target_id = ANY (opened.open_roles)
+                JOIN role_assignment a ON a.user_id = of_user AND a.community_id = in_community AND a.role_id = o.target_id
+                WHERE opened.id = in_channel AND 'READ_CHANNEL' = ANY (o.allow) LIMIT 1))
 $function$;
 
 -- 00091_override.sql

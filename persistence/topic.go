@@ -20,15 +20,16 @@ var selectTopics = query(`
 	WHERE community_id = ANY (ARRAY (SELECT DISTINCT community_id FROM joined WHERE may_read)) AND deleted_at IS NULL
 		AND NOT is_private AND NOT view_overridden
 	UNION ALL
-	SELECT j.user_id, 3 /* public channel with overrides */, c.id, false
+	SELECT j.user_id, 3 /* channel with overrides */, c.id, false
 	FROM joined j JOIN channel c ON c.community_id = j.community_id,
-		channel_permission(j.user_id, 'READ_MESSAGE', c.community_id, c.id, false, c.view_overridden)
-	WHERE (c.view_overridden OR c.private_by_override) AND NOT ` + isGated + ` AND c.deleted_at IS NULL
+		channel_permission(j.user_id, 'READ_MESSAGE', c.community_id, c.id, ` + isGated + `, c.view_overridden)
+	WHERE (c.view_overridden OR c.private_by_override) AND (NOT ` + isGated + ` OR c.open_roles IS NOT NULL) AND c.deleted_at IS NULL
 	UNION ALL
-	SELECT cm.user_id, 3 /* private channel */, p.id, false
+	SELECT cm.user_id, 3 /* private channel that only its list opens */, p.id, false
 	FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id JOIN community c ON c.id = p.community_id,
 		channel_permission(cm.user_id, 'READ_MESSAGE', p.community_id, p.id, true, p.view_overridden)
-	WHERE cm.user_id = ANY (` + usersArg + `) AND p.is_private AND NOT p.private_by_override AND p.deleted_at IS NULL AND c.deleted_at IS NULL
+	WHERE cm.user_id = ANY (` + usersArg + `) AND p.is_private AND NOT p.private_by_override AND p.open_roles IS NULL
+		AND p.deleted_at IS NULL AND c.deleted_at IS NULL
 	UNION ALL
 	SELECT user_id, 4 /* group */, group_id, false FROM direct_message_group_member WHERE user_id = ANY (` + usersArg + `)
 	UNION ALL

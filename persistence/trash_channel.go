@@ -36,7 +36,8 @@ var (
 	selectTrashedChannels = selectTrashPage("channel", `c.community_id = $3`)
 
 	selectTrashedChannel = query(`
-		SELECT ` + channelColumns + `, c.former_readers, ARRAY (SELECT user_id FROM channel_membership WHERE channel_id = c.id),
+		SELECT ` + channelColumns + `, c.former_readers,
+			(SELECT jsonb_agg(` + listEntryJSON + `) FROM channel_membership cm WHERE cm.channel_id = c.id),
 			(SELECT jsonb_agg(` + overrideJSON + ` ORDER BY o.target_id) FROM permission_override o WHERE o.channel_id = c.id),
 			(SELECT jsonb_agg(` + overrideJSON + `) FROM trash_item i
 				JOIN trash_row place ON place.item_id = i.id AND place.source = 'channel' AND place.content ->> 'id' = c.id::text
@@ -47,12 +48,8 @@ var (
 
 	restoreChannel = query(`
 		UPDATE channel c SET deleted_at = NULL, kept_until = NULL, former_readers = NULL, deleter_id = NULL,
-			name = $3, position = $4, permissions_synced = $5,
-			is_private = is_private OR $6, private_by_override = private_by_override AND NOT $6
+			name = $3, position = $4, permissions_synced = $5
 		WHERE ` + isTrashedChannel)
-
-	deleteOtherChannelMembers = query(`
-		DELETE FROM channel_membership WHERE channel_id = $1 AND user_id <> ALL (coalesce($2::uuid[], '{}'))`)
 
 	releaseChannel = query(`UPDATE channel c SET kept_until = NULL WHERE ` + isTrashedChannel)
 )
@@ -86,7 +83,7 @@ func (db *DB) TrashedChannels(ctx context.Context, req protocol.ListTrashedChann
 type TrashedChannel struct {
 	protocol.Channel
 	FormerReaders *Readers
-	Members       []protocol.UserID // have no effect unless it is private
+	Listed        []ListEntry // no effect unless it is private
 	Overrides     []protocol.Override
 
 	OfDeletedCategory []protocol.Override // if its category has followed it into the trash
@@ -98,25 +95,16 @@ func (db *DB) TrashedChannel(ctx context.Context, community protocol.CommunityID
 		scanStruct[TrashedChannel], selectTrashedChannel, community, id)
 }
 
-// RestoreChannel takes a channel out of the trash, with the name, place, privacy and members of c. moved make room for it.
-// It keeps its overrides if hiding is nil.
-func (db *DB) RestoreChannel(ctx context.Context, lease Lease, c TrashedChannel, hiding *OverrideChange, moved []protocol.Channel,
-	now protocol.Instant) error {
+// RestoreChannel takes a channel out of the trash, with the name and place of c. layout has the channels that make room for it, and
+// what keeps it from new readers.
+func (db *DB) RestoreChannel(ctx context.Context, lease Lease, c protocol.Channel, layout LayoutChange) error {
 	return db.fencedTx(ctx, lease, "restore channel", func(tx pgx.Tx) error {
-		err := execExpectingChange(ctx, tx, protocol.ErrNotInTrash, restoreChannel,
-			c.CommunityID, c.ID, c.Name, c.Position, c.PermissionsSynced, c.IsPrivate)
+		err := execExpectingChange(ctx, tx, protocol.ErrNotInTrash, restoreChannel, c.CommunityID, c.ID, c.Name, c.Position, c.PermissionsSynced)
 		if err != nil {
 			return err
 		}
 		b := &pgx.Batch{}
-		if c.IsPrivate {
-			b.Queue(deleteOtherChannelMembers, c.ID, c.Members)
-			b.Queue(ensureChannelMemberships, now, c.Members, c.ID, nil /* added by nobody */)
-		}
-		if hiding != nil {
-			QueueOverrides(b, *hiding)
-		}
-		queueLayoutChange(b, LayoutChange{Moved: moved})
+		queueLayoutChange(b, layout)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

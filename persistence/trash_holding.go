@@ -44,7 +44,8 @@ var (
 
 	selectTrashedHoldings = query(`
 		SELECT user_id, array_remove(array_agg((content ->> 'role_id')::uuid), NULL),
-			array_remove(array_agg((content ->> 'channel_id')::uuid), NULL), ''
+			jsonb_agg(jsonb_build_object('channel', content -> 'channel_id', 'user', user_id))
+				FILTER (WHERE source = 'channel_membership'), ''
 		FROM trash_row t WHERE item_id = $1 AND ` + isHolding + ` GROUP BY user_id`)
 
 	selectMembersInItem = query(`SELECT DISTINCT user_id FROM trash_row t WHERE item_id = $1 AND ` + isHolding + ` AND ` + isRowOfMember)
@@ -69,8 +70,8 @@ var (
 
 	selectHoldings = query(`
 		SELECT u.id, ` + rolesOfUser("u.id", "$1") + `,
-			ARRAY (SELECT c.id FROM unnest(ARRAY (SELECT channel_id FROM channel_membership WHERE user_id = u.id)) AS entered (id)
-				JOIN channel c USING (id) WHERE c.community_id = $1 AND ` + isGated + ` AND c.deleted_at IS NULL),
+			(SELECT jsonb_agg(` + listEntryJSON + `) FROM (SELECT * FROM channel_membership WHERE user_id = u.id OFFSET 0) AS cm
+				JOIN channel c ON c.id = cm.channel_id WHERE c.community_id = $1 AND ` + isGated + ` AND c.deleted_at IS NULL),
 			coalesce((SELECT min(nickname) FILTER (WHERE community_id = $1) FROM membership WHERE user_id = u.id), '')
 		FROM unnest($2::uuid[]) AS u (id)`)
 
@@ -98,7 +99,7 @@ func rolesOfUser(user, community string) string {
 type Holdings struct {
 	User     protocol.UserID
 	Roles    []protocol.RoleID
-	Channels []protocol.ChannelID
+	Listed   []ListEntry
 	Nickname string
 }
 

@@ -70,13 +70,6 @@ var (
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), m.user_id, r.community_id, r.id
 		FROM membership m JOIN role r ON r.community_id = m.community_id AND ` + hasKind(protocol.RoleMember) + ` WHERE m.user_id = $1`)
-
-	// enterInvitedChannels makes the new user $1 a member of the public channels with the name $3, at the time $2.
-	enterInvitedChannels = query(`
-		INSERT INTO channel_membership (id, joined_at, user_id, channel_id)
-		SELECT gen_random_uuid(), $2, m.user_id, c.id
-		FROM membership m JOIN channel c ON c.community_id = m.community_id AND c.name = $3
-		WHERE m.user_id = $1 AND c.deleted_at IS NULL AND NOT c.is_private`)
 )
 
 var errNoUser = protocol.NotFound(protocol.ReasonUserNotFound, "User not found")
@@ -131,7 +124,6 @@ type NewUser struct {
 	Network      string // becomes a known network; empty if a login follows anyway
 	At           protocol.Instant
 	MemberRole   protocol.Role // created in those communities of the invite that lack the default role for members
-	ChannelName  string        // the user becomes a member of the public channels with this name in these communities
 
 	SSO *protocol.SSOProfile // replaces Username, Email and PasswordHash; nil: none
 }
@@ -235,7 +227,6 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	b.Queue(insertMissingMemberRoles, n.ID, n.MemberRole.Name, protocol.WithoutSplits(n.MemberRole.Actions), n.At)
 	b.Queue(assignInvitedRoles, n.ID)
 	b.Queue(putNewcomer, n.ID, nil /* in all communities */)
-	b.Queue(enterInvitedChannels, n.ID, n.At, n.ChannelName)
 	queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, n.ID)
 	return tx.SendBatch(ctx, b).Close()
 }

@@ -30,7 +30,7 @@ type Channel struct {
 	Type            string      `json:"type" enum:"TEXT,VOICE"`
 	Position        int         `json:"position"`        // lower comes first
 	SlowmodeSeconds int         `json:"slowmodeSeconds"` // how long a member must wait between messages; 0: slow mode is off
-	IsPrivate       bool        `json:"isPrivate"`       // members must be added to it: see ChannelMemberAdd
+	IsPrivate       bool        `json:"isPrivate"`       // only the members on its list and the roles that it allows see it
 
 	// After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a
 	// shorter period, that one counts.
@@ -51,14 +51,17 @@ type Channel struct {
 
 	Publication *Publication `json:"publication,omitempty"` // absent unless the channel is published on the web
 
-	CreatedByBot UserID `json:"-" cbor:"-"` // only its community knows this; zero: by a person
+	// Only its community knows these.
+	CreatedByBot UserID   `json:"-" cbor:"-"` // zero: by a person
+	OpenRoles    []RoleID `json:"-" cbor:"-"` // see rules.Channel
+	HiddenBy     RoleID   `json:"-" cbor:"-"` // the highest role of the member who hid it; zero: not known
 }
 
 // CreateChannel adds a channel to a community.
 //
 // The rule "name" removes invisible characters and extra spaces.
 type CreateChannel struct {
-	// If true, members must be added to the channel.
+	// If true, only the caller sees the channel, and the roles and members that Overrides allow READ_CHANNEL.
 	//
 	// The rule nonempty means required; false is allowed.
 	IsPrivate       bool        `json:"isPrivate" rule:"nonempty,bool"`
@@ -77,6 +80,11 @@ type CreateChannel struct {
 	Overrides *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
 
 	ID ChannelID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
+}
+
+// NeededRevision implements RevisionDependent.
+func (r CreateChannel) NeededRevision() Revision {
+	return revisionIf(r.IsPrivate && len(ValueOr(r.Overrides, nil)) > 0, 10)
 }
 
 // ListChannels returns the channels of a community that the caller can read. Callers who may manage channels get all.
@@ -128,7 +136,11 @@ type MoveChannel struct {
 
 	// SyncPermissions replaces the channel's overrides with those of the category. Without it, the channel keeps its own.
 	SyncPermissions *bool `json:"syncPermissions" rule:"optional,bool"`
+	IncludesView    bool  `json:"includesView,omitempty" rule:"optional,bool"` // as in SyncOverrides
 }
+
+// NeededRevision implements RevisionDependent.
+func (r MoveChannel) NeededRevision() Revision { return revisionIf(r.IncludesView, 10) }
 
 // MoveChannelUp swaps a channel with the previous one of the same type, whose category it enters.
 type MoveChannelUp struct {
@@ -192,7 +204,7 @@ var (
 	// in their list get it.
 	EventChannelCreated = DefineEvent[ChannelChanged]("channelCreated")
 	// EventChannelUpdated reports that a channel has changed. Members who have the channel in their list get it. Add the channel if
-	// you don't know it yet, as when a private channel becomes public.
+	// you don't know it yet.
 	EventChannelUpdated    = DefineEvent[ChannelChanged]("channelUpdated")
 	EventChannelDeleted    = DefineEvent[ChannelDeleted]("channelDeleted")
 	EventChannelsReordered = DefineEvent[ChannelsReordered]("channelsReordered")
@@ -205,7 +217,7 @@ type ChannelChanged struct {
 }
 
 // ChannelDeleted reports that a channel was deleted, or that the user has lost access to it. Members who had the channel in their list
-// get it, and all who lack access when a channel becomes private.
+// get it.
 type ChannelDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 	ChannelID   ChannelID   `json:"channelId"`

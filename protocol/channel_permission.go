@@ -19,7 +19,7 @@ type ChannelPermissions struct {
 	DeleteAny         bool `json:"deleteAny"`
 	SeeRemoved        bool `json:"seeRemoved"`
 
-	Restricted bool `json:"restricted,omitempty"` // roles or overrides hide the channel from some members
+	Restricted bool `json:"restricted,omitempty"` // the channel is private, or roles or overrides hide it from some members
 	// OpenToRoles means that only overrides of single members make it Restricted. They don't take public pages offline.
 	OpenToRoles bool `json:"openToRoles,omitempty"`
 
@@ -79,6 +79,7 @@ const (
 	RuleRoles    PermissionRule = "roles"    // one of the member's roles has the action, or none does
 	RuleEveryone PermissionRule = "everyone" // the override for everyone
 	RuleRole     PermissionRule = "role"     // the overrides of the member's roles
+	RuleListed   PermissionRule = "listed"   // the member is on the list of the private channel
 	RuleMember   PermissionRule = "member"   // the member's own override
 	RuleOwner    PermissionRule = "owner"    // overrides don't apply to instance owners
 	RuleImplied  PermissionRule = "implied"  // an override denies an action that this one depends on
@@ -87,14 +88,14 @@ const (
 	RuleHold     PermissionRule = "hold"    // see Hold
 	RuleArchived PermissionRule = "archived"
 	RuleHidden   PermissionRule = "hidden"  // an override hides the channel
-	RulePrivate  PermissionRule = "private" // the member is not in the private channel
+	RulePrivate  PermissionRule = "private" // the private channel is open neither to the member nor to one of their roles
 )
 
 // PermissionDecision says whether a member may perform an action in a channel, and why.
 type PermissionDecision struct {
 	Action    string         `json:"action"`
 	Allowed   bool           `json:"allowed"`
-	DecidedBy PermissionRule `json:"decidedBy" enum:"roles,everyone,role,member,owner,implied,timeout,pending,hold,archived,hidden,private"`
+	DecidedBy PermissionRule `json:"decidedBy" enum:"roles,everyone,role,listed,member,owner,implied,timeout,pending,hold,archived,hidden,private"`
 	RoleIDs   []RoleID       `json:"roleIds"` // for roles and role: the roles that decide
 }
 

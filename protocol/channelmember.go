@@ -10,7 +10,7 @@ type ChannelMembership struct {
 	User      *PublicUser `json:"user,omitempty"`    // only in lists of members
 }
 
-// AddChannelMember gives a member of the community access to a private channel.
+// AddChannelMember puts a member of the community on the list of a private channel. They then see it, whatever their roles say.
 type AddChannelMember struct {
 	UserID    UserID    `json:"userId" rule:"uuid,string,nonempty"`
 	ChannelID ChannelID `json:"channelId" rule:"uuid,string,nonempty"`
@@ -39,7 +39,7 @@ type GetChannelMember struct {
 	UserID    UserID    `path:"userId" json:"userId" rule:"pathUUID"`
 }
 
-// RemoveChannelMember removes a user from a private channel.
+// RemoveChannelMember takes a user off the list of a private channel. One of their roles may still open it.
 type RemoveChannelMember GetChannelMember
 
 // LeaveChannel removes the caller from a private channel.

@@ -34,6 +34,9 @@ func NewForum() *Forum { return &Forum{Tags: []ForumTag{}, DefaultSort: SortByAc
 // CreateForum adds a forum to a community. Its type must be TEXT. Other channels can't become forums.
 type CreateForum CreateChannel
 
+// NeededRevision implements RevisionDependent.
+func (r CreateForum) NeededRevision() Revision { return CreateChannel(r).NeededRevision() }
+
 // UpdateForum changes the settings of a forum. Absent fields keep their value.
 type UpdateForum struct {
 	ID          ChannelID   `path:"id" json:"id" rule:"pathUUID"`

@@ -40,15 +40,18 @@ type ChannelOverrides struct {
 	Preset            string     `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
 	PermissionsSynced bool       `json:"permissionsSynced"` // the channel follows the overrides of its category
 	Overrides         []Override `json:"overwrites"`
+	Revision          string     `json:"revision"` // changes with the preset and the overrides
+	IsPrivate         bool       `json:"isPrivate"`
+
+	OverridableActions []string `json:"overridableActions,omitempty"` // absent in lists of channels
 }
 
 // ChannelWithOverrides is an entry of the reply to ListOverrides.
 type ChannelWithOverrides struct {
 	ChannelOverrides
-	Name      string `json:"name"`
-	Type      string `json:"type" enum:"TEXT,VOICE"`
-	IsPrivate bool   `json:"isPrivate"`
-	Position  int    `json:"position"`
+	Name     string `json:"name"`
+	Type     string `json:"type" enum:"TEXT,VOICE"`
+	Position int    `json:"position"`
 }
 
 // CategoryOverrides are the overrides of a category. Its synced channels have copies of them.
@@ -56,6 +59,7 @@ type CategoryOverrides struct {
 	CategoryID CategoryID `json:"categoryId"`
 	Preset     string     `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
 	Overrides  []Override `json:"overwrites"`
+	Revision   string     `json:"revision"` // changes with the preset and the overrides
 }
 
 // ListOverrides returns the permission overrides of all channels of a community. That includes channels that the caller cannot see.
@@ -64,19 +68,38 @@ type ListOverrides ListChannels
 // GetOverrides returns the permission overrides of a channel.
 type GetOverrides GetChannel
 
-// SetOverrides replaces the permission overrides of a channel. Without a list, the channel gets the overrides of the preset.
+// SetOverrides replaces the permission overrides of a channel, all or nothing. Without a list, the channel gets the overrides of the
+// preset.
 type SetOverrides struct {
 	ID         ChannelID   `path:"id" json:"id" rule:"pathUUID"`
 	Preset     string      `json:"preset" rule:"enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM;STAGE"`
 	Overrides  *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
 	KeepAccess bool        `json:"keepAccess" rule:"optional,bool"` // refuse a change that hides the channel from the caller
+
+	IsPrivate *bool `json:"isPrivate,omitempty" rule:"optional,bool"` // changing it needs UPDATE_CHANNEL
+	// The request also says who sees the channel. Otherwise it lets no one into a private channel, and a preset keeps a hidden channel
+	// hidden. In a private channel, allowing a member READ_CHANNEL puts them on its list.
+	IncludesView bool `json:"includesView,omitempty" rule:"optional,bool"`
+
+	ExpectedRevision  *string `json:"expectedRevision,omitempty" rule:"optional,max=100,string"` // 409 if the stored one differs
+	ExpectedIsPrivate *bool   `json:"expectedIsPrivate,omitempty" rule:"optional,bool"`          // likewise
 }
 
-// SyncOverrides gives a channel the overrides of its category, now and whenever they change.
+// NeededRevision implements RevisionDependent.
+func (r SetOverrides) NeededRevision() Revision {
+	return revisionIf(r.IsPrivate != nil || r.IncludesView || r.ExpectedRevision != nil || r.ExpectedIsPrivate != nil, 10)
+}
+
+// SyncOverrides gives a channel the overrides of its category, now and whenever they change. A hidden channel keeps who sees it.
 type SyncOverrides struct {
 	ID         ChannelID `path:"id" json:"id" rule:"pathUUID"`
 	KeepAccess bool      `json:"keepAccess" rule:"optional,bool"` // refuse a change that hides the channel from the caller
+	// The category also decides who sees the channel, which is then no longer private.
+	IncludesView bool `json:"includesView,omitempty" rule:"optional,bool"`
 }
+
+// NeededRevision implements RevisionDependent.
+func (r SyncOverrides) NeededRevision() Revision { return revisionIf(r.IncludesView, 10) }
 
 // GetCategoryOverrides returns the permission overrides of a category.
 type GetCategoryOverrides struct {
@@ -85,13 +108,20 @@ type GetCategoryOverrides struct {
 }
 
 // SetCategoryOverrides replaces the permission overrides of a category and its synced channels. Without a list, they get the
-// overrides of the preset.
+// overrides of the preset. Private channels keep who sees them.
 type SetCategoryOverrides struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
 	Preset      string      `json:"preset" rule:"enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM"`
 	Overrides   *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
 	KeepAccess  bool        `json:"keepAccess" rule:"optional,bool"`
+
+	ExpectedRevision *string `json:"expectedRevision,omitempty" rule:"optional,max=100,string"` // 409 if the stored one differs
+}
+
+// NeededRevision implements RevisionDependent.
+func (r SetCategoryOverrides) NeededRevision() Revision {
+	return revisionIf(r.ExpectedRevision != nil, 10)
 }
 
 // ChangeOverrides changes some permission overrides of a channel, and keeps the others. Each entry replaces the override with the
@@ -99,7 +129,12 @@ type SetCategoryOverrides struct {
 type ChangeOverrides struct {
 	ID        ChannelID  `path:"id" json:"id" rule:"pathUUID"`
 	Overrides []Override `json:"overwrites" rule:"arrayMax=100,array"`
+
+	IncludesView bool `json:"includesView,omitempty" rule:"optional,bool"` // as in SetOverrides
 }
+
+// NeededRevision implements RevisionDependent.
+func (r ChangeOverrides) NeededRevision() Revision { return revisionIf(r.IncludesView, 10) }
 
 // ChangeCategoryOverrides changes some permission overrides of a category and its synced channels. Each entry replaces the override
 // with the same target. An entry without actions removes it.
@@ -166,6 +201,7 @@ var (
 	ReasonChannelArchived     = defineReason("CHANNEL_ARCHIVED")
 	ReasonChannelHidden       = defineReason("CHANNEL_HIDDEN")
 	ReasonDeniedInChannel     = defineReason("DENIED_IN_CHANNEL")
+	ReasonHiddenByHigherRole  = defineReason("HIDDEN_BY_HIGHER_ROLE")
 	ReasonHidesFromHigherRole = defineReason("HIDES_FROM_HIGHER_ROLE")
 	ReasonLocksOut            = defineReason("LOCKS_OUT")
 	ReasonRulesNotAccepted    = defineReason("RULES_NOT_ACCEPTED")

@@ -1,6 +1,7 @@
 package community
 
 import (
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -146,7 +147,7 @@ func TestMovedChannelIsSyncedIfItsOverridesAreEqual(t *testing.T) {
 		{nil, true, false, true},
 	} {
 		r := w.mustSucceed(w.run(w.s.moveChannel(w.turn(admin), protocol.MoveChannel{ID: *w.idOf("general"), CategoryID: c.to, SyncPermissions: &c.sync})))
-		if list := *r.reply.(*[]protocol.Channel); !slices.Equal(list, w.s.channels) {
+		if list := *r.reply.(*[]protocol.Channel); !reflect.DeepEqual(list, w.s.channels) {
 			t.Errorf("move %d: the reply is %v", i, list)
 		}
 		if got := w.s.channels[0]; got.PermissionsSynced != c.isSynced || w.s.isRestricted(got) != c.isHidden {

@@ -51,19 +51,20 @@ func (s *State) addChannel(t turn.Turn, req protocol.CreateChannel, forum *proto
 	if t.Caller.Bot {
 		c.CreatedByBot = t.Caller.UserID
 	}
-	overrides, err := s.planNewChannel(t.Caller, c, req)
+	planned, err := s.planNewChannel(t.Caller, c, req)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	c.Preset, c.PermissionsSynced = overrides.Preset, overrides.Synced
-	layout := persistence.LayoutChange{Moved: moved, Overrides: []persistence.OverrideChange{overrides}}
+	layout := persistence.LayoutChange{
+		Moved: moved, Overrides: []persistence.OverrideChange{overrideChange(planned, false /* viewChanged */)},
+		Privacy: privacyChange(t, c, planned),
+	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.CreateChannel(ctx, t.Lease, c, t.Caller.UserID, layout)
+		return s.db.CreateChannel(ctx, t.Lease, planned.Channel, t.Caller.UserID, layout)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		events := s.channelsMoved(moved)
-		s.putOverrides(protocol.AnyID(c.ID), s.sharedOverrides(c, rules.NewOverrides(overrides.Overrides)))
-		out := s.channelCreated(c, t.Caller.UserID)
-		out.Events = slices.Concat(events, s.introduceCategoryOf(c), out.Events)
+		out := s.channelCreated(planned)
+		out.Events = slices.Concat(events, s.introduceCategoryOf(planned.Channel), out.Events)
 		return out, nil
 	})
 }
@@ -86,30 +87,17 @@ func (s *State) positionAfterLast(channelType string) int {
 }
 
 // channelCreated adds a stored channel to the state and publishes it. See toViewersOf for who gets the event.
-func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn.Outcome {
+func (s *State) channelCreated(a channelAccess) turn.Outcome {
+	c := a.Channel
 	s.channels = append(slices.Clone(s.channels), c)
-	slices.SortFunc(s.channels, listOrder)
-	if c.IsPrivate {
-		s.recordPrivateMember(c.ID, creator)
-	}
-	out := turn.Outcome{Reply: &c}
-	switch {
-	case !c.IsPrivate && s.isViewOverridden(c):
+	s.putAccess(a)
+	out := turn.Outcome{Reply: &c, Events: []protocol.Event{s.channelEvent(protocol.EventChannelCreated, c)}}
+	if s.hasOwnReaders(c) {
 		out.MoveSockets = s.addReadersToOverriddenTopics(c.ID)
-	case !c.IsPrivate:
+	} else {
 		out.MoveSockets = s.addReadersToPublicTopics(c.ID)
-	case s.canRead(c, creator): // false, for example, for an instance owner who is not a member
-		out = s.joinPrivateChannel(creator, c, &c)
 	}
-	out.Events = []protocol.Event{s.channelEvent(protocol.EventChannelCreated, c)}
 	return out
-}
-
-// joinPrivateChannel asks the user's actor to add the user's sockets to the channel's topic and to send them the event
-// channelCreated. When that actor has answered, the caller gets reply.
-func (s *State) joinPrivateChannel(user protocol.UserID, c protocol.Channel, reply any) turn.Outcome {
-	m := &protocol.ChannelOpened{Community: s.id, Channel: c, Announce: true}
-	return s.joinThenReply(user, m, []protocol.ChannelID{c.ID}, reply)
 }
 
 // listOrder is the order in which clients show channels: by type (TEXT before VOICE), position, age and id.
@@ -188,10 +176,13 @@ func (s *State) listMentionable(t turn.Turn, _ protocol.ListMentionable) (turn.O
 	return turn.Outcome{Reply: &list}, nil
 }
 
-// updateChannel changes the given fields. If the channel becomes private, it gets its firstMembers.
+// updateChannel changes the given fields.
 func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Outcome, error) {
 	old, err := s.channelToChange(t.Caller, req.ID, protocol.ActionUpdateChannel)
 	if err != nil {
+		return turn.Outcome{}, err
+	}
+	if err := t.Base.Merge(&req, old, map[string]any{"archived": old.ArchivedAt != nil}); err != nil {
 		return turn.Outcome{}, err
 	}
 	updated := old
@@ -224,33 +215,41 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	if err := s.checkChannelName(old, updated.Name); err != nil {
 		return turn.Outcome{}, err
 	}
-	var firstMembers []protocol.UserID
-	if updated.IsPrivate && !old.IsPrivate {
-		if firstMembers, err = s.firstMembers(t.Caller, old); err != nil {
+	if updated.IsPrivate != old.IsPrivate {
+		return s.changePrivacy(t, old, updated)
+	}
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.UpdateChannel(ctx, t.Lease, updated, persistence.LayoutChange{})
+	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelUpdated(t, old, updated) })
+}
+
+// changePrivacy stores and publishes an update that makes a channel private or public. A channel that was private before gets its
+// list back, so that opening it can be undone.
+func (s *State) changePrivacy(request turn.Turn, old, updated protocol.Channel) (turn.Outcome, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]protocol.UserID, error) {
+		return s.db.FormerList(ctx, old.ID)
+	}, func(_ turn.Turn, former []protocol.UserID) (turn.Outcome, error) {
+		wanted := accessRequest{channelAccess: s.accessOf(updated)}
+		if updated.IsPrivate {
+			wanted.listed = slices.DeleteFunc(former, func(user protocol.UserID) bool { return !s.canRead(old, user) })
+		}
+		next, err := s.planAccess(request.Caller, s.accessOf(old), wanted)
+		if err != nil {
 			return turn.Outcome{}, err
 		}
-	}
-	return turn.AwaitResult(func(ctx context.Context) ([]protocol.UserID, error) {
-		return s.db.UpdateChannel(ctx, t.Lease, old, updated, t.Caller.UserID, firstMembers, t.Now)
-	}, func(t turn.Turn, members []protocol.UserID) (turn.Outcome, error) {
-		return s.channelUpdated(t, old, updated, members)
+		next.PermissionsSynced = old.PermissionsSynced && s.isLikeCategory(next.Channel, next.overrides)
+		change := s.storedAccess(request, next)
+		return turn.Await(func(ctx context.Context) error {
+			return s.db.UpdateChannel(ctx, request.Lease, next.Channel, change)
+		}, func(t turn.Turn) (turn.Outcome, error) {
+			return s.accessChanged(t, []channelAccess{next}, func() (any, []protocol.Event) { return &next.Channel, nil })
+		})
 	})
 }
 
-// channelUpdated applies and publishes a stored change. members is set only if the channel became private.
-func (s *State) channelUpdated(
-	t turn.Turn, old, updated protocol.Channel, members []protocol.UserID,
-) (turn.Outcome, error) {
-	if updated.IsPrivate != old.IsPrivate && s.isViewOverridden(old) {
-		return s.gateChanged(t, updated, members)
-	}
+// channelUpdated applies and publishes a stored change that leaves the privacy as it is.
+func (s *State) channelUpdated(t turn.Turn, old, updated protocol.Channel) (turn.Outcome, error) {
 	s.replaceChannels(updated)
-	switch {
-	case updated.IsPrivate && !old.IsPrivate:
-		return s.channelMadePrivate(t, updated, members)
-	case old.IsPrivate && !updated.IsPrivate:
-		return s.channelMadePublic(t, updated)
-	}
 	events := []protocol.Event{s.channelEvent(protocol.EventChannelUpdated, updated)}
 	archivingChanged := (updated.ArchivedAt == nil) != (old.ArchivedAt == nil)
 	if archivingChanged {

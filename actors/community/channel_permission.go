@@ -44,7 +44,9 @@ func (s *State) viewerOf(m rules.Member, now protocol.Instant) viewer {
 // channelForViewer is channelFor, except that the requests of an instance owner enter every channel.
 func (s *State) channelForViewer(c protocol.Channel, v viewer) rules.Channel {
 	facts := s.channelFor(c, v.User)
-	facts.Entered = facts.Entered || v.InstanceOwner
+	if v.InstanceOwner {
+		facts.Listing = rules.Listed
+	}
 	return facts
 }
 
@@ -138,7 +140,7 @@ func (s *State) channelPermissions(v viewer, c protocol.Channel) protocol.Channe
 	}
 	o := s.overridesOf(c.ID)
 	newcomersRead := rules.ChannelActions(v.newcomer, rules.Channel{Overrides: o}).Has(protocol.ActionReadChannel)
-	p.Restricted, p.OpenToRoles = o.Hide() || !newcomersRead, newcomersRead && o.HideOnlyFromMembers()
+	p.Restricted, p.OpenToRoles = s.isRestricted(c) || !newcomersRead, !c.IsPrivate && newcomersRead && o.HideOnlyFromMembers()
 	if p.Post || !p.View || c.ArchivedAt != nil {
 		return p
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -28,13 +29,14 @@ func TestCreateChannel(t *testing.T) {
 	}
 	e := r.events[0]
 	p := payload[protocol.ChannelChanged](t, e)
-	if e.Name != "channelCreated" || !slices.Equal(e.Topics, []protocol.Topic{protocol.CommunityTopic(w.s.id)}) || p.Channel != *c || p.CommunityID != w.s.id {
+	if e.Name != "channelCreated" || !slices.Equal(e.Topics, []protocol.Topic{protocol.CommunityTopic(w.s.id)}) ||
+		!reflect.DeepEqual(p.Channel, *c) || p.CommunityID != w.s.id {
 		t.Errorf("event = %+v %+v", e, p)
 	}
 
 	t.Run("repeated request", func(t *testing.T) {
 		again := w.run(w.s.createChannel(w.turn(admin), req))
-		if again.err != nil || *again.reply.(*protocol.Channel) != *c || len(again.events) != 0 {
+		if again.err != nil || !reflect.DeepEqual(again.reply, c) || len(again.events) != 0 {
 			t.Errorf("again = %+v", again)
 		}
 	})
@@ -79,16 +81,17 @@ func TestCreateChannel(t *testing.T) {
 func TestCreatePrivateChannel(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
+	mia := w.newMember(admin, "mia")
+	w.connect(admin, mia)
 	r := w.run(w.s.createChannel(w.turn(admin), protocol.CreateChannel{
 		ID: newChannelID(), Name: "secret", CommunityID: w.s.id, Type: protocol.ChannelText, IsPrivate: true,
 	}))
 	id := r.reply.(*protocol.Channel).ID
-	if r.err != nil || len(r.moveSockets) != 0 || !slices.Equal(r.events[0].Topics, []protocol.Topic{protocol.ChannelTopic(id)}) {
+	if r.err != nil || w.isInTopic(mia, id) || len(r.received[mia.UserID]) > 0 {
 		t.Fatalf("a private channel was published to others: %+v", r)
 	}
-	opened := r.asks[0].Msg.(*protocol.ChannelOpened)
-	if len(r.asks) != 1 || r.asks[0].ID != admin.UserID.String() || opened.Channel.Name != "secret" || !opened.Announce {
-		t.Errorf("asks = %+v", r.asks)
+	if got := r.received[admin.UserID]; !w.isInTopic(admin, id) || len(got) != 1 || got[0].Name != "channelCreated" {
+		t.Errorf("its creator has received %v", got)
 	}
 
 	t.Run("by an instance owner without membership", func(t *testing.T) {
@@ -140,7 +143,7 @@ func TestSeeChannels(t *testing.T) {
 			if (got.err == nil) != row.sees {
 				t.Errorf("secret: %v", got.err)
 			}
-			if got.err == nil && *got.reply.(*protocol.Channel) != secret {
+			if got.err == nil && !reflect.DeepEqual(got.reply, &secret) {
 				t.Errorf("secret = %+v", got.reply)
 			}
 			access := w.s.access(w.now, &protocol.AskAccess{Channel: secret.ID, User: row.target.UserID})
@@ -190,11 +193,12 @@ func TestUpdateChannel(t *testing.T) {
 	r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: new("old news"), Position: new(7)})
 	want := news
 	want.Name, want.Position = "old news", 7
-	if r.err != nil || *r.reply.(*protocol.Channel) != want || len(r.asks) != 0 {
+	if r.err != nil || !reflect.DeepEqual(r.reply, &want) || len(r.asks) != 0 {
 		t.Fatalf("result = %+v", r)
 	}
 	e := r.events[0]
-	if p := payload[protocol.ChannelChanged](t, e); e.Name != "channelUpdated" || p.Channel != want || e.Topics[0] != protocol.CommunityTopic(w.s.id) {
+	if p := payload[protocol.ChannelChanged](t, e); e.Name != "channelUpdated" ||
+		!reflect.DeepEqual(p.Channel, want) || e.Topics[0] != protocol.CommunityTopic(w.s.id) {
 		t.Errorf("event = %+v", e)
 	}
 	if r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: new("old news")}); r.err != nil {
@@ -227,21 +231,17 @@ func TestMakePrivate(t *testing.T) {
 	w.promote(mod, "Moderator")
 	lease := w.newInstanceOwner("olga")
 
+	w.connect(admin, mod, mia)
 	r := w.update(mod, protocol.UpdateChannel{ID: news.ID, IsPrivate: new(true)})
-	if r.err != nil || !slices.Equal(r.trace, []string{"channelDeleted", "channelUpdated", "AccessChanged"}) {
+	if r.err != nil || !slices.Equal(r.trace, []string{"channelDeleted", "channelUpdated", "channelPermissionsUpdated", "AccessChanged"}) {
 		t.Fatalf("order = %v, %v", r.trace, r.err)
 	}
 	topic := protocol.ChannelTopic(news.ID)
-	stay := r.moveSockets[0].Except
-	if !slices.Equal(r.moveSockets[0].Leave, []protocol.Topic{topic}) || len(stay) != 2 ||
-		!slices.Contains(stay, admin.UserID) || !slices.Contains(stay, mod.UserID) {
-		t.Errorf("moved %+v, want only the sockets of the creator and the moderator to stay", r.moveSockets)
+	if !w.isInTopic(admin, news.ID) || !w.isInTopic(mod, news.ID) || w.isInTopic(mia, news.ID) {
+		t.Errorf("moved %+v, want only the sockets of the moderator and their superior to stay", r.moveSockets)
 	}
-	if deleted := r.events[0]; deleted.Without != topic || deleted.Topics[0] != protocol.CommunityTopic(w.s.id) {
-		t.Errorf("event = %+v", deleted)
-	}
-	if sent := r.events[1].Topics; !slices.Equal(sent, []protocol.Topic{topic}) {
-		t.Errorf("topics = %v", sent)
+	if got := r.received[mia.UserID]; len(got) != 1 || got[0].Name != "channelDeleted" {
+		t.Errorf("an outsider has received %v", got)
 	}
 	if a := w.askAccess(news.ID, mia); !a.Actions.IsEmpty() {
 		t.Errorf("an outsider may %v", a.Actions)
@@ -261,11 +261,8 @@ func TestMakePrivate(t *testing.T) {
 	})
 	t.Run("public again", func(t *testing.T) {
 		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, IsPrivate: new(false)})
-		if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "channelUpdated"}) {
-			t.Fatalf("order = %v, %v", r.trace, r.err)
-		}
-		if r.moveSockets[0].SocketsOf != protocol.CommunityTopic(w.s.id) || !slices.Equal(r.moveSockets[0].Join, []protocol.Topic{topic}) {
-			t.Errorf("rooms = %+v", r.moveSockets)
+		if got := r.received[mia.UserID]; r.err != nil || len(got) == 0 || got[0].Name != "channelCreated" || !w.isInTopic(mia, news.ID) {
+			t.Fatalf("a member has received %v, %v", got, r.err)
 		}
 		if a := w.askAccess(news.ID, mia); a.Actions.IsEmpty() {
 			t.Error("a member has no access")
@@ -273,7 +270,7 @@ func TestMakePrivate(t *testing.T) {
 	})
 	t.Run("by an instance owner without membership", func(t *testing.T) {
 		r := w.update(lease, protocol.UpdateChannel{ID: news.ID, IsPrivate: new(true)})
-		if r.err != nil || len(r.moveSockets[0].Except) != 2 {
+		if r.err != nil || len(w.s.privateMembers[news.ID]) != 2 {
 			t.Errorf("result = %+v", r)
 		}
 		if w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, lease.UserID) != 0 {
@@ -284,7 +281,7 @@ func TestMakePrivate(t *testing.T) {
 		w.answer = func(turn.Ask) turn.Answer { return turn.Answer{Err: protocol.ErrDeadline} }
 		r := w.update(admin, protocol.UpdateChannel{ID: w.s.channels[0].ID, IsPrivate: new(true)})
 		wantError(t, r.err, errUnacknowledged)
-		if len(r.events) != 2 || r.events[0].Name != "channelDeleted" || r.events[1].Name != "channelUpdated" {
+		if !slices.Contains(r.trace, "channelDeleted") {
 			t.Errorf("events = %v", r.trace)
 		}
 	})

@@ -46,15 +46,13 @@ func TestChannelMembers(t *testing.T) {
 	if a := w.askAccess(secret.ID, mia); !a.Actions.IsEmpty() {
 		t.Fatal("already a member")
 	}
+	w.connect(mia)
 	r := add(admin, secret.ID, mia)
-	if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "ChannelOpened"}) {
+	if r.err != nil || !slices.Equal(r.trace, []string{"channelCreated", "AccessChanged"}) || !w.isInTopic(mia, secret.ID) {
 		t.Fatalf("result = %+v", r)
 	}
 	if m := r.reply.(*protocol.ChannelMembership); m.UserID != mia.UserID || m.ChannelID != secret.ID || *m.AddedBy != admin.UserID {
 		t.Errorf("reply = %+v", m)
-	}
-	if m := r.asks[1].Msg.(*protocol.ChannelOpened); !m.Announce || m.Channel != secret {
-		t.Errorf("message = %+v", m)
 	}
 	if a := w.askAccess(secret.ID, mia); a.Actions.IsEmpty() {
 		t.Error("has no access")
@@ -65,11 +63,8 @@ func TestChannelMembers(t *testing.T) {
 		wantError(t, remove(admin, secret.ID, mod).err, errNoChannelMember)
 		wantError(t, remove(lease, unknown, mia).err, errNoChannel)
 		r := remove(admin, secret.ID, mia)
-		if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "ChannelClosed"}) {
+		if r.err != nil || !slices.Equal(r.trace, []string{"channelDeleted", "AccessChanged"}) || w.isInTopic(mia, secret.ID) {
 			t.Fatalf("result = %+v", r)
-		}
-		if m := r.asks[1].Msg.(*protocol.ChannelClosed); m.Channel != secret.ID || m.Community != w.s.id || r.asks[1].ID != mia.UserID.String() {
-			t.Errorf("message = %+v", m)
 		}
 		if a := w.askAccess(secret.ID, mia); !a.Actions.IsEmpty() {
 			t.Error("still has access")

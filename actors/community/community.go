@@ -44,10 +44,16 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 			Joining: persistence.JoiningRows{Settings: rows.Joining},
 		})
 		for _, change := range rows.Overrides {
-			s.applyOverrides(change)
+			o := rules.NewOverrides(change.Overrides)
+			if change.Category != nil {
+				s.putOverrides(protocol.AnyID(*change.Category), o)
+			}
+			for _, id := range change.Channels {
+				s.putOverrides(protocol.AnyID(id), o)
+			}
 		}
 		for _, c := range s.channelsWhere(func(c protocol.Channel) bool { return c.IsPrivate }) {
-			s.recordPrivateMember(c.ID, rows.Founder)
+			s.recordListed(persistence.ListEntry{Channel: c.ID, User: rows.Founder})
 		}
 		s.setInstanceOwner(rows.Founder, t.Caller.Owner) // remembers whether the founder is an instance owner
 		return s.joinTopicsThenReply(rows.Founder, new(s.row)), nil
@@ -117,6 +123,9 @@ func askUserThenReply(user protocol.UserID, msg, reply any, err error) turn.Outc
 }
 
 func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn.Outcome, error) {
+	if err := t.Base.Merge(&req, s.row); err != nil {
+		return turn.Outcome{}, err
+	}
 	old, updated := s.row, s.row
 	updated.Name = protocol.ValueOr(req.Name, updated.Name)
 	updated.Language = protocol.ValueOr(req.Language, updated.Language)

@@ -9,6 +9,7 @@
 //   - rights: the actions that a user's roles allow, as a bit set (protocol.ActionSet).
 //   - access: what a user may do in a channel. rules.ChannelActions decides it; permission.go gives it the facts.
 //   - sight: whether a channel is in a member's list, and whether the member's sockets are in its topic (sight.go).
+//   - hidden: a channel that is private, or whose overrides deny it to everyone. Only a request that says so opens it.
 //   - restricted: a channel that is private, or that an override hides from anyone. Its events don't go to all members.
 //   - default roles: Community Admin, Moderator and Member, which every new community has. All others are custom roles.
 //   - trash: what staff have removed, while it can be restored. Only Postgres has it.

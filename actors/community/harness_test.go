@@ -6,6 +6,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -203,8 +204,8 @@ func (s *State) snapshot() snapshot {
 		v.Members[u], v.Actions[u] = append([]protocol.RoleID{}, s.roster.rolesOf(u)...), s.roster.actions(u)
 	}
 	for c, users := range s.privateMembers {
-		for u := range maps.Keys(users) {
-			v.Private[c] = append(v.Private[c], u.String())
+		for u, listing := range users {
+			v.Private[c] = append(v.Private[c], u.String()+strings.Repeat("+", int(listing)))
 		}
 		slices.Sort(v.Private[c])
 	}

@@ -67,9 +67,6 @@ func (s *State) newMember(t turn.Turn, id protocol.AnyID, user protocol.UserID) 
 	if added.Role, exists = s.defaultRole(protocol.RoleMember); !exists {
 		added.Role, added.CreateRole = rules.MemberRole(t.Now), true
 	}
-	if c, ok := find(s.channels, func(c protocol.Channel) bool { return c.Name == generalChannel && !s.isRestricted(c) }); ok {
-		added.Channel = c.ID
-	}
 	return added
 }
 
@@ -198,9 +195,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	for _, members := range s.privateMembers {
 		delete(members, user)
 	}
-	for _, c := range rows.PrivateChannels {
-		s.recordPrivateMember(c, user)
-	}
+	s.recordListed(rows.Listed...)
 	overridesChanged := s.reloadOverridesOfMember(user, rows.Overrides)
 	after := s.member(user)
 	gained := after.RoleActions.Without(before.RoleActions)

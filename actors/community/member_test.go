@@ -30,9 +30,6 @@ func TestAddMember(t *testing.T) {
 	if general, _ := w.s.channelNamed(generalChannel); !slices.Equal(joined.Channels, []protocol.ChannelID{general.ID, news.ID}) {
 		t.Errorf("channels = %v", joined.Channels)
 	}
-	if n := w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, mia.UserID); n != 1 {
-		t.Errorf("is in %d channels, want only general", n)
-	}
 
 	list, err := w.db.Members(t.Context(), w.s.id, protocol.MemberCursor{}, protocol.MaxMembers)
 	if err != nil || len(list) != 2 || list[1].User.Username != "mia" || list[1].ID != m.ID {

@@ -33,7 +33,7 @@ func (s *State) getOutline(t turn.Turn, _ protocol.GetOutline) (turn.Outcome, er
 		if c.IsPrivate {
 			members = slices.AppendSeq(members, maps.Keys(s.privateMembers[c.ID]))
 		}
-		o.Channels = append(o.Channels, protocol.OutlineChannel{Channel: c, Overrides: s.overridesOf(c.ID).List(), MemberIDs: members})
+		o.Channels = append(o.Channels, protocol.OutlineChannel{Channel: c, Overrides: s.effectiveOverrides(c).List(), MemberIDs: members})
 	}
 	return turn.Outcome{Reply: o}, nil
 }

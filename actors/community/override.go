@@ -1,8 +1,11 @@
 package community
 
 import (
+	"cmp"
 	"context"
-	"maps"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -17,118 +20,32 @@ var (
 	errSyncNeedsCategory = protocol.BadRequest(protocol.ReasonCategoryNotFound, "The channel is in no category")
 )
 
-func (s *State) overridesOf(channel protocol.ChannelID) *rules.Overrides {
-	return s.overrides[protocol.AnyID(channel)]
+var overridableActions = protocol.NewActionSet(protocol.OverridableActions...).Names()
+
+func revisionOf(preset string, list []protocol.Override) string {
+	encoded, _ := json.Marshal([]any{preset, list}) // never fails
+	sum := sha256.Sum256(encoded)
+	return hex.EncodeToString(sum[:12])
 }
 
-func (s *State) overridesOfCategory(category protocol.CategoryID) *rules.Overrides {
-	return s.overrides[protocol.AnyID(category)]
-}
-
-// putOverrides sets the overrides of a channel or category.
-func (s *State) putOverrides(of protocol.AnyID, o *rules.Overrides) {
-	if o == nil {
-		delete(s.overrides, of)
-	} else {
-		s.overrides[of] = o
-	}
-}
-
-func (s *State) loadOverrides(lists []persistence.OverrideList) {
-	s.overrides = map[protocol.AnyID]*rules.Overrides{}
-	for _, list := range lists {
-		o := rules.NewOverrides(list.Overrides)
-		for _, id := range list.Of {
-			s.putOverrides(id, o)
-		}
-	}
-}
-
-// editOverrides repeats in the state what a foreign key or a trigger has done to each list for which applies is true.
-func (s *State) editOverrides(applies func(*rules.Overrides) bool, edit func(*protocol.Override)) {
-	edited := map[*rules.Overrides]*rules.Overrides{} // channels that shared a list go on sharing it
-	for id, o := range s.overrides {
-		if !applies(o) {
-			continue
-		}
-		if _, isDone := edited[o]; !isDone {
-			list := o.List()
-			for i := range list {
-				edit(&list[i])
-			}
-			edited[o] = rules.NewOverrides(list)
-		}
-		s.putOverrides(id, edited[o])
-	}
-}
-
-func (s *State) dropOverridesOfRole(role protocol.RoleID) {
-	s.editOverrides(func(o *rules.Overrides) bool { return o.NameRole(role) }, func(o *protocol.Override) {
-		if o.RoleID != nil && *o.RoleID == role {
-			o.Allow, o.Deny = nil, nil
-		}
-	})
-}
-
-// dropOverridesOfMember removes what a user's overrides allow, and what they deny unless keepDenials is true.
-func (s *State) dropOverridesOfMember(user protocol.UserID, keepDenials bool) {
-	s.editOverrides(func(o *rules.Overrides) bool { return o.NameMember(user) }, func(o *protocol.Override) {
-		if o.UserID != nil && *o.UserID == user {
-			o.Allow = nil
-			if !keepDenials {
-				o.Deny = nil
-			}
-		}
-	})
-}
-
-// reloadOverridesOfMember replaces a user's overrides with the stored ones, and reports whether they differed.
-func (s *State) reloadOverridesOfMember(user protocol.UserID, stored []persistence.OverrideList) (changed bool) {
-	before := maps.Clone(s.overrides)
-	s.dropOverridesOfMember(user, false /* keepDenials */)
-	for _, own := range stored {
-		for _, id := range own.Of {
-			s.putOverrides(id, rules.NewOverrides(append(s.overrides[id].List(), own.Overrides...)))
-		}
-	}
-	return !maps.EqualFunc(before, s.overrides, (*rules.Overrides).Equal)
-}
-
-// allowedByOverrides returns what the overrides of a role allow anywhere.
-func (s *State) allowedByOverrides(role protocol.RoleID) (allowed protocol.ActionSet) {
-	for _, o := range s.overrides {
-		allowed = allowed.Union(o.AllowedTo(role))
-	}
-	return allowed
-}
-
-// actionsAtStake returns the actions that a member has gained or lost with a change of their roles, here or in any channel.
-func (s *State) actionsAtStake(before, after rules.Member) protocol.ActionSet {
-	changed := before.RoleActions.SymmetricDifference(after.RoleActions)
-	if s.changesExemptions(before.Roles, after.Roles) { // AutoMod limits what the member can send
-		changed = changed.Union(protocol.NewActionSet(protocol.ActionCreateMessage))
-	}
-	for _, o := range s.overrides {
-		c := rules.Channel{Overrides: o}
-		changed = changed.Union(rules.ChannelActions(before, c).SymmetricDifference(rules.ChannelActions(after, c))).
-			Union(rules.DeniedByOverrides(before, c).SymmetricDifference(rules.DeniedByOverrides(after, c)))
-	}
-	return changed
-}
-
-func (s *State) channelOverrides(c protocol.Channel) protocol.ChannelOverrides {
+func channelOverrides(a channelAccess) protocol.ChannelOverrides {
+	list := a.facts().EffectiveOverrides().List()
 	return protocol.ChannelOverrides{
-		ChannelID: c.ID, Preset: c.Preset, PermissionsSynced: c.PermissionsSynced, Overrides: s.overridesOf(c.ID).List(),
+		ChannelID: a.ID, Preset: a.Preset, PermissionsSynced: a.PermissionsSynced, Overrides: list, Revision: revisionOf(a.Preset, list),
+		IsPrivate: a.IsPrivate, OverridableActions: overridableActions,
 	}
+}
+
+func categoryOverrides(id protocol.CategoryID, preset string, o *rules.Overrides) *protocol.CategoryOverrides {
+	return &protocol.CategoryOverrides{CategoryID: id, Preset: preset, Overrides: o.List(), Revision: revisionOf(preset, o.List())}
 }
 
 func (s *State) listOverrides(t turn.Turn, _ protocol.ListOverrides) (turn.Outcome, error) {
 	channels := s.channelsWhere(func(c protocol.Channel) bool { return s.confinementAllows(t.Caller, c, protocol.ActionReadChannel) })
 	list := make([]protocol.ChannelWithOverrides, len(channels))
 	for i, c := range channels {
-		list[i] = protocol.ChannelWithOverrides{
-			ChannelOverrides: s.channelOverrides(c), Name: c.Name, Type: c.Type, IsPrivate: c.IsPrivate, Position: c.Position,
-		}
+		list[i] = protocol.ChannelWithOverrides{ChannelOverrides: channelOverrides(s.accessOf(c)), Name: c.Name, Type: c.Type, Position: c.Position}
+		list[i].OverridableActions = nil
 	}
 	return turn.Outcome{Reply: &list}, nil
 }
@@ -138,7 +55,7 @@ func (s *State) getOverrides(t turn.Turn, req protocol.GetOverrides) (turn.Outco
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return turn.Outcome{Reply: new(s.channelOverrides(c))}, nil
+	return turn.Outcome{Reply: new(channelOverrides(s.accessOf(c)))}, nil
 }
 
 func (s *State) getCategoryOverrides(t turn.Turn, req protocol.GetCategoryOverrides) (turn.Outcome, error) {
@@ -146,7 +63,7 @@ func (s *State) getCategoryOverrides(t turn.Turn, req protocol.GetCategoryOverri
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return turn.Outcome{Reply: &protocol.CategoryOverrides{CategoryID: k.ID, Preset: k.Preset, Overrides: s.overridesOfCategory(k.ID).List()}}, nil
+	return turn.Outcome{Reply: categoryOverrides(k.ID, k.Preset, s.overridesOfCategory(k.ID))}, nil
 }
 
 // setOverrides replaces the overrides of a channel. It is synced afterwards if they equal those of its category.
@@ -155,53 +72,73 @@ func (s *State) setOverrides(t turn.Turn, req protocol.SetOverrides) (turn.Outco
 	if err != nil {
 		return turn.Outcome{}, err
 	}
+	old, shown := s.accessOf(c), s.effectiveOverrides(c)
+	wanted := accessRequest{channelAccess: old, includesView: req.IncludesView, keepAccess: req.KeepAccess}
+	wanted.Preset, wanted.IsPrivate = labelOf(req.Preset), protocol.ValueOr(req.IsPrivate, c.IsPrivate)
 	if t.Caller.UsesFlags && req.Overrides != nil {
-		req.Overrides = new(rules.WithUnknownToSemaphore(*req.Overrides, s.overridesOf(c.ID).List()))
+		req.Overrides = new(rules.WithUnknownToSemaphore(*req.Overrides, shown.List(), req.IncludesView))
 	}
-	next, err := s.requestedOverrides(t.Caller, s.overridesOf(c.ID), req.Preset, req.Overrides)
-	if err != nil {
+	if wanted.overrides, err = s.requestedOverrides(t.Caller, shown, req.Preset, req.Overrides); err != nil {
 		return turn.Outcome{}, err
 	}
-	next = s.spareAdminsAndBot(t.Caller, s.overridesOf(c.ID), next)
-	change, err := s.planOverrides(t.Caller, c, s.overridesOf(c.ID), next, req.KeepAccess)
-	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, labelOf(req.Preset), s.isLikeCategory(c, next)
-	if err != nil {
+	isHiddenByPreset := c.Preset == protocol.PresetModsOnly && !c.PermissionsSynced
+	if req.Overrides == nil && !req.IncludesView && s.isHidden(c) && !isHiddenByPreset {
+		wanted.overrides = wanted.overrides.WithViewOf(old.overrides)
+		if req.Preset == protocol.PresetModsOnly {
+			wanted.Preset = protocol.PresetCustom
+		}
+	}
+	next, err := s.planAccess(t.Caller, old, wanted)
+	next.PermissionsSynced = s.isLikeCategory(next.Channel, next.overrides)
+	before, after := channelOverrides(old), channelOverrides(next)
+	changesPrivacy := c.IsPrivate != next.IsPrivate
+	isStale := req.ExpectedIsPrivate != nil && *req.ExpectedIsPrivate != c.IsPrivate ||
+		req.ExpectedRevision != nil && *req.ExpectedRevision != before.Revision
+	if isStale && (changesPrivacy || before.Revision != after.Revision) { // otherwise it is a retry
+		return turn.Outcome{}, protocol.ErrEditConflict
+	}
+	if err := cmp.Or(s.checkMayChangePrivacy(t.Caller, c, next.IsPrivate), err); err != nil {
 		return turn.Outcome{}, err
 	}
-	return s.changeChannelOverrides(t, change)
+	return s.changeAccess(t, next)
+}
+
+// checkMayChangePrivacy requires what UpdateChannel does.
+func (s *State) checkMayChangePrivacy(caller protocol.Caller, c protocol.Channel, isPrivate bool) error {
+	if c.IsPrivate == isPrivate {
+		return nil
+	}
+	if !s.mayRequest(caller, protocol.ChannelUpdate.Permission) {
+		return protocol.ErrForbidden
+	}
+	_, err := s.channelToChange(caller, c.ID, protocol.ActionUpdateChannel)
+	return err
 }
 
 func (s *State) isLikeCategory(c protocol.Channel, o *rules.Overrides) bool {
-	return c.CategoryID != nil && o.Equal(s.overridesOfCategory(*c.CategoryID))
-}
-
-// sharedOverrides returns o, or the equal overrides of a channel's category. Work for shared overrides is done only once.
-func (s *State) sharedOverrides(c protocol.Channel, o *rules.Overrides) *rules.Overrides {
-	if s.isLikeCategory(c, o) {
-		return s.overridesOfCategory(*c.CategoryID)
-	}
-	return o
+	return c.CategoryID != nil && channelAccess{Channel: c, overrides: o}.follows(s.overridesOfCategory(*c.CategoryID))
 }
 
 // moveAndSync stores and publishes a layout in which a channel has entered a category, whose overrides it gets.
 func (s *State) moveAndSync(t turn.Turn, req protocol.MoveChannel, channels []protocol.Channel) (turn.Outcome, error) {
-	overrides, err := s.planSync(t.Caller, req.ID, *req.CategoryID, false /* keepAccess */)
+	next, err := s.planSync(t.Caller, protocol.SyncOverrides{ID: req.ID, IncludesView: req.IncludesView}, *req.CategoryID)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
+	change := s.storedAccess(t, next)
 	i := slices.IndexFunc(channels, func(c protocol.Channel) bool { return c.ID == req.ID })
-	channels[i].Preset, channels[i].PermissionsSynced = overrides.Preset, true
-	categories, change := s.planLayout(s.categories, channels)
-	overrides.Lost = s.lostSightByOverrides(overrides)
-	change.Overrides = []persistence.OverrideChange{overrides}
+	channels[i] = next.Channel
+	channels[i].CategoryID = req.CategoryID
+	categories, layout := s.planLayout(s.categories, channels)
+	change.Categories, change.Moved = layout.Categories, layout.Moved
 	caller := t.Caller // the later turn has none
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.ChangeLayout(ctx, t.Lease, change)
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		sightChange := s.watchSight(req.ID)
-		s.applyOverrides(overrides) // first, so that only those who still see the channel learn of its category
-		events := s.layoutChanged(categories, change)
-		return s.publishOverrides(t, overrides, sightChange(), new(s.listedChannels(caller)), events...)
+		return s.accessChanged(t, []channelAccess{next}, func() (any, []protocol.Event) {
+			events := s.layoutChanged(categories, change) // now, so that only those who still see the channel learn of its category
+			return new(s.listedChannels(caller)), events
+		})
 	})
 }
 
@@ -210,70 +147,119 @@ func (s *State) syncOverrides(t turn.Turn, req protocol.SyncOverrides) (turn.Out
 	if !exists {
 		return turn.Outcome{}, errNoChannel
 	}
-	change, err := s.planSync(t.Caller, c.ID, categoryOf(c), req.KeepAccess)
+	next, err := s.planSync(t.Caller, req, categoryOf(c))
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return s.changeChannelOverrides(t, change)
+	return s.changeAccess(t, next)
 }
 
-// planSync returns the change that gives a channel the overrides of a category, if the caller may make it.
-func (s *State) planSync(
-	caller protocol.Caller, channel protocol.ChannelID, category protocol.CategoryID, keepAccess bool,
-) (persistence.OverrideChange, error) {
+// planSync gives a channel the overrides of a category, if the caller may do that.
+func (s *State) planSync(caller protocol.Caller, req protocol.SyncOverrides, category protocol.CategoryID) (channelAccess, error) {
 	k, exists := s.categoryByID(category)
 	if !exists {
-		return persistence.OverrideChange{}, errSyncNeedsCategory
+		return channelAccess{}, errSyncNeedsCategory
 	}
-	c, err := s.channelToManage(caller, channel, protocol.ActionManageChannelPermissions)
+	c, err := s.channelToManage(caller, req.ID, protocol.ActionManageChannelPermissions)
 	if err != nil {
-		return persistence.OverrideChange{}, err
+		return channelAccess{}, err
 	}
-	change, err := s.planOverrides(caller, c, s.overridesOf(channel), s.overridesOfCategory(k.ID), keepAccess)
-	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{channel}, k.Preset, true
-	return change, err
+	old := s.accessOf(c)
+	wanted := accessRequest{channelAccess: old, includesView: req.IncludesView, keepAccess: req.KeepAccess, isSync: true}
+	wanted.Preset, wanted.overrides = k.Preset, s.overridesOfCategory(k.ID)
+	if req.IncludesView {
+		wanted.IsPrivate = false
+	} else if s.isHidden(c) {
+		wanted.overrides = wanted.overrides.WithViewOf(old.overrides)
+	}
+	next, err := s.planAccess(caller, old, wanted)
+	next.PermissionsSynced = s.isLikeCategory(inCategory(next.Channel, &category), next.overrides)
+	if !next.PermissionsSynced {
+		next.Preset = protocol.PresetCustom
+	}
+	return next, cmp.Or(s.checkMayChangePrivacy(caller, c, next.IsPrivate), err)
 }
 
 func (s *State) setCategoryOverrides(t turn.Turn, req protocol.SetCategoryOverrides) (turn.Outcome, error) {
-	if _, err := s.categoryToManage(t.Caller, req.ID, protocol.ActionManageChannelPermissions); err != nil {
-		return turn.Outcome{}, err
-	}
-	next, err := s.requestedOverrides(t.Caller, s.overridesOfCategory(req.ID), req.Preset, req.Overrides)
+	k, err := s.categoryToManage(t.Caller, req.ID, protocol.ActionManageChannelPermissions)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	next = s.spareAdminsAndBot(t.Caller, s.overridesOfCategory(req.ID), next)
-	change, err := s.planOverrides(t.Caller, protocol.Channel{}, s.overridesOfCategory(req.ID), next, req.KeepAccess)
+	old := s.accessOf(protocol.Channel{ID: protocol.ChannelID(k.ID)}) // stands for all its channels, also future ones
+	wanted := accessRequest{channelAccess: old, keepAccess: req.KeepAccess}
+	if wanted.overrides, err = s.requestedOverrides(t.Caller, old.overrides, req.Preset, req.Overrides); err != nil {
+		return turn.Outcome{}, err
+	}
+	next, err := s.planAccess(t.Caller, old, wanted)
+	reply := categoryOverrides(k.ID, req.Preset, next.overrides)
+	stored := categoryOverrides(k.ID, k.Preset, old.overrides).Revision
+	if req.ExpectedRevision != nil && *req.ExpectedRevision != stored && reply.Revision != stored { // otherwise it is a retry
+		return turn.Outcome{}, protocol.ErrEditConflict
+	}
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	change.Category, change.Preset, change.Synced = &req.ID, req.Preset, true
-	for _, c := range s.channels {
-		if categoryOf(c) == req.ID && c.PermissionsSynced {
-			change.Channels = append(change.Channels, c.ID)
+	synced, err := s.planSyncedChannels(t.Caller, k.ID, req.Preset, next.overrides)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
+	change := s.storedAccess(t, synced...)
+	change.Overrides = append(change.Overrides, persistence.OverrideChange{Category: &k.ID, Preset: req.Preset, Overrides: reply.Overrides})
+	k.Preset = req.Preset
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.ChangeLayout(ctx, t.Lease, change)
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		s.putOverrides(protocol.AnyID(k.ID), next.overrides)
+		s.categories = slices.Clone(s.categories)
+		s.categories[slices.IndexFunc(s.categories, func(o protocol.Category) bool { return o.ID == k.ID })] = k
+		return s.accessChanged(t, synced, func() (any, []protocol.Event) {
+			return reply, []protocol.Event{s.categoryEvent(protocol.EventCategoryUpdated, k)}
+		})
+	})
+}
+
+// planSyncedChannels gives a category's checked overrides to the channels that follow it.
+func (s *State) planSyncedChannels(
+	caller protocol.Caller, category protocol.CategoryID, preset string, overrides *rules.Overrides,
+) (planned []channelAccess, err error) {
+	channels := s.channelsWhere(func(c protocol.Channel) bool { return categoryOf(c) == category && c.PermissionsSynced })
+	for _, c := range channels {
+		next := channelAccess{Channel: c, overrides: overrides}
+		next.Preset = preset
+		if c.IsPrivate {
+			next.overrides = overrides.WithViewOf(s.overridesOf(c.ID))
 		}
+		next.HiddenBy = s.hiderOf(caller, s.accessOf(c), next)
+		planned = append(planned, next)
 	}
-	return s.changeOverrides(t, change, &protocol.CategoryOverrides{CategoryID: req.ID, Preset: req.Preset, Overrides: change.Overrides})
+	return planned, s.checkSight(caller, s.draft(caller, channels...), func(draft *State) { draft.putAccess(planned...) })
 }
 
 // planNewChannel returns the overrides that a channel starts with: those of the request, or else those of its category.
-func (s *State) planNewChannel(caller protocol.Caller, c protocol.Channel, req protocol.CreateChannel) (persistence.OverrideChange, error) {
+func (s *State) planNewChannel(caller protocol.Caller, c protocol.Channel, req protocol.CreateChannel) (next channelAccess, err error) {
 	preset := protocol.ValueOr(req.Preset, protocol.PresetNormal)
-	if preset == protocol.PresetNormal && req.Overrides == nil {
-		change := persistence.OverrideChange{Channels: []protocol.ChannelID{c.ID}, Preset: preset}
-		if k, exists := s.categoryByID(categoryOf(c)); exists {
-			change.Preset, change.Overrides, change.Synced = k.Preset, s.overridesOfCategory(k.ID).List(), true
+	blank := channelAccess{Channel: c}
+	if c.IsPrivate {
+		blank.listed = []protocol.UserID{caller.UserID}
+	}
+	next = blank
+	next.Preset = labelOf(preset)
+	if preset != protocol.PresetNormal || req.Overrides != nil {
+		// The view of a category or preset doesn't open a private channel.
+		wanted := accessRequest{channelAccess: next, includesView: req.Overrides != nil}
+		if wanted.overrides, err = s.requestedOverrides(caller, s.overridesOfCategory(categoryOf(c)), preset, req.Overrides); err != nil {
+			return next, err
 		}
-		return change, nil
+		if next, err = s.planAccess(caller, blank, wanted); err != nil {
+			return next, err
+		}
+	} else if k, exists := s.categoryByID(categoryOf(c)); exists {
+		next.Preset, next.overrides = k.Preset, s.overridesOfCategory(k.ID)
 	}
-	next, err := s.requestedOverrides(caller, s.overridesOfCategory(categoryOf(c)), preset, req.Overrides)
-	if err != nil {
-		return persistence.OverrideChange{}, err
-	}
-	next = s.spareAdminsAndBot(caller, nil, next)
-	change, err := s.planOverrides(caller, c, nil, next, false /* keepAccess */)
-	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, labelOf(preset), s.isLikeCategory(c, next)
-	return change, err
+	next.PermissionsSynced = s.isLikeCategory(c, next.overrides)
+	c.IsPrivate = false
+	next.HiddenBy = s.hiderOf(caller, channelAccess{Channel: c}, next)
+	return next, nil
 }
 
 func labelOf(preset string) string {
@@ -302,37 +288,6 @@ func (s *State) requestedOverrides(
 		return next.WithViewOf(current), nil
 	}
 	return next, nil
-}
-
-// planOverrides returns the part of a change that says what the overrides become, or why the caller may not make it.
-// c is zero for a category.
-func (s *State) planOverrides(
-	caller protocol.Caller, c protocol.Channel, old, next *rules.Overrides, keepAccess bool,
-) (persistence.OverrideChange, error) {
-	change := persistence.OverrideChange{Overrides: next.List(), ViewChanged: !old.EqualView(next, s.readingNeedsJoining(c))}
-	if old.Equal(next) {
-		return change, nil
-	}
-	if err := s.checkOverrideTargets(old, change.Overrides); err != nil {
-		return change, err
-	}
-	return change, s.checkOverrideChange(caller, c, old, next, keepAccess)
-}
-
-func (s *State) checkOverrideChange(caller protocol.Caller, c protocol.Channel, old, next *rules.Overrides, keepAccess bool) error {
-	if caller.Owner {
-		return nil
-	}
-	if !s.callerActions(caller).Has(protocol.ActionManageChannelPermissions) {
-		if caller.Bot {
-			return errBotOverrides
-		}
-		return protocol.ErrForbidden
-	}
-	if err := s.overrideEditor(caller, c).CheckChange(old, next); err != nil {
-		return err
-	}
-	return s.checkSightWithOverrides(caller, c, old, next, keepAccess)
 }
 
 // checkOverrideTargets refuses unknown roles, and users who are not members unless they have an override already.
@@ -389,63 +344,4 @@ func (s *State) overrideEditor(caller protocol.Caller, c protocol.Channel) rules
 		return protectingOnlyStaff(editor, caller.UserID, c)
 	}
 	return editor
-}
-
-func (s *State) changeChannelOverrides(t turn.Turn, change persistence.OverrideChange) (turn.Outcome, error) {
-	return s.changeOverrides(t, change, &protocol.ChannelOverrides{
-		ChannelID: change.Channels[0], Preset: change.Preset, PermissionsSynced: change.Synced, Overrides: change.Overrides,
-	})
-}
-
-func (s *State) changeOverrides(t turn.Turn, change persistence.OverrideChange, reply any) (turn.Outcome, error) {
-	change.Lost = s.lostSightByOverrides(change)
-	return turn.Await(func(ctx context.Context) error {
-		return s.db.ChangeOverrides(ctx, t.Lease, change)
-	}, func(t turn.Turn) (turn.Outcome, error) {
-		sightChange := s.watchSight(change.Channels...)
-		s.applyOverrides(change)
-		return s.publishOverrides(t, change, sightChange(), reply)
-	})
-}
-
-// applyOverrides applies a stored change to the state.
-func (s *State) applyOverrides(change persistence.OverrideChange) {
-	o := rules.NewOverrides(change.Overrides)
-	if change.Category != nil {
-		s.putOverrides(protocol.AnyID(*change.Category), o)
-		s.categories = slices.Clone(s.categories)
-		i := slices.IndexFunc(s.categories, func(k protocol.Category) bool { return k.ID == *change.Category })
-		s.categories[i].Preset = change.Preset
-	}
-	s.channels = slices.Clone(s.channels)
-	for i, c := range s.channels {
-		if slices.Contains(change.Channels, c.ID) {
-			s.putOverrides(protocol.AnyID(c.ID), s.sharedOverrides(c, o))
-			s.channels[i].Preset, s.channels[i].PermissionsSynced = change.Preset, change.Synced
-		}
-	}
-}
-
-func (s *State) permissionsUpdatedEvent(channel protocol.ChannelID) protocol.Event {
-	return protocol.EventChannelPermissionsUpdated.With(protocol.ChannelPermissionsUpdated{CommunityID: s.id, ChannelID: channel})
-}
-
-func (s *State) overridesChangedEvents(c protocol.Channel) []protocol.Event {
-	updated := s.channelEvent(protocol.EventChannelUpdated, c) // for the preset and the sync
-	return []protocol.Event{updated, s.permissionsUpdatedEvent(c.ID).To(updated.Topics...)}
-}
-
-// publishOverrides publishes an applied change after the given events, and replies when the channels enforce it.
-func (s *State) publishOverrides(
-	t turn.Turn, change persistence.OverrideChange, sight sightChange, reply any, events ...protocol.Event,
-) (turn.Outcome, error) {
-	if k, exists := s.categoryByID(protocol.ValueOr(change.Category, protocol.CategoryID{})); exists {
-		events = append(events, s.categoryEvent(protocol.EventCategoryUpdated, k))
-	}
-	for _, id := range change.Channels {
-		c, _ := s.channelByID(id)
-		events = append(events, s.overridesChangedEvents(c)...)
-	}
-	out, err := s.invalidateAccessIn(t, change.Channels, allUsers, replyIfAcknowledged(turn.Outcome{Reply: reply}), events...)
-	return s.publishSight(out, sight), err
 }

@@ -11,11 +11,12 @@ var errTooManyOverrides = protocol.Invalid([]protocol.FieldError{
 })
 
 func (s *State) mergeOverrides(t turn.Turn, req protocol.ChangeOverrides) (turn.Outcome, error) {
-	list, preset, err := s.merged(s.overridesOf(req.ID), req.Overrides)
+	c, _ := s.channelByID(req.ID)
+	list, preset, err := s.merged(s.effectiveOverrides(c), req.Overrides)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return s.setOverrides(t, protocol.SetOverrides{ID: req.ID, Preset: preset, Overrides: &list})
+	return s.setOverrides(t, protocol.SetOverrides{ID: req.ID, Preset: preset, Overrides: &list, IncludesView: req.IncludesView})
 }
 
 func (s *State) mergeCategoryOverrides(t turn.Turn, req protocol.ChangeCategoryOverrides) (turn.Outcome, error) {
@@ -32,10 +33,7 @@ func (s *State) merged(o *rules.Overrides, entries []protocol.Override) (list []
 		return nil, "", err
 	}
 	list = o.With(entries...).List()
-	switch {
-	case len(list) > protocol.MaxOverrides:
-		return nil, "", errTooManyOverrides
-	case len(list) == 0:
+	if len(list) == 0 {
 		return list, protocol.PresetNormal, nil
 	}
 	return list, protocol.PresetCustom, nil

@@ -74,7 +74,10 @@ func TestPresets(t *testing.T) {
 		t.Errorf("making a hidden channel read-only has changed who sees it: %v", w.s.overridesOf(general).List())
 	}
 
-	w.mustSucceed(w.setPreset(mod, general, protocol.PresetNormal))
+	if w.mustSucceed(w.setPreset(mod, general, protocol.PresetNormal)); w.isListed(general, mia) {
+		t.Error("a preset has opened a channel that it hasn't hidden")
+	}
+	w.mustSucceed(w.run(w.s.setOverrides(w.turn(mod), protocol.SetOverrides{ID: general, Preset: protocol.PresetNormal, IncludesView: true})))
 	if len(w.s.overrides) != 0 {
 		t.Errorf("overrides remain: %v", w.s.overridesOf(general).List())
 	}
@@ -216,14 +219,18 @@ func changeSightRandomly(t *testing.T, w *world, admin protocol.Caller, channelT
 		for _, u := range people {
 			w.clientLists[u.UserID] = listOf(u.UserID)
 		}
-		step, isExact := random.IntN(14), true
+		step, includesView := random.IntN(15), random.IntN(2) == 0
 		switch step {
 		case 0, 1:
-			w.mustSucceed(w.setOverrides(owner, c.ID, *randomOverrides()...))
+			w.mustSucceed(w.run(w.s.setOverrides(w.turn(owner), protocol.SetOverrides{
+				ID: c.ID, Preset: "CUSTOM", Overrides: randomOverrides(), IncludesView: includesView, IsPrivate: new(random.IntN(2) == 0),
+			})))
 		case 2:
 			w.mustSucceed(w.run(w.s.setCategoryOverrides(w.turn(owner), protocol.SetCategoryOverrides{ID: category, Preset: "CUSTOM", Overrides: randomOverrides()})))
 		case 3:
-			w.mustSucceed(w.run(w.s.moveChannel(w.turn(owner), protocol.MoveChannel{ID: c.ID, CategoryID: &category, SyncPermissions: new(true)})))
+			w.mustSucceed(w.run(w.s.moveChannel(w.turn(owner), protocol.MoveChannel{
+				ID: c.ID, CategoryID: &category, SyncPermissions: new(true), IncludesView: includesView,
+			})))
 		case 4, 5:
 			w.assign(owner, target, role.ID)
 		case 6, 7:
@@ -234,16 +241,16 @@ func changeSightRandomly(t *testing.T, w *world, admin protocol.Caller, channelT
 			w.mustSucceed(w.updateRole(owner, role.ID, "", append(actions, "READ_COMMUNITY")...))
 		case 9:
 			w.update(owner, protocol.UpdateChannel{ID: c.ID, IsPrivate: new(!c.IsPrivate)})
-			isExact = w.s.isViewOverridden(c)
 		case 10:
 			if len(w.s.channels) < 6 {
 				w.mustSucceed(w.run(w.s.createChannel(w.turn(owner), protocol.CreateChannel{
-					ID: newChannelID(), Name: fmt.Sprintf("c%d", i), Type: channelType, CategoryID: &category,
+					ID: newChannelID(), Name: fmt.Sprintf("c%d", i), Type: channelType, CategoryID: &category, IsPrivate: includesView,
 				})))
 			}
 		case 11:
 			w.run(w.s.addChannelMember(w.turn(owner), protocol.AddChannelMember{ChannelID: c.ID, UserID: target.UserID}))
-			isExact = false // the user's actor sends the event
+		case 14:
+			w.run(w.s.leaveChannel(w.turn(target), protocol.LeaveChannel{ChannelID: c.ID}))
 		case 12:
 			w.setInstanceOwner(target, random.IntN(4) == 0)
 		case 13: // as if the relays had missed changes
@@ -263,7 +270,7 @@ func changeSightRandomly(t *testing.T, w *world, admin protocol.Caller, channelT
 				c, _ := w.s.channelByID(id)
 				return !want[id] && (!w.s.isRestricted(c) || w.s.canRead(c, u)) && step != 6 && step != 7 && step != 8
 			})
-			if isExact && !maps.Equal(got, want) {
+			if !maps.Equal(got, want) {
 				t.Errorf("the client of %v lists %v instead of %v", u, got, want)
 			}
 		}

@@ -39,10 +39,19 @@ func (s *State) dropExpiredTimeout(user protocol.UserID, now protocol.Instant) {
 }
 
 func (s *State) channelFor(c protocol.Channel, user protocol.UserID) rules.Channel {
+	return factsOf(c, s.overridesOf(c.ID), s.privateMembers[c.ID][user])
+}
+
+func factsOf(c protocol.Channel, o *rules.Overrides, listing rules.Listing) rules.Channel {
 	return rules.Channel{
-		Private: c.IsPrivate, Entered: s.privateMembers[c.ID][user], Archived: c.ArchivedAt != nil, Overrides: s.overridesOf(c.ID),
+		Private: c.IsPrivate, Listing: listing, OpenRoles: c.OpenRoles, Archived: c.ArchivedAt != nil, Overrides: o,
 		Voice: c.Type == protocol.ChannelVoice,
 	}
+}
+
+// effectiveOverrides returns the overrides of a channel as clients get them.
+func (s *State) effectiveOverrides(c protocol.Channel) *rules.Overrides {
+	return factsOf(c, s.overridesOf(c.ID), rules.NotListed).EffectiveOverrides()
 }
 
 // readingNeedsJoining takes the zero channel for a category, whose overrides may be those of voice channels.
@@ -50,9 +59,14 @@ func (s *State) readingNeedsJoining(c protocol.Channel) bool {
 	return rules.ReadingNeedsJoining(s.fromDiscord, c.Type == protocol.ChannelVoice || c.Type == "")
 }
 
-// isViewOverridden reports whether more than privacy and the roles' permission to read decides who reads a channel.
-func (s *State) isViewOverridden(c protocol.Channel) bool {
-	return s.overridesOf(c.ID).NameView() || s.readingNeedsJoining(c)
+// hasOwnReaders reports whether more than the roles' permission to read decides who reads a channel.
+func (s *State) hasOwnReaders(c protocol.Channel) bool {
+	return c.IsPrivate || s.overridesOf(c.ID).NameView() || s.readingNeedsJoining(c)
+}
+
+// isHidden reports whether a channel is hidden from everyone, and open only to some: it is private, or its overrides say the same.
+func (s *State) isHidden(c protocol.Channel) bool {
+	return c.IsPrivate || s.overridesOf(c.ID).HideFrom(s.holderOf(protocol.Role{}))
 }
 
 // isRestricted reports whether a channel is private or hidden from anyone. Events about it must not go to all members.

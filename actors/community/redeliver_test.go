@@ -35,9 +35,8 @@ func TestRedeliver(t *testing.T) {
 	}
 	members := []protocol.UserID{admin.UserID, ina.UserID}
 	want := []protocol.RemoveSockets{
-		{Topics: []protocol.Topic{protocol.ChannelTopic(secret)}, Keep: members},
 		{Topics: []protocol.Topic{protocol.ChannelTopic(old)}},
-		{Topics: []protocol.Topic{protocol.CommunityTopic(w.s.id)}, Keep: members, PublicChannels: []protocol.Topic{protocol.ChannelTopic(general)}},
+		{Topics: []protocol.Topic{protocol.CommunityTopic(w.s.id)}, Keep: members, PublicChannels: channelTopics(w.s.channelIDs())},
 	}
 	if !slices.EqualFunc(r.removeSockets, want, func(a, b protocol.RemoveSockets) bool {
 		slices.SortFunc(a.Keep, func(x, y protocol.UserID) int { return bytes.Compare(x[:], y[:]) })

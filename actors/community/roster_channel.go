@@ -47,16 +47,18 @@ func (s *State) readersIn(l memberList, r protocol.RosterRange) (groups []protoc
 	if !exists {
 		return nil, nil
 	}
-	classes, entered := s.classesOf(l), s.privateMembers[c.ID]
-	sees, facts := make([]bool, len(classes.samples)), rules.Channel{Overrides: s.overridesOf(c.ID)}
+	classes, list := s.classesOf(l), s.privateMembers[c.ID]
+	sees := make([][rules.ListedByRoles + 1]bool, len(classes.samples))
 	for i, m := range classes.samples {
-		sees[i] = rules.ChannelActions(m, facts).Has(protocol.ActionReadChannel)
+		for listing := range sees[i] {
+			sees[i][listing] = rules.ChannelActions(m, factsOf(c, s.overridesOf(c.ID), rules.Listing(listing))).Has(protocol.ActionReadChannel)
+		}
 	}
 	row, readers := 0, 0
 	for _, group := range l.groups {
 		before := readers
 		for end := row + group.Count; row < end; row++ {
-			if !sees[classes.ofRow[row]] || c.IsPrivate && !entered[l.users[row]] {
+			if !sees[classes.ofRow[row]][list[l.users[row]]] {
 				continue
 			}
 			if readers >= r.Offset && len(members) < r.Limit {

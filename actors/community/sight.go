@@ -77,10 +77,9 @@ type sightFacts struct {
 }
 
 type channelFacts struct {
-	exists, private bool
-	voice           bool
-	entered         map[protocol.UserID]bool
-	overrides       *rules.Overrides // nil unless State.isViewOverridden
+	exists        bool
+	list          channelList
+	rules.Channel // zero unless State.hasOwnReaders
 }
 
 var sightActions = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage, protocol.ActionUpdateChannel,
@@ -94,10 +93,9 @@ func (s *State) sightFacts(channels []protocol.ChannelID) sightFacts {
 	}
 	for _, c := range s.channels {
 		if i, isWatched := index[c.ID]; isWatched {
-			f.channels[i] = channelFacts{exists: true, private: c.IsPrivate, entered: maps.Clone(s.privateMembers[c.ID])}
-			if s.isViewOverridden(c) {
-				f.channels[i].overrides = s.overridesOf(c.ID)
-				f.channels[i].voice = c.Type == protocol.ChannelVoice
+			f.channels[i] = channelFacts{exists: true, list: maps.Clone(s.privateMembers[c.ID])}
+			if s.hasOwnReaders(c) {
+				f.channels[i].Channel = factsOf(c, s.overridesOf(c.ID), rules.NotListed)
 			}
 		}
 	}
@@ -117,14 +115,16 @@ func (f sightFacts) sight(m rules.Member, set *roleSet) []sight {
 		case i > 0 && c.isLike(f.channels[i-1]): // such as the synced channels of a category
 			list[i] = list[i-1]
 		default:
-			list[i] = sightOf(m, rules.Channel{Private: c.private, Entered: c.entered[m.User], Voice: c.voice, Overrides: c.overrides})
+			c.Listing = c.list[m.User]
+			list[i] = sightOf(m, c.Channel)
 		}
 	}
 	return list
 }
 
 func (c channelFacts) isLike(other channelFacts) bool {
-	return other.exists && !c.private && !other.private && c.voice == other.voice && c.overrides == other.overrides
+	return other.exists && !c.Private && !other.Private && c.Voice == other.Voice && c.Archived == other.Archived &&
+		c.Overrides == other.Overrides
 }
 
 // named returns the roles and the members that the facts single out.
@@ -132,12 +132,14 @@ func named(facts ...sightFacts) (map[protocol.RoleID]bool, map[protocol.UserID]b
 	roles, users, seen := map[protocol.RoleID]bool{}, map[protocol.UserID]bool{}, map[*rules.Overrides]bool{}
 	for _, f := range facts {
 		for _, c := range f.channels {
-			maps.Copy(users, c.entered)
-			if seen[c.overrides] {
+			for user := range c.list {
+				users[user] = true
+			}
+			if seen[c.Overrides] {
 				continue
 			}
-			seen[c.overrides] = true
-			for _, o := range c.overrides.ListAbout(protocol.ActionReadChannel, protocol.ActionJoinChannel) {
+			seen[c.Overrides] = true
+			for _, o := range c.Overrides.ListAbout(protocol.ActionReadChannel, protocol.ActionJoinChannel) {
 				if o.RoleID != nil {
 					roles[*o.RoleID] = true
 				} else if o.UserID != nil {

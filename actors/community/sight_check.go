@@ -14,6 +14,7 @@ var (
 	errHidesFromSuperior = protocol.Forbidden(protocol.ReasonHidesFromHigherRole, "This change would hide a channel from a member with a higher role")
 	errOpensHidden       = protocol.Forbidden(protocol.ReasonChannelHidden, "This change would give you access to a channel that is hidden from you")
 	errHiddenFromEditor  = protocol.Forbidden(protocol.ReasonChannelHidden, "Cannot change who sees a channel that is hidden from you")
+	errHiddenBySuperior  = protocol.Forbidden(protocol.ReasonHiddenByHigherRole, "Cannot open a channel to everyone that a higher role has hidden")
 	errLocksOut          = protocol.Conflict(protocol.ReasonLocksOut, "This change would hide the channel from you")
 )
 
@@ -31,7 +32,8 @@ func (s *State) draft(caller protocol.Caller, channels ...protocol.Channel) *Sta
 	return d
 }
 
-// checkSight refuses a change of a draft that hides one of its channels from a superior of the caller, or opens one for the caller.
+// checkSight refuses a change of a draft that hides one of its channels from a superior of the caller, opens one for the caller, or
+// opens one to everyone that a superior has hidden.
 func (s *State) checkSight(caller protocol.Caller, before *State, change func(draft *State)) error {
 	if s.decidesSight(caller) {
 		return nil
@@ -44,7 +46,40 @@ func (s *State) checkSight(caller protocol.Caller, before *State, change func(dr
 	case len(s.superiorsLosingSight(caller, before, after)) > 0:
 		return errHidesFromSuperior
 	}
+	return s.checkOpening(caller, before, after)
+}
+
+// checkOpening is the part of checkSight about opening channels to everyone.
+func (s *State) checkOpening(caller protocol.Caller, before, after *State) error {
+	for _, c := range before.channels {
+		next, _ := after.channelByID(c.ID)
+		_, exists := s.channelByID(c.ID) // unlike a new channel, or one that stands for a category
+		if exists && before.isClosed(c) && !after.isClosed(next) && c.CreatedByBot != caller.UserID && !s.hasRankOfHider(caller, c) {
+			return errHiddenBySuperior
+		}
+	}
 	return nil
+}
+
+// isClosed reports whether a channel is hidden, and a new member can't get in by choosing roles.
+func (s *State) isClosed(c protocol.Channel) bool {
+	member, _ := s.defaultRole(protocol.RoleMember)
+	return s.isHidden(c) && s.attainableSightIn(c, futureMember, []protocol.RoleID{member.ID}) == 0
+}
+
+// hasRankOfHider reports whether the caller ranks at least as high as the role that hid a channel. If that isn't known, it is the
+// highest rank among those who are in the channel.
+func (s *State) hasRankOfHider(caller protocol.Caller, c protocol.Channel) bool {
+	rank := s.roster.rank(caller.UserID)
+	if hider, isKnown := s.roster.rights[c.HiddenBy]; isKnown {
+		return rank >= hider.rank
+	}
+	for user, set := range s.roster.members {
+		if set.rank > rank && (s.isOnList(c.ID, user) || s.canRead(c, user)) {
+			return false
+		}
+	}
+	return true
 }
 
 // decidesSight reports whether the caller may show and hide any channel. Someone must be able to undo every mistake.
@@ -60,30 +95,29 @@ func exceeds(a, b []sight) bool {
 // attainableSight returns what a member gets of each channel with the best choice of self-assignable roles. So choosing
 // such a role opens nothing, but making a role self-assignable can.
 func (s *State) attainableSight(user protocol.UserID) []sight {
-	var fixed, optional []protocol.RoleID
-	for _, r := range s.roles {
-		if s.isSelfAssignable(r) {
-			optional = append(optional, r.ID)
-		} else if slices.Contains(s.roster.rolesOf(user), r.ID) {
-			fixed = append(fixed, r.ID)
-		}
-	}
 	list := make([]sight, len(s.channels))
 	for i, c := range s.channels {
-		facts, roles := s.channelFor(c, user), slices.Clone(fixed)
-		for _, id := range optional {
-			if !facts.Overrides.DeniedTo(id).Has(protocol.ActionReadChannel) {
-				roles = append(roles, id)
-			}
-		}
-		list[i] = s.sightWithRoles(user, roles, facts)
-		if s.readingNeedsJoining(c) {
-			list[i] |= s.sightWithRoles(user, slices.DeleteFunc(roles, func(id protocol.RoleID) bool {
-				return slices.Contains(optional, id) && facts.Overrides.DeniedTo(id).Has(protocol.ActionJoinChannel)
-			}), facts)
-		}
+		list[i] = s.attainableSightIn(c, user, s.roster.rolesOf(user))
 	}
 	return list
+}
+
+func (s *State) attainableSightIn(c protocol.Channel, user protocol.UserID, held []protocol.RoleID) sight {
+	facts := s.channelFor(c, user)
+	avoiding := func(denials ...protocol.Action) sight {
+		var roles []protocol.RoleID
+		for _, r := range s.roles {
+			isChosen := s.isSelfAssignable(r) && !slices.ContainsFunc(denials, facts.Overrides.DeniedTo(r.ID).Has)
+			if isChosen || !s.isSelfAssignable(r) && slices.Contains(held, r.ID) {
+				roles = append(roles, r.ID)
+			}
+		}
+		return s.sightWithRoles(user, roles, facts)
+	}
+	if s.readingNeedsJoining(c) {
+		return avoiding(protocol.ActionReadChannel) | avoiding(protocol.ActionReadChannel, protocol.ActionJoinChannel)
+	}
+	return avoiding(protocol.ActionReadChannel)
 }
 
 func (s *State) sightWithRoles(user protocol.UserID, roles []protocol.RoleID, c rules.Channel) sight {
@@ -116,7 +150,7 @@ func (s *State) superiorsLosingSight(caller protocol.Caller, before, after *Stat
 
 // compareDrafts is compareSight for two drafts with the same channels.
 func (s *State) compareDrafts(before, after *State, matches func(*roleSet) bool) []*sightGroup {
-	factsOf := func(draft *State) sightFacts {
+	sightFactsOf := func(draft *State) sightFacts {
 		f := draft.sightFacts(before.channelIDs())
 		for _, set := range s.roster.sets {
 			if matches(set) {
@@ -125,7 +159,7 @@ func (s *State) compareDrafts(before, after *State, matches func(*roleSet) bool)
 		}
 		return f
 	}
-	return s.compareSight(factsOf(before), factsOf(after), matches)
+	return s.compareSight(sightFactsOf(before), sightFactsOf(after), matches)
 }
 
 // checkSightEverywhere is checkSight for a change of roles, which concerns all channels.
@@ -142,49 +176,26 @@ func (s *State) checkSightWithRoles(caller protocol.Caller, user protocol.UserID
 	return s.checkSightEverywhere(caller, func(draft *State) { draft.roster.put(user, roles) })
 }
 
-// checkSightWithOverrides is checkSight for replacing overrides. It tries them on a public channel, which also stands for
-// the future channels of a category and the future members of a private channel.
-func (s *State) checkSightWithOverrides(caller protocol.Caller, c protocol.Channel, old, next *rules.Overrides, keepAccess bool) error {
-	sees := func(o *rules.Overrides) bool {
-		return rules.ChannelActions(s.callerAsMember(caller), rules.Channel{Overrides: o}).Has(protocol.ActionReadChannel)
+// checkSightWithAccess is checkSight for giving a channel other overrides, privacy or members. Only those who see a channel decide
+// who else does.
+func (s *State) checkSightWithAccess(caller protocol.Caller, old, next channelAccess, keepAccess bool) error {
+	before := s.draft(caller, old.Channel)
+	before.putAccess(old)
+	after := before.draft(caller, old.Channel)
+	after.putAccess(next)
+	sees := func(draft *State) bool {
+		facts := draft.channelFor(draft.channels[0], caller.UserID)
+		return rules.ChannelActions(s.callerAsMember(caller), facts).Has(protocol.ActionReadChannel)
 	}
 	switch {
-	case old.EqualView(next, s.readingNeedsJoining(c)):
+	case !s.changesView(old, next):
 		return nil
-	case old.Hide() && !sees(old) && !s.decidesSight(caller): // not for others either
+	case before.isRestricted(old.Channel) && !sees(before) && !s.decidesSight(caller):
 		return errHiddenFromEditor
 	}
-	tryOn := func(channelType string) error {
-		before := s.draft(caller, protocol.Channel{Type: channelType})
-		before.putOverrides(protocol.AnyID{}, old)
-		return s.checkSight(caller, before, func(draft *State) { draft.putOverrides(protocol.AnyID{}, next) })
-	}
-	err := tryOn(protocol.ChannelText)
-	if err == nil && s.readingNeedsJoining(c) {
-		err = tryOn(protocol.ChannelVoice)
-	}
-	if err == nil && keepAccess && sees(old) && !sees(next) {
+	err := s.checkSight(caller, before, func(draft *State) { draft.putAccess(next) })
+	if err == nil && keepAccess && !caller.Owner && sees(before) && !sees(after) {
 		return errLocksOut
 	}
 	return err
-}
-
-// maxKeptSuperiors limits how many members a channel gets by becoming private.
-const maxKeptSuperiors = 1000
-
-// firstMembers returns who must be in a channel that the caller makes private: the caller, and the superiors who see it.
-// A refusal would leave no way to do it, because a public channel can't be given members first.
-func (s *State) firstMembers(caller protocol.Caller, public protocol.Channel) (users []protocol.UserID, err error) {
-	if !s.decidesSight(caller) {
-		closed := public
-		closed.IsPrivate = true
-		users = s.superiorsLosingSight(caller, s.draft(caller, public), s.draft(caller, closed))
-	}
-	if len(users) > maxKeptSuperiors {
-		return nil, errHidesFromSuperior
-	}
-	if s.roster.has(caller.UserID) { // false for an instance owner who is not a member
-		users = append(users, caller.UserID)
-	}
-	return users, nil
 }

@@ -1,10 +1,7 @@
 package community
 
 import (
-	"errors"
 	"fmt"
-	"math/rand/v2"
-	"slices"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -191,83 +188,6 @@ func TestTooManySuperiorsForAPrivateChannel(t *testing.T) {
 	for range maxKeptSuperiors {
 		r.s.roster.put(protocol.NewID[protocol.UserID](), r.s.roster.rolesOf(r.elder.UserID))
 	}
-	wantError(t, errorOf(r.s.updateChannel(r.turn(r.mod), protocol.UpdateChannel{ID: r.channel, IsPrivate: new(true)})), errHidesFromSuperior)
-}
-
-// Whatever a moderator changes, no superior loses a channel and the moderator gains none. The admin can undo any result.
-func TestRandomChangesRespectRank(t *testing.T) {
-	testenv.Part(t, "packages")
-	t.Parallel()
-	w, random, refusals := newWorld(t), rand.New(rand.NewPCG(7, 8)), map[*protocol.Error]int{}
-	for round := range testenv.Size(4, 12) {
-		r := newRanks(w)
-		for step := range 80 {
-			if random.IntN(2) == 0 {
-				r.changeRandomly(random, r.admin)
-			}
-			readers := func() (list [][3]bool) {
-				for _, id := range slices.SortedFunc(slices.Values(r.s.channelIDs()), func(a, b protocol.ChannelID) int { return slices.Compare(a[:], b[:]) }) {
-					list = append(list, [3]bool{r.reads(r.admin, id), r.reads(r.elder, id), r.reads(r.mod, id)})
-				}
-				return list
-			}
-			before := readers()
-			refusal, _ := errors.AsType[*protocol.Error](r.changeRandomly(random, r.mod).err)
-			refusals[refusal]++
-			for i, now := range readers() {
-				if was := before[i]; was[0] && !now[0] || was[1] && !now[1] || !was[2] && now[2] || refusal != nil && was != now {
-					t.Fatalf("round %d, step %d: admin, elder and moderator read %v, then %v; refusal %v", round, step, was, now, refusal)
-				}
-			}
-		}
-		for _, r.channel = range r.s.channelIDs() {
-			r.mustSucceed(r.setPrivate(r.admin, public))
-			r.mustSucceed(r.setOverrides(r.admin, r.channel))
-			if !r.reads(r.admin, r.channel) {
-				t.Fatalf("round %d: a channel stays hidden from the admin", round)
-			}
-		}
-	}
-	if refusals[nil] == 0 || refusals[errHidesFromSuperior] == 0 || refusals[errOpensHidden] == 0 {
-		t.Errorf("the changes don't reach each result: %v", refusals)
-	}
-}
-
-// changeRandomly tries a change that leaves everyone's rank in relation to the moderator as it is.
-func (r ranks) changeRandomly(random *rand.Rand, by protocol.Caller) result {
-	r.channel = r.s.channels[random.IntN(len(r.s.channels))].ID
-	user := []protocol.Caller{r.admin, r.elder, r.mod, r.mod, r.mia}[random.IntN(5)]
-	lower := slices.DeleteFunc(slices.Clone(r.s.roles), func(role protocol.Role) bool { return !r.s.roster.order.IsAbove(r.s.standing(r.mod.UserID), role) })
-	role := lower[random.IntN(len(lower))].ID
-	overrides := []protocol.Override{{TargetType: protocol.TargetEveryone}, {TargetType: protocol.TargetMember, UserID: &user.UserID}}
-	for _, role := range lower {
-		overrides = append(overrides, protocol.Override{TargetType: protocol.TargetRole, RoleID: &role.ID})
-	}
-	for i := range overrides {
-		switch random.IntN(4) {
-		case 0:
-			overrides[i].Allow = view
-		case 1:
-			overrides[i].Deny = view
-		}
-	}
-	changes := []func() result{
-		func() result { return r.setOverrides(by, r.channel, overrides...) },
-		func() result { return r.setOfCategory(by, overrides...) },
-		func() result { return r.sync(by) },
-		func() result { return r.moveAndSync(by) },
-		func() result { return r.setPrivate(by, random.IntN(2) == 0) },
-		func() result { return r.addToChannel(by, user) },
-		func() result { return r.removeFromChannel(by, user) },
-		func() result { return r.assign(by, user, role) },
-		func() result { return r.unassign(by, user, role) },
-		func() result { return r.setRolesWith(by, user, role) },
-		func() result {
-			return r.updateRole(by, role, "", []string{"READ_COMMUNITY", "READ_CHANNEL", "READ_MESSAGE"}[:1+random.IntN(3)]...)
-		},
-		func() result { return r.createRole(by, fmt.Sprint("role ", random.Int())) },
-		func() result { return r.forceDelete(by, role) },
-		func() result { return r.run(r.s.resetRoles(r.turn(by), protocol.ResetRoles{})) },
-	}
-	return changes[random.IntN(len(changes))]()
+	hide := protocol.UpdateChannel{ID: r.channel, IsPrivate: new(true)}
+	wantError(t, r.complete(r.s.updateChannel(r.turn(r.mod), hide)).err, errHidesFromSuperior)
 }

@@ -3,7 +3,6 @@ package community
 import (
 	"slices"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -39,18 +38,4 @@ func (s *State) lostSightByRoles(changed []protocol.Role) *persistence.LostSight
 		return nil
 	}
 	return s.lostSight(s.channels, func(draft *State) { draft.replaceRoles(changed...) })
-}
-
-// lostSightByOverrides is lostSight for replacing overrides. It returns nil if those about seeing stay the same.
-func (s *State) lostSightByOverrides(change persistence.OverrideChange) *persistence.LostSight {
-	if !change.ViewChanged {
-		return nil
-	}
-	channels := slices.DeleteFunc(slices.Clone(s.channels), func(c protocol.Channel) bool { return !slices.Contains(change.Channels, c.ID) })
-	next := rules.NewOverrides(change.Overrides)
-	return s.lostSight(channels, func(draft *State) {
-		for _, id := range change.Channels {
-			draft.putOverrides(protocol.AnyID(id), next)
-		}
-	})
 }

@@ -21,7 +21,7 @@ func TestRandomChangesReviewWhatIsLost(t *testing.T) {
 	const lost = `SELECT count(*) FROM notification n WHERE channel_id NOT IN (SELECT id FROM readable_channels(n.user_id))`
 	for step := range testenv.Size(100, 1000) {
 		r.notifyReaders()
-		r.changeRandomly(random, r.admin)
+		r.changeRandomly(random, r.admin, r.mia)
 		losses += r.count(lost)
 		if n := r.count(lost + ` AND NOT EXISTS (SELECT FROM notification_review WHERE user_id = n.user_id OR channel_id = n.channel_id)`); n > 0 {
 			t.Fatalf("step %d: %d notifications of lost channels stay", step, n)

@@ -31,10 +31,10 @@ type State struct {
 	categories     []protocol.Category // likewise
 	roles          []protocol.Role     // oldest first
 	roster         roster
-	privateMembers map[protocol.ChannelID]map[protocol.UserID]bool // may include instance owners outside the community
-	overrides      map[protocol.AnyID]*rules.Overrides             // of the channels and categories that have any
-	instanceOwners map[protocol.UserID]bool                        // members who are instance owners
-	timeouts       map[protocol.UserID]protocol.Instant            // when each timeout ends
+	privateMembers map[protocol.ChannelID]channelList   // may include instance owners outside the community
+	overrides      map[protocol.AnyID]*rules.Overrides  // of the channels and categories that have any
+	instanceOwners map[protocol.UserID]bool             // members who are instance owners
+	timeouts       map[protocol.UserID]protocol.Instant // when each timeout ends
 	emoji          emojiList
 	stickers       stickerList
 	autoMod        autoMod
@@ -117,12 +117,8 @@ func (s *State) setRows(rows persistence.CommunityRows) {
 	s.emoji = newEmojiList(rows.Emoji)
 	s.stickers = rows.Stickers
 	s.autoMod = newAutoMod(rows.AutoMod)
-	s.privateMembers = map[protocol.ChannelID]map[protocol.UserID]bool{}
-	for _, p := range rows.PrivateChannels {
-		for _, u := range p.Users {
-			s.recordPrivateMember(p.Channel, u)
-		}
-	}
+	s.privateMembers = map[protocol.ChannelID]channelList{}
+	s.recordListed(rows.Listed...)
 	s.instanceOwners = make(map[protocol.UserID]bool, len(rows.Owners))
 	for _, u := range rows.Owners {
 		s.instanceOwners[u] = true
@@ -133,11 +129,27 @@ func (s *State) setRows(rows persistence.CommunityRows) {
 	}
 }
 
-func (s *State) recordPrivateMember(channel protocol.ChannelID, user protocol.UserID) {
-	if s.privateMembers[channel] == nil {
-		s.privateMembers[channel] = map[protocol.UserID]bool{}
+// channelList has the members on the list of a private channel.
+type channelList map[protocol.UserID]rules.Listing
+
+func listingOf(e persistence.ListEntry) rules.Listing {
+	if e.FollowsRoles {
+		return rules.ListedByRoles
 	}
-	s.privateMembers[channel][user] = true
+	return rules.Listed
+}
+
+func (s *State) recordListed(entries ...persistence.ListEntry) {
+	for _, e := range entries {
+		if s.privateMembers[e.Channel] == nil {
+			s.privateMembers[e.Channel] = channelList{}
+		}
+		s.privateMembers[e.Channel][e.User] = listingOf(e)
+	}
+}
+
+func (s *State) isOnList(channel protocol.ChannelID, user protocol.UserID) bool {
+	return s.privateMembers[channel][user] != rules.NotListed
 }
 
 // authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, unless the

@@ -56,20 +56,19 @@ func (s *State) nonReaders() []protocol.UserID {
 	return slices.DeleteFunc(slices.Collect(maps.Keys(s.roster.members)), s.canReadPublic)
 }
 
-// channelsByView separates the channels with overrides about seeing them from those where roles and membership decide.
-func (s *State) channelsByView() (plain []protocol.Channel, overridden []protocol.ChannelID) {
+// channelsByView separates the channels where only the roles' permission to read decides from all others.
+func (s *State) channelsByView() (plain, overridden []protocol.ChannelID) {
 	for _, c := range s.channels {
-		if s.isViewOverridden(c) {
+		if s.hasOwnReaders(c) {
 			overridden = append(overridden, c.ID)
 		} else {
-			plain = append(plain, c)
+			plain = append(plain, c.ID)
 		}
 	}
 	return plain, overridden
 }
 
-// removeNonReaders makes the sockets of all members leave the topics of the channels that they may not read. It leaves
-// those who have not entered a private channel to removeOutsiders.
+// removeNonReaders makes the sockets of all members leave the topics of the channels that they may not read.
 func (s *State) removeNonReaders() []protocol.MoveSockets {
 	plain, overridden := s.channelsByView()
 	open := s.sightFacts(overridden) // as if everybody had been able to read
@@ -81,11 +80,7 @@ func (s *State) removeNonReaders() []protocol.MoveSockets {
 	}
 	list := s.movesSince(open, overridden)
 	if nonReaders := s.nonReaders(); len(nonReaders) > 0 { // an empty MoveSockets.Only would select all members
-		m := protocol.MoveSockets{SocketsOf: protocol.CommunityTopic(s.id), Only: nonReaders}
-		for _, c := range plain {
-			m.Leave = append(m.Leave, protocol.ChannelTopic(c.ID))
-		}
-		list = append(list, m)
+		list = append(list, protocol.MoveSockets{SocketsOf: protocol.CommunityTopic(s.id), Only: nonReaders, Leave: channelTopics(plain)})
 	}
 	return list
 }
@@ -93,24 +88,7 @@ func (s *State) removeNonReaders() []protocol.MoveSockets {
 // addReadersToTopics adds the sockets of all members to the topics of the channels that they may read.
 func (s *State) addReadersToTopics() []protocol.MoveSockets {
 	plain, overridden := s.channelsByView()
-	list := s.addReadersToOverriddenTopics(overridden...)
-	var public []protocol.ChannelID
-	for _, c := range plain {
-		if !c.IsPrivate {
-			public = append(public, c.ID)
-			continue
-		}
-		m := protocol.MoveSockets{SocketsOf: protocol.CommunityTopic(s.id), Join: channelTopics([]protocol.ChannelID{c.ID})}
-		for u := range s.privateMembers[c.ID] {
-			if s.canRead(c, u) {
-				m.Only = append(m.Only, u)
-			}
-		}
-		if len(m.Only) > 0 { // an empty MoveSockets.Only would select all members
-			list = append(list, m)
-		}
-	}
-	return append(list, s.addReadersToPublicTopics(public...)...)
+	return append(s.addReadersToOverriddenTopics(overridden...), s.addReadersToPublicTopics(plain...)...)
 }
 
 // addReadersToPublicTopics adds the sockets of all members who may read to the topics of public channels, which must have
@@ -155,24 +133,14 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	})
 }
 
-// removeOutsiders removes sockets from the topics of channels that their users may not access, and the sockets of
-// non-members from the topic of the community. It empties the topics of the deleted channels.
+// removeOutsiders removes the sockets of non-members from the topics of the community and its channels. It empties the topics of the
+// deleted channels.
 func (s *State) removeOutsiders(deleted []protocol.ChannelID) (list []protocol.RemoveSockets) {
 	removeNonMembers := protocol.RemoveSockets{
 		Topics: []protocol.Topic{protocol.CommunityTopic(s.id)}, Keep: slices.Collect(maps.Keys(s.roster.members)),
-	}
-	for _, c := range s.channels {
-		topic := protocol.ChannelTopic(c.ID)
-		if !c.IsPrivate {
-			// Only sockets that stay in the community's topic stay in PublicChannels. That is faster than adding the topic to
-			// Topics, where relays would check the list of members again for each topic.
-			removeNonMembers.PublicChannels = append(removeNonMembers.PublicChannels, topic)
-			continue
-		}
-		// A private channel may list instance owners who are not members of the community. Their sockets must leave, too.
-		isOutsider := func(u protocol.UserID) bool { return !s.roster.has(u) }
-		keep := slices.DeleteFunc(slices.Collect(maps.Keys(s.privateMembers[c.ID])), isOutsider)
-		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{topic}, Keep: keep})
+		// Only sockets that stay in the community's topic stay in these. That is faster than adding them to Topics, where relays would
+		// check the list of members again for each topic.
+		PublicChannels: channelTopics(s.channelIDs()),
 	}
 	for _, c := range deleted {
 		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c)}})

@@ -25,7 +25,7 @@ func (s *State) restoreCategory(t turn.Turn, item persistence.TrashItemRow) (tur
 		channels, err := s.returnChannels(t.Caller, trashed)
 		if overrides != nil {
 			err = cmp.Or(err, s.checkOverrideTargets(overrides, overrides.List()),
-				s.checkOverrideChange(t.Caller, protocol.Channel{}, nil, overrides, false /* keepAccess */))
+				s.checkAccessChange(t.Caller, channelAccess{}, channelAccess{overrides: overrides}, false /* keepAccess */))
 		}
 		if err != nil {
 			return turn.Outcome{}, err
@@ -35,7 +35,7 @@ func (s *State) restoreCategory(t turn.Turn, item persistence.TrashItemRow) (tur
 		for i, c := range change.Moved {
 			if categoryOf(c) == k.ID {
 				former, _ := find(trashed.Channels, func(f persistence.FormerChannel) bool { return f.ID == c.ID })
-				change.Moved[i].PermissionsSynced = former.IsSynced && overrides.Equal(s.overridesOf(c.ID))
+				change.Moved[i].PermissionsSynced = former.IsSynced && s.accessOf(c).follows(overrides)
 			}
 		}
 		return turn.Await(func(ctx context.Context) error {

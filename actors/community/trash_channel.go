@@ -54,20 +54,30 @@ func (s *State) restoreChannel(t turn.Turn, req protocol.RestoreChannel) (turn.O
 	}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.TrashedChannel, error) {
 		return s.db.TrashedChannel(ctx, s.id, req.ChannelID)
-	}, func(_ turn.Turn, c persistence.TrashedChannel) (turn.Outcome, error) {
-		wasPrivate := c.IsPrivate
-		hiding := s.hideWithCategory(&c)
+	}, func(_ turn.Turn, trashed persistence.TrashedChannel) (turn.Outcome, error) {
+		c := restoredChannel{TrashedChannel: trashed}
+		var layout persistence.LayoutChange
+		if hiding := s.hideWithCategory(&c); hiding != nil {
+			layout.Overrides = append(layout.Overrides, *hiding)
+		}
 		overrides := rules.NewOverrides(c.Overrides)
 		c.PermissionsSynced = c.PermissionsSynced && s.isLikeCategory(c.Channel, overrides)
 		s.limitToFormerReaders(&c, overrides)
 		numberIfTaken(&c.Channel, s.channels)
-		moved := s.placeRestored(&c.Channel)
+		layout.Moved = s.placeRestored(&c.Channel)
+		if c.hasNewList {
+			privacy := persistence.PrivacyChange{Channel: c.Channel, ReplacesList: true, At: t.Now}
+			for _, entry := range c.Listed {
+				privacy.Listed = append(privacy.Listed, entry.User)
+			}
+			layout.Privacy = append(layout.Privacy, privacy)
+		}
 		return turn.Await(func(ctx context.Context) error {
-			return s.db.RestoreChannel(ctx, t.Lease, c, hiding, moved, t.Now)
+			return s.db.RestoreChannel(ctx, t.Lease, c.Channel, layout)
 		}, func(t turn.Turn) (turn.Outcome, error) {
-			events, sightChange := s.channelsMoved(moved), s.watchSight(c.ID)
-			s.addRestored(c, overrides)
-			done := turn.Outcome{Reply: &protocol.RestoredChannel{Channel: c.Channel, MadePrivate: c.IsPrivate && !wasPrivate}}
+			events, sightChange := s.channelsMoved(layout.Moved), s.watchSight(c.ID)
+			s.addRestored(c.TrashedChannel, overrides)
+			done := turn.Outcome{Reply: &protocol.RestoredChannel{Channel: c.Channel, MadePrivate: c.IsPrivate && !trashed.IsPrivate}}
 			out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(done))
 			out = s.publishSight(out, sightChange())
 			out.Events = slices.Concat(events, out.Events)
@@ -102,8 +112,8 @@ func (s *State) addRestored(c persistence.TrashedChannel, overrides *rules.Overr
 	s.channels = append(slices.Clone(s.channels), c.Channel)
 	slices.SortFunc(s.channels, listOrder)
 	s.putOverrides(protocol.AnyID(c.ID), s.sharedOverrides(c.Channel, overrides))
-	if c.IsPrivate && len(c.Members) > 0 {
-		s.privateMembers[c.ID] = setOf(c.Members)
+	if c.IsPrivate {
+		s.recordListed(c.Listed...)
 	}
 }
 

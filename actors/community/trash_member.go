@@ -47,15 +47,15 @@ func (s *State) checkHoldings(t turn.Turn, h persistence.Holdings) (err error) {
 			err = cmp.Or(err, s.checkMayRestore(t, protocol.ActionUpdateMember), s.checkAssignment(t, role, h.User))
 		}
 	}
-	for _, id := range h.Channels {
-		c, exists := s.channelByID(id)
+	for _, entry := range h.Listed {
+		c, exists := s.channelByID(entry.Channel)
 		if !exists && !s.decidesSight(t.Caller) { // it may return from the trash
 			return errHiddenFromEditor
 		}
-		if !c.IsPrivate || s.privateMembers[id][h.User] {
+		if !c.IsPrivate || s.isOnList(c.ID, h.User) {
 			continue
 		}
-		if _, err := s.managedChannel(t.Caller, id); err != nil {
+		if _, err := s.managedChannel(t.Caller, c.ID); err != nil {
 			return errHiddenFromEditor
 		}
 		err = cmp.Or(err, s.checkMayRestore(t, protocol.ActionCreateMember))
@@ -116,9 +116,9 @@ func (s *State) holdingsReturned(list []persistence.Holdings) (events []protocol
 // applyHoldings puts stored holdings into the state, and returns the events about private channels and the nickname.
 func (s *State) applyHoldings(h persistence.Holdings) (events []protocol.Event) {
 	s.roster.put(h.User, h.Roles)
-	for _, id := range h.Channels {
-		if c, exists := s.channelByID(id); exists && !s.privateMembers[id][h.User] {
-			s.recordPrivateMember(id, h.User)
+	for _, entry := range h.Listed {
+		if c, exists := s.channelByID(entry.Channel); exists && !s.isOnList(c.ID, h.User) {
+			s.recordListed(entry)
 			events = append(events, s.channelMembersChangedEvents(c)...)
 		}
 	}

@@ -17,6 +17,12 @@ const maxRestoredMembers = 1000
 // futureMember stands for whoever joins next in a list of readers.
 var futureMember protocol.UserID
 
+// restoredChannel is a channel on its way out of the trash.
+type restoredChannel struct {
+	persistence.TrashedChannel
+	hasNewList bool
+}
+
 func (s *State) readersOf(c protocol.Channel) persistence.Readers {
 	readers := persistence.Readers{
 		NewMembers: s.newMembersRead(s.channelFor(c, futureMember)), DeniedRoles: []protocol.RoleID{},
@@ -46,14 +52,17 @@ func (s *State) isInHiddenCategory(c protocol.Channel) bool {
 }
 
 // readersUnder returns who would read a channel with these overrides.
-func (s *State) readersUnder(c *persistence.TrashedChannel, overrides *rules.Overrides) (readers []protocol.UserID) {
-	facts := rules.Channel{Private: c.IsPrivate, Voice: c.Type == protocol.ChannelVoice, Overrides: overrides}
+func (s *State) readersUnder(c *restoredChannel, overrides *rules.Overrides) (readers []protocol.UserID) {
+	facts := factsOf(c.Channel, overrides, rules.NotListed)
 	if s.newMembersRead(facts) {
 		readers = append(readers, futureMember)
 	}
-	entered := setOf(c.Members)
+	list := channelList{}
+	for _, entry := range c.Listed {
+		list[entry.User] = listingOf(entry)
+	}
 	for user := range s.roster.members {
-		facts.Entered = entered[user]
+		facts.Listing = list[user]
 		if sightOf(s.member(user), facts)&reads != 0 {
 			readers = append(readers, user)
 		}
@@ -63,14 +72,14 @@ func (s *State) readersUnder(c *persistence.TrashedChannel, overrides *rules.Ove
 
 // hideWithCategory hides a channel from those who have lost sight of its category. It returns the change of overrides that does
 // this. If the category's overrides would also add readers, or conflict with the channel's own, the channel becomes private instead.
-func (s *State) hideWithCategory(c *persistence.TrashedChannel) *persistence.OverrideChange {
+func (s *State) hideWithCategory(c *restoredChannel) *persistence.OverrideChange {
 	category, exists := s.categoryByID(categoryOf(c.Channel))
 	own, ofCategory := rules.NewOverrides(c.Overrides), s.overridesOfCategory(category.ID)
 	if !exists {
 		ofCategory = rules.NewOverrides(c.OfDeletedCategory)
 	}
 	isNewlyHidden := !c.FormerReaders.InHiddenCategory && !s.newMembersRead(rules.Channel{Overrides: ofCategory})
-	if !exists && c.OfDeletedCategory == nil || !c.PermissionsSynced && !isNewlyHidden {
+	if c.IsPrivate || !exists && c.OfDeletedCategory == nil || !c.PermissionsSynced && !isNewlyHidden {
 		return nil
 	}
 	readers, readsCategory := s.readersUnder(c, own), setOf(s.readersUnder(c, ofCategory))
@@ -93,7 +102,7 @@ func (s *State) hideWithCategory(c *persistence.TrashedChannel) *persistence.Ove
 
 // limitToFormerReaders makes a channel private if it would have new readers because a role that hid it was deleted, or because
 // everyone could read it now. Members who have only got or lost a role read it as if it had never been deleted.
-func (s *State) limitToFormerReaders(c *persistence.TrashedChannel, overrides *rules.Overrides) {
+func (s *State) limitToFormerReaders(c *restoredChannel, overrides *rules.Overrides) {
 	former, readers := c.FormerReaders, s.readersUnder(c, overrides)
 	isDeleted := func(role protocol.RoleID) bool { return !overrides.NameRole(role) }
 	isOpened := !former.NewMembers && slices.Contains(readers, futureMember)
@@ -107,11 +116,15 @@ func (s *State) limitToFormerReaders(c *persistence.TrashedChannel, overrides *r
 	}
 }
 
-func (s *State) makePrivateFor(c *persistence.TrashedChannel, readers []protocol.UserID) {
+func (s *State) makePrivateFor(c *restoredChannel, readers []protocol.UserID) {
 	readers = slices.DeleteFunc(readers, func(user protocol.UserID) bool { return user == futureMember })
-	if !c.IsPrivate {
+	if !c.IsPrivate || c.OpenRoles != nil {
 		slices.SortFunc(readers, func(a, b protocol.UserID) int { return cmp.Compare(s.roster.rank(b), s.roster.rank(a)) })
 		readers = readers[:min(len(readers), maxRestoredMembers)]
 	}
-	c.IsPrivate, c.Members = true, readers
+	c.IsPrivate, c.OpenRoles = true, nil
+	c.Listed, c.hasNewList = nil, true
+	for _, user := range readers {
+		c.Listed = append(c.Listed, persistence.ListEntry{Channel: c.ID, User: user})
+	}
 }

@@ -81,10 +81,8 @@ func (s *State) checkRestoredRole(t turn.Turn, role protocol.Role, trashed persi
 
 // checkRestoredOverrides returns an error unless the caller could add entries to a channel or category, which may be in the trash.
 func (s *State) checkRestoredOverrides(caller protocol.Caller, added persistence.OverrideList) error {
-	old := s.overrides[added.Of[0]]
-	next := old.With(added.Overrides...)
-	c, _ := s.channelByID(protocol.ChannelID(added.Of[0]))
-	place := c
+	next := s.overrides[added.Of[0]].With(added.Overrides...)
+	place, _ := s.channelByID(protocol.ChannelID(added.Of[0]))
 	place.ID = protocol.ChannelID(added.Of[0]) // see categoryToManage
 	switch {
 	case len(next.List()) > protocol.MaxOverrides:
@@ -92,7 +90,7 @@ func (s *State) checkRestoredOverrides(caller protocol.Caller, added persistence
 	case !s.confinementAllows(caller, place, protocol.ActionManageChannelPermissions):
 		return errHiddenFromEditor
 	}
-	return s.checkOverrideChange(caller, c, old, next, false /* keepAccess */)
+	return s.checkAccessChange(caller, s.accessOf(place), channelAccess{Channel: place, overrides: next}, false /* keepAccess */)
 }
 
 func (s *State) roleRestored(t turn.Turn, id protocol.RoleID, moved []protocol.Role, r persistence.RestoredRole) (turn.Outcome, error) {

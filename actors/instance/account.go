@@ -134,10 +134,10 @@ func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outco
 	})
 }
 
-// createAccount creates an account, and makes the user a member of the communities of the invite: with the role Member,
-// and in the public channel "general". It notifies these communities before the caller gets the reply.
+// createAccount creates an account, and makes the user a member of the communities of the invite, with the role Member.
+// It notifies these communities before the caller gets the reply.
 func (s *State) createAccount(t turn.Turn, newUser persistence.NewUser) (turn.Outcome, error) {
-	newUser.At, newUser.ChannelName = t.Now, generalChannel
+	newUser.At = t.Now
 	newUser.MemberRole = rules.MemberRole(t.Now) // created in communities that lack the role
 	return turn.AwaitResult(func(ctx context.Context) (persistence.Registered, error) {
 		return s.db.RegisterUser(ctx, t.Lease, newUser)

@@ -18,14 +18,21 @@ func (e effect) with(other effect) effect {
 	return effect{e.allow.Union(other.allow), e.deny.Union(other.deny)}
 }
 
+func (e effect) changedBy(next effect) protocol.ActionSet {
+	return e.allow.SymmetricDifference(next.allow).Union(e.deny.SymmetricDifference(next.deny))
+}
+
+func (e effect) without(actions protocol.ActionSet) effect {
+	return effect{e.allow.Without(actions), e.deny.Without(actions)}
+}
+
 func (e effect) says(a protocol.Action, allowed bool) bool {
 	return allowed && e.allow.Has(a) || !allowed && e.deny.Has(a)
 }
 
 // about returns the part of the effect that names some actions.
 func (e effect) about(actions ...protocol.Action) effect {
-	others := protocol.EveryAction().Without(protocol.NewActionSet(actions...))
-	return effect{e.allow.Without(others), e.deny.Without(others)}
+	return e.without(protocol.EveryAction().Without(protocol.NewActionSet(actions...)))
 }
 
 // Overrides are those of a channel or category. A value never changes, so channels can share it. nil means no overrides.
@@ -77,9 +84,6 @@ func (o *Overrides) ofRoles(roles []protocol.RoleID) (all effect) {
 
 // List returns the override for everyone, those of roles, and those of members, each ordered by id. It is never nil.
 func (o *Overrides) List() []protocol.Override { return o.listOf(func(e effect) effect { return e }) }
-
-// ViewList is like List, but has only what decides who sees the channel.
-func (o *Overrides) ViewList() []protocol.Override { return o.ListAbout(protocol.ActionReadChannel) }
 
 // ListAbout is like List, but has only some actions.
 func (o *Overrides) ListAbout(actions ...protocol.Action) []protocol.Override {
@@ -199,6 +203,7 @@ func CheckOverrides(list []protocol.Override, more ...protocol.Action) error {
 // OverrideEditor is a member who changes overrides.
 type OverrideEditor struct {
 	FromDiscord bool               // see Member
+	InPrivate   bool               // the overrides alone don't say who sees the channel
 	Actions     protocol.ActionSet // in the community
 	RolesAbove  []protocol.Role
 	PeerRoles   []protocol.Role // the other roles that the editor may not manage
@@ -215,28 +220,18 @@ func HolderOf(roles ...protocol.Role) Member {
 	return m
 }
 
-// CheckChange returns an error if the editor may not replace the overrides before with after. Only entries that differ
-// count. The editor needs every action that they name, and can only add to the roles and members that they may not manage.
+// CheckChange returns an error if the editor may not replace the overrides before with after. The editor needs every
+// action whose entry changes, and can only add to the roles and members that they may not manage.
 func (e OverrideEditor) CheckChange(before, after *Overrides) error {
 	old, next := before.orEmpty(), after.orEmpty()
-	protected := protocol.OverridableActions
-	if e.FromDiscord {
-		protected = slices.Concat(protected, ManagingActions)
-	}
 	loses := func(m Member) bool {
 		m.FromDiscord = e.FromDiscord
-		had := ChannelActions(m, Channel{Overrides: before})
-		has := ChannelActions(m, Channel{Overrides: after})
-		return had.Has(protocol.ActionReadChannel) &&
-			slices.ContainsFunc(protected, func(a protocol.Action) bool { return had.Has(a) && !has.Has(a) })
+		counts := func(a protocol.Action) bool { return a != protocol.ActionReadChannel || !e.InPrivate }
+		return slices.ContainsFunc(lostActions(before, after, m), counts)
 	}
-	restricts := func(old, next effect, m Member) bool {
-		return old != next && (!old.deny.Union(next.deny).IsEmpty() || loses(m))
-	}
-	named := namedInChanged(old.roles, next.roles).Union(namedInChanged(old.members, next.members))
-	if old.everyone != next.everyone {
-		named = named.Union(old.everyone.named()).Union(next.everyone.named())
-	}
+	restricts := func(old, next effect, m Member) bool { return old != next && (old.deny != next.deny || loses(m)) }
+	named := namedInChanged(old.roles, next.roles).Union(namedInChanged(old.members, next.members)).
+		Union(old.everyone.changedBy(next.everyone))
 	if named.Has(protocol.ActionReadChannel) {
 		named = named.Union(viewing)
 	}
@@ -259,10 +254,8 @@ func (e OverrideEditor) CheckChange(before, after *Overrides) error {
 
 func namedInChanged[ID comparable](old, next map[ID]effect) (named protocol.ActionSet) {
 	for _, entries := range []map[ID]effect{old, next} {
-		for id, e := range entries {
-			if old[id] != next[id] {
-				named = named.Union(e.named())
-			}
+		for id := range entries {
+			named = named.Union(old[id].changedBy(next[id]))
 		}
 	}
 	return named
@@ -273,11 +266,6 @@ var deniedByPreset = map[string]protocol.ActionSet{
 	protocol.PresetAnnouncement: protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionAttachFiles),
 	protocol.PresetModsOnly:     protocol.NewActionSet(protocol.ActionReadChannel),
 	protocol.PresetStage:        speaking,
-}
-
-// WithViewOf returns overrides that show and hide the channel as other does. o must not name seeing the channel.
-func (o *Overrides) WithViewOf(other *Overrides) *Overrides {
-	return NewOverrides(append(o.List(), other.ViewList()...))
 }
 
 // Moderates reports whether members with these actions are staff.

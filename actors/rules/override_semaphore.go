@@ -14,8 +14,9 @@ var semaphoreOverridable = protocol.NewActionSet(
 )
 
 // WithUnknownToSemaphore adds to the overrides that a client of Semaphore Chat has sent the stored ones that it can't show:
-// those of members, and other actions. Otherwise saving a preset there would reveal a hidden channel.
-func WithUnknownToSemaphore(sent, stored []protocol.Override) []protocol.Override {
+// those of members, and other actions. Otherwise saving a preset there would reveal a hidden channel. With includesView, it has
+// shown which roles see the channel.
+func WithUnknownToSemaphore(sent, stored []protocol.Override, includesView bool) []protocol.Override {
 	merged := slices.Clone(sent)
 	for _, old := range stored {
 		i := slices.IndexFunc(merged, func(o protocol.Override) bool { return o.TargetType == old.TargetType && o.HasTargetOf(old) })
@@ -27,6 +28,9 @@ func WithUnknownToSemaphore(sent, stored []protocol.Override) []protocol.Overrid
 		decided := protocol.ParseActionSet(slices.Concat(next.Allow, next.Deny))
 		if old.TargetType != protocol.TargetMember {
 			decided = decided.Union(semaphoreOverridable)
+		}
+		if old.TargetType == protocol.TargetRole && includesView {
+			decided = decided.Union(seeing)
 		}
 		old.Allow = slices.Concat(next.Allow, protocol.ParseActionSet(old.Allow).Without(decided).Names())
 		old.Deny = slices.Concat(next.Deny, protocol.ParseActionSet(old.Deny).Without(decided).Names())

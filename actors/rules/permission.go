@@ -27,20 +27,40 @@ type Member struct {
 
 // Channel is what decides about a channel for one user. The zero value is any public channel without overrides.
 type Channel struct {
-	Private   bool
-	Entered   bool // the user is a member of the channel; matters only if it is private
+	Private bool
+	Listing Listing // of the user; matters only if the channel is private
+	// OpenRoles are the roles whose override can open a private channel. Only a request that says so adds one. So what a category, an
+	// import or a restored role allows opens nothing.
+	OpenRoles []protocol.RoleID
 	Archived  bool
 	Voice     bool
 	Overrides *Overrides
 }
 
-// Excludes reports whether the channel is closed to the user, whatever their roles.
-func (c Channel) Excludes() bool { return c.Private && !c.Entered }
+// Listing says whether a member is on the list of a private channel.
+type Listing uint8
+
+// The listings. Requests only make Listed.
+const (
+	NotListed Listing = iota
+	Listed
+	ListedByRoles // was listed, but couldn't read, when a listing gave nothing by itself: roles and overrides still decide
+)
+
+// excludes reports whether a channel is private, and open neither to a member nor to one of their roles.
+func (c Channel) excludes(m Member) bool {
+	return c.Private && c.Listing == NotListed && !slices.ContainsFunc(m.Roles, c.isOpenTo)
+}
+
+func (c Channel) isOpenTo(role protocol.RoleID) bool {
+	return slices.Contains(c.OpenRoles, role) && c.Overrides.AllowedTo(role).Has(protocol.ActionReadChannel)
+}
 
 // ReadingNeedsJoining reports whether a channel's messages are only for those who can join its call, as on Discord.
 func ReadingNeedsJoining(fromDiscord, voice bool) bool { return fromDiscord && voice }
 
 var (
+	seeing  = protocol.NewActionSet(protocol.ActionReadChannel)
 	viewing = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage)
 	reading = viewing.Union(protocol.NewActionSet(protocol.ActionReadCommunity, protocol.ActionReadMember, protocol.ActionReadRole,
 		protocol.ActionReadAliasGroup, protocol.ActionReadAliasGroupMember))
@@ -117,7 +137,7 @@ func (d *decision) decide(m Member, c Channel) {
 	if m.InstanceOwner {
 		d.note(protocol.RuleOwner, d.actions)
 	} else {
-		d.applyOverrides(m, c.Overrides)
+		d.applyOverrides(m, c)
 		isChatClosed := ReadingNeedsJoining(m.FromDiscord, c.Voice) && !d.actions.Has(protocol.ActionJoinChannel)
 		d.removeIf(isChatClosed, protocol.RuleImplied, chatMask)
 		d.removeIf(m.TimedOut, protocol.RuleTimeout, timeoutMask)
@@ -128,15 +148,19 @@ func (d *decision) decide(m Member, c Channel) {
 	d.removeIf(c.Archived, protocol.RuleArchived, archiveMask)
 	d.removeIf(d.denied.Has(protocol.ActionReadChannel), protocol.RuleHidden, protocol.EveryAction())
 	d.removeIf(m.IsConfined() && !d.actions.Has(protocol.ActionReadChannel), protocol.RuleHidden, managing)
-	d.removeIf(c.Excludes(), protocol.RulePrivate, protocol.EveryAction())
+	d.removeIf(c.excludes(m), protocol.RulePrivate, protocol.EveryAction())
 }
 
-func (d *decision) applyOverrides(m Member, o *Overrides) {
-	if o == nil {
+func (d *decision) applyOverrides(m Member, c Channel) {
+	o, isListed := c.Overrides.orEmpty(), c.Private && c.Listing == Listed
+	if c.Overrides == nil && !isListed {
 		return
 	}
 	d.override(protocol.RuleEveryone, o.everyone)
 	d.override(protocol.RuleRole, o.ofRoles(m.Roles))
+	if isListed {
+		d.override(protocol.RuleListed, effect{allow: seeing})
+	}
 	d.override(protocol.RuleMember, o.members[m.User])
 	d.limitManaging(m)
 	if d.allowed.Has(protocol.ActionReadChannel) {

@@ -13,7 +13,7 @@ func TestChannelActions(t *testing.T) {
 	manages := protocol.NewActionSet(protocol.ActionUpdateChannel)
 	reader, manager := rules.Member{Joined: true, RoleActions: reads}, rules.Member{Joined: true, RoleActions: manages}
 	owner := rules.Member{Joined: true, InstanceOwner: true}
-	public, closed, entered := rules.Channel{}, rules.Channel{Private: true}, rules.Channel{Private: true, Entered: true}
+	public, closed, entered := rules.Channel{}, rules.Channel{Private: true}, rules.Channel{Private: true, Listing: rules.Listed}
 	for name, c := range map[string]struct {
 		member  rules.Member
 		channel rules.Channel
@@ -23,7 +23,9 @@ func TestChannelActions(t *testing.T) {
 		"public channel":                          {reader, public, reads, true},
 		"private channel":                         {reader, closed, none, false},
 		"own private channel":                     {reader, entered, reads, true},
-		"no role":                                 {rules.Member{Joined: true}, entered, none, false},
+		"no role":                                 {rules.Member{Joined: true}, public, none, false},
+		"no role, but listed":                     {rules.Member{Joined: true}, entered, protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage), true},
+		"no role, and listed by roles":            {rules.Member{Joined: true}, rules.Channel{Private: true, Listing: rules.ListedByRoles}, none, false},
 		"former member whose rows have remained":  {rules.Member{RoleActions: every}, entered, none, false},
 		"manager, private channel":                {manager, closed, none, true},
 		"instance owner without a role":           {owner, public, every, true},

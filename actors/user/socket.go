@@ -196,7 +196,8 @@ func (s *State) leaveCommunity(_ turn.Turn, m *protocol.MemberLeft) (turn.Outcom
 	return turn.Outcome{MoveSockets: s.moveSockets(protocol.MoveSockets{Leave: m.Topics()})}, nil
 }
 
-// joinChannel makes the user's sockets join the topic of a channel that the user may read from now on.
+// joinChannel makes the user's sockets join the topic of a channel that the user may read from now on. Only 1.2.0 asks for
+// this and for leaveChannel.
 func (s *State) joinChannel(_ turn.Turn, m *protocol.ChannelOpened) (turn.Outcome, error) {
 	out := turn.Outcome{MoveSockets: s.moveSockets(protocol.MoveSockets{Join: []protocol.Topic{protocol.ChannelTopic(m.Channel.ID)}})}
 	if m.Announce { // clients do not know the channel yet

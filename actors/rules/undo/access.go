@@ -56,11 +56,26 @@ func oldPermissions(e protocol.AuditEntry, p Present) (requests []Request) {
 	return requests
 }
 
+// oldAccess puts back the overrides of a channel first, because they may have to hide it when it is no longer private.
+var oldAccess = both(oldOverrides(&protocol.OverrideChange.Operation), Inverse{Requests: func(e protocol.AuditEntry, p Present) []Request {
+	if r := rewind(e, p); slices.Contains(r.changed, "private") {
+		return []Request{{&protocol.ChannelUpdate.Operation, map[string]any{"isPrivate": r.old["private"]}}}
+	}
+	return nil
+}})
+
 // oldOverrides returns each member's override separately. That of a former member or deleted role is refused, which must not
 // keep the channel open.
 func oldOverrides(op *protocol.Operation) Inverse {
 	return Inverse{Requests: func(e protocol.AuditEntry, p Present) (requests []Request) {
 		var overrides []protocol.Override
+		request := func(list ...protocol.Override) Request {
+			fields := map[string]any{"overwrites": list}
+			if p.Fields["private"] == true {
+				fields["includesView"] = true
+			}
+			return Request{op, fields}
+		}
 		changes := e.Changes
 		byTarget, _ := p.Fields["overrides"].(map[string]any)
 		for i, c := range changes {
@@ -80,13 +95,13 @@ func oldOverrides(op *protocol.Operation) Inverse {
 				o.TargetType, o.UserID = protocol.TargetMember, new(protocol.UserID(*c.Of))
 			}
 			if o.UserID != nil && len(o.Allow)+len(o.Deny) > 0 {
-				requests = append(requests, Request{op, map[string]any{"overwrites": []protocol.Override{o}}})
+				requests = append(requests, request(o))
 			} else {
 				overrides = append(overrides, o)
 			}
 		}
 		for part := range slices.Chunk(overrides, maxChangedOverrides) {
-			requests = append(requests, Request{op, map[string]any{"overwrites": part}})
+			requests = append(requests, request(part...))
 		}
 		return requests
 	}}

@@ -44,7 +44,7 @@ var inverses = map[string]Inverse{
 	"moderation.mute":    ending(&protocol.ModerationUnmute.Operation, "voiceMuted"),
 	"moderation.timeout": ending(&protocol.ModerationRemoveTimeout.Operation, "timedOutUntil"),
 
-	"channel.move":       both(oldValues(&protocol.ChannelMove.Operation), oldOverrides(&protocol.OverrideChange.Operation)),
+	"channel.move":       both(oldValues(&protocol.ChannelMove.Operation), oldAccess),
 	"channel.moveDown":   oldValues(&protocol.ChannelMove.Operation),
 	"channel.moveUp":     oldValues(&protocol.ChannelMove.Operation),
 	"publication.delete": oldValues(&protocol.PublicationSet.Operation),
@@ -63,8 +63,8 @@ var inverses = map[string]Inverse{
 	"webhook.renew":                {Requests: endURL},
 
 	"override.change":           oldOverrides(&protocol.OverrideChange.Operation),
-	"override.set":              oldOverrides(&protocol.OverrideChange.Operation),
-	"override.sync":             oldOverrides(&protocol.OverrideChange.Operation),
+	"override.set":              oldAccess,
+	"override.sync":             oldAccess,
 	"override.changeOfCategory": oldOverrides(&protocol.OverrideChangeOfCategory.Operation),
 	"override.setOfCategory":    oldOverrides(&protocol.OverrideChangeOfCategory.Operation),
 }

@@ -71,13 +71,31 @@ func (c *watchedCommunity) drawOverrides(t *rapid.T) (list []protocol.Override, 
 	return list, description
 }
 
+// readAccess records the overrides and lists that a change has left. Package community tests which those must be.
+func (c *watchedCommunity) readAccess() {
+	for _, ch := range c.channels {
+		var access protocol.ChannelOverrides
+		var list []protocol.ChannelMembership
+		c.manage("GET", "/api/channels/"+ch.id+"/overwrites", nil, &access)
+		if access.IsPrivate {
+			c.manage("GET", "/api/channel-membership/channel/"+ch.id, nil, &list)
+		}
+		ch.overrides, ch.isPrivate, ch.entered = access.Overrides, access.IsPrivate, map[*watchedMember]bool{}
+		for _, m := range c.subjects() {
+			ch.entered[m] = slices.ContainsFunc(list, func(entry protocol.ChannelMembership) bool { return entry.UserID.String() == m.id })
+		}
+	}
+}
+
 func (c *watchedCommunity) drawChannelOverrides(t *rapid.T) accessChange {
 	ch := evenly(t, c.channels)
 	overrides, description := c.drawOverrides(t)
-	return accessChange{"overrides of " + ch.name + ":" + description, func() {
-		var reply protocol.ChannelOverrides
-		c.manage("PUT", "/api/channels/"+ch.id+"/overwrites", map[string]any{"preset": protocol.PresetCustom, "overwrites": overrides}, &reply)
-		ch.overrides, ch.isSynced = overrides, reply.PermissionsSynced
+	body := map[string]any{
+		"preset": protocol.PresetCustom, "overwrites": overrides, "isPrivate": rapid.Bool().Draw(t, "isPrivate"), "includesView": true,
+	}
+	return accessChange{fmt.Sprint("overrides of ", ch.name, ", private: ", body["isPrivate"], description), func() {
+		c.manage("PUT", "/api/channels/"+ch.id+"/overwrites", body, nil)
+		c.readAccess()
 	}}
 }
 
@@ -88,11 +106,7 @@ func (c *watchedCommunity) drawCategoryOverrides(t *rapid.T) accessChange {
 		path := "/api/categories/community/" + c.id + "/" + category.id + "/overwrites"
 		c.manage("PUT", path, map[string]any{"preset": protocol.PresetCustom, "overwrites": overrides}, nil)
 		category.overrides = overrides
-		for _, ch := range c.channels {
-			if ch.category == category && ch.isSynced {
-				ch.overrides = overrides
-			}
-		}
+		c.readAccess()
 	}}
 }
 
@@ -133,8 +147,8 @@ func (c *watchedCommunity) drawPrivacy(t *rapid.T) accessChange {
 	if len(private) == 0 || evenly(t, []bool{true, false, false}) {
 		ch := evenly(t, c.channels)
 		return accessChange{fmt.Sprintf("%s is private: %t", ch.name, !ch.isPrivate), func() {
-			ch.isPrivate, ch.entered = !ch.isPrivate, map[*watchedMember]bool{}
-			c.manage("PATCH", "/api/channels/"+ch.id, map[string]any{"isPrivate": ch.isPrivate}, nil)
+			c.manage("PATCH", "/api/channels/"+ch.id, map[string]any{"isPrivate": !ch.isPrivate}, nil)
+			c.readAccess()
 		}}
 	}
 	ch, m := evenly(t, private), evenly(t, c.subjects())
@@ -153,18 +167,14 @@ func (c *watchedCommunity) drawMove(t *rapid.T) accessChange {
 	ch, category, syncs := evenly(t, c.channels), evenly(t, c.categories), rapid.Bool().Draw(t, "syncs")
 	if category == ch.category {
 		return accessChange{"sync " + ch.name, func() {
-			c.manage("POST", "/api/channels/"+ch.id+"/sync-permissions", map[string]any{}, nil)
-			ch.overrides, ch.isSynced = category.overrides, true
+			c.manage("POST", "/api/channels/"+ch.id+"/sync-permissions", map[string]any{"includesView": syncs}, nil)
+			c.readAccess()
 		}}
 	}
 	return accessChange{fmt.Sprintf("move %s to %s, synced: %t", ch.name, category.name, syncs), func() {
-		var moved protocol.Channel
 		c.manage("POST", "/api/channels/"+ch.id+"/move", map[string]any{"categoryId": category.id, "syncPermissions": syncs}, nil)
-		c.manage("GET", "/api/channels/"+ch.id, nil, &moved)
-		ch.category, ch.isSynced = category, moved.PermissionsSynced
-		if syncs {
-			ch.overrides = category.overrides
-		}
+		ch.category = category
+		c.readAccess()
 	}}
 }
 

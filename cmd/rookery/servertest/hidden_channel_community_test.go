@@ -57,7 +57,6 @@ type watchedChannel struct {
 	isPrivate bool
 	entered   map[*watchedMember]bool
 	category  *watchedCategory
-	isSynced  bool
 	overrides []protocol.Override
 
 	event string // scheduled in a voice channel
@@ -97,7 +96,10 @@ func (c *watchedCommunity) sights() sights {
 	for _, m := range c.subjects() {
 		for _, ch := range c.channels {
 			member := m.standing()
-			channel := rules.Channel{Private: ch.isPrivate, Entered: ch.entered[m], Overrides: rules.NewOverrides(ch.overrides)}
+			channel := rules.Channel{Private: ch.isPrivate, OpenRoles: member.Roles, Overrides: rules.NewOverrides(ch.overrides)}
+			if ch.entered[m] {
+				channel.Listing = rules.Listed
+			}
 			actions := rules.ChannelActions(member, channel)
 			all[memberAndChannel{m, ch}] = sight{
 				lists: rules.ListsChannel(member, channel), views: actions.Has(protocol.ActionReadChannel),
@@ -217,7 +219,7 @@ func (c *watchedCommunity) createChannel(name, channelType string, category *wat
 	}
 	body := map[string]any{"communityId": c.id, "name": ch.name, "type": channelType, "isPrivate": false}
 	if category != nil {
-		body["categoryId"], ch.isSynced, ch.overrides = category.id, true, category.overrides
+		body["categoryId"], ch.overrides = category.id, category.overrides
 	}
 	var created struct{ ID string }
 	c.manage("POST", "/api/channels", body, &created)

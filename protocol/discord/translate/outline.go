@@ -249,12 +249,11 @@ func (o *Outline) overwrites(overrides []protocol.Override) (list []discord.Over
 	return list
 }
 
-// withPrivacy changes the overwrites of a private channel so that they hide it from all but its members.
+// withPrivacy changes the overwrites of a private channel so that they hide it from all but its members and the roles that it allows.
 func (o *Outline) withPrivacy(list []discord.Overwrite, members []protocol.UserID) []discord.Overwrite {
 	const view = discord.ViewChannel | discord.ReadMessageHistory
 	index := map[discord.Snowflake]int{}
 	for i := range list {
-		list[i].Allow &^= view
 		index[list[i].ID] = i
 	}
 	entry := func(id discord.Snowflake, overwriteType int) *discord.Overwrite {
@@ -263,7 +262,8 @@ func (o *Outline) withPrivacy(list []discord.Overwrite, members []protocol.UserI
 		}
 		return &list[index[id]]
 	}
-	entry(o.GuildID, discord.OverwriteRole).Deny |= view
+	everyone := entry(o.GuildID, discord.OverwriteRole)
+	everyone.Deny |= view &^ everyone.Allow // which is that of the role Member
 	for _, member := range members {
 		w := entry(o.IDs.Of(discord.KindUser, member), discord.OverwriteMember)
 		w.Allow |= view &^ w.Deny
