@@ -28,10 +28,11 @@ func TestGroupLooksLikeOne(t *testing.T) {
 	oskar.See("victor left the group.")
 	bea.Screenshot("group-of-two")
 
+	bea.Click("Members")
 	bea.Click("Add members")
 	bea.See("enter their exact username")
 	bea.Fill("Name", "@victor")
-	bea.Click("victor @victor")
+	bea.Click("victor")
 	bea.Screenshot("group-add")
 	bea.Click("Add")
 	oskar.See("bea added victor to the group.")
