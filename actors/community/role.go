@@ -131,7 +131,7 @@ func (s *State) newRole(t turn.Turn, req protocol.CreateRole) (role protocol.Rol
 		SelfAssignable: protocol.ValueOr(req.SelfAssignable, false),
 	}
 	if !protocol.ValueOr(req.ExactActions, false) {
-		role.Actions = rules.NewRoleActions(req.Actions, s.grantable(t, role))
+		role.Actions = rules.WithoutDeclinedSplits(t.Caller, rules.NewRoleActions(req.Actions, s.grantable(t, role)), req.Actions)
 	}
 	role.Actions = rules.DecideReplies(role.Actions, protocol.ActionSet{}, s.grantable(t, role), req.ReplyInThreads)
 	role = s.inGroup(role, req.Group, req.PickOne)
@@ -250,7 +250,7 @@ func (s *State) changedRole(t turn.Turn, role protocol.Role, req protocol.Update
 	if req.Actions != nil {
 		actions, before := *req.Actions, protocol.ParseActionSet(role.Actions)
 		if !protocol.ValueOr(req.ExactActions, false) {
-			actions = rules.ChangedRoleActions(actions, before, s.grantable(t, role))
+			actions = rules.WithoutDeclinedSplits(t.Caller, rules.ChangedRoleActions(actions, before, s.grantable(t, role)), actions)
 		}
 		role.Actions = rules.DecideReplies(actions, before, s.grantable(t, role), req.ReplyInThreads)
 	}

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -42,6 +43,18 @@ func ChangedRoleActions(names []string, before, grantable protocol.ActionSet) []
 		}
 	}
 	return withSplitsOf(names, all)
+}
+
+// WithoutDeclinedSplits returns a role's new actions without the splits that the caller knows and hasn't named. A client of
+// Semaphore Chat 0.9 or later knows its generation, so if it names none of these, its user has turned them all off.
+func WithoutDeclinedSplits(caller protocol.Caller, actions, named []string) []string {
+	all := protocol.ParseActionSet(actions)
+	for _, s := range protocol.Splits() {
+		if caller.UsesFlags && s.Generation.Has(protocol.ActionSpeak) && !slices.Contains(named, s.Action.String()) {
+			all = all.Without(protocol.NewActionSet(s.Action))
+		}
+	}
+	return withSplitsOf(actions, all)
 }
 
 // DecideReplies returns a role's new actions with or without REPLY_IN_THREADS. Unlike other splits, it works without its
