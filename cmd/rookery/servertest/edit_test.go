@@ -140,6 +140,7 @@ func TestUpdatesAcceptBase(t *testing.T) {
 
 // savedDirectly has the files of the web client that may call an operation of protocol.Edits without settings/edit.ts.
 var savedDirectly = map[string]string{
+	"bot/bot-reach.tsx":           "a button that moves one role",
 	"bot/webhook.tsx":             "switches and buttons that apply at once",
 	"channel/channel-menu.tsx":    "archives",
 	"channel/new-channel.tsx":     "completes a new channel",
