@@ -44,7 +44,7 @@ func TestChannelPermissions(t *testing.T) {
 	pickRadio(bea, "Section", "Check member")
 	bea.Fill("Member", "oskar")
 	bea.Click("Add oskar")
-	bea.See("They can't view the channel")
+	bea.See("This private channel isn't open to them")
 	bea.Screenshot("check-member")
 	closeDialogs(bea)
 
