@@ -22,6 +22,13 @@ func IsImported(table, id string) string {
 	return `(` + stored + ` OR ` + id + `::text = ANY (ARRAY (` + usersWhoClaimed + `)))`
 }
 
+// ReadsByRoles returns an SQL condition: roles and overrides would let a user read the channel c if it weren't private. Overrides
+// count if the condition isOverridden holds.
+func ReadsByRoles(user, isOverridden string) string {
+	return `(SELECT count(*) = 2 FROM unnest('{READ_CHANNEL,READ_MESSAGE}'::text[]) AS needed,
+		channel_permission(` + user + `, needed, c.community_id, c.id, false, ` + isOverridden + `))`
+}
+
 // ClaimedPlaceholder is the kind of an import_row that records a claim: id is the placeholder, and foreign_id is the account.
 const ClaimedPlaceholder = "claimed placeholder"
 

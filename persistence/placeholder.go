@@ -79,6 +79,11 @@ var (
 				WHERE held.user_id = $2 AND held.community_id = r.community_id AND admin.kind = 'COMMUNITY_ADMIN'
 					AND coalesce(admin.position, ` + strconv.Itoa(protocol.PositionAdmin) + `) < r.position)))`)
 
+	// relistPlaceholder takes from $1 the imported private channels that only the dropped roles have let it read.
+	relistPlaceholder = query(`
+		UPDATE channel_membership cm SET follows_roles = true FROM channel c
+		WHERE cm.user_id = $1 AND cm.added_by IS NULL AND c.id = cm.channel_id AND NOT ` + ReadsByRoles("$1", "c.view_overridden"))
+
 	// recordCommunityClaim records that $1 was claimed with a link whose creator is no instance owner. run_id 0: no import.
 	recordCommunityClaim = query(`
 		INSERT INTO import_row (kind, id, run_id) VALUES ('placeholder claimed in community', $1, 0) ON CONFLICT DO NOTHING`)
@@ -207,6 +212,7 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 // instance owner, they also record the claim for CommunityClaims.
 func prepareClaim(b *pgx.Batch, c *claim) {
 	b.Queue(dropPlaceholderRoles, c.Placeholder, c.By, c.ByOwner)
+	b.Queue(relistPlaceholder, c.Placeholder)
 	b.Queue(resetRoleState, c.Placeholder, nil /* in all communities */)
 	if !c.ByOwner {
 		b.Queue(recordCommunityClaim, c.Placeholder)

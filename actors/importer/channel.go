@@ -1,10 +1,13 @@
 package importer
 
 import (
+	"context"
 	"math"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
@@ -74,4 +77,9 @@ func (w *recordWriter) addChannelMember(location string, channel Key, user proto
 	w.addRowWithoutKey(importdb.ChannelMembers, location, KindChannelMember,
 		w.idOf("channel_membership", channel, Key(user.String())), w.timeOrImportStart(time.Time{} /* unknown */),
 		new(w.currentAccount(user).String()), w.optionalID("channel", channel), nil /* added by */)
+}
+
+// SettleLists must follow the members of channels, and all roles and overrides.
+func (s *Store) SettleLists(ctx context.Context, lists importdb.Lists) error {
+	return s.Do(ctx, func(tx pgx.Tx) error { return s.Import.SettleLists(ctx, tx, lists) })
 }

@@ -146,7 +146,10 @@ func (j *remoteJob) plan(w *recordWriter) (err error) {
 }
 
 func (j *remoteJob) fetch(w *recordWriter) error {
-	return w.lookAhead(func(out *lookahead) error { return j.source.ReadHistory(w.ctx, out) })
+	if err := w.lookAhead(func(out *lookahead) error { return j.source.ReadHistory(w.ctx, out) }); err != nil {
+		return err
+	}
+	return w.SettleLists(w.ctx, importdb.Lists{}) // the members of private threads come with their history
 }
 
 // publish makes the nodes show the messages now, unless the import is about to end.

@@ -197,8 +197,12 @@ func comparePermissions(t *rapid.T, g *fake.Guild, stored persistence.CommunityR
 // actionsIn includes the actions that work without seeing the channel.
 func actionsIn(stored persistence.CommunityRows, id protocol.ChannelID, m rules.Member) protocol.ActionSet {
 	row := stored.Channels[slices.IndexFunc(stored.Channels, func(c protocol.Channel) bool { return c.ID == id })]
-	c := rules.Channel{Private: row.IsPrivate, Voice: row.Type == protocol.ChannelVoice}
-	c.Entered = slices.ContainsFunc(stored.PrivateChannels, func(p persistence.PrivateChannel) bool { return p.Channel == id && slices.Contains(p.Users, m.User) })
+	c := rules.Channel{Private: row.IsPrivate, OpenRoles: row.OpenRoles, Voice: row.Type == protocol.ChannelVoice}
+	if slices.Contains(stored.Listed, persistence.ListEntry{Channel: id, User: m.User}) {
+		c.Listing = rules.Listed
+	} else if slices.Contains(stored.Listed, persistence.ListEntry{Channel: id, User: m.User, FollowsRoles: true}) {
+		c.Listing = rules.ListedByRoles
+	}
 	for _, list := range stored.Overrides {
 		if slices.Contains(list.Of, protocol.AnyID(id)) {
 			c.Overrides = rules.NewOverrides(list.Overrides)

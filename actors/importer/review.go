@@ -18,6 +18,8 @@ import (
 
 // review is what a recordWriter does differently as a result.
 type review struct {
+	community protocol.CommunityID
+
 	held     map[stateKey]bool // values that aren't mirrored
 	withheld map[Key]bool      // channels whose history isn't read
 	exposed  map[Key]bool      // channels that more members see here, so they get no events
@@ -58,7 +60,7 @@ type comparison struct {
 	// What is here.
 	roles     []protocol.Role
 	overrides map[protocol.AnyID]*rules.Overrides // of every channel and category
-	isPrivate map[protocol.AnyID]bool
+	channels  map[protocol.AnyID]protocol.Channel
 }
 
 // reviewPermissions sets w.review, before w reads the part.
@@ -71,6 +73,7 @@ func (w *recordWriter) reviewPermissions(source Remote, p Part) (protocol.Permis
 		w.review.channels[c.there.channels[i].Key], c.err = w.withChat(c.there.channels[i])
 	}
 	community := w.communityOf(c.there.list.Community)
+	w.review.community = community
 	if isFirst := c.lastDigest(stateKey{stateRoleOrder, protocol.AnyID(community)}) == ""; isFirst {
 		c.result.IsLocked = source.Origin() == protocol.DiscordOrigin && c.there.isLocked()
 	} else {
@@ -96,12 +99,13 @@ func (c *comparison) lastDigest(key stateKey) (digest string) {
 func (c *comparison) load(community protocol.CommunityID) {
 	var rows persistence.CommunityRows
 	rows, c.err = c.w.DB.CommunityPermissions(c.w.ctx, community)
-	c.roles, c.overrides, c.isPrivate = rules.HighestFirst(rows.Roles), map[protocol.AnyID]*rules.Overrides{}, map[protocol.AnyID]bool{}
+	c.roles = rules.HighestFirst(rows.Roles)
+	c.overrides, c.channels = map[protocol.AnyID]*rules.Overrides{}, map[protocol.AnyID]protocol.Channel{}
 	for _, k := range rows.Categories {
 		c.overrides[protocol.AnyID(k.ID)] = nil
 	}
 	for _, channel := range rows.Channels {
-		c.overrides[protocol.AnyID(channel.ID)], c.isPrivate[protocol.AnyID(channel.ID)] = nil, channel.IsPrivate
+		c.overrides[protocol.AnyID(channel.ID)], c.channels[protocol.AnyID(channel.ID)] = nil, channel
 	}
 	for _, list := range rows.Overrides {
 		for _, id := range list.Of {
@@ -181,7 +185,8 @@ func (c *comparison) protect(channel *Channel, here, there audience) (isExposed 
 	isHeld, isExposed := c.w.review.held[stateKey{stateOverrides, wanted.ID}], here.exceeds(there, channel.Voice)
 	if exists { // what was opened here on purpose counts only if the origin has changed since
 		here.overrides = stored
-		return (isHeld || isExposed) && here.exceeds(there, channel.Voice) || isHeld && wanted.IsPrivate && !c.isPrivate[wanted.ID]
+		isOnlyForList := c.channels[wanted.ID].IsPrivate && len(c.channels[wanted.ID].OpenRoles) == 0
+		return (isHeld || isExposed) && here.exceeds(there, channel.Voice) || isHeld && wanted.IsPrivate && !isOnlyForList
 	}
 	if category := protocol.AnyID(wanted.SyncedWith); c.w.review.held[stateKey{stateOverrides, category}] {
 		if channel.Details.IsSynced = c.overrides[category].EqualView(there.overrides, channel.Voice); channel.Details.IsSynced {

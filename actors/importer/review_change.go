@@ -69,7 +69,7 @@ func (c *comparison) comparePlace(name string, wanted permissions) {
 		return
 	}
 	changes := c.overrideChanges(name, stored, wanted.withAccounts())
-	switch isPrivate := c.isPrivate[wanted.ID]; {
+	switch isPrivate := c.channels[wanted.ID].IsPrivate; {
 	case wanted.IsPrivate && !isPrivate:
 		changes = append(changes, protocol.PermissionChange{Kind: protocol.ChangeToPrivate, Place: name})
 	case !wanted.IsPrivate && isPrivate && c.isPrivateAsImported(wanted.ID):

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"hash/maphash"
@@ -9,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -77,7 +79,10 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		job.Origin, job.Notes, job.Steps = remote.RunName(), remote.Warnings(), remoteSteps(remote, job.Steps, store, index)
 		job.isReread = remote.HistoryOptions().Reread
 	} else {
-		job.Steps = append(job.Steps, store, forums, index)
+		lists := Step{Name: "private channels", Repeats: true, Run: func(ctx context.Context, s *Store) error {
+			return s.SettleLists(ctx, importdb.Lists{})
+		}}
+		job.Steps = append(job.Steps, lists, store, forums, index)
 	}
 	return job, nil
 }
@@ -98,7 +103,9 @@ func readingStep(source Source, p Part, records int64, review *protocol.Permissi
 			if *review, err = w.reviewPermissions(w.remote, p); err != nil {
 				return err
 			}
-			return w.lookAhead(func(out *lookahead) error { return p.Read(ctx, out) })
+			err := w.lookAhead(func(out *lookahead) error { return p.Read(ctx, out) })
+			// Also after a failure, because some of the new permissions may be stored.
+			return cmp.Or(err, s.SettleLists(context.WithoutCancel(ctx), importdb.Lists{Mirrored: w.review.community}))
 		}
 		if err := p.Read(ctx, w); err != nil {
 			return err

@@ -12,13 +12,13 @@ import (
 var (
 
 	// selectImportedPrivate returns a PrivateChannel for those of the imported channels $1 that are private. A channel was
-	// imported as a private one if the same run has given it members.
+	// imported as a private one if the same run has given it members, and no one has opened it to a role.
 	selectImportedPrivate = query(`
-		SELECT c.id, c.name, c.opened_at IS NULL AND EXISTS (
+		SELECT c.id, c.name, c.opened_at IS NULL AND coalesce(cardinality(c.open_roles), 0) = 0 AND EXISTS (
 			SELECT FROM channel_membership cm JOIN import_row m ON m.kind = 'channel_membership' AND m.id = cm.id
 			WHERE cm.channel_id = c.id AND m.run_id = r.run_id)
 		FROM channel c JOIN import_row r ON r.kind = 'channel' AND r.id = c.id
-		WHERE c.id = ANY ($1) AND c.is_private AND NOT c.private_by_override AND c.deleted_at IS NULL ORDER BY c.name COLLATE "C"`)
+		WHERE c.id = ANY ($1) AND ` + isGated + ` AND c.deleted_at IS NULL ORDER BY c.name COLLATE "C"`)
 
 	// openChannels leaves channels alone that overrides hide from someone.
 	openChannels = query(`
@@ -30,7 +30,7 @@ var (
 type PrivateChannel struct {
 	ID         protocol.ChannelID
 	Name       string
-	AsImported bool // false: someone has made it private on this server
+	AsImported bool // false: someone has made it private on this server, or has chosen roles for it
 }
 
 // PrivateChannels returns those of the imported channels that are private.

@@ -26,7 +26,13 @@ var (
 	// selectOverridden returns the community and the category of the channel or category $1.
 	selectOverridden = query(`
 		SELECT community_id, category_id FROM channel WHERE id = $1 AND deleted_at IS NULL UNION ALL SELECT community_id, NULL FROM category WHERE id = $1`)
-	gateChannel   = query(`UPDATE channel SET is_private = true, private_by_override = false WHERE id = $1`)
+
+	// gateChannel makes the channel $1 private. What is left of an earlier list must not count despite overrides.
+	gateChannel = query(`
+		WITH gated AS (
+			UPDATE channel c SET is_private = true, private_by_override = false, hidden_by = NULL
+			WHERE id = $1 AND NOT ` + isGated + ` RETURNING id)
+		UPDATE channel_membership cm SET follows_roles = true FROM gated WHERE cm.channel_id = gated.id`)
 	ungateChannel = query(`UPDATE channel SET private_by_override = true WHERE id = $1`) // QueueOverrides then corrects both columns
 
 	// deleteFormerReaders removes those whom an import has added to the channel $1, except the users $2 and instance owners.
@@ -113,12 +119,14 @@ func (p Permissions) Store(ctx context.Context, tx pgx.Tx) error {
 		return err
 	}
 	b := &pgx.Batch{}
+	b.Queue(dropStaleOpenRoles, p.ID) // or the new overrides would put them into effect
 	if p.IsPrivate {
 		b.Queue(gateChannel, p.ID)
 	} else if len(private) > 0 && private[0].AsImported {
 		b.Queue(ungateChannel, p.ID)
 	}
 	persistence.QueueOverrides(b, change)
+	b.Queue(dropStaleOpenRoles, p.ID)
 	return persistence.TranslateError(tx.SendBatch(ctx, b).Close(), "store overrides")
 }
 

@@ -102,7 +102,7 @@ var (
 
 	ChannelMembers = newTable("channel_membership", nil,
 		column("joined_at", "timestamptz"), reference("user_id", "app_user", mustExist), reference("channel_id", "channel", mustExist),
-		reference("added_by", "app_user", mayBeMissing))
+		reference("added_by", "app_user", mayBeMissing), computed("follows_roles", "true") /* until SettleLists */)
 
 	ChannelOverrides = newTable("channel_notification_override", nil,
 		reference("user_id", "app_user", mustExist), reference("channel_id", "channel", mustExist), column("level", "text"),

@@ -35,9 +35,14 @@ const (
 // channelOverwrites is a channel of the source with its overwrites.
 type channelOverwrites struct {
 	sourceID, title, preset string
+	isPrivate               bool
 	list                    []protocol.Override
 	losses                  []string
 }
+
+// opensPrivateChannels reports whether the source has the same rule as this server: roles that are allowed to see a private channel
+// do, and so do its members despite a denial. The rule has no column of its own. This one is among the first that followed it.
+func (s *source) opensPrivateChannels() bool { return s.columns["Role"]["hoist"] }
 
 // copyOverwrites is the step that gives channels their overrides and presets. The report names each channel that does
 // not get all of them, because it may be open to more users than on the old server.
@@ -67,6 +72,7 @@ func (s *source) copyOverwrites(ctx context.Context, to *importer.Store) error {
 					return err
 				}
 				current = &channelOverwrites{sourceID: text(0), title: fmt.Sprintf("the channel %q of %q", text(1), text(2)), preset: text(3)}
+				current.isPrivate = text(10) == "true"
 			}
 			if hasOverwrite := values[4] != nil; hasOverwrite {
 				current.add(s.parseOverwrite(values[5:]))
@@ -77,7 +83,10 @@ func (s *source) copyOverwrites(ctx context.Context, to *importer.Store) error {
 	if err != nil {
 		return err
 	}
-	return finish()
+	if err := finish(); err != nil {
+		return err
+	}
+	return to.SettleLists(ctx, importdb.Lists{DespiteOverride: s.opensPrivateChannels()})
 }
 
 // selectOverwrites returns a query for the channels that have overwrites or a preset, with a row for each overwrite. That
@@ -90,12 +99,15 @@ func (s *source) selectOverwrites() string {
 	if s.columns["Channel"]["preset"] {
 		preset = `left(c.preset::text, 100)`
 	}
-	community := `NULL::text`
+	isPrivate, community := `NULL::text`, `NULL::text`
+	if s.columns["Channel"]["isPrivate"] {
+		isPrivate = `c."isPrivate"::text`
+	}
 	if s.columns["Community"] != nil {
 		community = `(SELECT left(g.name, 50) FROM "Community" g WHERE g.id = c."communityId")`
 	}
 	return `SELECT c.id::text, left(c.name, 50), ` + community + `, ` + preset + `, ` +
-		s.columnList(overwriteTable, "channelId", "targetType", "roleId", "userId", "allow", "deny") + `
+		s.columnList(overwriteTable, "channelId", "targetType", "roleId", "userId", "allow", "deny") + `, ` + isPrivate + `
 		FROM "Channel" c LEFT JOIN ` + overwrites + ` t ON t."channelId" = c.id
 		WHERE t."channelId" IS NOT NULL OR ` + preset + ` <> 'NORMAL' ORDER BY 1, 8 NULLS FIRST, 7 NULLS FIRST`
 }
@@ -168,9 +180,13 @@ func (s *source) storeOverwrites(ctx context.Context, to *importer.Store, c *cha
 		}
 		wanted := rules.NewOverrides(c.list)
 		if row.Outcome == importdb.Added {
-			return to.Import.StoreOverrides(ctx, tx, persistence.OverrideChange{
+			err := to.Import.StoreOverrides(ctx, tx, persistence.OverrideChange{
 				Channels: []protocol.ChannelID{channel}, Preset: c.preset, Overrides: wanted.List(), ViewChanged: wanted.NameView(),
 			})
+			if err != nil || !c.isPrivate || !s.opensPrivateChannels() {
+				return err
+			}
+			return to.Import.OpenToAllowedRoles(ctx, tx, channel)
 		}
 		stored, err := to.Import.Overrides(ctx, tx, channel)
 		if !wanted.Equal(rules.NewOverrides(stored)) {
