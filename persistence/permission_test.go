@@ -37,6 +37,7 @@ type channelModel struct {
 	private, deleted bool
 	view             map[int]bool // overrides that allow or deny READ_CHANNEL, by the index of the target in communityModel.overrides
 	join             map[int]bool // the same for JOIN_CHANNEL
+	openRoles        []int        // indexes in the community's roles
 	voice            bool
 	viewChanged      bool
 }
@@ -45,6 +46,7 @@ type userModel struct {
 	id                            protocol.UserID
 	joined, instanceOwner, banned bool  // banned: from the whole instance
 	roles, entered                []int // indexes in the community's roles and channels
+	followsRoles                  []int // the channels in which being entered means rules.ListedByRoles
 }
 
 func (m *communityModel) member(u userModel) rules.Member {
@@ -57,10 +59,24 @@ func (m *communityModel) member(u userModel) rules.Member {
 }
 
 func (m *communityModel) channel(u userModel, i int) rules.Channel {
-	return rules.Channel{
-		Private: m.channels[i].private, Entered: slices.Contains(u.entered, i), Voice: m.channels[i].voice,
-		Overrides: rules.NewOverrides(m.overrides(i)),
+	c := rules.Channel{
+		Private: m.channels[i].private, OpenRoles: m.openRoles(i), Voice: m.channels[i].voice, Overrides: rules.NewOverrides(m.overrides(i)),
 	}
+	switch {
+	case !slices.Contains(u.entered, i):
+	case slices.Contains(u.followsRoles, i):
+		c.Listing = rules.ListedByRoles
+	default:
+		c.Listing = rules.Listed
+	}
+	return c
+}
+
+func (m *communityModel) openRoles(channel int) (ids []protocol.RoleID) {
+	for _, i := range m.channels[channel].openRoles {
+		ids = append(ids, m.roles[i].ID)
+	}
+	return ids
 }
 
 // overrides returns those of a channel for everyone, each role and each user. All also name an action that doesn't matter.
@@ -100,12 +116,12 @@ func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 		b.Queue(`INSERT INTO role (id, name, community_id, actions) VALUES ($1::uuid, $1::text, $2, coalesce($3::text[], '{}'))
 			ON CONFLICT (id) DO UPDATE SET actions = excluded.actions`, r.ID, m.id, r.Actions)
 	}
-	for _, c := range m.channels {
-		b.Queue(`INSERT INTO channel (id, name, community_id, is_private, deleted_at, type)
-			VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN now() END, CASE WHEN $5 THEN 'VOICE' ELSE 'TEXT' END)
-			ON CONFLICT (id) DO UPDATE SET is_private = excluded.is_private OR channel.private_by_override,
+	for i, c := range m.channels {
+		b.Queue(`INSERT INTO channel (id, name, community_id, is_private, deleted_at, type, open_roles)
+			VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN now() END, CASE WHEN $5 THEN 'VOICE' ELSE 'TEXT' END, $6)
+			ON CONFLICT (id) DO UPDATE SET open_roles = excluded.open_roles, is_private = excluded.is_private OR channel.private_by_override,
 				private_by_override = channel.private_by_override AND NOT excluded.is_private, deleted_at = excluded.deleted_at`,
-			c.id, m.id, c.private, c.deleted, c.voice)
+			c.id, m.id, c.private, c.deleted, c.voice, m.openRoles(i))
 	}
 	for _, u := range m.users {
 		roles, channels := []protocol.RoleID{}, []protocol.ChannelID{}
@@ -114,6 +130,10 @@ func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 		}
 		for _, i := range u.entered {
 			channels = append(channels, m.channels[i].id)
+		}
+		following := []protocol.ChannelID{}
+		for _, i := range u.followsRoles {
+			following = append(following, m.channels[i].id)
 		}
 		b.Queue(`INSERT INTO app_user (id, username, password_hash, role, banned)
 			VALUES ($1::uuid, $1::text, 'x', CASE WHEN $2 THEN 'OWNER' ELSE 'USER' END, $3)
@@ -125,8 +145,9 @@ func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 			INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT gen_random_uuid(), $1, $2, unnest($3::uuid[])
 			ON CONFLICT DO NOTHING`, u.id, m.id, roles)
 		b.Queue(`WITH lost AS (DELETE FROM channel_membership WHERE user_id = $1 AND channel_id <> ALL ($2))
-			INSERT INTO channel_membership (id, user_id, channel_id, joined_at) SELECT gen_random_uuid(), $1, unnest($2::uuid[]), '2020-01-01'
-			ON CONFLICT DO NOTHING`, u.id, channels)
+			INSERT INTO channel_membership (id, user_id, channel_id, joined_at, follows_roles)
+			SELECT gen_random_uuid(), $1, c, '2020-01-01', c = ANY ($3) FROM unnest($2::uuid[]) AS c
+			ON CONFLICT DO NOTHING`, u.id, channels, following)
 	}
 	for i, c := range m.channels {
 		persistence.QueueOverrides(b, persistence.OverrideChange{
@@ -150,11 +171,16 @@ func (m *communityModel) randomFacts(t *rapid.T) (facts []func()) {
 	flag("community is deleted", 8, &m.deleted)
 	for i := range modelSize {
 		r, c, u := &m.roles[i], &m.channels[i], &m.users[i]
-		flag("channel is private", 2, &c.private)
+		u.followsRoles = indexes.Draw(t, "channels that follow roles") // only an import changes that for the worse
 		flag("channel is deleted", 5, &c.deleted)
 		flag("instance owner", 4, &u.instanceOwner)
 		flag("banned", 4, &u.banned)
 		facts = append(facts,
+			func() {
+				c.private = rapid.Bool().Draw(t, "channel is private")
+				c.viewChanged = c.viewChanged || !c.private // a listed member can lose a channel that is opened
+			},
+			func() { c.openRoles, c.viewChanged = indexes.Draw(t, "open roles"), true },
 			func() { u.joined = rapid.IntRange(1, 4).Draw(t, "outsider if 4") != 4 },
 			func() {
 				r.Actions = rapid.SliceOfDistinct(rapid.SampledFrom(modelActions), rapid.ID).Draw(t, "actions")
@@ -216,6 +242,10 @@ func TestPermissionsAgreeWithRules(t *testing.T) {
 				u.id, elsewhere.id, elsewhere.roles[0].ID)
 			for i := range m.channels {
 				m.queueComparison(b, u, i)
+				member, channel := m.member(u), m.channel(u, i)
+				if more := actionsInOldRelease(member, channel).Without(rules.ChannelActions(member, channel)); !more.IsEmpty() {
+					t.Fatalf("a node of release 1.2.0 also gives user %d in channel %d %v, in %+v", n, i, more.Names(), m)
+				}
 				if m.reads(u, i) {
 					notified = append(notified, pair{n, i})
 					b.Queue(`INSERT INTO notification (id, user_id, type, channel_id, author_id)
@@ -281,6 +311,7 @@ func TestQueriesFollowRules(t *testing.T) {
 	users := map[string]userModel{
 		"member":                         {joined: true, roles: []int{reader}},
 		"member of private channels":     {joined: true, roles: []int{lister, reader}, entered: entered},
+		"listed by roles":                {joined: true, roles: []int{reader}, entered: entered, followsRoles: entered},
 		"without a role":                 {joined: true, entered: entered},
 		"without READ_MESSAGE":           {joined: true, roles: []int{lister}, entered: entered},
 		"without READ_CHANNEL":           {joined: true, roles: []int{onlyMessages, manager}},
@@ -296,6 +327,7 @@ func TestQueriesFollowRules(t *testing.T) {
 		m := newCommunityModel(4, []channelModel{{}, {private: true}, {deleted: true}, {private: true, deleted: true},
 			{view: map[int]bool{everyone: false, 1 + lister: true}}, {view: map[int]bool{1 + onlyMessages: true}},
 			{private: true, view: map[int]bool{1 + reader: false}},
+			{private: true, view: map[int]bool{1 + lister: true, 1 + reader: true}, openRoles: []int{lister, manager}},
 		}, nil)
 		m.deleted = deleted
 		m.roles[reader].Actions, m.roles[lister].Actions = []string{"READ_MESSAGE", "READ_CHANNEL"}, []string{"READ_CHANNEL"}
