@@ -22,7 +22,8 @@ func TestClaimTakesChannelsOfRoles(t *testing.T) {
 		t.Fatal(err)
 	}
 	person := persistence.NewUser{
-		ID: protocol.UserID{9}, Username: "ghost", PasswordHash: "hash", InviteCode: "token", At: s.now, MemberRole: protocol.Role{Name: "Member"},
+		ID: protocol.UserID{9}, Username: "ghost", PasswordHash: "hash", InviteCode: "token", At: s.now,
+		MemberRole: protocol.Role{Name: "Member"},
 	}
 	if _, err := s.db.RegisterUser(t.Context(), s.instance, person); err != nil {
 		t.Fatal(err)

@@ -60,7 +60,8 @@ func (o *oldCommunities) add(userCount, channelCount int) {
 			actions = append(actions, "READ_MESSAGE")
 		}
 		o.Queue(`INSERT INTO role (id, name, community_id, actions, kind)
-			VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN 'MEMBER' END)`, roles[i], community, protocol.WithoutSplits(actions), i == 0)
+			VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN 'MEMBER' END)`,
+			roles[i], community, protocol.WithoutSplits(actions), i == 0)
 	}
 	for i := range users {
 		users[i] = protocol.NewID[protocol.AnyID]()
@@ -102,7 +103,8 @@ func (o *oldCommunities) addOverrides(channel protocol.AnyID, roles, users []pro
 	}
 	o.Queue(`UPDATE channel c SET preset = 'CUSTOM', view_overridden = named, is_private = is_private OR denied,
 			private_by_override = denied AND NOT is_private
-		FROM (SELECT count(*) FILTER (WHERE 'READ_CHANNEL' = ANY (allow || deny)) > 0, count(*) FILTER (WHERE 'READ_CHANNEL' = ANY (deny)) > 0
+		FROM (SELECT count(*) FILTER (WHERE 'READ_CHANNEL' = ANY (allow || deny)) > 0,
+				count(*) FILTER (WHERE 'READ_CHANNEL' = ANY (deny)) > 0
 			FROM permission_override WHERE channel_id = $1) AS o (named, denied) WHERE c.id = $1`, channel)
 }
 
@@ -256,7 +258,8 @@ func TestMigrationKeepsPermissions(t *testing.T) {
 		if !is.channel.Private {
 			continue
 		}
-		reads, isKicked := want.Has(protocol.ActionReadChannel) && want.Has(protocol.ActionReadMessage), slices.Contains(old.toKick, key.User)
+		reads := want.Has(protocol.ActionReadChannel) && want.Has(protocol.ActionReadMessage)
+		isKicked := slices.Contains(old.toKick, key.User)
 		if reads && !isKicked && is.channel.Listing != rules.Listed {
 			t.Fatalf("a reader's place on the list still depends on roles: %+v", is)
 		}

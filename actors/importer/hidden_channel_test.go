@@ -69,7 +69,8 @@ func TestMirrorAndOpenRoles(t *testing.T) {
 		SELECT c.id, u.id, c.id FROM channel c, app_user u WHERE c.name = 'staff' AND u.display_name = 'Leo'`) // of an earlier list
 	s.Edit(func() {
 		staff := s.Channel("staff")
-		staff.More, staff.Overwrites = fake.Object{"nsfw": true}, append(staff.Overwrites, fake.Overwrite{ID: fake.MutedRole, Allow: fake.View})
+		staff.More = fake.Object{"nsfw": true}
+		staff.Overwrites = append(staff.Overwrites, fake.Overwrite{ID: fake.MutedRole, Allow: fake.View})
 	})
 	wantLines(t, runWith(t, to, s, protocol.ImportConsent{}), "no new messages for #staff, #Surprise")
 	runAccepting(t, to, s)

@@ -74,7 +74,8 @@ func (w *structureWriter) addChannels() {
 		topic := converter.newText(nil /* mentioned users */)
 		topic.addMarkdown(protocol.ValueOr(settingsOf(c).Topic, ""))
 		record := importer.Channel{
-			Key: keyOf(c.ID), Community: w.community, Name: string(c.Name), Topic: withTags(topic.Spans()), Position: i, Voice: access.IsVoice(c.Type),
+			Key: keyOf(c.ID), Community: w.community, Name: string(c.Name), Topic: withTags(topic.Spans()),
+			Position: i, Voice: access.IsVoice(c.Type),
 			Private: settingsOf(c).NSFW || c.Type == discord.ChannelPrivateThread, CreatedAt: w.createdAt(c.ID), Details: details,
 		}
 		if category := categories[c.ParentID]; category != nil {
