@@ -86,6 +86,9 @@ func (r *request) overridesFor(c *managedChannel, wanted []discord.Overwrite) ([
 	for _, w := range wanted {
 		shown := c.overwrite(w.ID)
 		w.Deny &^= w.Allow
+		if err := checkHistory(shown.Deny, w.Deny); err != nil {
+			return nil, err
+		}
 		changed := ((w.Allow ^ shown.Allow) | (w.Deny ^ shown.Deny)) &^ discord.Administrator
 		if changed == 0 {
 			continue
