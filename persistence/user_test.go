@@ -55,7 +55,7 @@ func TestTopicsOfSeveralUsers(t *testing.T) {
 		t.Fatal(err)
 	}
 	for user, want := range map[protocol.UserID]struct{ community, public, private bool }{
-		r.me: {true, true, false}, insider: {true, true, true}, muted: {true, false, false}, stranger: {},
+		r.me: {true, true, false}, insider: {true, true, true}, muted: {true, false, true}, stranger: {},
 	} {
 		has := func(topic protocol.Topic) bool { return slices.Contains(topics[user], topic) }
 		if !has(protocol.UserTopic(user)) || has(protocol.CommunityTopic(community)) != want.community ||

@@ -1,6 +1,7 @@
 package user
 
 import (
+	"reflect"
 	"slices"
 	"testing"
 
@@ -49,7 +50,7 @@ func TestChannelOpened(t *testing.T) {
 	if len(r.moveSockets) != 1 || !slices.Equal(r.moveSockets[0].Join, []protocol.Topic{protocol.ChannelTopic(c.ID)}) {
 		t.Errorf("rooms = %+v", r.moveSockets)
 	}
-	if p := payload[protocol.ChannelChanged](t, r.events[0]); r.events[0].Name != "channelCreated" || p.Channel != c {
+	if p := payload[protocol.ChannelChanged](t, r.events[0]); r.events[0].Name != "channelCreated" || !reflect.DeepEqual(p.Channel, c) {
 		t.Errorf("event = %+v", r.events[0])
 	}
 	if r := w.run(w.s.joinChannel(w.turn(), &protocol.ChannelOpened{Community: nest, Channel: c})); len(r.events) != 0 || len(r.moveSockets) != 1 {
