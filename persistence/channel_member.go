@@ -41,7 +41,7 @@ var (
 	listAllInChannel = query(`
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, added_by)
 		SELECT gen_random_uuid(), $1, u.id, $3, $4 FROM app_user u WHERE u.id = ANY ($2)
-		ON CONFLICT (user_id, channel_id) DO UPDATE SET follows_roles = false`)
+		ON CONFLICT (user_id, channel_id) DO UPDATE SET follows_roles = false, added_by = coalesce(channel_membership.added_by, $4)`)
 
 	deleteOtherChannelMembers = query(`
 		DELETE FROM channel_membership WHERE channel_id = $1 AND user_id <> ALL (coalesce($2::uuid[], '{}'))`)

@@ -1,7 +1,6 @@
 package community
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -30,8 +29,10 @@ func (s *State) getOutline(t turn.Turn, _ protocol.GetOutline) (turn.Outcome, er
 	}
 	for _, c := range s.listedChannels(t.Caller) {
 		members := []protocol.UserID{}
-		if c.IsPrivate {
-			members = slices.AppendSeq(members, maps.Keys(s.privateMembers[c.ID]))
+		for user, listing := range s.privateMembers[c.ID] {
+			if listing == rules.Listed || s.canRead(c, user) {
+				members = append(members, user)
+			}
 		}
 		o.Channels = append(o.Channels, protocol.OutlineChannel{Channel: c, Overrides: s.effectiveOverrides(c).List(), MemberIDs: members})
 	}
