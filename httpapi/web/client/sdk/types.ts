@@ -54,7 +54,7 @@ export interface Operations {
   "alias.list": { in: ListAliases; out: AliasSummary[] };
   /** Removes a member from an alias group. Needs the permission DELETE_ALIAS_GROUP_MEMBER. */
   "alias.removeMember": { in: RemoveAliasMember; out: null };
-  /** Changes the name of an alias group. Needs the permission UPDATE_ALIAS_GROUP. */
+  /** Changes the name of an alias group. Needs the permission UPDATE_ALIAS_GROUP. Accepts `base`, which keeps the changes of others. */
   "alias.rename": { in: RenameAlias; out: AliasGroup };
   /** Replaces all members of an alias group. Needs the permission UPDATE_ALIAS_GROUP_MEMBER. */
   "alias.setMembers": { in: SetAliasMembers; out: null };
@@ -64,7 +64,7 @@ export interface Operations {
   "appearance.update": { in: UpdateAppearance; out: Appearance };
   /** Approves applications, which adds the applicants to the community. It fails if none of them is open. Needs the permission CREATE_MEMBER. Not for bots. */
   "application.approve": { in: ApproveApplications; out: ApplicationDecisions };
-  /** Sets whether users must apply to join a community, and its questions. Open applications stay open, and keep their questions. Needs the permission UPDATE_COMMUNITY. */
+  /** Sets whether users must apply to join a community, and its questions. Open applications stay open, and keep their questions. Needs the permission UPDATE_COMMUNITY. Accepts `base`, which keeps the changes of others. */
   "application.configure": { in: SetApprovalSettings; out: ApprovalSettings };
   /** Declines applications to join a community. It fails if none of them is open. Needs the permission CREATE_MEMBER. Not for bots. */
   "application.decline": { in: DeclineApplications; out: ApplicationDecisions };
@@ -102,7 +102,7 @@ export interface Operations {
   "automod.dryRun": { in: TryAutoModRule; out: DryRun };
   /** Returns the AutoMod rules of a community, oldest first. Needs the permission UPDATE_COMMUNITY. */
   "automod.list": { in: ListAutoModRules; out: AutoModRule[] };
-  /** Replaces all settings of an AutoMod rule. Needs the permission UPDATE_COMMUNITY. */
+  /** Replaces all settings of an AutoMod rule. With base, it changes only the settings that it sends. Needs the permission UPDATE_COMMUNITY. Accepts `base`, which keeps the changes of others. */
   "automod.update": { in: UpdateAutoModRule; out: AutoModRule };
   /** Checks whether `backup.download` would be refused, and fails if so. Call it first, because a page can't see the errors of a download. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "backup.checkDownload": { in: Record<string, never>; out: Success };
@@ -144,7 +144,7 @@ export interface Operations {
   "bot.remove": { in: RemoveBot; out: null };
   /** Replaces the token of a bot of the caller, and closes the sockets that used the old one. Not for bots. */
   "bot.resetToken": { in: ResetBotToken; out: BotWithToken };
-  /** Changes a bot of the caller. Not for bots. */
+  /** Changes a bot of the caller. Accepts `base`, which keeps the changes of others. Not for bots. */
   "bot.update": { in: UpdateBot; out: Bot };
   /** Creates a secret URL at which calendar apps read the caller's scheduled events. The feed has those that the caller is interested in. The previous URL stops working. Not for bots. */
   "calendarFeed.create": { in: Record<string, never>; out: CalendarFeed };
@@ -160,7 +160,7 @@ export interface Operations {
   "category.list": { in: ListCategories; out: Category[] };
   /** Moves a category with its channels. Needs the permission UPDATE_CHANNEL. */
   "category.move": { in: MoveCategory; out: Category[] };
-  /** Changes the name of a category. Needs the permission UPDATE_CHANNEL. */
+  /** Changes the name of a category. Needs the permission UPDATE_CHANNEL. Accepts `base`, which keeps the changes of others. */
   "category.rename": { in: RenameCategory; out: Category };
   /** Adds a channel to a community. Needs the permission CREATE_CHANNEL. */
   "channel.create": { in: CreateChannel; out: Channel };
@@ -182,9 +182,9 @@ export interface Operations {
   "channel.purge": { in: PurgeChannel; out: null };
   /** Restores a deleted channel, unpublished. If its name is taken, it gets a number. Needs the permission DELETE_CHANNEL. Not for bots. */
   "channel.restore": { in: RestoreChannel; out: RestoredChannel };
-  /** Changes a channel. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_CHANNEL. Needs the permission UPDATE_CHANNEL. */
+  /** Changes a channel. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_CHANNEL. Needs the permission UPDATE_CHANNEL. Accepts `base`, which keeps the changes of others. */
   "channel.update": { in: UpdateChannel; out: Channel };
-  /** Gives a member of the community access to a private channel. Needs the permission CREATE_MEMBER. */
+  /** Puts a member of the community on the list of a private channel. They then see it, whatever their roles say. Needs the permission CREATE_MEMBER. */
   "channelmember.add": { in: AddChannelMember; out: ChannelMembership };
   /** Returns one membership of a private channel. Needs the permission READ_MEMBER. */
   "channelmember.get": { in: GetChannelMember; out: ChannelMembership };
@@ -196,7 +196,7 @@ export interface Operations {
   "channelmember.mine": { in: Record<string, never>; out: ChannelMembership[] };
   /** Returns a user's memberships of private channels. `userId` must be the caller's own ID. */
   "channelmember.of": { in: ListChannelMemberships; out: ChannelMembership[] };
-  /** Removes a user from a private channel. Needs the permission DELETE_MEMBER. */
+  /** Takes a user off the list of a private channel. One of their roles may still open it. Needs the permission DELETE_MEMBER. */
   "channelmember.remove": { in: RemoveChannelMember; out: null };
   /** Deletes a clip of the caller, and removes it from the messages that show it. Not for bots. */
   "clip.delete": { in: DeleteClip; out: Success };
@@ -250,7 +250,7 @@ export interface Operations {
   "community.setOwner": { in: SetCommunityOwner; out: null };
   /** Ends the caller's mute of a community. */
   "community.unmute": { in: UnmuteCommunity; out: MuteUpdated };
-  /** Changes a community. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_COMMUNITY. Needs the permission UPDATE_COMMUNITY. */
+  /** Changes a community. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. To change a period, the caller also needs DELETE_COMMUNITY. Needs the permission UPDATE_COMMUNITY. Accepts `base`, which keeps the changes of others. */
   "community.update": { in: UpdateCommunity; out: Community };
   /** Creates an invite to one community. New users can register with it only if registration is open, if `memberInvites` of InstanceSettings is on, or if the creator may also create invites to the instance. Needs the permission CREATE_INVITE. */
   "communityInvite.create": { in: CreateCommunityInvite; out: Invite };
@@ -268,15 +268,15 @@ export interface Operations {
   "console.get": { in: Record<string, never>; out: Console };
   /** Returns the ID that a user, channel, message or the like has in the Discord API. The caller needs the permission to read the thing itself. A bot's application has the ID of its user. */
   "discordId.get": { in: GetDiscordID; out: DiscordID };
-  /** Adds users to a group DM of the caller. A group has at most 50 members. Needs the permission CREATE_MESSAGE. Not for bots. */
+  /** Adds users to a group DM of the caller, and posts a message that says so. A group has at most 50 members. Needs the permission CREATE_MESSAGE. Not for bots. */
   "dm.addMembers": { in: AddDirectMembers; out: DirectGroup };
   /** Hides a DM from the caller's list until someone writes there. The caller stays a member, and `dm.list` still returns the DM: clients hide those in `closedDirectMessages` of Start. */
   "dm.close": { in: CloseDirect; out: null };
-  /** Creates a DM or group DM with other users. If `userIds` names one other user and `isGroup` is not true, it returns the existing DM of the two users, if they have one. */
+  /** Creates a DM or group DM with other users. If `userIds` names one other user and `isGroup` is not true, it returns the existing DM of the two users, if they have one. With several other users, it always creates a group DM. */
   "dm.create": { in: CreateDirect; out: DirectGroup };
   /** Returns one DM or group DM. Needs the permission READ_MESSAGE. */
   "dm.get": { in: GetDirect; out: DirectGroup };
-  /** Removes the caller from a DM or group DM. Needs the permission DELETE_MESSAGE. */
+  /** Removes the caller from a DM or group DM. In a group DM, it posts a message that says so. Needs the permission DELETE_MESSAGE. */
   "dm.leave": { in: LeaveDirect; out: null };
   /** Returns the caller's DMs and group DMs, the most recently active first. It includes closed ones. */
   "dm.list": { in: Record<string, never>; out: DirectGroup[] };
@@ -298,7 +298,7 @@ export interface Operations {
   "dm.strangers": { in: Record<string, never>; out: Stranger[] };
   /** Ends the caller's mute of a DM. */
   "dm.unmute": { in: UnmuteDirect; out: MuteUpdated };
-  /** Changes the name and icon of a group DM. Only a conversation that was created as a group (`isGroup` of DirectGroup) can have them. Needs the permission CREATE_MESSAGE. */
+  /** Changes the name and icon of a group DM. Only a conversation that was created as a group (`isGroup` of DirectGroup) can have them. Needs the permission CREATE_MESSAGE. Accepts `base`, which keeps the changes of others. */
   "dm.update": { in: UpdateDirect; out: DirectGroup };
   /** Checks the server's setup as the command rookery doctor does, and returns the findings. Only for owners of the instance. Not for bots. */
   "doctor.run": { in: Record<string, never>; out: DoctorReport };
@@ -316,7 +316,7 @@ export interface Operations {
   "email.remove": { in: Record<string, never>; out: AccountEmail };
   /** Sets a new password with the token of a reset link. It is `account.reset` with the route and the reply of Semaphore Chat. */
   "email.resetPassword": { in: ResetPassword; out: Text };
-  /** Sets the SMTP server of all nodes that have no --smtp-host. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
+  /** Sets the SMTP server of all nodes that have no --smtp-host. Only for owners of the instance. Accepts `base`, which keeps the changes of others. Needs a recent `session.reauthenticate`. Not for bots. */
   "email.saveSettings": { in: SaveEmailSettings; out: Success };
   /** Starts changing the caller's email address by sending a confirmation link to it. The address changes when the link is used, and the caller's language immediately. Needs a recent `session.reauthenticate`. Not for bots. */
   "email.set": { in: SetEmail; out: AccountEmail };
@@ -334,7 +334,7 @@ export interface Operations {
   "emoji.delete": { in: DeleteEmoji; out: null };
   /** Returns the custom emoji of a community, ordered by name. Every member may list them. */
   "emoji.list": { in: ListEmoji; out: CustomEmoji[] };
-  /** Changes the name of a custom emoji. Earlier messages keep showing it. Needs the permission MANAGE_EMOJIS. */
+  /** Changes the name of a custom emoji. Earlier messages keep showing it. Needs the permission MANAGE_EMOJIS. Accepts `base`, which keeps the changes of others. */
   "emoji.rename": { in: RenameEmoji; out: CustomEmoji };
   /** Marks a file of the caller as deleted. */
   "file.delete": { in: DeleteFile; out: File };
@@ -354,7 +354,7 @@ export interface Operations {
   "file.signedUrl": { in: GetFile; out: SignedURL };
   /** Adds a forum to a community. Its type must be TEXT. Other channels can't become forums. Needs the permission CREATE_CHANNEL. */
   "forum.create": { in: CreateForum; out: Channel };
-  /** Changes the settings of a forum. Absent fields keep their value. Needs the permission UPDATE_CHANNEL. */
+  /** Changes the settings of a forum. Absent fields keep their value. Needs the permission UPDATE_CHANNEL. Accepts `base`, which keeps the changes of others. */
   "forum.update": { in: UpdateForum; out: Channel };
   /** Accepts a friend request that the caller received. Not for bots. */
   "friend.accept": { in: AcceptFriend; out: Friendship };
@@ -378,7 +378,7 @@ export interface Operations {
   "gif.search": { in: SearchGIFs; out: GIFPage };
   /** Adds the guards against spam and raids that a community lacks, and returns them. They are the AutoMod rules and raid settings of the template PUBLIC. It leaves out those for which the community has a rule or a setting of its own, even one that is turned off. Needs the permission UPDATE_COMMUNITY. */
   "guard.add": { in: AddGuards; out: GuardList };
-  /** Says who a community is for, and sets its guards to match. KNOWN turns off raid detection, new holds, approval and the rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each choice turns off the verification level. The settings can still be changed one by one. Needs the permission UPDATE_COMMUNITY. */
+  /** Says who a community is for, and sets its guards to match. KNOWN turns off raid detection, new holds, approval and the rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each choice turns off the verification level. The settings can still be changed one by one. Needs the permission UPDATE_COMMUNITY. Accepts `base`, which keeps the changes of others. */
   "guard.choose": { in: ChooseAudience; out: Community };
   /** Returns the guards against spam and raids that `guard.add` would add to a community. Needs the permission UPDATE_COMMUNITY. */
   "guard.listMissing": { in: ListMissingGuards; out: GuardList };
@@ -404,7 +404,7 @@ export interface Operations {
   "instance.requireFactor": { in: FactorPolicyInput; out: FactorPolicy };
   /** Changes the server's icon. Other nodes serve it a few seconds later. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
   "instance.setIcon": { in: SetIcon; out: null };
-  /** Replaces the text of the server's terms page. An empty text removes the page. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
+  /** Replaces the text of the server's terms page. An empty text removes the page. Needs the permission UPDATE_INSTANCE_SETTINGS. Accepts `base`, which keeps the changes of others. Not for bots. */
   "instance.setTerms": { in: TermsInput; out: Terms };
   /** Returns the server's settings. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
   "instance.settings": { in: Record<string, never>; out: InstanceSettings };
@@ -412,7 +412,7 @@ export interface Operations {
   "instance.stats": { in: Record<string, never>; out: InstanceStats };
   /** Returns the text of the server's terms page. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
   "instance.terms": { in: Record<string, never>; out: Terms };
-  /** Changes the server's settings. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. The period for logs also shortens how long data about earlier logins is kept. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
+  /** Changes the server's settings. Absent fields keep their value. Messages and their files are deleted after `messageRetentionDays`, and logs after `logRetentionDays`; null means never. With `fileRetentionDays`, the files are deleted earlier than their messages. Of the periods of the server, the community and the channel, the shortest applies. A shorter period takes effect after 48 hours; until then, setting the previous one cancels it. Pinned messages stay, and a message with replies stays as long as one of them does. The period for logs also shortens how long data about earlier logins is kept. Needs the permission UPDATE_INSTANCE_SETTINGS. Accepts `base`, which keeps the changes of others. Not for bots. */
   "instance.update": { in: UpdateInstanceSettings; out: InstanceSettings };
   /** Gives a role of the instance to a user. Needs the permission UPDATE_USER. Not for bots. */
   "instanceRole.assign": { in: AssignInstanceRole; out: null };
@@ -424,7 +424,7 @@ export interface Operations {
   "instanceRole.list": { in: Record<string, never>; out: Role[] };
   /** Takes a role of the instance from a user. Needs the permission UPDATE_USER. Not for bots. */
   "instanceRole.unassign": { in: UnassignInstanceRole; out: null };
-  /** Changes a role of the instance. Absent fields keep their value. Needs the permission UPDATE_INSTANCE_SETTINGS. Not for bots. */
+  /** Changes a role of the instance. Absent fields keep their value. Needs the permission UPDATE_INSTANCE_SETTINGS. Accepts `base`, which keeps the changes of others. Not for bots. */
   "instanceRole.update": { in: UpdateInstanceRole; out: Role };
   /** Returns a page of the users who have an instance role. A page has up to 1000 users, ordered by their IDs. Needs the permission READ_USER. Not for bots. */
   "instanceRole.users": { in: ListInstanceRoleUsers; out: RoleHolder[] };
@@ -456,7 +456,7 @@ export interface Operations {
   "joining.approve": { in: ApproveMember; out: null };
   /** Returns the rules of a community, and whether the caller has accepted them. */
   "joining.get": { in: GetJoining; out: Joining };
-  /** Changes a community's rules and the channel that announces new members. New or changed rules don't make a member pending. Null or an empty text removes the rules, and then nobody is pending. Needs the permission UPDATE_COMMUNITY. */
+  /** Changes a community's rules and the channel that announces new members. New or changed rules don't make a member pending. Null or an empty text removes the rules, and then nobody is pending. Needs the permission UPDATE_COMMUNITY. Accepts `base`, which keeps the changes of others. */
   "joining.update": { in: UpdateJoining; out: Joining };
   /** Sets the language of the caller's emails and push notifications. The server stores the tag as it is given, so that a translation applies as soon as a release has it. Not for bots. */
   "language.set": { in: SetLanguage; out: AccountLanguage };
@@ -566,9 +566,9 @@ export interface Operations {
   "moderation.withdrawWarning": { in: WithdrawWarning; out: null };
   /** Returns the nicknames in a community. If it has more than 500, the reply has only those of `userIds`. Needs the permission READ_COMMUNITY. */
   "nickname.list": { in: ListNicknames; out: Nicknames };
-  /** Changes the nickname of a member of a lower rank, or the caller's own. Null or an empty text removes it. Needs the permission MANAGE_NICKNAMES. */
+  /** Changes the nickname of a member of a lower rank, or the caller's own. Null or an empty text removes it. Needs the permission MANAGE_NICKNAMES. Accepts `base`, which keeps the changes of others. */
   "nickname.set": { in: SetNickname; out: NicknameChanged };
-  /** Changes the caller's nickname in a community. Null or an empty text removes it. Needs the permission CHANGE_NICKNAME. */
+  /** Changes the caller's nickname in a community. Null or an empty text removes it. Needs the permission CHANGE_NICKNAME. Accepts `base`, which keeps the changes of others. */
   "nickname.setOwn": { in: SetOwnNickname; out: NicknameChanged };
   /** Moves the work and the clients of a node to the other nodes. Only for owners of the instance. Not for bots. */
   "node.drain": { in: DrainNode; out: Success };
@@ -618,11 +618,11 @@ export interface Operations {
   "override.getOfCategory": { in: GetCategoryOverrides; out: CategoryOverrides };
   /** Returns the permission overrides of all channels of a community. That includes channels that the caller cannot see. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.list": { in: ListOverrides; out: ChannelWithOverrides[] };
-  /** Replaces the permission overrides of a channel. Without a list, the channel gets the overrides of the preset. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
+  /** Replaces the permission overrides of a channel, all or nothing. Without a list, the channel gets the overrides of the preset. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.set": { in: SetOverrides; out: ChannelOverrides };
-  /** Replaces the permission overrides of a category and its synced channels. Without a list, they get the overrides of the preset. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
+  /** Replaces the permission overrides of a category and its synced channels. Without a list, they get the overrides of the preset. Private channels keep who sees them. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.setOfCategory": { in: SetCategoryOverrides; out: CategoryOverrides };
-  /** Gives a channel the overrides of its category, now and whenever they change. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
+  /** Gives a channel the overrides of its category, now and whenever they change. A hidden channel keeps who sees it. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "override.sync": { in: SyncOverrides; out: ChannelOverrides };
   /** Returns which rule decides about each action of a member in a channel. Needs the permission MANAGE_CHANNEL_PERMISSIONS. */
   "permission.explain": { in: ExplainPermissions; out: PermissionExplanation };
@@ -694,7 +694,7 @@ export interface Operations {
   "privateAnswer.dismiss": { in: DismissPrivateAnswer; out: null };
   /** Returns the latest answers of bots that only the caller sees in a channel or DM. It includes those in threads, and has at most 50, oldest first. Needs the permission READ_MESSAGE. */
   "privateAnswer.list": { in: ListPrivateAnswers; out: Message[] };
-  /** Changes the caller's profile. Null or an empty text removes a value. The exception is `displayName`, where an empty text is an error. `avatar` and `banner` are file IDs. */
+  /** Changes the caller's profile. Null or an empty text removes a value. The exception is `displayName`, where an empty text is an error. `avatar` and `banner` are file IDs. Accepts `base`, which keeps the changes of others. */
   "profile.update": { in: UpdateProfile; out: PublicUser };
   /** Takes a channel off the web, and deletes the invite for its visitors. Needs the permission UPDATE_COMMUNITY. Not for bots. */
   "publication.delete": { in: UnpublishChannel; out: Channel };
@@ -742,7 +742,7 @@ export interface Operations {
   "raid.review": { in: ReviewNewcomers; out: NewcomerReview };
   /** Pauses invites or holds newcomers for a time from now on, at most 7 days. 0 ends the pause or the hold. Needs the permission KICK_USER. */
   "raid.setLockdown": { in: SetLockdown; out: RaidProtection };
-  /** Changes a community's raid protection settings. The verification level also applies to newcomers who have already joined. Needs the permission UPDATE_COMMUNITY. */
+  /** Changes a community's raid protection settings. The verification level also applies to newcomers who have already joined. Needs the permission UPDATE_COMMUNITY. Accepts `base`, which keeps the changes of others. */
   "raid.updateSettings": { in: UpdateRaidSettings; out: RaidProtection };
   /** Adds the caller's reaction to a message. Repeating it adds no second one. Needs the permission CREATE_REACTION. */
   "reaction.add": { in: AddReaction; out: ReactedMessage };
@@ -842,7 +842,7 @@ export interface Operations {
   "role.ofMembers": { in: ListMemberRoleIDs; out: MemberRoleIDs[] };
   /** Returns a user's roles for the whole instance. Needs the permission READ_USER. Not for bots. */
   "role.ofUser": { in: GetInstanceRoles; out: UserRoles };
-  /** Changes the order of a community's roles, and returns them, the highest first. `roleIds` lists every role once, the highest first. Member may be missing, and stays last. Roles that are not below the caller's highest one must keep their places. Each role whose position changes causes the event roleUpdated. Needs the permission UPDATE_ROLE. */
+  /** Changes the order of a community's roles, and returns them, the highest first. `roleIds` lists every role once, the highest first. Member may be missing, and stays last. Roles that are not below the caller's highest one must keep their places. Each role whose position changes causes the event roleUpdated. Needs the permission UPDATE_ROLE. Accepts `base`, which keeps the changes of others. */
   "role.reorder": { in: ReorderRoles; out: Role[] };
   /** Gives a community's default roles their original actions. It also creates those that are missing. Needs the permission UPDATE_ROLE. */
   "role.reset": { in: ResetRoles; out: CommunityRoles };
@@ -854,7 +854,7 @@ export interface Operations {
   "role.take": { in: TakeRole; out: null };
   /** Takes a role from a member. Needs the permission UPDATE_MEMBER. */
   "role.unassign": { in: UnassignRole; out: null };
-  /** Changes a role. Absent fields keep their value. Needs the permission UPDATE_ROLE. */
+  /** Changes a role. Absent fields keep their value. Semaphore Chat's names also work: colour for color, and baseActions, baseColour and baseHoist for those fields of base. Needs the permission UPDATE_ROLE. Accepts `base`, which keeps the changes of others. */
   "role.update": { in: UpdateRole; out: Role };
   /** Returns a page of the members who have a role, ordered by their IDs. Needs the permission READ_ROLE. */
   "role.users": { in: ListRoleUsers; out: RoleHolder[] };
@@ -878,7 +878,7 @@ export interface Operations {
   "scheduledEvent.setInterest": { in: SetInterest; out: Interest };
   /** Moves or cancels one date of a repeating event. Without `start` and `isCanceled`, it restores the date. The caller needs MANAGE_EVENTS, or CREATE_EVENTS for their own events. */
   "scheduledEvent.setOccurrence": { in: SetOccurrence; out: ScheduledEvent };
-  /** Changes a scheduled event that hasn't ended. A channel replaces the location, and a location the channel. The status goes from scheduled to active or canceled, and from active to completed. Canceling ends all repeats. The caller needs MANAGE_EVENTS, or CREATE_EVENTS for their own events. */
+  /** Changes a scheduled event that hasn't ended. A channel replaces the location, and a location the channel. The status goes from scheduled to active or canceled, and from active to completed. Canceling ends all repeats. The caller needs MANAGE_EVENTS, or CREATE_EVENTS for their own events. Accepts `base`, which keeps the changes of others. */
   "scheduledEvent.update": { in: UpdateEvent; out: ScheduledEvent };
   /** Searches the messages of a channel. It also finds the names of their files. `offset` (at most 1000) and `limit` (at most 100) select a page of the best matches, and the reply lists that page newest first. A blank `q` finds nothing. Needs the permission READ_MESSAGE. */
   "search.channel": { in: SearchChannel; out: Message[] };
@@ -924,7 +924,7 @@ export interface Operations {
   "sound.delete": { in: DeleteSound; out: null };
   /** Returns the sounds of a community, ordered by name. It is for members who may add or delete sounds, or play them in any channel. */
   "sound.list": { in: ListSounds; out: Sound[] };
-  /** Changes the name or the emoji of a sound. Needs the permission CREATE_SOUNDBOARD_SOUND. */
+  /** Changes the name or the emoji of a sound. Needs the permission CREATE_SOUNDBOARD_SOUND. Accepts `base`, which keeps the changes of others. */
   "sound.update": { in: UpdateSound; out: Sound };
   /** Contacts an identity provider to test its settings. Only for owners of the instance. Not for bots. */
   "sso.checkProvider": { in: CheckSSOProvider; out: SSOCheck };
@@ -938,7 +938,7 @@ export interface Operations {
   "sso.login": { in: FinishSSO; out: Tokens };
   /** Makes single sign-on the only way to register and to log in, or ends that. Instance owners are exempt. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
   "sso.require": { in: RequireSSO; out: Success };
-  /** Creates the identity provider with this slug, or replaces its settings. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
+  /** Creates the identity provider with this slug, or replaces its settings. Only for owners of the instance. Accepts `base`, which keeps the changes of others. Needs a recent `session.reauthenticate`. Not for bots. */
   "sso.saveProvider": { in: SaveSSOProvider; out: Success };
   /** Returns the identity providers and the other settings of single sign-on. Only for owners of the instance. Not for bots. */
   "sso.settings": { in: Record<string, never>; out: SSOSettings };
@@ -962,7 +962,7 @@ export interface Operations {
   "sticker.delete": { in: DeleteSticker; out: null };
   /** Returns the stickers of a community, the oldest first. Every member may list them. */
   "sticker.list": { in: ListStickers; out: CommunitySticker[] };
-  /** Changes the texts of a sticker. Absent fields keep their value. Needs the permission MANAGE_EMOJIS. */
+  /** Changes the texts of a sticker. Absent fields keep their value. Needs the permission MANAGE_EMOJIS. Accepts `base`, which keeps the changes of others. */
   "sticker.update": { in: UpdateSticker; out: CommunitySticker };
   /** Returns how much one user stores. Needs the permission MANAGE_USER_STORAGE. Not for bots. */
   "storage.get": { in: GetUserStorage; out: UserStorage };
@@ -974,7 +974,7 @@ export interface Operations {
   "storage.list": { in: ListStorage; out: UserStorageList };
   /** Returns how much the caller stores, and their quota. */
   "storage.mine": { in: Record<string, never>; out: UserStorage };
-  /** Sets how much a user may store. Needs the permission MANAGE_USER_STORAGE. Not for bots. */
+  /** Sets how much a user may store. Needs the permission MANAGE_USER_STORAGE. Accepts `base`, which keeps the changes of others. Not for bots. */
   "storage.quota": { in: SetUserQuota; out: UserStorage };
   /** Replaces the stored total of a user by the sum of the user's files. Needs the permission MANAGE_USER_STORAGE. Not for bots. */
   "storage.recount": { in: RecountUserStorage; out: UserStorage };
@@ -1006,7 +1006,7 @@ export interface Operations {
   "thread.subscribe": { in: SubscribeThread; out: null };
   /** Ends the caller's notifications about new replies in a thread. Needs the permission READ_MESSAGE. */
   "thread.unsubscribe": { in: UnsubscribeThread; out: null };
-  /** Names the thread below a message in a channel, or changes a named thread. Absent fields keep their value. Any member who can reply can give a thread its first name. After that, only that member, the message's author and members with MANAGE_THREADS can change it. Only the last can lock it. Clients learn of the change from updateMessage. Needs the permission CREATE_MESSAGE. */
+  /** Names the thread below a message in a channel, or changes a named thread. Absent fields keep their value. Any member who can reply can give a thread its first name. After that, only that member, the message's author and members with MANAGE_THREADS can change it. Only the last can lock it. Clients learn of the change from updateMessage. Needs the permission CREATE_MESSAGE. Accepts `base`, which keeps the changes of others. */
   "thread.update": { in: UpdateThread; out: Message };
   /** Lists the accounts that staff have deleted. An item's name is the username. Only for owners of the instance. Not for bots. */
   "trash.accounts": { in: ListTrashedAccounts; out: TrashPage };
@@ -1014,7 +1014,7 @@ export interface Operations {
   "trash.channels": { in: ListTrashedChannels; out: TrashPage };
   /** Returns a page of the deleted communities that the caller may restore. These are their own, or all for an instance owner. Owners of a community can't undo what the server's staff have deleted. Not for bots. */
   "trash.communities": { in: ListTrashedCommunities; out: TrashPage };
-  /** Sets for how many days the trash keeps what is deleted from now on. Only for owners of the instance. Needs a recent `session.reauthenticate`. Not for bots. */
+  /** Sets for how many days the trash keeps what is deleted from now on. Only for owners of the instance. Accepts `base`, which keeps the changes of others. Needs a recent `session.reauthenticate`. Not for bots. */
   "trash.configure": { in: TrashSettingsInput; out: TrashSettings };
   /** Returns a page of a community's trash, the most recently deleted first. It has the items of the kinds that the caller may restore, in the channels that they can read. Not for bots. */
   "trash.list": { in: ListTrash; out: CommunityTrashPage };
@@ -1072,7 +1072,7 @@ export interface Operations {
   "user.restore": { in: RestoreUser; out: Success };
   /** Makes a user an instance owner, or an ordinary user again. Needs the permission UPDATE_USER. Not for bots. */
   "user.role": { in: SetUserRole; out: AdminUser };
-  /** Searches users by a part of their username or display name. It ignores case and accents, and sorts by username. An empty text matches everyone. */
+  /** Searches by a part of the username or display name, among the caller's friends, the members of the caller's DMs, and the members of the communities in which the caller has READ_MEMBER. With the server permission READ_USER, it searches all users. It ignores case and accents, and an empty text matches each of them. Any other user is found only by the exact username. That match comes first, and the rest is sorted by username. */
   "user.search": { in: SearchUsers; out: PublicUser[] };
   /** Returns which of up to 100 users are staff of the server or of the caller's communities. It is for places outside a community, such as DMs. Inside one, clients use `staff` of RoleSummary and the community's owner. Bots and banned accounts are never listed. Not for bots. */
   "user.staff": { in: ListStaff; out: StaffUser[] };
@@ -1144,7 +1144,7 @@ export interface Operations {
   "webhook.renew": { in: RenewWebhook; out: Webhook };
   /** Makes a webhook post a message. Needs the permission MANAGE_WEBHOOKS. */
   "webhook.test": { in: TestWebhook; out: null };
-  /** Changes a webhook. Earlier messages keep their name and avatar. Needs the permission MANAGE_WEBHOOKS. */
+  /** Changes a webhook. Earlier messages keep their name and avatar. Needs the permission MANAGE_WEBHOOKS. Accepts `base`, which keeps the changes of others. */
   "webhook.update": { in: UpdateWebhook; out: Webhook };
 }
 
@@ -1164,11 +1164,11 @@ export interface Events {
   "categoryUpdated": CategoryChanged;
   /** Reports that a channel was created, or that the user has gained access to it. Members who have the channel in their list get it. */
   "channelCreated": ChannelChanged;
-  /** Reports that a channel was deleted, or that the user has lost access to it. Members who had the channel in their list get it, and all who lack access when a channel becomes private. */
+  /** Reports that a channel was deleted, or that the user has lost access to it. Members who had the channel in their list get it. */
   "channelDeleted": ChannelDeleted;
   /** Reports that a channel's overrides have changed, or that it was archived or unarchived. Those who see the channel get it, and should call permission.mineInChannel again. */
   "channelPermissionsUpdated": ChannelPermissionsUpdated;
-  /** Reports that a channel has changed. Members who have the channel in their list get it. Add the channel if you don't know it yet, as when a private channel becomes public. */
+  /** Reports that a channel has changed. Members who have the channel in their list get it. Add the channel if you don't know it yet. */
   "channelUpdated": ChannelChanged;
   /** Reports that a community's channels were moved. All members get it. It contains only the channels that are neither private nor hidden from anyone. For each other channel that has moved, its readers get channelUpdated. */
   "channelsReordered": ChannelsReordered;
@@ -2180,6 +2180,8 @@ export interface CalendarFeed {
 
 export interface CallDeclined {
   dmGroupId: string;
+  /** the call is in a group DM */
+  isGroup?: boolean;
   userId: string;
 }
 
@@ -2268,6 +2270,8 @@ export interface CategoryOverrides {
   categoryId: string;
   overwrites: Override[];
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  /** changes with the preset and the overrides */
+  revision: string;
 }
 
 export interface ChangeCategoryOverrides {
@@ -2278,6 +2282,8 @@ export interface ChangeCategoryOverrides {
 
 export interface ChangeOverrides {
   id: string;
+  /** as in `override.set` */
+  includesView?: boolean | null;
   overwrites: OverrideInput[];
 }
 
@@ -2301,7 +2307,7 @@ export interface Channel {
   /** absent unless the channel is a forum */
   forum?: Forum;
   id: string;
-  /** members must be added to it: see `channelmember.add` */
+  /** only the members on its list and the roles that it allows see it */
   isPrivate: boolean;
   /** After how many days messages are deleted; null: the channel has no period of its own. If the community or the server has a shorter period, that one counts. */
   messageRetentionDays: number | null;
@@ -2376,10 +2382,15 @@ export interface ChannelOverride {
 /** The overrides of a channel: that for everyone first, then those of roles, then those of members. */
 export interface ChannelOverrides {
   channelId: string;
+  isPrivate: boolean;
+  /** absent in lists of channels */
+  overridableActions?: string[];
   overwrites: Override[];
   /** the channel follows the overrides of its category */
   permissionsSynced: boolean;
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  /** changes with the preset and the overrides */
+  revision: string;
 }
 
 /** What a user may do in a channel. The booleans repeat `actions` for Semaphore clients. */
@@ -2399,7 +2410,7 @@ export interface ChannelPermissions {
   /** The roles that alone suffice to post here, the highest first. The lists are empty if the user may post. */
   postingRoleNames: string[];
   react: boolean;
-  /** roles or overrides hide the channel from some members */
+  /** the channel is private, or roles or overrides hide it from some members */
   restricted?: boolean;
   seeRemoved: boolean;
   share: boolean;
@@ -2443,11 +2454,15 @@ export interface ChannelWithOverrides {
   channelId: string;
   isPrivate: boolean;
   name: string;
+  /** absent in lists of channels */
+  overridableActions?: string[];
   overwrites: Override[];
   /** the channel follows the overrides of its category */
   permissionsSynced: boolean;
   position: number;
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  /** changes with the preset and the overrides */
+  revision: string;
   type: "TEXT" | "VOICE";
 }
 
@@ -2482,6 +2497,8 @@ export interface ChoiceInput {
 
 export interface ChooseAudience {
   audience: "KNOWN" | "OPEN" | "APPROVAL";
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
 }
 
@@ -3143,7 +3160,7 @@ export interface CreateChannel {
   /** the channel gets its permissions */
   categoryId?: string | null;
   communityId: string;
-  /** If true, members must be added to the channel. */
+  /** If true, only the caller sees the channel, and the roles and members that `overwrites` allow READ_CHANNEL. */
   isPrivate: boolean;
   name: string;
   /** The channel's first overrides. Without them and a `preset` other than NORMAL, the channel is synced with its category. */
@@ -3227,7 +3244,7 @@ export interface CreateForum {
   /** the channel gets its permissions */
   categoryId?: string | null;
   communityId: string;
-  /** If true, members must be added to the channel. */
+  /** If true, only the caller sees the channel, and the roles and members that `overwrites` allow READ_CHANNEL. */
   isPrivate: boolean;
   name: string;
   /** The channel's first overrides. Without them and a `preset` other than NORMAL, the channel is synced with its category. */
@@ -3973,6 +3990,8 @@ export interface ErrorDetails {
   brokenRules?: BrokenRule[];
   /** with LAST_ADMIN: their names, if the caller may know them */
   communities?: string[];
+  /** with EDIT_CONFLICT: the stored values of the fields that conflict with base */
+  current?: unknown;
   /** with IMPORT_SOURCE_UNREADABLE: what the database or its driver says */
   diagnosis?: string;
   /** with VALIDATION_FAILED: the bad element of a list */
@@ -6022,6 +6041,8 @@ export interface MessageExtra {
   forwarded?: Forwarded;
   /** the interaction that the message answers */
   interaction?: InteractionSource;
+  /** Marks a message that the server has written in a group DM: the author has added the users whom it mentions, or has left. Clients say that in the reader's language, in place of the text. It can't be edited, forwarded or deleted. */
+  memberChange?: "ADDED" | "LEFT";
   /** shown in place of the author's name */
   name?: string;
   /** links in the text get no previews */
@@ -6176,6 +6197,8 @@ export interface MoveChannel {
   /** null: no category */
   categoryId?: string | null;
   id: string;
+  /** as in `override.sync` */
+  includesView?: boolean | null;
   /** Replaces the channel's overrides with those of the category. Without it, the channel keeps its own. */
   syncPermissions?: boolean | null;
 }
@@ -6552,7 +6575,7 @@ export interface OutlineChannel {
   /** absent unless the channel is a forum */
   forum?: Forum;
   id: string;
-  /** members must be added to it: see `channelmember.add` */
+  /** only the members on its list and the roles that it allows see it */
   isPrivate: boolean;
   /** of a private channel */
   memberIds: string[];
@@ -6723,7 +6746,7 @@ export interface PermissionChange {
 export interface PermissionDecision {
   action: string;
   allowed: boolean;
-  decidedBy: "roles" | "everyone" | "role" | "member" | "owner" | "implied" | "timeout" | "pending" | "hold" | "archived" | "hidden" | "private";
+  decidedBy: "roles" | "everyone" | "role" | "listed" | "member" | "owner" | "implied" | "timeout" | "pending" | "hold" | "archived" | "hidden" | "private";
   /** for roles and role: the roles that decide */
   roleIds: string[];
 }
@@ -6957,7 +6980,7 @@ export interface PreviewUndo {
 
 /** A user's choices about who can reach and read them. It is also the request that changes them. */
 export interface PrivacySettings {
-  /** Who may write to the user, call them, and add them to groups: everyone; friends and the members of the user's communities; or only friends. "everyone" excludes users who are banned from one of the user's communities, unless they are friends or share another community. A community to which someone else has added the user is shared only once the user accepts its rules or an invite, or writes there. */
+  /** Who may write to the user, call them, and add them to groups: everyone; friends and the members of the user's communities; or only friends. "everyone" excludes users who are banned from one of the user's communities, unless they are friends or share another community. A community to which someone else has added the user is shared only once the user accepts its rules or an invite, or writes there. A request without it keeps the value. */
   directMessages: "everyone" | "communities" | "friends";
   /** What published channels show of the user. A request without it keeps the value. */
   publicAs?: "named" | "anonymous" | "hidden";
@@ -6967,8 +6990,8 @@ export interface PrivacySettings {
 
 /** A user's choices about who can reach and read them. It is also the request that changes them. */
 export interface PrivacySettingsInput {
-  /** Who may write to the user, call them, and add them to groups: everyone; friends and the members of the user's communities; or only friends. "everyone" excludes users who are banned from one of the user's communities, unless they are friends or share another community. A community to which someone else has added the user is shared only once the user accepts its rules or an invite, or writes there. */
-  directMessages: "everyone" | "communities" | "friends";
+  /** Who may write to the user, call them, and add them to groups: everyone; friends and the members of the user's communities; or only friends. "everyone" excludes users who are banned from one of the user's communities, unless they are friends or share another community. A community to which someone else has added the user is shared only once the user accepts its rules or an invite, or writes there. A request without it keeps the value. */
+  directMessages?: "everyone" | "communities" | "friends" | null;
   /** What published channels show of the user. A request without it keeps the value. */
   publicAs?: "named" | "anonymous" | "hidden" | null;
   /** Whether published channels also show the user's imported messages. A request without it keeps the value. */
@@ -7418,7 +7441,7 @@ export interface Reader {
   username: string;
 }
 
-export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ACCOUNT_BEING_RESTORED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_APPEALED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "APPLICATIONS_FULL" | "APPLICATION_NOT_FOUND" | "APPLICATION_OPEN" | "APPLICATION_TOO_SOON" | "APPROVAL_NOT_REQUIRED" | "APPROVAL_REQUIRED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "AWAITING_APPROVAL" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BEFORE_RULES" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DM_WHILE_TIMED_OUT" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "END_BEFORE_START" | "EVENT_IN_PAST" | "EVENT_NEEDS_END" | "EVENT_NOT_FOUND" | "EVENT_PLACE_INVALID" | "EVENT_STATUS_INVALID" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_BLOCKED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FIRST_CONTACT_LIMIT" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVALID_SCHEDULE" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LEFT_TO_OTHERS" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NONEXISTENT_TIME" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "OCCURRENCE_NOT_FOUND" | "ON_PROBATION" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "OWN_MESSAGES" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_GUESSABLE" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUARANTINE_NOT_FOUND" | "QUESTIONS_CHANGED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REMINDER_TIME_INVALID" | "REMOVED_BY_SERVER_STAFF" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SANCTION_NOT_FOUND" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STICKER_NOT_FOUND" | "STICKER_NOT_USABLE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_APPLICATIONS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_EVENTS" | "TOO_MANY_EXCEPTIONS" | "TOO_MANY_IMPORTS" | "TOO_MANY_INQUIRIES" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SAVED_MESSAGES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_STICKERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_USERNAMES" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND" | "WEBHOOK_STOPPED";
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ACCOUNT_BEING_RESTORED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_APPEALED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "APPLICATIONS_FULL" | "APPLICATION_NOT_FOUND" | "APPLICATION_OPEN" | "APPLICATION_TOO_SOON" | "APPROVAL_NOT_REQUIRED" | "APPROVAL_REQUIRED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "AWAITING_APPROVAL" | "BACKUP_RUNNING" | "BACKUP_SETTING" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BAN_IS_LONGER" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CANNOT_OWN_COMMUNITY" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_HIDDEN" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMMUNITY_OWNER" | "COMMUNITY_OWNER_ONLY" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISCORD_CLAIMED" | "DISCORD_ERASED" | "DISCORD_GUILD_UNKNOWN" | "DISCORD_INTENT_MISSING" | "DISCORD_LOGIN_NEEDED" | "DISCORD_NOT_MEMBER" | "DISCORD_TEMPLATE_INVALID" | "DISCORD_TEMPLATE_UNUSABLE" | "DISCORD_TIMED_OUT" | "DISCORD_TOKEN_INVALID" | "DISCORD_UNREACHABLE" | "DISK_FULL" | "DM_BEFORE_RULES" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DM_WHILE_TIMED_OUT" | "DRAIN_INCOMPLETE" | "EDIT_CONFLICT" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_SET_BY_FLAGS" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "END_BEFORE_START" | "EVENT_IN_PAST" | "EVENT_NEEDS_END" | "EVENT_NOT_FOUND" | "EVENT_PLACE_INVALID" | "EVENT_STATUS_INVALID" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_BLOCKED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FIRST_CONTACT_LIMIT" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GIF_QUOTA_EXCEEDED" | "GROUP_DM_REQUIRED" | "HIDDEN_BY_HIGHER_ROLE" | "HIDES_FROM_HIGHER_ROLE" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVALID_SCHEDULE" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LEFT_TO_OTHERS" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NONEXISTENT_TIME" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_IN_TRASH" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_PUBLISHABLE" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "OCCURRENCE_NOT_FOUND" | "ON_PROBATION" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "OWN_MESSAGES" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_GUESSABLE" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUBLISHING_OFF" | "PUSH_NOT_CONFIGURED" | "QUARANTINE_NOT_FOUND" | "QUESTIONS_CHANGED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REMINDER_TIME_INVALID" | "REMOVED_BY_SERVER_STAFF" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SANCTION_NOT_FOUND" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STICKER_NOT_FOUND" | "STICKER_NOT_USABLE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_APPLICATIONS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_EVENTS" | "TOO_MANY_EXCEPTIONS" | "TOO_MANY_IMPORTS" | "TOO_MANY_INQUIRIES" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SAVED_MESSAGES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_STICKERS" | "TOO_MANY_UPLOADS" | "TOO_MANY_USERNAMES" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_INCOMPLETE" | "UPLOAD_NOT_FOUND" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND" | "WEBHOOK_STOPPED";
 
 export interface Reauthenticate {
   /** answers session.reauthChallenge */
@@ -7614,17 +7637,23 @@ export interface RemoveUserFactors {
 }
 
 export interface RenameAlias {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   groupId: string;
   name: string;
 }
 
 export interface RenameCategory {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   id: string;
   name: string;
 }
 
 export interface RenameEmoji {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   emojiId: string;
   /** with the characters that CustomEmoji describes */
@@ -7646,6 +7675,8 @@ export interface ReopenDirect {
 }
 
 export interface ReorderRoles {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   roleIds: string[];
 }
@@ -8168,6 +8199,8 @@ export interface SaveCommand {
 }
 
 export interface SaveEmailSettings {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   /** an address, with or without a name */
   from: string;
   host: string;
@@ -8191,6 +8224,8 @@ export interface SaveMessage {
 export interface SaveSSOProvider {
   /** a first login creates an account, if the registration mode allows it */
   allowsRegistration: boolean;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   clientId: string;
   /** Stays as it is if it is absent. An empty text removes it. */
   clientSecret?: string | null;
@@ -8570,6 +8605,8 @@ export interface SetAliasMembers {
 }
 
 export interface SetApprovalSettings {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   questions?: string[] | null;
   required: boolean;
@@ -8587,6 +8624,8 @@ export interface SetAvailabilityInput {
 
 export interface SetCategoryOverrides {
   communityId: string;
+  /** 409 if the stored one differs */
+  expectedRevision?: string | null;
   id: string;
   keepAccess?: boolean | null;
   overwrites?: OverrideInput[] | null;
@@ -8655,6 +8694,8 @@ export interface SetMemberRoles {
 }
 
 export interface SetNickname {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   nickname?: string | null;
   userId: string;
@@ -8672,7 +8713,15 @@ export interface SetOccurrence {
 }
 
 export interface SetOverrides {
+  /** likewise */
+  expectedIsPrivate?: boolean | null;
+  /** 409 if the stored one differs */
+  expectedRevision?: string | null;
   id: string;
+  /** The request also says who sees the channel. Otherwise it lets no one into a private channel, and a preset keeps a hidden channel hidden. In a private channel, allowing a member READ_CHANNEL puts them on its list. */
+  includesView?: boolean | null;
+  /** changing it needs UPDATE_CHANNEL */
+  isPrivate?: boolean | null;
   /** refuse a change that hides the channel from the caller */
   keepAccess?: boolean | null;
   overwrites?: OverrideInput[] | null;
@@ -8680,6 +8729,8 @@ export interface SetOverrides {
 }
 
 export interface SetOwnNickname {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   nickname?: string | null;
 }
@@ -8708,6 +8759,8 @@ export interface SetUserBan {
 }
 
 export interface SetUserQuota {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   quotaBytes: number;
   userId: string;
 }
@@ -9013,7 +9066,7 @@ export interface StartChannel {
   /** absent unless the channel is a forum */
   forum?: Forum;
   id: string;
-  /** members must be added to it: see `channelmember.add` */
+  /** only the members on its list and the roles that it allows see it */
   isPrivate: boolean;
   lastReadMessageId: string | null;
   /** for notifications; null: that of the community */
@@ -9273,6 +9326,8 @@ export interface Success {
 
 export interface SyncOverrides {
   id: string;
+  /** The category also decides who sees the channel, which is then no longer private. */
+  includesView?: boolean | null;
   /** refuse a change that hides the channel from the caller */
   keepAccess?: boolean | null;
 }
@@ -9290,6 +9345,8 @@ export interface Terms {
 
 /** The operator's page of terms, privacy, contact and minimum age. Anyone can read it at /public/terms. */
 export interface TermsInput {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   /** in the Markdown of messages; empty: there is no page */
   text: string;
 }
@@ -9446,6 +9503,8 @@ export interface TrashSettings {
 
 /** Says how long the trash keeps what is deleted. A change applies to later deletions. */
 export interface TrashSettingsInput {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   /** 0: deletions are permanent at once */
   days: number;
 }
@@ -9615,6 +9674,8 @@ export interface UpdateAppearance {
 }
 
 export interface UpdateAutoModRule {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   rule: AutoModSettings;
   ruleId: string;
@@ -9623,6 +9684,8 @@ export interface UpdateAutoModRule {
 export interface UpdateBot {
   /** the ID of a file that the caller has uploaded as USER_AVATAR */
   avatar?: string | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   botId: string;
   description?: string | null;
   isPublic?: boolean | null;
@@ -9632,6 +9695,8 @@ export interface UpdateBot {
 export interface UpdateChannel {
   /** an archived channel can only be read */
   archived?: boolean | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   /** Like `messageRetentionDays`, but only for the files of messages. */
   fileRetentionDays?: number | null;
   id: string;
@@ -9659,6 +9724,8 @@ export interface UpdateCommunity {
   avatar?: string | null;
   /** a file ID; null removes the banner */
   banner?: string | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   defaultNotificationLevel?: "all" | "mentions" | null;
   description?: string | null;
   fileRetentionDays?: number | null;
@@ -9673,11 +9740,15 @@ export interface UpdateCommunity {
 export interface UpdateDirect {
   /** ID of a file that the caller has uploaded as GROUP_AVATAR */
   avatar?: string | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   id: string;
   name?: string | null;
 }
 
 export interface UpdateEvent {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   channelId?: string | null;
   communityId: string;
   coverId?: string | null;
@@ -9690,6 +9761,8 @@ export interface UpdateEvent {
 }
 
 export interface UpdateForum {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   defaultSort?: "ACTIVITY" | "CREATION" | null;
   guidelines?: string | null;
   id: string;
@@ -9700,6 +9773,8 @@ export interface UpdateForum {
 
 export interface UpdateInstanceRole {
   actions?: Action[] | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   /** empty: unchanged */
   name?: string | null;
   roleId: string;
@@ -9707,6 +9782,8 @@ export interface UpdateInstanceRole {
 
 export interface UpdateInstanceSettings {
   allowsPublishing?: boolean | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   defaultStorageQuotaBytes?: number | null;
   description?: string | null;
   fileRetentionDays?: number | null;
@@ -9724,6 +9801,8 @@ export interface UpdateInstanceSettings {
 }
 
 export interface UpdateJoining {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   /** the caller must be able to write there */
   joinChannelId?: string | null;
@@ -9760,6 +9839,8 @@ export interface UpdatePreferences {
 export interface UpdateProfile {
   avatar?: string | null;
   banner?: string | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   bio?: string | null;
   /** null: use the username */
   displayName?: string | null;
@@ -9769,6 +9850,8 @@ export interface UpdateProfile {
 }
 
 export interface UpdateRaidSettings {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   holdNewcomers?: boolean | null;
   holdReported?: boolean | null;
@@ -9783,6 +9866,8 @@ export interface UpdateRaidSettings {
 
 export interface UpdateRole {
   actions?: Action[] | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   color?: string | null;
   communityId: string;
   /** Says that `actions` is the complete list. Without it, the role also gets or keeps the actions that were split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them. */
@@ -9804,6 +9889,8 @@ export interface UpdateRole {
 }
 
 export interface UpdateSound {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   emoji?: string | null;
   name?: string | null;
@@ -9811,6 +9898,8 @@ export interface UpdateSound {
 }
 
 export interface UpdateSticker {
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   communityId: string;
   description?: string | null;
   keywords?: string | null;
@@ -9828,6 +9917,8 @@ export interface UpdateStorageSettings {
 export interface UpdateThread {
   /** accepts a reply to a post, which makes the post solved */
   answerId?: string | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   locked?: boolean | null;
   name?: string | null;
   parentMessageId: string;
@@ -9840,6 +9931,8 @@ export interface UpdateThread {
 
 export interface UpdateWebhook {
   avatarId?: string | null;
+  /** The values that you had read, for the fields that you change. Then a list changes only by its difference from the base, and a value that someone else has changed to something different is refused with EDIT_CONFLICT. */
+  base?: unknown;
   channelId: string;
   /** true needs the permission MENTION_EVERYONE */
   mentionsEveryone?: boolean | null;

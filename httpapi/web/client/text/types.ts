@@ -1077,6 +1077,9 @@ export type Texts = {
     "calling": string;
     "callsYou": string;
     "callFrom": (name: Value) => string;
+    "groupCallFrom": (name: Value) => string;
+    "callsGroup": string;
+    "missedInGroup": (time: Value) => string;
     "openToAnswer": string;
     "missed": (time: Value) => string;
     "decline": string;
@@ -1206,6 +1209,9 @@ export type Texts = {
     "duplicate": string;
     "copyName": (name: Value) => string;
     "privateHint": string;
+    "syncView": string;
+    "syncViewHint": string;
+    "syncMayHide": string;
   };
   "chat": {
     "communities": string;
@@ -1224,6 +1230,10 @@ export type Texts = {
     "newLine": string;
     "joined": string;
     "joinedLine": (name: Value) => string;
+    "addedMembers": (names: Value) => string;
+    "addedMembersLine": (values: { name: Value; names: Value }) => string;
+    "leftGroup": string;
+    "leftGroupLine": (name: Value) => string;
     "edited": string;
     "unknownRole": string;
     "unknownChannel": string;
@@ -3218,6 +3228,7 @@ export type Texts = {
       "THREAD_REPLY": (name: Value) => string;
     };
     "markRead": string;
+    "groupMessage": (name: Value) => string;
     "dismiss": string;
     "emptyTitle": string;
     "emptyText": string;
@@ -3310,8 +3321,6 @@ export type Texts = {
         "hint": string;
       };
     };
-    "replaceTitle": string;
-    "replace": string;
     "saved": string;
     "synced": (category: Value) => string;
     "syncedHint": string;
@@ -3387,6 +3396,7 @@ export type Texts = {
       "archived": string;
       "hidden": string;
       "private": string;
+      "listed": string;
     };
     "viewAsRole": string;
     "viewLead": string;
@@ -3397,12 +3407,17 @@ export type Texts = {
     "whoSees": string;
     "onlyThese": string;
     "exceptDenied": string;
-    "replaceNote": string;
     "presetReplaces": string;
     "followsSending": string;
     "noReplies": string;
     "ownersSee": string;
     "needsHigher": (roles: Value) => string;
+    "stillHidden": string;
+    "conflict": string;
+    "sparesHigher": string;
+    "privateView": string;
+    "ownAudience": (channels: Value) => string;
+    "syncedPrivateHint": string;
   };
   "owner": {
     "title": string;
@@ -3419,6 +3434,9 @@ export type Texts = {
   };
   "people": {
     "nobodyElse": string;
+    "groupDM": string;
+    "groupWith": (name: Value) => string;
+    "emptyGroup": string;
     "otherUserDeleted": string;
     "moreNames": (count: number) => string;
     "youBlocked": (name: Value) => string;
@@ -3443,6 +3461,7 @@ export type Texts = {
     "findPeople": string;
     "foundPeople": string;
     "nobodyFound": (query: Value) => string;
+    "exactUsername": string;
     "remove": (name: Value) => string;
     "groupName": string;
     "groupNameHint": string;
@@ -3838,6 +3857,7 @@ export type Texts = {
       "LENGTH": string;
     };
     "TOO_MANY_AUTOMOD_RULES": string;
+    "HIDDEN_BY_HIGHER_ROLE": string;
     "HIDES_FROM_HIGHER_ROLE": string;
     "INVITES_PAUSED": string;
     "APPROVAL_REQUIRED": string;
@@ -3855,6 +3875,9 @@ export type Texts = {
     "DM_WHILE_TIMED_OUT": string;
     "DM_BEFORE_RULES": string;
     "FIRST_CONTACT_LIMIT": string;
+    "EDIT_CONFLICT": string;
+    "theirText": (text: Value) => string;
+    "saveAgain": string;
     "UPGRADE_IN_PROGRESS": string;
     "CHANNEL_HIDDEN": string;
     "CHANNEL_NAME_TAKEN": string;
