@@ -110,6 +110,8 @@ var (
 			c.publication -> 'language' AS "pageLanguage", c.publication -> 'includesEarlier' AS "publishesEarlier",
 			c.publication -> 'includesBots' AS "publishesBots", c.publication ? 'inviteId' AS "invitesVisitors",
 			c.publication ? 'showsGuidelines' AS "publishesGuidelines",
+			nullif(ARRAY (SELECT user_id FROM channel_membership WHERE channel_id = c.id AND `+isGated+` ORDER BY 1), '{}') AS members,
+			CASE WHEN `+isGated+` THEN c.open_roles END AS "openRoleIds",
 			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id", effectiveAllow)+`
 		FROM channel c WHERE c.id = target.id AND c.deleted_at IS NULL`)
 

@@ -53,10 +53,11 @@ var (
 		WHERE id = $1`)
 )
 
-// PrivacyChange stores IsPrivate, OpenRoles and HiddenBy of a channel, and adds members to its list.
+// PrivacyChange stores IsPrivate, OpenRoles and HiddenBy of a channel, and changes its list.
 type PrivacyChange struct {
 	Channel      protocol.Channel
 	Listed       []protocol.UserID
+	Unlisted     []protocol.UserID
 	ReplacesList bool
 	By           protocol.UserID
 	At           protocol.Instant
@@ -70,6 +71,9 @@ func (p PrivacyChange) queue(b *pgx.Batch) {
 	b.Queue(updatePrivacy, c.ID, c.IsPrivate, c.OpenRoles, c.HiddenBy)
 	if len(p.Listed) > 0 {
 		b.Queue(listAllInChannel, p.At, p.Listed, c.ID, p.By)
+	}
+	if len(p.Unlisted) > 0 {
+		b.Queue(deleteChannelMembers, c.ID, p.Unlisted)
 	}
 }
 
@@ -96,8 +100,8 @@ var (
 		SELECT ` + channelMemberColumns + ` FROM channel_membership cm JOIN channel c ON c.id = cm.channel_id
 		WHERE cm.user_id = $1 AND ` + isGated + ` AND c.deleted_at IS NULL ORDER BY cm.joined_at, cm.id`)
 
-	deleteChannelMember = query(`DELETE FROM channel_membership WHERE channel_id = $1 AND user_id = $2`)
-	selectUserExists    = query(`SELECT EXISTS (SELECT FROM app_user WHERE id = $1)`)
+	deleteChannelMembers = query(`DELETE FROM channel_membership WHERE channel_id = $1 AND user_id = ANY ($2)`)
+	selectUserExists     = query(`SELECT EXISTS (SELECT FROM app_user WHERE id = $1)`)
 )
 
 func scanChannelMember(row pgx.CollectableRow) (protocol.ChannelMembership, error) {
@@ -139,5 +143,5 @@ func (db *DB) AddChannelMember(ctx context.Context, lease Lease, m protocol.Chan
 // RemoveChannelMember ends the membership of a user in a channel.
 func (db *DB) RemoveChannelMember(ctx context.Context, lease Lease, channel protocol.ChannelID,
 	user protocol.UserID) error {
-	return db.fencedExec(ctx, lease, "remove channel member", deleteChannelMember, channel, user)
+	return db.fencedExec(ctx, lease, "remove channel member", deleteChannelMembers, channel, []protocol.UserID{user})
 }

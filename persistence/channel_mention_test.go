@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Migration 213 removes the names of hidden channels from both kinds of mentions, and changes nothing else.
+// Migration 214 removes the names of hidden channels from both kinds of mentions, and changes nothing else.
 func TestMigrationHidesChannelNames(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()

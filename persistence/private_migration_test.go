@@ -220,7 +220,7 @@ func compareLoaded(t *testing.T, db *persistence.DB, standings map[memberInChann
 	}
 }
 
-// Migration 212 makes the list of a private channel count despite roles. No one gains or loses a permission by it, not even when a
+// Migration 213 makes the list of a private channel count despite roles. No one gains or loses a permission by it, not even when a
 // channel or a member returns from the trash.
 func TestMigrationKeepsPermissions(t *testing.T) {
 	testenv.Part(t, "packages")

@@ -2700,7 +2700,7 @@ BEGIN
     RETURN NEW;
 END $function$;
 
--- 00212_private_channel.sql
+-- 00213_private_channel_rule.sql
 CREATE FUNCTION channel_permission(of_user uuid, permission text, in_community uuid, in_channel uuid, gated boolean, view_overridden boolean)
  RETURNS TABLE(granted boolean)
  LANGUAGE sql

@@ -112,6 +112,8 @@ type UpdateChannel struct {
 	UserLimit       *int      `json:"userLimit" rule:"optional,max=99,min=0,int"` // of a voice channel; 0: none
 
 	SlowmodeInThreads *bool `json:"slowmodeInThreads,omitempty" rule:"optional,bool"`
+	// If the channel becomes private, it gets back the list and the roles that it had when it was last private.
+	RestoresAudience *bool `json:"restoresAudience,omitempty" rule:"optional,bool"`
 
 	Topic Patch[string] `json:"topic" rule:"optional,trim,max=1024,string"` // an empty text removes it, like null
 

@@ -80,6 +80,8 @@ type SetOverrides struct {
 	// The request also says who sees the channel. Otherwise it lets no one into a private channel, and a preset keeps a hidden channel
 	// hidden. In a private channel, allowing a member READ_CHANNEL puts them on its list.
 	IncludesView bool `json:"includesView,omitempty" rule:"optional,bool"`
+	// The members to take off the list of a private channel.
+	UnlistedIDs []UserID `json:"unlistedIds,omitempty" rule:"optional,array,eachUUID,arrayMax=1000"`
 
 	ExpectedRevision  *string `json:"expectedRevision,omitempty" rule:"optional,max=100,string"` // 409 if the stored one differs
 	ExpectedIsPrivate *bool   `json:"expectedIsPrivate,omitempty" rule:"optional,bool"`          // likewise
@@ -87,7 +89,8 @@ type SetOverrides struct {
 
 // NeededRevision implements RevisionDependent.
 func (r SetOverrides) NeededRevision() Revision {
-	return revisionIf(r.IsPrivate != nil || r.IncludesView || r.ExpectedRevision != nil || r.ExpectedIsPrivate != nil, 10)
+	isConditional := r.ExpectedRevision != nil || r.ExpectedIsPrivate != nil
+	return revisionIf(isConditional || r.IsPrivate != nil || r.IncludesView || len(r.UnlistedIDs) > 0, 10)
 }
 
 // SyncOverrides gives a channel the overrides of its category, now and whenever they change. A hidden channel keeps who sees it.

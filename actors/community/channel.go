@@ -216,21 +216,20 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 		return turn.Outcome{}, err
 	}
 	if updated.IsPrivate != old.IsPrivate {
-		return s.changePrivacy(t, old, updated)
+		return s.changePrivacy(t, old, updated, protocol.ValueOr(req.RestoresAudience, false))
 	}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateChannel(ctx, t.Lease, updated, persistence.LayoutChange{})
 	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelUpdated(t, old, updated) })
 }
 
-// changePrivacy stores and publishes an update that makes a channel private or public. A channel that was private before gets its
-// list back, so that opening it can be undone.
-func (s *State) changePrivacy(request turn.Turn, old, updated protocol.Channel) (turn.Outcome, error) {
+// changePrivacy stores and publishes an update that makes a channel private or public.
+func (s *State) changePrivacy(request turn.Turn, old, updated protocol.Channel, restoresAudience bool) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.UserID, error) {
 		return s.db.FormerList(ctx, old.ID)
 	}, func(_ turn.Turn, former []protocol.UserID) (turn.Outcome, error) {
-		wanted := accessRequest{channelAccess: s.accessOf(updated)}
-		if updated.IsPrivate {
+		wanted := accessRequest{channelAccess: s.accessOf(updated), restoresAudience: restoresAudience}
+		if updated.IsPrivate && restoresAudience {
 			wanted.listed = slices.DeleteFunc(former, func(user protocol.UserID) bool { return !s.canRead(old, user) })
 		}
 		next, err := s.planAccess(request.Caller, s.accessOf(old), wanted)

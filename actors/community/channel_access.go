@@ -19,6 +19,7 @@ type channelAccess struct {
 	protocol.Channel
 	overrides *rules.Overrides
 	listed    []protocol.UserID // added to its list, which is empty when it becomes private
+	unlisted  []protocol.UserID
 }
 
 func (s *State) accessOf(c protocol.Channel) channelAccess {
@@ -26,6 +27,8 @@ func (s *State) accessOf(c protocol.Channel) channelAccess {
 }
 
 func (a channelAccess) facts() rules.Channel { return factsOf(a.Channel, a.overrides, rules.NotListed) }
+
+func (a channelAccess) changesList() bool { return len(a.listed)+len(a.unlisted) > 0 }
 
 // follows reports whether a channel has the overrides of a category. A private channel has its own view.
 func (a channelAccess) follows(ofCategory *rules.Overrides) bool {
@@ -35,9 +38,10 @@ func (a channelAccess) follows(ofCategory *rules.Overrides) bool {
 // accessRequest is what a request asks for.
 type accessRequest struct {
 	channelAccess
-	includesView bool // see protocol.SetOverrides
-	keepAccess   bool
-	isSync       bool
+	includesView     bool // see protocol.SetOverrides
+	keepAccess       bool
+	isSync           bool
+	restoresAudience bool // see protocol.UpdateChannel
 }
 
 // planAccess returns what a request makes of a channel, or why the caller may not do that.
@@ -51,12 +55,10 @@ func (s *State) planAccess(caller protocol.Caller, old channelAccess, req access
 	if (old.IsPrivate || next.IsPrivate) && !req.includesView {
 		next.overrides = next.overrides.NarrowingViewOf(old.overrides)
 	}
-	ofCategory := s.overridesOfCategory(categoryOf(old.Channel))
-	if old.IsPrivate && !next.IsPrivate && !req.includesView && old.PermissionsSynced && ofCategory.Hide() {
-		// The category's view applies again. It was checked when the category got it.
-		old.overrides, next.overrides = old.overrides.NarrowingViewOf(ofCategory), next.overrides.NarrowingViewOf(ofCategory)
-	}
 	next.overrides = s.spareSuperiors(caller, old.overrides, next.overrides, req.isSync)
+	if next.IsPrivate && !old.IsPrivate && !req.restoresAudience {
+		next.OpenRoles = nil
+	}
 	if next.IsPrivate && req.includesView {
 		var audience rules.Audience
 		audience, next.overrides = rules.SplitAudience(next.overrides, old.facts())
@@ -70,8 +72,13 @@ func (s *State) planAccess(caller protocol.Caller, old channelAccess, req access
 	if len(next.overrides.List()) > protocol.MaxOverrides {
 		return next, errTooManyOverrides
 	}
+	errEdit := s.checkOverrideEdit(caller, old, next)
+	ofCategory := s.overridesOfCategory(categoryOf(old.Channel))
+	if old.IsPrivate && !next.IsPrivate && !req.includesView && old.PermissionsSynced && ofCategory.Hide() {
+		next.overrides = next.overrides.NarrowingViewOf(ofCategory) // it applies again
+	}
 	next.HiddenBy = s.hiderOf(caller, old, next)
-	return next, s.checkAccessChange(caller, old, next, req.keepAccess)
+	return next, cmp.Or(errEdit, s.checkViewEdit(caller, old, next, req.keepAccess))
 }
 
 // maxKeptSuperiors limits how many members a channel gets by becoming private.
@@ -105,7 +112,7 @@ func (s *State) hiderOf(caller protocol.Caller, old, next channelAccess) protoco
 	switch {
 	case !isClosed(next):
 		return protocol.RoleID{}
-	case isClosed(old) && (old.IsPrivate || !next.IsPrivate || !s.hasRankOfHider(caller, old.Channel)):
+	case isClosed(old) && (old.IsPrivate || !next.IsPrivate || !s.hasRankOfHider(caller)(old.Channel)):
 		return old.HiddenBy
 	}
 	return s.highestRoleOf(caller)
@@ -125,24 +132,27 @@ func (s *State) highestOf(roles []protocol.RoleID) protocol.RoleID {
 	return slices.MaxFunc(roles, func(a, b protocol.RoleID) int { return cmp.Compare(s.roster.rights[a].rank, s.roster.rights[b].rank) })
 }
 
-// checkAccessChange takes a channel without a type for a category.
-func (s *State) checkAccessChange(caller protocol.Caller, old, next channelAccess, keepAccess bool) error {
-	if caller.Owner {
+// checkRestoredAccess checks overrides that return from the trash.
+func (s *State) checkRestoredAccess(caller protocol.Caller, old, next channelAccess) error {
+	return cmp.Or(s.checkOverrideEdit(caller, old, next), s.checkViewEdit(caller, old, next, false /* keepAccess */))
+}
+
+func (s *State) checkOverrideEdit(caller protocol.Caller, old, next channelAccess) error {
+	switch {
+	case caller.Owner || old.overrides.Equal(next.overrides):
 		return nil
-	}
-	if !old.overrides.Equal(next.overrides) {
-		if !s.callerActions(caller).Has(protocol.ActionManageChannelPermissions) {
-			if caller.Bot {
-				return errBotOverrides
-			}
-			return protocol.ErrForbidden
-		}
+	case s.callerActions(caller).Has(protocol.ActionManageChannelPermissions):
 		editor := s.overrideEditor(caller, old.Channel)
 		editor.InPrivate = old.IsPrivate || next.IsPrivate
-		if err := editor.CheckChange(old.overrides, next.overrides); err != nil {
-			return err
-		}
+		return editor.CheckChange(old.overrides, next.overrides)
+	case caller.Bot:
+		return errBotOverrides
 	}
+	return protocol.ErrForbidden
+}
+
+// checkViewEdit takes a channel without a type for a category.
+func (s *State) checkViewEdit(caller protocol.Caller, old, next channelAccess, keepAccess bool) error {
 	err := s.checkSightWithAccess(caller, old, next, keepAccess)
 	if err == nil && old.Type == "" && s.readingNeedsJoining(old.Channel) {
 		old.Type = protocol.ChannelVoice
@@ -154,7 +164,7 @@ func (s *State) checkAccessChange(caller protocol.Caller, old, next channelAcces
 
 // changesView reports whether somebody may gain or lose sight of a channel.
 func (s *State) changesView(old, next channelAccess) bool {
-	return old.IsPrivate != next.IsPrivate || len(next.listed) > 0 || s.changesOverriddenView(old, next)
+	return old.IsPrivate != next.IsPrivate || next.changesList() || s.changesOverriddenView(old, next)
 }
 
 func (s *State) changesOverriddenView(old, next channelAccess) bool {
@@ -196,11 +206,13 @@ func overrideChange(a channelAccess, viewChanged bool) persistence.OverrideChang
 
 // privacyChange returns at most one change.
 func privacyChange(t turn.Turn, old protocol.Channel, next channelAccess) []persistence.PrivacyChange {
-	if old.IsPrivate == next.IsPrivate && old.HiddenBy == next.HiddenBy && slices.Equal(old.OpenRoles, next.OpenRoles) && len(next.listed) == 0 {
+	isSame := old.IsPrivate == next.IsPrivate && old.HiddenBy == next.HiddenBy && slices.Equal(old.OpenRoles, next.OpenRoles)
+	if isSame && !next.changesList() {
 		return nil
 	}
 	return []persistence.PrivacyChange{{
-		Channel: next.Channel, Listed: next.listed, ReplacesList: next.IsPrivate && !old.IsPrivate, By: t.Caller.UserID, At: t.Now,
+		Channel: next.Channel, Listed: next.listed, Unlisted: next.unlisted, ReplacesList: next.IsPrivate && !old.IsPrivate,
+		By: t.Caller.UserID, At: t.Now,
 	}}
 }
 
@@ -211,11 +223,14 @@ func (s *State) putAccess(changes ...channelAccess) {
 		if old, _ := s.channelByID(a.ID); old.IsPrivate != a.IsPrivate {
 			delete(s.privateMembers, a.ID)
 		}
-		if len(a.listed) > 0 {
+		if a.changesList() {
 			s.privateMembers[a.ID] = maps.Clone(s.privateMembers[a.ID]) // see draft
 		}
 		for _, user := range a.listed {
 			s.recordListed(persistence.ListEntry{Channel: a.ID, User: user})
+		}
+		for _, user := range a.unlisted {
+			delete(s.privateMembers[a.ID], user)
 		}
 		s.putOverrides(protocol.AnyID(a.ID), s.sharedOverrides(a.Channel, a.overrides))
 		channels[i] = a.Channel

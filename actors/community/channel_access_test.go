@@ -57,6 +57,7 @@ func TestWhoSeesAPrivateChannel(t *testing.T) {
 	ofAdmin := func() { open(); r.mustSucceed(r.putPrivate(r.admin, private)) }
 	forCrew := func() { open(); r.mustSucceed(r.putPrivate(r.admin, private, allowView(r.crew))) }
 	withMod := func() { open(); r.mustSucceed(r.putPrivate(r.admin, private, allowMember(r.mod))) }
+	opened := func() { forCrew(); r.addToChannel(r.admin, r.mod); r.setPrivate(r.admin, public) }
 	ofMod := func() { open(); r.mustSucceed(r.putPrivate(r.mod, private)) }
 	hidden := func() {
 		r.mustSucceed(r.setOverrides(r.admin, r.channel, hideFromEveryone, allowMember(r.admin), allowMember(r.mod)))
@@ -91,6 +92,12 @@ func TestWhoSeesAPrivateChannel(t *testing.T) {
 		{"a listed member's own denial", withMod, func() result {
 			return r.setOverrides(r.admin, r.channel, protocol.Override{TargetType: protocol.TargetMember, UserID: &r.mod.UserID, Deny: view})
 		}, nil, "A"},
+		{"taking a member off the list", func() { withMod(); r.addToChannel(r.admin, r.mia) }, func() result {
+			return r.put(r.mod, protocol.SetOverrides{Preset: "NORMAL", UnlistedIDs: []protocol.UserID{r.mia.UserID}})
+		}, nil, "AM"},
+		{"taking a superior off", withMod, func() result {
+			return r.put(r.mod, protocol.SetOverrides{Preset: "NORMAL", UnlistedIDs: []protocol.UserID{r.admin.UserID}})
+		}, errHidesFromSuperior, "AM"},
 		{"a listing by roles", listedByRoles, nothing, nil, "A"},
 		{"listing that member again", listedByRoles, func() result { return r.addToChannel(r.admin, r.mia) }, nil, "Am"},
 		{"a new channel", open, func() result {
@@ -110,8 +117,13 @@ func TestWhoSeesAPrivateChannel(t *testing.T) {
 		{"stored allows count again", privateInHiddenCategory, func() result { return r.setPrivate(r.admin, public) }, nil, "AMm"},
 		{"a category that was hidden meanwhile", func() { ofAdmin(); r.mustSucceed(r.setOfCategory(r.admin, hideFromEveryone, allowView(r.crew))) },
 			func() result { return r.setPrivate(r.admin, public) }, nil, "m"},
-		{"private again", func() { forCrew(); r.addToChannel(r.admin, r.mod); r.setPrivate(r.admin, public) },
-			func() result { return r.setPrivate(r.admin, private) }, nil, "AMm"},
+		{"private again", opened, func() result { return r.setPrivate(r.admin, private) }, nil, "A"},
+		{"private as before", opened, func() result {
+			return r.update(r.admin, protocol.UpdateChannel{ID: r.channel, IsPrivate: new(true), RestoresAudience: new(true)})
+		}, nil, "AMm"},
+		{"Semaphore's switch opens it", privateInHiddenCategory, func() result { return r.putPrivate(as(r.admin, false, true), public) }, nil, "AEMm"},
+		{"a lower rank returns it to its category", func() { privateInHiddenCategory(); r.addToChannel(r.admin, r.mod) },
+			func() result { return r.setPrivate(r.mod, public) }, errHiddenBySuperior, "AM"},
 
 		{"a list without the view", ofAdmin, func() result { return r.setOverrides(r.admin, r.channel, allowView(r.crew), allowMember(r.mod)) }, nil, "A"},
 		{"an empty list", forCrew, func() result { return r.setOverrides(r.admin, r.channel) }, nil, "Am"},

@@ -270,7 +270,7 @@ func TestMakePrivate(t *testing.T) {
 	})
 	t.Run("by an instance owner without membership", func(t *testing.T) {
 		r := w.update(lease, protocol.UpdateChannel{ID: news.ID, IsPrivate: new(true)})
-		if r.err != nil || len(w.s.privateMembers[news.ID]) != 2 {
+		if r.err != nil || len(w.s.privateMembers[news.ID]) != 0 {
 			t.Errorf("result = %+v", r)
 		}
 		if w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, lease.UserID) != 0 {

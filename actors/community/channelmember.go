@@ -2,7 +2,6 @@ package community
 
 import (
 	"context"
-	"maps"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -106,11 +105,9 @@ func (s *State) removeChannelMember(t turn.Turn, req protocol.RemoveChannelMembe
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	remove := func(draft *State) {
-		draft.privateMembers[c.ID] = maps.Clone(draft.privateMembers[c.ID])
-		delete(draft.privateMembers[c.ID], req.UserID)
-	}
-	if err := s.checkSight(t.Caller, s.draft(t.Caller, c), remove); err != nil {
+	next := s.accessOf(c)
+	next.unlisted = []protocol.UserID{req.UserID}
+	if err := s.checkSightWithAccess(t.Caller, s.accessOf(c), next, false /* keepAccess */); err != nil {
 		return turn.Outcome{}, err
 	}
 	return s.endChannelMembership(t, req.UserID, c)

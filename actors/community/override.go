@@ -75,8 +75,13 @@ func (s *State) setOverrides(t turn.Turn, req protocol.SetOverrides) (turn.Outco
 	old, shown := s.accessOf(c), s.effectiveOverrides(c)
 	wanted := accessRequest{channelAccess: old, includesView: req.IncludesView, keepAccess: req.KeepAccess}
 	wanted.Preset, wanted.IsPrivate = labelOf(req.Preset), protocol.ValueOr(req.IsPrivate, c.IsPrivate)
+	wanted.unlisted = req.UnlistedIDs
 	if t.Caller.UsesFlags && req.Overrides != nil {
-		req.Overrides = new(rules.WithUnknownToSemaphore(*req.Overrides, shown.List(), req.IncludesView))
+		kept := shown
+		if req.IncludesView && c.IsPrivate && !wanted.IsPrivate { // its editor can't show a denial for everyone, or remove it
+			kept = shown.WithViewOf(rules.NewOverrides(shown.ViewList()).With(protocol.Override{TargetType: protocol.TargetEveryone}))
+		}
+		req.Overrides = new(rules.WithUnknownToSemaphore(*req.Overrides, kept.List(), req.IncludesView))
 	}
 	if wanted.overrides, err = s.requestedOverrides(t.Caller, shown, req.Preset, req.Overrides); err != nil {
 		return turn.Outcome{}, err

@@ -16,6 +16,7 @@ func (s *State) mergeOverrides(t turn.Turn, req protocol.ChangeOverrides) (turn.
 	if err != nil {
 		return turn.Outcome{}, err
 	}
+	t.Caller.UsesFlags = false // the list is complete
 	return s.setOverrides(t, protocol.SetOverrides{ID: req.ID, Preset: preset, Overrides: &list, IncludesView: req.IncludesView})
 }
 

@@ -3,6 +3,7 @@ package community
 import (
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
@@ -51,10 +52,12 @@ func (s *State) checkSight(caller protocol.Caller, before *State, change func(dr
 
 // checkOpening is the part of checkSight about opening channels to everyone.
 func (s *State) checkOpening(caller protocol.Caller, before, after *State) error {
+	hasRank := s.hasRankOfHider(caller)
 	for _, c := range before.channels {
 		next, _ := after.channelByID(c.ID)
 		_, exists := s.channelByID(c.ID) // unlike a new channel, or one that stands for a category
-		if exists && before.isClosed(c) && !after.isClosed(next) && c.CreatedByBot != caller.UserID && !s.hasRankOfHider(caller, c) {
+		opens := exists && before.isClosed(c) && (c.IsPrivate && !next.IsPrivate || !after.isClosed(next))
+		if opens && c.CreatedByBot != caller.UserID && !hasRank(c) {
 			return errHiddenBySuperior
 		}
 	}
@@ -67,19 +70,24 @@ func (s *State) isClosed(c protocol.Channel) bool {
 	return s.isHidden(c) && s.attainableSightIn(c, futureMember, []protocol.RoleID{member.ID}) == 0
 }
 
-// hasRankOfHider reports whether the caller ranks at least as high as the role that hid a channel. If that isn't known, it is the
-// highest rank among those who are in the channel.
-func (s *State) hasRankOfHider(caller protocol.Caller, c protocol.Channel) bool {
+// hasRankOfHider returns a function that reports whether the caller ranks at least as high as the role that hid a channel. If that
+// isn't known, it is the highest rank among those who are in the channel.
+func (s *State) hasRankOfHider(caller protocol.Caller) func(protocol.Channel) bool {
 	rank := s.roster.rank(caller.UserID)
-	if hider, isKnown := s.roster.rights[c.HiddenBy]; isKnown {
-		return rank >= hider.rank
-	}
-	for user, set := range s.roster.members {
-		if set.rank > rank && (s.isOnList(c.ID, user) || s.canRead(c, user)) {
-			return false
+	superiors := sync.OnceValue(func() (users []protocol.UserID) {
+		for user, set := range s.roster.members {
+			if set.rank > rank {
+				users = append(users, user)
+			}
 		}
+		return users
+	})
+	return func(c protocol.Channel) bool {
+		if hider, isKnown := s.roster.rights[c.HiddenBy]; isKnown {
+			return rank >= hider.rank
+		}
+		return !slices.ContainsFunc(superiors(), func(user protocol.UserID) bool { return s.isOnList(c.ID, user) || s.canRead(c, user) })
 	}
-	return true
 }
 
 // decidesSight reports whether the caller may show and hide any channel. Someone must be able to undo every mistake.

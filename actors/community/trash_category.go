@@ -25,7 +25,7 @@ func (s *State) restoreCategory(t turn.Turn, item persistence.TrashItemRow) (tur
 		channels, err := s.returnChannels(t.Caller, trashed)
 		if overrides != nil {
 			err = cmp.Or(err, s.checkOverrideTargets(overrides, overrides.List()),
-				s.checkAccessChange(t.Caller, channelAccess{}, channelAccess{overrides: overrides}, false /* keepAccess */))
+				s.checkRestoredAccess(t.Caller, channelAccess{}, channelAccess{overrides: overrides}))
 		}
 		if err != nil {
 			return turn.Outcome{}, err

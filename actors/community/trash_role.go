@@ -90,7 +90,7 @@ func (s *State) checkRestoredOverrides(caller protocol.Caller, added persistence
 	case !s.confinementAllows(caller, place, protocol.ActionManageChannelPermissions):
 		return errHiddenFromEditor
 	}
-	return s.checkAccessChange(caller, s.accessOf(place), channelAccess{Channel: place, overrides: next}, false /* keepAccess */)
+	return s.checkRestoredAccess(caller, s.accessOf(place), channelAccess{Channel: place, overrides: next})
 }
 
 func (s *State) roleRestored(t turn.Turn, id protocol.RoleID, moved []protocol.Role, r persistence.RestoredRole) (turn.Outcome, error) {

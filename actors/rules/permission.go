@@ -29,8 +29,8 @@ type Member struct {
 type Channel struct {
 	Private bool
 	Listing Listing // of the user; matters only if the channel is private
-	// OpenRoles are the roles whose override can open a private channel. Only a request that says so adds one. So what a category, an
-	// import or a restored role allows opens nothing.
+	// OpenRoles are the roles whose override can open a private channel. Only a request that says so adds one. So what a category or
+	// an earlier release has allowed opens nothing.
 	OpenRoles []protocol.RoleID
 	Archived  bool
 	Voice     bool

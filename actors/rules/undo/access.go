@@ -57,12 +57,30 @@ func oldPermissions(e protocol.AuditEntry, p Present) (requests []Request) {
 }
 
 // oldAccess puts back the overrides of a channel first, because they may have to hide it when it is no longer private.
-var oldAccess = both(oldOverrides(&protocol.OverrideChange.Operation), Inverse{Requests: func(e protocol.AuditEntry, p Present) []Request {
+var oldAccess = both(oldOverrides(&protocol.OverrideChange.Operation), Inverse{Requests: oldPrivacy})
+
+// oldPrivacy puts back whether a channel is private, or else its list. A channel that becomes private again has its list.
+func oldPrivacy(e protocol.AuditEntry, p Present) (requests []Request) {
 	if r := rewind(e, p); slices.Contains(r.changed, "private") {
-		return []Request{{&protocol.ChannelUpdate.Operation, map[string]any{"isPrivate": r.old["private"]}}}
+		return []Request{{&protocol.ChannelUpdate.Operation, map[string]any{"isPrivate": r.old["private"] == true, "restoresAudience": true}}}
 	}
-	return nil
-}})
+	members, listed := change(e, "members"), textsOf(listOf(p.Fields["members"]))
+	for _, user := range decodeList(members.Before) {
+		if p.Fields["private"] == true && !slices.Contains(listed, user) {
+			requests = append(requests, Request{&protocol.ChannelMemberAdd.Operation, map[string]any{"userId": user}})
+		}
+	}
+	for _, user := range decodeList(members.After) {
+		if slices.Contains(listed, user) {
+			requests = append(requests, Request{&protocol.ChannelMemberRemove.Operation, map[string]any{"userId": user}})
+		}
+	}
+	return requests
+}
+
+func allowsView(o protocol.Override) bool {
+	return slices.Contains(o.Allow, protocol.ActionReadChannel.String())
+}
 
 // oldOverrides returns each member's override separately. That of a former member or deleted role is refused, which must not
 // keep the channel open.
@@ -71,7 +89,9 @@ func oldOverrides(op *protocol.Operation) Inverse {
 		var overrides []protocol.Override
 		request := func(list ...protocol.Override) Request {
 			fields := map[string]any{"overwrites": list}
-			if p.Fields["private"] == true {
+			// An allow from before the channel was private must not open it now.
+			wasPrivate := change(e, "openRoleIds").Field != "" || change(e, "private").Field != ""
+			if p.Fields["private"] == true && (wasPrivate || !slices.ContainsFunc(list, allowsView)) {
 				fields["includesView"] = true
 			}
 			return Request{op, fields}
@@ -107,11 +127,12 @@ func oldOverrides(op *protocol.Operation) Inverse {
 	}}
 }
 
-// HidesChannel reports whether an entry has made a channel or category private, denied everyone to read it, or taken messages
-// off its public pages. Undoing that would show what has been written since.
+// HidesChannel reports whether an entry has made a channel or category private, denied everyone to read it, closed it to a role, or
+// taken messages off its public pages. Undoing that would show what has been written since.
 func HidesChannel(e protocol.AuditEntry) bool {
 	denied := decodeList(change(e, "denied").After)
-	return decode(change(e, "private").After) == true || decode(change(e, "publishesEarlier").Before) == true ||
+	closesToRole := len(decodeList(change(e, "openRoleIds").Before)) > 0 && change(e, "private").Field == ""
+	return closesToRole || decode(change(e, "private").After) == true || decode(change(e, "publishesEarlier").Before) == true ||
 		decode(change(e, "publishesBots").Before) == true && change(e, "published").Field == "" ||
 		slices.Contains(denied, protocol.ActionReadChannel.String()) || slices.Contains(denied, protocol.ActionReadMessage.String())
 }

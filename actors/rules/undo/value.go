@@ -43,10 +43,11 @@ var computed = map[string]source{
 	"questions": {[]string{"questions"}, func(r rewound) any {
 		return strings.FieldsFunc(textOf(r.old["questions"]), func(c rune) bool { return c == '\n' })
 	}},
-	"pauseSeconds": secondsUntil("invitesPausedUntil"),
-	"holdSeconds":  secondsUntil("holdUntil"),
-	"beforeId":     {[]string{"position"}, rewound.follower},
-	"tagIds":       {[]string{"tags"}, rewound.tagIDs},
+	"restoresAudience": {[]string{"private"}, func(rewound) any { return true }},
+	"pauseSeconds":     secondsUntil("invitesPausedUntil"),
+	"holdSeconds":      secondsUntil("holdUntil"),
+	"beforeId":         {[]string{"position"}, rewound.follower},
+	"tagIds":           {[]string{"tags"}, rewound.tagIDs},
 	"schedule": {
 		[]string{"startsAt", "endsAt", "timeZone", "repeat", "repeatInterval", "repeatWeekdays", "repeatWeek", "repeatLastDate"},
 		rewound.schedule,

@@ -37,7 +37,7 @@ var accesses = []string{
 	"ok",        // reads everything
 	"outsider",  // is no member of the community, but of the private channel and the group
 	"uninvited", // is a member of neither the private channel nor the group
-	"mute",      // has no role that allows reading channels
+	"mute",      // has no role that allows reading channels, but is listed in the private one
 }
 
 // crowd is a community with one person for each combination. It has a public and a private channel, and its members
@@ -211,7 +211,7 @@ func (m testMessage) wanted(p person, author protocol.AnyID) string {
 	r := recipient{
 		IsAuthor: p.id == author, BlocksAuthor: p.blocks, Subscribed: p.subscribed, WantsDirect: p.dms, Level: "mentions",
 		IsMentioned: p.named && (m.users || m.alias && !m.group || m.special == "here" && !m.group) || m.special == "channel" && !m.group,
-		MayRead:     p.access == "ok" || p.access == "uninvited" && !m.private,
+		MayRead:     p.access == "ok" || p.access == "uninvited" && !m.private || p.access == "mute" && m.private,
 	}
 	if m.group {
 		r.MayRead = p.access != "uninvited"

@@ -90,6 +90,7 @@ export function viewRequestFor(saved: AccessDraft, draft: AccessDraft) {
     expectedIsPrivate: saved.isPrivate,
     isPrivate: isSwitched ? draft.isPrivate : undefined,
     includesView: isSwitched ? draft.isPrivate : differs,
+    ...(draft.unlisted.length > 0 && { unlistedIds: [...draft.unlisted] }),
   };
 }
 

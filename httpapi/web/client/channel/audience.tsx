@@ -88,10 +88,7 @@ export function Audience({ communityId, channel, saved, draft, onChange }: Props
     const target = emptyOverride("MEMBER", id);
     const others = draft.unlisted.filter((other) => other !== id);
     if (!listed.has(id)) set(target, on ? "allow" : "inherit");
-    else if (on) set(target, "inherit", others);
-    else if (channel && may("DELETE_MEMBER", channel)) set(target, "inherit", [...others, id]);
-    // Those who can't take members off the list can still deny them the channel.
-    else set(target, "deny");
+    else set(target, "inherit", on ? others : [...others, id]);
   };
 
   const own = rolesOf(communityId, ownId).find((role) => !role.selfAssignable && !isMemberRole(role));

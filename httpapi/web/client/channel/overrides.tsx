@@ -19,21 +19,19 @@ import { categoriesIn } from "../state/category";
 import { channelsIn } from "../state/channel";
 import { channelMembers } from "../state/channel-member";
 import { reloadPermissions } from "../state/community-permission";
-import { me } from "../state/me";
-import { roleSummaries, rolesOf } from "../state/member-role";
-import { isServerOwner, may } from "../state/permission";
+import { roleSummaries } from "../state/member-role";
+import { may } from "../state/permission";
 import { hasTopRole } from "../state/rank";
 import { isMemberRole } from "../state/role";
 import { text } from "../text";
 import { list } from "../text/format";
 import { command } from "../wire/connection";
-import { patiently } from "../wire/patiently";
 import { type Access, accessOf, loadAccess } from "./access";
 import { Audience } from "./audience";
 import * as own from "./audience.module.css";
 import { type AccessDraft, audienceOf, isLimited, rebased, viewRequestFor, withoutAudience } from "./audience-draft";
 import { OpeningRoles } from "./opening-roles";
-import { countChanges, stateOf, withEveryone } from "./override-draft";
+import { countChanges, withEveryone } from "./override-draft";
 import { OverrideEditor } from "./override-editor";
 import { type Preset, Presets, presetOf, requestFor } from "./presets";
 import { SyncOffer } from "./sync-offer";
@@ -102,7 +100,8 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
       );
       // If a later request fails, only what is still unsaved remains in the form.
       source.set(result);
-      setEdit({ saved: result, draft: { ...result, unlisted: draft.unlisted }, preset: edit.preset });
+      channelMembers(id).invalidate();
+      setEdit({ saved: result, draft: result, preset: edit.preset });
       return result;
     };
     let result = await set(
@@ -111,13 +110,12 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
       requestFor(preset, edit.preset === "NORMAL" ? audienceOf(overrides) : overrides),
     );
     if (edit.preset && edit.preset !== "NORMAL") result = await set(result, result, { preset: edit.preset });
-    await unlist(id, draft.unlisted).finally(() => channelMembers(id).invalidate());
     return result;
   };
   const warnAndSave = async () =>
     afterWarning(
       channel && draft.isPrivate ? warningForClosing([channel]) : await warningForOverrides(of, overrides),
-      async () => (leavesList(draft, communityId) ? confirmLockOut(save) : apply(save)),
+      () => apply(save),
     );
   const sync = (includesView: boolean) =>
     apply((keepAccess) => command("override.sync", { id, keepAccess, includesView }).then(accessOf));
@@ -163,25 +161,6 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
       </p>
       <SaveBar changes={changes} onUndo={() => setEdit(undefined)} onSave={warnAndSave} />
     </div>
-  );
-}
-
-/** Takes members off the list of a private channel. The user leaves last, because that can end their right to go on. */
-async function unlist(channelId: string, userIds: readonly string[]) {
-  const isOwn = (id: string) => Number(id === me.peek()?.id);
-  for (const userId of [...userIds].sort((a, b) => isOwn(a) - isOwn(b)))
-    await patiently(() => command("channelmember.remove", { channelId, userId })).catch((failure: Failure) => {
-      if (failure.errorCode !== "MEMBER_NOT_FOUND") throw failure;
-    });
-}
-
-/** Whether the user takes themselves off the list, and has no role that would still show them the channel. */
-function leavesList({ unlisted, overrides }: AccessDraft, communityId: string): boolean {
-  const user = me.value;
-  if (!user || isServerOwner(user) || !unlisted.includes(user.id)) return false;
-  const roleIds = rolesOf(communityId, user.id).map(({ id }) => id);
-  return !overrides.some(
-    (one) => one.roleId && roleIds.includes(one.roleId) && stateOf(one, "READ_CHANNEL") === "allow",
   );
 }
 

@@ -8726,6 +8726,8 @@ export interface SetOverrides {
   keepAccess?: boolean | null;
   overwrites?: OverrideInput[] | null;
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE";
+  /** The members to take off the list of a private channel. */
+  unlistedIds?: string[] | null;
 }
 
 export interface SetOwnNickname {
@@ -9705,6 +9707,8 @@ export interface UpdateChannel {
   messageRetentionDays?: number | null;
   name?: string | null;
   position?: number | null;
+  /** If the channel becomes private, it gets back the list and the roles that it had when it was last private. */
+  restoresAudience?: boolean | null;
   slowmodeInThreads?: boolean | null;
   /** at most 6 hours */
   slowmodeSeconds?: number | null;

@@ -604,6 +604,7 @@ export type Texts = {
       "minMemberSeconds": string;
       "name": string;
       "nickname": string;
+      "openRoleIds": string;
       "owner": string;
       "patterns": string;
       "pauseInvites": string;
