@@ -65,9 +65,9 @@ linters:
         source: 'fmt\.Fprint' # a terminal that is gone can't be told
       - linters: [errcheck]
         source: 'fmt\.Fprintf?\((hash|sum),' # writing to a hash never fails
-      - path: ^protocol/(alias|component|file|reminder|role|span|user)\.go$
+      - path: ^protocol/(alias|channel_permission|component|file|reminder|role|span|user)\.go$
         linters: [lll]
-        source: 'baseAlias:|json:"resourceType"|enum:"(message,eventSoon|BUTTON,|PLAINTEXT,)|rule:"(name,groupName|trim,username)' # a struct tag can't be wrapped
+        source: 'baseAlias:|json:"resourceType"|enum:"(message,eventSoon|roles,everyone|BUTTON,|PLAINTEXT,)|rule:"(name,groupName|trim,username)' # a struct tag can't be wrapped
       - path: ^protocol/id\.go$
         linters: [revive]
         text: exported type \w+ID should be of the form # one comment says what all the ids are

@@ -43,7 +43,8 @@ func sortedArray(array string) string { return `ARRAY (SELECT unnest(` + array +
 
 // auditedOverrides selects the overrides o of the channel or category c, by role or user. allow is what o allows.
 func auditedOverrides(column, allow string) string {
-	return `(SELECT jsonb_object_agg(o.target_id, jsonb_build_object('allowed', ` + sortedArray(allow) + `, 'denied', ` + sortedArray("o.deny") + `))
+	return `(SELECT jsonb_object_agg(o.target_id, jsonb_build_object('allowed', ` + sortedArray(allow) + `,
+		'denied', ` + sortedArray("o.deny") + `))
 		FROM permission_override o WHERE o.` + column + ` = c.id) AS overrides`
 }
 

@@ -120,7 +120,8 @@ func (db *DB) ChannelMembers(ctx context.Context, channel protocol.ChannelID, af
 // ChannelMembership reads the membership of a user in a channel. It returns NotFound if there is none.
 func (db *DB) ChannelMembership(ctx context.Context, channel protocol.ChannelID,
 	user protocol.UserID) (protocol.ChannelMembership, error) {
-	return readRowOrError(ctx, db, "read channel membership", protocol.NotFound(protocol.ReasonMemberNotFound, "Channel membership not found"),
+	return readRowOrError(ctx, db, "read channel membership",
+		protocol.NotFound(protocol.ReasonMemberNotFound, "Channel membership not found"),
 		scanLeadingFields[protocol.ChannelMembership], selectChannelMember, channel, user)
 }
 

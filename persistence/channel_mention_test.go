@@ -18,7 +18,8 @@ func TestMigrationHidesChannelNames(t *testing.T) {
 	}
 	community, public, private, denied := protocol.AnyID{9}, protocol.AnyID{1}, protocol.AnyID{2}, protocol.AnyID{3}
 	run(t, db, `INSERT INTO community (id, name) VALUES ($1, 'c')`, community)
-	run(t, db, `INSERT INTO role (id, name, community_id, kind, actions) VALUES ($1, 'Member', $1, 'MEMBER', '{READ_CHANNEL,READ_MESSAGE}')`,
+	run(t, db, `INSERT INTO role (id, name, community_id, kind, actions)
+		VALUES ($1, 'Member', $1, 'MEMBER', '{READ_CHANNEL,READ_MESSAGE}')`,
 		community)
 	run(t, db, `INSERT INTO channel (id, name, community_id, is_private, private_by_override)
 		VALUES ($2, 'a', $1, false, false), ($3, 'b', $1, true, false), ($4, 'c', $1, true, true)`, community, public, private, denied)

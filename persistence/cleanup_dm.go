@@ -15,12 +15,14 @@ import (
 
 // hasMessage returns an SQL condition: a message m of the group g matches a condition.
 func hasMessage(condition string) string {
-	return RowExists(`FROM message m WHERE m.direct_message_group_id = g.id AND m.deleted_at IS NULL AND ` + isWritten + ` AND ` + condition)
+	return RowExists(`FROM message m WHERE m.direct_message_group_id = g.id AND m.deleted_at IS NULL AND ` + isWritten + `
+		AND ` + condition)
 }
 
 // starterOfGroup is an SQL expression: who wrote first in the group g, or else its creator.
 const starterOfGroup = `coalesce(
-	(SELECT author_id FROM message m WHERE direct_message_group_id = g.id AND deleted_at IS NULL AND ` + isWritten + ` ORDER BY seq LIMIT 1),
+	(SELECT author_id FROM message m WHERE direct_message_group_id = g.id AND deleted_at IS NULL AND ` + isWritten + `
+		ORDER BY seq LIMIT 1),
 	(SELECT user_id FROM direct_message_group_member WHERE group_id = g.id ORDER BY joined_at, id LIMIT 1))`
 
 // silentRecipients ends a query for the memberships r that the cleanup $1 takes. The group is one that the user has started

@@ -15,14 +15,16 @@ func TestMigrationFindsRolesOfSanctions(t *testing.T) {
 		t.Fatal(err)
 	}
 	run(t, db, `
-		INSERT INTO app_user (id, username, password_hash) SELECT md5(name)::uuid, name, 'x' FROM unnest('{recent,old,member}'::text[]) name;
+		INSERT INTO app_user (id, username, password_hash) SELECT md5(name)::uuid, name, 'x'
+			FROM unnest('{recent,old,member}'::text[]) name;
 		INSERT INTO community (id, name) VALUES (md5('nest')::uuid, 'Nest');
 		INSERT INTO role (id, name, community_id, actions) VALUES (md5('crew')::uuid, 'Crew', md5('nest')::uuid, '{}');
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
 			SELECT id, id, md5('nest')::uuid, md5('crew')::uuid FROM app_user WHERE username <> 'old';
 		INSERT INTO trash_item (id, act_id, kind, community_id, deleted_at) SELECT id, id, 'BAN', id, now() FROM community;
 		WITH removed AS (DELETE FROM role_assignment WHERE user_id = md5('recent')::uuid RETURNING *)
-		INSERT INTO trash_row (item_id, source, user_id, content) SELECT community_id, 'role_assignment', user_id, to_jsonb(r) FROM removed r;
+		INSERT INTO trash_row (item_id, source, user_id, content) SELECT community_id, 'role_assignment', user_id, to_jsonb(r)
+			FROM removed r;
 		INSERT INTO community_ban (id, community_id, user_id) SELECT id, md5('nest')::uuid, id FROM app_user WHERE username <> 'member';
 		INSERT INTO community_timeout (id, community_id, user_id, expires_at) SELECT id, md5('nest')::uuid, id, now() FROM app_user`)
 	if _, err := newMigrator(t, db).Up(t.Context()); err != nil {

@@ -60,7 +60,8 @@ func (m *communityModel) member(u userModel) rules.Member {
 
 func (m *communityModel) channel(u userModel, i int) rules.Channel {
 	c := rules.Channel{
-		Private: m.channels[i].private, OpenRoles: m.openRoles(i), Voice: m.channels[i].voice, Overrides: rules.NewOverrides(m.overrides(i)),
+		Private: m.channels[i].private, OpenRoles: m.openRoles(i), Voice: m.channels[i].voice,
+		Overrides: rules.NewOverrides(m.overrides(i)),
 	}
 	switch {
 	case !slices.Contains(u.entered, i):
@@ -119,7 +120,8 @@ func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 	for i, c := range m.channels {
 		b.Queue(`INSERT INTO channel (id, name, community_id, is_private, deleted_at, type, open_roles)
 			VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN now() END, CASE WHEN $5 THEN 'VOICE' ELSE 'TEXT' END, $6)
-			ON CONFLICT (id) DO UPDATE SET open_roles = excluded.open_roles, is_private = excluded.is_private OR channel.private_by_override,
+			ON CONFLICT (id) DO UPDATE SET open_roles = excluded.open_roles,
+				is_private = excluded.is_private OR channel.private_by_override,
 				private_by_override = channel.private_by_override AND NOT excluded.is_private, deleted_at = excluded.deleted_at`,
 			c.id, m.id, c.private, c.deleted, c.voice, m.openRoles(i))
 	}

@@ -86,7 +86,8 @@ func (o *oldCommunities) add(userCount, channelCount int) {
 				CASE WHEN $6 THEN now() END, CASE WHEN $6 THEN now() + interval '1 day' END)`,
 			channel, community, isPrivate, o.oneIn(3), o.oneIn(8), i > 0 && o.oneIn(4))
 		listed := slices.DeleteFunc(slices.Clone(users), func(protocol.AnyID) bool { return o.oneIn(unlistedOneIn) })
-		o.Queue(`INSERT INTO channel_membership (id, user_id, channel_id) SELECT gen_random_uuid(), unnest($1::uuid[]), $2`, listed, channel)
+		o.Queue(`INSERT INTO channel_membership (id, user_id, channel_id)
+			SELECT gen_random_uuid(), unnest($1::uuid[]), $2`, listed, channel)
 		if !o.oneIn(5) {
 			o.addOverrides(channel, roles, users[:withOverrides])
 		}

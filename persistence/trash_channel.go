@@ -99,7 +99,8 @@ func (db *DB) TrashedChannel(ctx context.Context, community protocol.CommunityID
 // what keeps it from new readers.
 func (db *DB) RestoreChannel(ctx context.Context, lease Lease, c protocol.Channel, layout LayoutChange) error {
 	return db.fencedTx(ctx, lease, "restore channel", func(tx pgx.Tx) error {
-		err := execExpectingChange(ctx, tx, protocol.ErrNotInTrash, restoreChannel, c.CommunityID, c.ID, c.Name, c.Position, c.PermissionsSynced)
+		err := execExpectingChange(ctx, tx, protocol.ErrNotInTrash, restoreChannel, c.CommunityID, c.ID, c.Name, c.Position,
+			c.PermissionsSynced)
 		if err != nil {
 			return err
 		}

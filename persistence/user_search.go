@@ -132,7 +132,8 @@ func (c circle) scope() searchScope {
 func (db *DB) SearchUsers(ctx context.Context, s UserSearch) ([]protocol.PublicUser, error) {
 	var scope searchScope
 	if !s.FindsEveryone {
-		c, err := readRowOrError(ctx, db, "read whom a user can find", errNoUser, scanStruct[circle], selectCircle, s.Caller, maxListedMembers+1)
+		c, err := readRowOrError(ctx, db, "read whom a user can find", errNoUser, scanStruct[circle], selectCircle, s.Caller,
+			maxListedMembers+1)
 		if err != nil {
 			return nil, err
 		}
@@ -162,7 +163,8 @@ func (db *DB) SearchUsers(ctx context.Context, s UserSearch) ([]protocol.PublicU
 
 // searchUsersIn reads one user more than s.Limit, because SearchUsers may drop one.
 func (db *DB) searchUsersIn(ctx context.Context, scope searchScope, s UserSearch) ([]protocol.PublicUser, error) {
-	args := append(nameArgs(s.Part), s.After, s.Limit+1, s.Community, s.Caller, s.CallerIsOwner, scope.only, scope.communities, scope.orAmong)
+	args := append(nameArgs(s.Part), s.After, s.Limit+1, s.Community, s.Caller, s.CallerIsOwner, scope.only, scope.communities,
+		scope.orAmong)
 	return listRows(ctx, db, "search users", scanStruct[protocol.PublicUser], searchUsers, args...)
 }
 

@@ -165,7 +165,8 @@ func TestSearchFindsOnlyTheCircle(t *testing.T) {
 			{"me", "mate", "mate", 1, "me"},
 			{"me", "mate", "me", 9, "x-mate"},
 		} {
-			got, err := db.SearchUsers(t.Context(), persistence.UserSearch{Caller: ids[c.caller], Part: c.part, After: ids[c.after], Limit: c.limit})
+			got, err := db.SearchUsers(t.Context(),
+				persistence.UserSearch{Caller: ids[c.caller], Part: c.part, After: ids[c.after], Limit: c.limit})
 			if err != nil || strings.Join(names(got), " ") != c.want {
 				t.Errorf("%s community, %+v: %v, %v", size, c, names(got), err)
 			}

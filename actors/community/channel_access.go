@@ -84,8 +84,8 @@ func (s *State) planAccess(caller protocol.Caller, old channelAccess, req access
 // maxKeptSuperiors limits how many members a channel gets by becoming private.
 const maxKeptSuperiors = 1000
 
-// firstMembers returns the list of a channel that the caller makes private. It includes the caller, and the superiors who would lose
-// the channel. A refusal would leave no way to do it, because a public channel can't be given members first.
+// firstMembers returns the list of a channel that the caller makes private. It includes the caller and their superiors, if they would
+// lose the channel. A refusal would leave no way to do it, because a public channel can't be given members first.
 func (s *State) firstMembers(caller protocol.Caller, public protocol.Channel, private channelAccess) ([]protocol.UserID, error) {
 	var kept []protocol.UserID
 	if !s.decidesSight(caller) {
@@ -96,10 +96,15 @@ func (s *State) firstMembers(caller protocol.Caller, public protocol.Channel, pr
 	if len(kept) > maxKeptSuperiors {
 		return nil, errHidesFromSuperior
 	}
-	if s.canRead(public, caller.UserID) {
+	if s.canRead(public, caller.UserID) && !s.opensToRoleOf(private, caller.UserID) {
 		kept = append(kept, caller.UserID)
 	}
 	return append(kept, private.listed...), nil
+}
+
+// opensToRoleOf reports whether a member reads a private channel without being listed. Listing them would outlast their role.
+func (s *State) opensToRoleOf(a channelAccess, user protocol.UserID) bool {
+	return sightOf(s.member(user), a.facts())&reads != 0
 }
 
 // hiderOf returns HiddenBy after a change. Making a hidden channel private can only raise it.
@@ -168,13 +173,14 @@ func (s *State) changesView(old, next channelAccess) bool {
 }
 
 func (s *State) changesOverriddenView(old, next channelAccess) bool {
-	return !old.overrides.EqualView(next.overrides, s.readingNeedsJoining(old.Channel)) ||
-		next.IsPrivate && !old.facts().EffectiveOverrides().Equal(factsOf(next.Channel, old.overrides, rules.NotListed).EffectiveOverrides())
+	changesRoles := next.IsPrivate && !slices.Equal(old.OpenRoles, next.OpenRoles)
+	return changesRoles || !old.overrides.EqualView(next.overrides, s.readingNeedsJoining(old.Channel))
 }
 
 // storedAccess returns the part of a layout that stores planned changes of existing channels.
 func (s *State) storedAccess(t turn.Turn, planned ...channelAccess) (change persistence.LayoutChange) {
 	var viewChanged []protocol.Channel
+	indexOf := map[*rules.Overrides]int{}
 	for _, next := range planned {
 		c, _ := s.channelByID(next.ID)
 		old := s.accessOf(c)
@@ -183,11 +189,11 @@ func (s *State) storedAccess(t turn.Turn, planned ...channelAccess) (change pers
 		}
 		change.Privacy = append(change.Privacy, privacyChange(t, c, next)...)
 		stored := overrideChange(next, s.changesOverriddenView(old, next))
-		i := slices.IndexFunc(planned, func(a channelAccess) bool { return a.overrides == next.overrides })
-		if j := slices.IndexFunc(change.Overrides, func(o persistence.OverrideChange) bool { return o.Channels[0] == planned[i].ID }); j >= 0 {
-			change.Overrides[j].Channels = append(change.Overrides[j].Channels, next.ID)
-			change.Overrides[j].ViewChanged = change.Overrides[j].ViewChanged || stored.ViewChanged
+		if i, isShared := indexOf[next.overrides]; isShared { // such as by the synced channels of a category
+			change.Overrides[i].Channels = append(change.Overrides[i].Channels, next.ID)
+			change.Overrides[i].ViewChanged = change.Overrides[i].ViewChanged || stored.ViewChanged
 		} else {
+			indexOf[next.overrides] = len(change.Overrides)
 			change.Overrides = append(change.Overrides, stored)
 		}
 	}

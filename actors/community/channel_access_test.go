@@ -90,7 +90,8 @@ func TestWhoSeesAPrivateChannel(t *testing.T) {
 			return r.putPrivate(r.admin, private, denyView(r.crew), denyView(r.member), allowMember(r.mia))
 		}, nil, "Am"},
 		{"a listed member's own denial", withMod, func() result {
-			return r.setOverrides(r.admin, r.channel, protocol.Override{TargetType: protocol.TargetMember, UserID: &r.mod.UserID, Deny: view})
+			return r.setOverrides(r.admin, r.channel,
+				protocol.Override{TargetType: protocol.TargetMember, UserID: &r.mod.UserID, Deny: view})
 		}, nil, "A"},
 		{"taking a member off the list", func() { withMod(); r.addToChannel(r.admin, r.mia) }, func() result {
 			return r.put(r.mod, protocol.SetOverrides{Preset: "NORMAL", UnlistedIDs: []protocol.UserID{r.mia.UserID}})
@@ -98,59 +99,95 @@ func TestWhoSeesAPrivateChannel(t *testing.T) {
 		{"taking a superior off", withMod, func() result {
 			return r.put(r.mod, protocol.SetOverrides{Preset: "NORMAL", UnlistedIDs: []protocol.UserID{r.admin.UserID}})
 		}, errHidesFromSuperior, "AM"},
+		{"its maker loses the role that opens it", func() {
+			r.give(r.admin, r.crew)
+			r.mustSucceed(r.putPrivate(r.admin, private, allowView(r.crew)))
+		}, func() result { return r.unassign(r.admin, r.admin, r.crew) }, nil, ""},
+		{"so does its creator", func() {
+			r.give(r.mod, r.crew)
+			r.channel = newChannelID()
+			forCrew := []protocol.Override{allowView(r.crew)}
+			r.mustSucceed(r.create(r.mod, protocol.CreateChannel{ID: r.channel, IsPrivate: true, Overrides: &forCrew}))
+		}, func() result { return r.unassign(r.admin, r.mod, r.crew) }, nil, ""},
 		{"a listing by roles", listedByRoles, nothing, nil, "A"},
 		{"listing that member again", listedByRoles, func() result { return r.addToChannel(r.admin, r.mia) }, nil, "Am"},
 		{"a new channel", open, func() result {
 			id := newChannelID()
 			r.channel = id
-			return r.create(r.mod, protocol.CreateChannel{ID: id, IsPrivate: true, Overrides: &[]protocol.Override{allowView(r.crew), allowMember(r.elder)}})
+			return r.create(r.mod, protocol.CreateChannel{ID: id, IsPrivate: true,
+				Overrides: &[]protocol.Override{allowView(r.crew), allowMember(r.elder)}})
 		}, nil, "EMm"},
 		{"a new channel in a hidden category", inHiddenCategory, func() result {
 			r.channel = newChannelID()
 			return r.create(r.admin, protocol.CreateChannel{ID: r.channel, IsPrivate: true, CategoryID: &r.category})
 		}, nil, "A"},
 		{"Semaphore shuts a role out", forCrew, func() result { return r.putPrivate(as(r.admin, false, true), private) }, nil, "A"},
-		{"Semaphore can't show the denial for everyone", hidden, func() result { return r.putPrivate(as(r.admin, false, true), public) }, nil, "AM"},
+		{"Semaphore can't show the denial for everyone", hidden, func() result {
+			return r.putPrivate(as(r.admin, false, true), public)
+		}, nil, "AM"},
 
 		{"stored allows", privateInHiddenCategory, nothing, nil, "A"},
-		{"saving what is shown", privateInHiddenCategory, func() result { return r.putPrivate(r.admin, private, r.shown().Overrides...) }, nil, "A"},
+		{"saving what is shown", privateInHiddenCategory, func() result {
+			return r.putPrivate(r.admin, private, r.shown().Overrides...)
+		}, nil, "A"},
 		{"stored allows count again", privateInHiddenCategory, func() result { return r.setPrivate(r.admin, public) }, nil, "AMm"},
-		{"a category that was hidden meanwhile", func() { ofAdmin(); r.mustSucceed(r.setOfCategory(r.admin, hideFromEveryone, allowView(r.crew))) },
+		{"a category that was hidden meanwhile", func() {
+			ofAdmin()
+			r.mustSucceed(r.setOfCategory(r.admin, hideFromEveryone, allowView(r.crew)))
+		},
 			func() result { return r.setPrivate(r.admin, public) }, nil, "m"},
 		{"private again", opened, func() result { return r.setPrivate(r.admin, private) }, nil, "A"},
 		{"private as before", opened, func() result {
 			return r.update(r.admin, protocol.UpdateChannel{ID: r.channel, IsPrivate: new(true), RestoresAudience: new(true)})
 		}, nil, "AMm"},
-		{"Semaphore's switch opens it", privateInHiddenCategory, func() result { return r.putPrivate(as(r.admin, false, true), public) }, nil, "AEMm"},
+		{"Semaphore's switch opens it", privateInHiddenCategory, func() result {
+			return r.putPrivate(as(r.admin, false, true), public)
+		}, nil, "AEMm"},
 		{"a lower rank returns it to its category", func() { privateInHiddenCategory(); r.addToChannel(r.admin, r.mod) },
 			func() result { return r.setPrivate(r.mod, public) }, errHiddenBySuperior, "AM"},
 
-		{"a list without the view", ofAdmin, func() result { return r.setOverrides(r.admin, r.channel, allowView(r.crew), allowMember(r.mod)) }, nil, "A"},
+		{"a list without the view", ofAdmin, func() result {
+			return r.setOverrides(r.admin, r.channel, allowView(r.crew), allowMember(r.mod))
+		}, nil, "A"},
 		{"an empty list", forCrew, func() result { return r.setOverrides(r.admin, r.channel) }, nil, "Am"},
-		{"a bot's list", withMod, func() result { return r.setOverrides(as(r.mod, true, false), r.channel, allowView(r.member)) }, nil, "AM"},
+		{"a bot's list", withMod, func() result {
+			return r.setOverrides(as(r.mod, true, false), r.channel, allowView(r.member))
+		}, nil, "AM"},
 		{"a preset", forCrew, func() result { return r.setPreset(r.admin, r.channel, protocol.PresetModsOnly) }, nil, "Am"},
 		{"syncing", forCrew, func() result { return r.sync(r.admin) }, nil, "Am"},
-		{"a category's change", forCrew, func() result { return r.setOfCategory(r.admin, allowView(r.member), denyView(r.crew)) }, nil, "Am"},
+		{"a category's change", forCrew, func() result {
+			return r.setOfCategory(r.admin, allowView(r.member), denyView(r.crew))
+		}, nil, "Am"},
 		{"syncing a hidden channel", hidden, func() result { return r.sync(r.admin) }, nil, "AM"},
 		{"moving a hidden channel", hidden, func() result { return r.moveAndSync(r.admin) }, nil, "AM"},
-		{"a preset in a hidden channel", hidden, func() result { return r.setPreset(r.admin, r.channel, protocol.PresetNormal) }, nil, "AM"},
+		{"a preset in a hidden channel", hidden, func() result {
+			return r.setPreset(r.admin, r.channel, protocol.PresetNormal)
+		}, nil, "AM"},
 		{"syncing the view too", forCrew, func() result {
 			return r.run(r.s.syncOverrides(r.turn(r.admin), protocol.SyncOverrides{ID: r.channel, IncludesView: true}))
 		}, nil, "AEMm"},
 
-		{"an outsider lets a role in", ofAdmin, func() result { return r.putPrivate(r.mod, private, allowView(r.crew)) }, errHiddenFromEditor, "A"},
+		{"an outsider lets a role in", ofAdmin, func() result {
+			return r.putPrivate(r.mod, private, allowView(r.crew))
+		}, errHiddenFromEditor, "A"},
 		{"an outsider opens it", ofAdmin, func() result { return r.putPrivate(r.mod, public) }, protocol.ErrForbidden, "A"},
 		{"an insider lets a role in", withMod, func() result { return r.putPrivate(r.mod, private, allowView(r.crew)) }, nil, "AMm"},
 		{"a lower rank opens it", withMod, func() result { return r.setPrivate(r.mod, public) }, errHiddenBySuperior, "AM"},
-		{"a lower rank allows Member", withMod, func() result { return r.putPrivate(r.mod, private, allowView(r.member)) }, errHiddenBySuperior, "AM"},
-		{"a lower rank offers its role", func() { forCrew(); r.addToChannel(r.admin, r.mod) }, func() result { return r.offer(r.mod, r.crew) },
+		{"a lower rank allows Member", withMod, func() result {
+			return r.putPrivate(r.mod, private, allowView(r.member))
+		}, errHiddenBySuperior, "AM"},
+		{"a lower rank offers its role", func() { forCrew(); r.addToChannel(r.admin, r.mod) }, func() result {
+			return r.offer(r.mod, r.crew)
+		},
 			errHiddenBySuperior, "AMm"},
 		{"a lower rank drops the denial", hidden, func() result { return r.setOverrides(r.mod, r.channel) }, errHiddenBySuperior, "AM"},
 		{"a lower rank opens the category", inHiddenCategory, func() result { return r.setOfCategory(r.mod) }, errHiddenBySuperior, "AMm"},
 		{"a lower rank hides it again", func() { hidden(); r.mustSucceed(r.setPrivate(r.mod, private)) },
 			func() result { return r.putPrivate(r.mod, public) }, errHiddenBySuperior, "AM"},
 		{"the same rank opens it", ofMod, func() result { return r.setPrivate(r.mod, public) }, nil, "AEMm"},
-		{"a superior is on an older list", stored(ofMod, ofUnknownRank), func() result { return r.setPrivate(r.mod, public) }, errHiddenBySuperior, "AEM"},
+		{"a superior is on an older list", stored(ofMod, ofUnknownRank), func() result {
+			return r.setPrivate(r.mod, public)
+		}, errHiddenBySuperior, "AEM"},
 		{"none is", stored(func() { withMod(); r.removeFromChannel(r.admin, r.admin) }, ofUnknownRank),
 			func() result { return r.setPrivate(r.mod, public) }, nil, "AEMm"},
 	} {
@@ -185,7 +222,7 @@ func TestDenialsSpareSuperiors(t *testing.T) {
 		}, "AEM"},
 		"in the category":      {func() result { return r.setOfCategory(r.mod, deny(r.member)) }, "AEM"},
 		"in a private channel": {func() result { return r.putPrivate(r.mod, private, hideFromEveryone, deny(r.member)) }, "AEM"},
-		"the top role":         {func() result { return r.setOverrides(r.admin, r.channel, deny(r.member)) }, "A" /* who lacks the role Member */},
+		"the top role":         {func() result { return r.setOverrides(r.admin, r.channel, deny(r.member)) }, "A"}, // not a Member
 		"a stored denial stays": {func() result {
 			r.mustSucceed(r.setOverrides(r.admin, r.channel, deny(r.member)))
 			return r.setOverrides(r.mod, r.channel, deny(r.member), denyView(r.muted))
@@ -206,7 +243,8 @@ func TestOverridesAreSetAllOrNothing(t *testing.T) {
 	loaded := r.shown()
 	save := func(by protocol.Caller, isPrivate bool, list ...protocol.Override) error {
 		return r.put(by, protocol.SetOverrides{
-			Overrides: &list, IsPrivate: &isPrivate, IncludesView: true, ExpectedRevision: &loaded.Revision, ExpectedIsPrivate: &loaded.IsPrivate,
+			Overrides: &list, IsPrivate: &isPrivate, IncludesView: true, ExpectedRevision: &loaded.Revision,
+			ExpectedIsPrivate: &loaded.IsPrivate,
 		}).err
 	}
 	wantError(t, save(r.admin, private, allowView(protocol.RoleID{1})), errOverrideRole)

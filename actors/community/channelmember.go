@@ -55,8 +55,8 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 func (s *State) listChanged(t turn.Turn, c protocol.Channel, user protocol.UserID, reply any, apply func()) (turn.Outcome, error) {
 	sightChange := s.watchSightOf(user)
 	apply()
-	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{Reply: reply}),
-		s.channelMembersChangedEvents(c)...)
+	thenReply := replyIfAcknowledged(turn.Outcome{Reply: reply})
+	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{user}, thenReply, s.channelMembersChangedEvents(c)...)
 	return s.publishSight(out, sightChange()), err
 }
 

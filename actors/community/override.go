@@ -44,8 +44,9 @@ func (s *State) listOverrides(t turn.Turn, _ protocol.ListOverrides) (turn.Outco
 	channels := s.channelsWhere(func(c protocol.Channel) bool { return s.confinementAllows(t.Caller, c, protocol.ActionReadChannel) })
 	list := make([]protocol.ChannelWithOverrides, len(channels))
 	for i, c := range channels {
-		list[i] = protocol.ChannelWithOverrides{ChannelOverrides: channelOverrides(s.accessOf(c)), Name: c.Name, Type: c.Type, Position: c.Position}
-		list[i].OverridableActions = nil
+		overrides := channelOverrides(s.accessOf(c))
+		overrides.OverridableActions = nil
+		list[i] = protocol.ChannelWithOverrides{ChannelOverrides: overrides, Name: c.Name, Type: c.Type, Position: c.Position}
 	}
 	return turn.Outcome{Reply: &list}, nil
 }
@@ -257,6 +258,9 @@ func (s *State) planNewChannel(caller protocol.Caller, c protocol.Channel, req p
 		}
 		if next, err = s.planAccess(caller, blank, wanted); err != nil {
 			return next, err
+		}
+		if c.IsPrivate && s.opensToRoleOf(next, caller.UserID) && !slices.Contains(next.listed[1:], caller.UserID) {
+			next.unlisted = blank.listed
 		}
 	} else if k, exists := s.categoryByID(categoryOf(c)); exists {
 		next.Preset, next.overrides = k.Preset, s.overridesOfCategory(k.ID)

@@ -77,7 +77,8 @@ func TestPresets(t *testing.T) {
 	if w.mustSucceed(w.setPreset(mod, general, protocol.PresetNormal)); w.isListed(general, mia) {
 		t.Error("a preset has opened a channel that it hasn't hidden")
 	}
-	w.mustSucceed(w.run(w.s.setOverrides(w.turn(mod), protocol.SetOverrides{ID: general, Preset: protocol.PresetNormal, IncludesView: true})))
+	w.mustSucceed(w.run(w.s.setOverrides(w.turn(mod),
+		protocol.SetOverrides{ID: general, Preset: protocol.PresetNormal, IncludesView: true})))
 	if len(w.s.overrides) != 0 {
 		t.Errorf("overrides remain: %v", w.s.overridesOf(general).List())
 	}

@@ -53,13 +53,15 @@ func TestRandomChangesRespectRank(t *testing.T) {
 			refusal, _ := errors.AsType[*protocol.Error](result.err)
 			after := r.standings(peer)
 			for id, isClosed := range after.closed {
-				hiddenByAdmin[id] = isClosed && (hiddenByAdmin[id] || !before.closed[id] && by == r.admin) || hiddenByAdmin[id] && by == r.mod
+				hiddenByAdmin[id] = isClosed && (hiddenByAdmin[id] || !before.closed[id] && by == r.admin) || hiddenByAdmin[id] &&
+					by == r.mod
 			}
 			if by == r.admin {
 				continue
 			}
 			refusals[refusal]++
-			if fault := before.faultOf(after, hiddenByAdmin, changesRoles); fault != "" || refusal != nil && fmt.Sprint(before) != fmt.Sprint(after) {
+			if fault := before.faultOf(after, hiddenByAdmin, changesRoles); fault != "" || refusal != nil &&
+				fmt.Sprint(before) != fmt.Sprint(after) {
 				t.Fatalf("round %d, step %d: %s; refusal %v", round, step, fault, refusal)
 			}
 		}
@@ -127,7 +129,8 @@ func (r ranks) changeRandomly(random *rand.Rand, by, peer protocol.Caller) (chan
 			return r.put(by, protocol.SetOverrides{Overrides: &overrides, IsPrivate: new(coin()), IncludesView: coin()})
 		},
 		func() result {
-			return r.run(r.s.mergeOverrides(r.turn(by), protocol.ChangeOverrides{ID: r.channel, Overrides: overrides, IncludesView: coin()}))
+			return r.run(r.s.mergeOverrides(r.turn(by),
+				protocol.ChangeOverrides{ID: r.channel, Overrides: overrides, IncludesView: coin()}))
 		},
 		func() result { return r.put(by, protocol.SetOverrides{Preset: "NORMAL", IncludesView: coin()}) },
 		func() result { return r.setOfCategory(by, overrides...) },

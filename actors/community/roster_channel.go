@@ -51,7 +51,8 @@ func (s *State) readersIn(l memberList, r protocol.RosterRange) (groups []protoc
 	sees := make([][rules.ListedByRoles + 1]bool, len(classes.samples))
 	for i, m := range classes.samples {
 		for listing := range sees[i] {
-			sees[i][listing] = rules.ChannelActions(m, factsOf(c, s.overridesOf(c.ID), rules.Listing(listing))).Has(protocol.ActionReadChannel)
+			facts := factsOf(c, s.overridesOf(c.ID), rules.Listing(listing))
+			sees[i][listing] = rules.ChannelActions(m, facts).Has(protocol.ActionReadChannel)
 		}
 	}
 	row, readers := 0, 0

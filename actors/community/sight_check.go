@@ -15,7 +15,7 @@ var (
 	errHidesFromSuperior = protocol.Forbidden(protocol.ReasonHidesFromHigherRole, "This change would hide a channel from a member with a higher role")
 	errOpensHidden       = protocol.Forbidden(protocol.ReasonChannelHidden, "This change would give you access to a channel that is hidden from you")
 	errHiddenFromEditor  = protocol.Forbidden(protocol.ReasonChannelHidden, "Cannot change who sees a channel that is hidden from you")
-	errHiddenBySuperior  = protocol.Forbidden(protocol.ReasonHiddenByHigherRole, "Cannot open a channel to everyone that a higher role has hidden")
+	errHiddenBySuperior  = protocol.Forbidden(protocol.ReasonHiddenByHigherRole, "A higher role has hidden this channel")
 	errLocksOut          = protocol.Conflict(protocol.ReasonLocksOut, "This change would hide the channel from you")
 )
 

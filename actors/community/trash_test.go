@@ -101,7 +101,8 @@ func TestRestoreOpensChannelToNobodyNew(t *testing.T) {
 			if slices.Sort(readers); strings.Join(readers, " ") != c.readers || restored.MadePrivate != c.madePrivate {
 				t.Errorf("%v can read, made private: %t", readers, restored.MadePrivate)
 			}
-			if restored.Channel.PermissionsSynced && !restored.Channel.IsPrivate && c.access != "all" && strings.HasPrefix(c.meanwhile, "the category") {
+			if restored.Channel.PermissionsSynced && !restored.Channel.IsPrivate && c.access != "all" &&
+				strings.HasPrefix(c.meanwhile, "the category") {
 				t.Error("the category's next change would open the channel")
 			}
 		})

@@ -11,7 +11,8 @@ import (
 
 func TestLargestMemberChangeFits(t *testing.T) {
 	alice := protocol.UserID{1}
-	added := slices.Repeat([]persistence.AddedGroupMember{{ID: &alice, Username: "a-username-of-thirty-two-letters"}}, protocol.MaxGroupMembers-1)
+	added := slices.Repeat([]persistence.AddedGroupMember{{ID: &alice, Username: "a-username-of-thirty-two-letters"}},
+		protocol.MaxGroupMembers-1)
 	added[0] = persistence.AddedGroupMember{}
 	_, text := describeMemberChange(added)
 	spans, err := rules.NewSpans(newMessageID(), text)

@@ -20,12 +20,14 @@ func TestChannelActions(t *testing.T) {
 		want    protocol.ActionSet
 		listed  bool
 	}{
-		"public channel":                          {reader, public, reads, true},
-		"private channel":                         {reader, closed, none, false},
-		"own private channel":                     {reader, entered, reads, true},
-		"no role":                                 {rules.Member{Joined: true}, public, none, false},
-		"no role, but listed":                     {rules.Member{Joined: true}, entered, protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage), true},
-		"no role, and listed by roles":            {rules.Member{Joined: true}, rules.Channel{Private: true, Listing: rules.ListedByRoles}, none, false},
+		"public channel":      {reader, public, reads, true},
+		"private channel":     {reader, closed, none, false},
+		"own private channel": {reader, entered, reads, true},
+		"no role":             {rules.Member{Joined: true}, public, none, false},
+		"no role, but listed": {rules.Member{Joined: true}, entered,
+			protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage), true},
+		"no role, and listed by roles": {rules.Member{Joined: true},
+			rules.Channel{Private: true, Listing: rules.ListedByRoles}, none, false},
 		"former member whose rows have remained":  {rules.Member{RoleActions: every}, entered, none, false},
 		"manager, private channel":                {manager, closed, none, true},
 		"instance owner without a role":           {owner, public, every, true},

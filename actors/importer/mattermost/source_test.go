@@ -82,8 +82,10 @@ func TestRecords(t *testing.T) {
 		"channel club/town-square Town Square private false position 0", "channel club/attic Attic private false position 3",
 		"user ann (Ann Example) picture true", "ann in club/board", "member club ann", "user ben.e (Ben) picture false", "member club ben.e",
 		"user guest (guest) picture false", "guest in club/board", "user gone (gone) picture false", "user lonely (lonely) picture false", "user weather (Weather) picture false",
-		`club/plants ann thread "": Hello [user ben.e @Ben]. See [channel club/board #private-channel], [everyone] 🎉 and mail ben@example.org`, "pin club/plants/ann/1700000001000",
-		`club/plants ben.e thread "club/plants/ann/1700000001000": a reply`, `club/plants ann thread "club/plants/ann/1700000001000": another in [channel club/board #private-channel]`,
+		`club/plants ann thread "": Hello [user ben.e @Ben]. See [channel club/board #private-channel], ` +
+			`[everyone] 🎉 and mail ben@example.org`, "pin club/plants/ann/1700000001000",
+		`club/plants ben.e thread "club/plants/ann/1700000001000": a reply`,
+		`club/plants ann thread "club/plants/ann/1700000001000": another in [channel club/board #private-channel]`,
 		`club/board weather thread "": [bot ][embed Rain () **Soon**]`, "conversation [ben.e ann]", "conversation [ann ann]", "conversation [ann ben.e]", ` ann thread "": direct`,
 	}
 	if !slices.Equal(got, want) {

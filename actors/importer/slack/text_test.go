@@ -52,16 +52,18 @@ func TestSpans(t *testing.T) {
 		"<https://example.org/a b|[x]>":                            "[x] (https://example.org/a b)",
 		"<mailto:ann@example.org|ann@example.org>":                 "ann@example.org",
 		"<@U1> <@U2|ben> <@U3>":                                    "[user U1 @Ann] [user U2 @ben] [user U3 @U3]",
-		"<#C1> <#C2|plants> <#C3|>":                                "[channel C1 #general] [channel C2 #private-channel] [channel C3 #private-channel]",
-		"<!here> <!channel> <!everyone|@everyone>":                 "[here] [everyone] [everyone]",
-		"<!subteam^S1|@gardeners> <!subteam^S1>":                   "@gardeners @subteam",
-		"<!date^1700000000^{date} at {time}|14 November>":          "<t:1700000000:D> at <t:1700000000:t>",
-		"<!date^1700000000^{weekday}|Tuesday>":                     "Tuesday",
-		"```<https://example.org> <@U1> :tada:```":                 "```\nhttps://example.org @U1 :tada:\n```",
-		"&gt; quoted :tada:":                                       "> quoted 🎉",
-		"never < closed *x*":                                       "never < closed **x**",
-		"<> <|x>":                                                  "<> <x>",
-		"*<@U1>*":                                                  "**[user U1 @Ann]**",
+
+		"<#C1> <#C2|plants> <#C3|>": "[channel C1 #general] [channel C2 #private-channel] [channel C3 #private-channel]",
+
+		"<!here> <!channel> <!everyone|@everyone>":        "[here] [everyone] [everyone]",
+		"<!subteam^S1|@gardeners> <!subteam^S1>":          "@gardeners @subteam",
+		"<!date^1700000000^{date} at {time}|14 November>": "<t:1700000000:D> at <t:1700000000:t>",
+		"<!date^1700000000^{weekday}|Tuesday>":            "Tuesday",
+		"```<https://example.org> <@U1> :tada:```":        "```\nhttps://example.org @U1 :tada:\n```",
+		"&gt; quoted :tada:":                              "> quoted 🎉",
+		"never < closed *x*":                              "never < closed **x**",
+		"<> <|x>":                                         "<> <x>",
+		"*<@U1>*":                                         "**[user U1 @Ann]**",
 	} {
 		if got := archivetest.TextOf(importer.Message{Text: texts.spans(slack.ToMarkdown(text))}); got != want {
 			t.Errorf("%q:\ngot  %q\nwant %q", text, got, want)

@@ -62,7 +62,8 @@ var oldAccess = both(oldOverrides(&protocol.OverrideChange.Operation), Inverse{R
 // oldPrivacy puts back whether a channel is private, or else its list. A channel that becomes private again has its list.
 func oldPrivacy(e protocol.AuditEntry, p Present) (requests []Request) {
 	if r := rewind(e, p); slices.Contains(r.changed, "private") {
-		return []Request{{&protocol.ChannelUpdate.Operation, map[string]any{"isPrivate": r.old["private"] == true, "restoresAudience": true}}}
+		fields := map[string]any{"isPrivate": r.old["private"] == true, "restoresAudience": true}
+		return []Request{{&protocol.ChannelUpdate.Operation, fields}}
 	}
 	members, listed := change(e, "members"), textsOf(listOf(p.Fields["members"]))
 	for _, user := range decodeList(members.Before) {

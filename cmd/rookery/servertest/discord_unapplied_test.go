@@ -15,7 +15,8 @@ func TestDiscordIgnoresNoRestriction(t *testing.T) {
 	)
 	newManagedGuild(t).run([]manageStep{
 		{"manager", "POST /guilds/$guild/channels", `{"name":"late","nsfw":true}`, unsupported},
-		{"manager", "POST /guilds/$guild/channels", `{"name":"late","nsfw":false,"default_thread_rate_limit_per_user":0}`, "201; name=late"},
+		{"manager", "POST /guilds/$guild/channels", `{"name":"late","nsfw":false,"default_thread_rate_limit_per_user":0}`,
+			"201; name=late"},
 		{"manager", "PATCH /channels/$second", `{"nsfw":true}`, unsupported},
 		{"manager", "PATCH /channels/$forum", `{"default_thread_rate_limit_per_user":30}`, unsupported},
 		{"manager", "PATCH /channels/$second", `{"nsfw":null,"rate_limit_per_user":30}`, "200; rate_limit_per_user=30"},

@@ -73,9 +73,10 @@ export function Audience({ communityId, channel, saved, draft, onChange }: Props
     channel && saved?.isPrivate && may("READ_MEMBER", channel)
       ? paged(channelMembers(channel.id), channelMemberPages(channel.id))
       : undefined;
-  // The server puts the user on a new list.
-  const isNewList = draft.isPrivate && !saved?.isPrivate;
-  const listed = new Set(isNewList ? [ownId] : members?.rows?.map(({ userId }) => userId));
+  // The server puts the user on a new list, unless one of their roles sees the channel.
+  const addsUser =
+    draft.isPrivate && !saved?.isPrivate && !rolesOf(communityId, ownId).some(({ id }) => allowed.has(id));
+  const listed = new Set(addsUser ? [ownId] : members?.rows?.map(({ userId }) => userId));
   const withOverride = [...savedViewers, ...targetsWith("allow", draft)].flatMap(({ userId }) => userId ?? []);
   const memberIds = [...new Set([...listed, ...withOverride])];
   const sees = (id: string) => allowed.has(id) || (listed.has(id) && !denied.has(id) && !draft.unlisted.includes(id));
@@ -130,7 +131,7 @@ export function Audience({ communityId, channel, saved, draft, onChange }: Props
                 <input
                   type="checkbox"
                   checked={sees(id)}
-                  disabled={isNewList && id === ownId}
+                  disabled={addsUser && id === ownId}
                   onChange={(event) => setMember(id, event.currentTarget.checked)}
                 />
                 <span dir="auto">@{nameIn(communityId, userOf(id))}</span>

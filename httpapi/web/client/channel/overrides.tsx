@@ -197,7 +197,7 @@ function SyncState({ channel, access: { isSynced, isPrivate }, sync }: SyncProps
         title={(isSynced ? text.override.synced : text.override.notSynced)(category.name)}
         hint={isSynced ? syncedHint : text.override.notSyncedHint}
       >
-        {!isSynced && (
+        {(!isSynced || isPrivate) && (
           <Button onClick={() => openDialog(SyncOffer, { channel, category, sync })}>{text.override.syncNow}</Button>
         )}
       </Row>

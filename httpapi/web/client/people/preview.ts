@@ -16,5 +16,6 @@ export function Preview({ group: { lastMessage, isGroup } }: { group: DirectGrou
     ? describeCall(lastMessage.call, lastMessage)
     : excerpt(shownSpans(lastMessage), null) || text.people.file;
   if (authorId === me.value?.id) return text.people.you(message);
-  return isGroup && authorId ? text.people.from({ name: nameOf(userOf(authorId)), message }) : message;
+  const name = isGroup && authorId && nameOf(userOf(authorId));
+  return name ? text.people.from({ name, message }) : message;
 }
