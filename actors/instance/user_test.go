@@ -59,9 +59,6 @@ func TestRegister(t *testing.T) {
 			t.Errorf("member = %+v, %v", m, err)
 		}
 	}
-	if n := w.count(`SELECT count(*) FROM channel_membership cm JOIN channel c ON c.id = cm.channel_id WHERE cm.user_id = $1 AND c.name = 'general'`, u.ID); n != 2 {
-		t.Errorf("the user is in %d channels called general, want 2", n)
-	}
 	if n := w.count(`SELECT storage_quota_bytes FROM app_user WHERE id = $1`, u.ID); n != 1000 {
 		t.Errorf("quota = %d", n)
 	}
@@ -116,8 +113,8 @@ func TestRegister(t *testing.T) {
 		if r.err != nil {
 			t.Fatal(r.err)
 		}
-		if n := w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, r.reply.(*protocol.PublicUser).ID); n != 1 {
-			t.Errorf("the user is in %d channels, want only the public one", n)
+		if n := w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, r.reply.(*protocol.PublicUser).ID); n != 0 {
+			t.Errorf("the user is in %d channels", n)
 		}
 	})
 	t.Run("modes", func(t *testing.T) {
@@ -177,9 +174,8 @@ func TestInviteWithoutRight(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rooms := w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, u.ID)
-		if in := m.Membership != nil; in != (len(m.Roles) == 1) || in != (rooms == 1) {
-			t.Errorf("member = %+v, in %d channels", m, rooms)
+		if in := m.Membership != nil; in != (len(m.Roles) == 1) {
+			t.Errorf("member = %+v", m)
 		}
 		return m.Membership != nil
 	}

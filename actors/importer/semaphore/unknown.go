@@ -33,6 +33,8 @@ var otherColumns = map[string][]string{
 	"MessageSpan":    append([]string{"messageId", "position"}, spanFields...),
 	"File":           {"deletedAt", "width", "height"},
 	"RefreshToken":   {"tokenHash", "familyId", "consumed", "consumedAt", "deviceId", "clientType"},
+
+	"DirectMessageGroup": {"isGroup"},
 }
 
 // ignoredTables need no line.

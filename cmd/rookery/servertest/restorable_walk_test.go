@@ -219,8 +219,7 @@ func checkRestores(it *interactionTest, r row) {
 			t.Errorf("undone: %d, failed: %s", undone, failed)
 		}
 	}
-	it.try("founder", "member.add", `{"communityId":"$community","userId":"$target"}`)         // after a kick or ban
-	it.stage.exec(t, `DELETE FROM channel_membership WHERE channel_id = $1`, it.id("general")) // from joining, and without effect
+	it.try("founder", "member.add", `{"communityId":"$community","userId":"$target"}`) // after a kick or ban
 	it.awaitRestores()
 	after := append(it.snapshot(t, ignored...), threadOf())
 	if lost, added := rowsOnlyIn(before, after), rowsOnlyIn(after, before); lost+added != "" {
