@@ -23,7 +23,7 @@ type RevisionDependent interface {
 	NeededRevision() Revision
 }
 
-func revisionIf(isNeeded bool, revision Revision) Revision {
+func revisionIf(isNeeded bool, revision Revision) Revision { //nolint:unparam // each release has its own
 	if isNeeded {
 		return revision
 	}

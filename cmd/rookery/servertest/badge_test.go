@@ -252,7 +252,8 @@ func (s *badgeSimulation) verifyDevices() {
 	await(s.t, "the servers create all notifications and mark sent messages as read", func() bool {
 		var left int
 		err := s.stage.db.QueryRow(within(s.t), `SELECT (SELECT count(*) FROM notice) + (SELECT count(*) FROM notification_review) + (SELECT count(*) FROM notification_event) + (
-			SELECT count(*) FROM message m WHERE m.sent_at > $1 AND m.parent_message_id IS NULL AND m.deleted_at IS NULL AND NOT EXISTS (
+			SELECT count(*) FROM message m WHERE m.sent_at > $1 AND m.parent_message_id IS NULL AND m.deleted_at IS NULL
+				AND m.extra -> 'memberChange' IS NULL AND NOT EXISTS (
 				SELECT FROM read_receipt r WHERE r.user_id = m.author_id AND r.last_read_seq >= m.seq
 					AND (r.channel_id = m.channel_id OR r.direct_message_group_id = m.direct_message_group_id)))`, s.startedAt).Scan(&left)
 		return err == nil && left == 0

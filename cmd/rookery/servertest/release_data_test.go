@@ -23,6 +23,7 @@ import (
 var rewrittenByMigrations = map[string]string{
 	"community.rooms_version":         "no release since 1.0.0 reads it",
 	"instance_settings.vapid_subject": "push services refused the default of the first release",
+	"trash_row.content":               "a kicked member's place in a private channel gains follows_roles",
 }
 
 // TestReleasedRows migrates the database of each release. Every row must keep every value, and every list all its items.

@@ -204,6 +204,8 @@ var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^READY\.session_id is "`, `\.(tokenUsedAt|lastSeen) is "`, `/newcomers\?.*\.since is "`,
 	// Each start repeats the alert of a current raid.
 	`^/api/reports/community/.*=open\.reports\[\]\.(updatedAt is "|count is (4, was 3|5, was 4))`,
+	// The release found strangers too.
+	`^/api/users/search\?communityId=.* is another list`,
 	// These contain times that shiftTimes can't reach.
 	`audit.*\.continuationToken is "`, `\.interaction(_metadata)?\.id is "\d+"`,
 }, "|"))

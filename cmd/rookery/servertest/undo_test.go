@@ -73,7 +73,7 @@ func TestUndo(t *testing.T) {
 		"someone appointed": checkUndoListsAppointed, "the icon": checkUndoReturnsIcon, "rejoining": checkRejoins,
 		"a granted appeal": checkGrantsAppeal, "an appeal of a raid ban": checkGrantsOneOfMany, "a granted warning": checkWithdrawsWarning,
 		"who decides": checkOthersDecide, "own messages": checkRestoresNoOwnMessages, "the status": checkClosingChoosesStatus,
-		"a declined application": checkApprovesAfterAll,
+		"a declined application": checkApprovesAfterAll, "the audience of a private channel": checkUndoReturnsAudience,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
@@ -187,14 +187,29 @@ func checkUndoReportsRemainingBan(it *interactionTest) {
 	it.must("witness", "message.get", `{"id":"$message"}`)
 }
 
+func checkUndoReturnsAudience(it *interactionTest) {
+	const forAdmins = `"includesView":true,"overwrites":[{"targetType":"ROLE","roleId":"$adminRole","allow":["READ_CHANNEL"],"deny":[]}]}`
+	it.must("founder", "override.change", `{"id":"$private",`+forAdmins)
+	audience := func() string {
+		return it.must("founder", "override.get", `{"id":"$private"}`).Get("[isPrivate,overwrites]").Raw +
+			it.must("founder", "channelmember.list", `{"channelId":"$private"}`).Get("#").Raw
+	}
+	before := audience()
+	it.must("me", "override.set", `{"id":"$private","preset":"NORMAL","includesView":true,"unlistedIds":["$witness"]}`)
+	it.must("me", "override.set", `{"id":"$private","preset":"NORMAL","isPrivate":false}`)
+	if _, failed := it.undoAll("founder"); failed != "" || audience() != before {
+		it.t.Errorf("failed: %s\nbefore: %s\nafter: %s", failed, before, audience())
+	}
+}
+
 func checkUndoHidesOpenedChannels(it *interactionTest) {
 	const overrides = `,"overwrites":[{"targetType":"EVERYONE","allow":[],"deny":["READ_CHANNEL"]},
 		{"targetType":"ROLE","roleId":"$adminRole","allow":["READ_CHANNEL"],"deny":[]},
 		{"targetType":"MEMBER","userId":"$target","allow":["READ_CHANNEL"],"deny":["CREATE_REACTION"]}]}`
 	it.must("founder", "override.change", `{"id":"$general"`+overrides)
 	it.must("founder", "override.change", `{"id":"$second"`+overrides)
-	it.must("me", "override.set", `{"id":"$general","preset":"NORMAL"}`)
-	it.must("me", "channel.move", `{"id":"$second","categoryId":"$category","syncPermissions":true}`)
+	it.must("me", "override.set", `{"id":"$general","preset":"NORMAL","includesView":true}`)
+	it.must("me", "channel.move", `{"id":"$second","categoryId":"$category","syncPermissions":true,"includesView":true}`)
 	it.must("witness", "message.list", `{"channelId":"$general"}`)
 	it.must("me", "moderation.kick", `{"communityId":"$community","userId":"$target"}`)
 	it.undoAll("founder")

@@ -35,7 +35,7 @@ const comparable = (value: unknown) => JSON.stringify((Array.isArray(value) && v
 export const isSame = (a: unknown, b: unknown) => comparable(a) === comparable(b);
 
 /**
- * Saves the difference between `before` and `after`. `conflicts` collects the values of others that the user was told
+ * Saves the difference between `before` and `after`. `conflicts` collects the values of others that the user has heard
  * about, so that saving again replaces them.
  */
 export async function saveEdit<N extends Name>(
