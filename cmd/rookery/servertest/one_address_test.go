@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"net/http"
 	"net/http/cookiejar"
@@ -69,8 +70,11 @@ func (s *student) enter(path string, body any) {
 	if s.isCareless() {
 		_, _ = load.Dial(s.ctx, s.node.addr, load.Options{Token: "invalid"})
 	}
-	var socket *load.Socket
-	if socket, s.err = load.Dial(s.ctx, s.node.addr, load.Options{Token: tokens.AccessToken}); s.err == nil {
+	socket, err := load.Dial(s.ctx, s.node.addr, load.Options{Token: tokens.AccessToken})
+	for errors.Is(err, io.EOF) { // Socket.IO has no 503: a busy server hangs up, and clients reconnect
+		socket, err = load.Dial(s.ctx, s.node.addr, load.Options{Token: tokens.AccessToken})
+	}
+	if s.err = err; err == nil {
 		socket.Close()
 	}
 }
