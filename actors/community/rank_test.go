@@ -53,8 +53,9 @@ func TestRandomChangesRespectRank(t *testing.T) {
 			refusal, _ := errors.AsType[*protocol.Error](result.err)
 			after := r.standings(peer)
 			for id, isClosed := range after.closed {
-				hiddenByAdmin[id] = isClosed && (hiddenByAdmin[id] || !before.closed[id] && by == r.admin) || hiddenByAdmin[id] &&
-					by == r.mod
+				if by == r.admin {
+					hiddenByAdmin[id] = isClosed && (hiddenByAdmin[id] || !before.closed[id])
+				}
 			}
 			if by == r.admin {
 				continue

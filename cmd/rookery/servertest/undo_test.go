@@ -74,6 +74,7 @@ func TestUndo(t *testing.T) {
 		"a granted appeal": checkGrantsAppeal, "an appeal of a raid ban": checkGrantsOneOfMany, "a granted warning": checkWithdrawsWarning,
 		"who decides": checkOthersDecide, "own messages": checkRestoresNoOwnMessages, "the status": checkClosingChoosesStatus,
 		"a declined application": checkApprovesAfterAll, "the audience of a private channel": checkUndoReturnsAudience,
+		"an allow from before it was private": checkUndoOpensNoPrivateChannel,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
@@ -199,6 +200,17 @@ func checkUndoReturnsAudience(it *interactionTest) {
 	it.must("me", "override.set", `{"id":"$private","preset":"NORMAL","isPrivate":false}`)
 	if _, failed := it.undoAll("founder"); failed != "" || audience() != before {
 		it.t.Errorf("failed: %s\nbefore: %s\nafter: %s", failed, before, audience())
+	}
+}
+
+func checkUndoOpensNoPrivateChannel(it *interactionTest) {
+	const forMembers = `,"overwrites":[{"targetType":"ROLE","roleId":"$memberRole","allow":["READ_CHANNEL"],"deny":[]}]}`
+	it.must("founder", "override.change", `{"id":"$general"`+forMembers)
+	it.must("me", "override.set", `{"id":"$general","preset":"NORMAL"}`)
+	it.must("founder", "channel.update", `{"id":"$general","isPrivate":true}`)
+	it.undoAll("founder")
+	if got := it.try("witness", "message.list", `{"channelId":"$general"}`); got.status != http.StatusForbidden {
+		it.t.Errorf("an allow from before has opened the channel: %.100s", got)
 	}
 }
 
