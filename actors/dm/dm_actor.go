@@ -64,6 +64,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).updateBlock, turn.Structural)
 	turn.OnMessage(k, (*State).refreshRefusals, turn.Structural)
 	turn.OnMessage(k, (*State).countFirstMessage, turn.Structural)
+	turn.OnMessage(k, (*State).postDeparture)
 	registerVoice(k)
 	turn.OnMessage(k, (*State).checkClipTarget)           // a clip is a video cut from the recording of a call
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows) // WritesRows: refused while too many rows wait to be stored

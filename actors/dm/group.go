@@ -290,8 +290,23 @@ func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, e
 		return blocked, nil
 	}, func(t turn.Turn, blocked bool) (turn.Outcome, error) {
 		s.group.Blocked = blocked
-		return s.conversation.PostMemberChanges(t, changes, s.removeMember(user)), nil
+		out := s.removeMember(user)
+		if len(out.Asks) > 0 { // an outcome that waits for the call can't store a message
+			out.Timers = append(out.Timers, turn.Timer{Msg: &departure{changes}})
+			return out, nil
+		}
+		return s.conversation.PostMemberChanges(t, changes, out), nil
 	})
+}
+
+// departure is the message that makes postDeparture run.
+type departure struct{ changes []persistence.MemberChange }
+
+func (s *State) postDeparture(t turn.Turn, m *departure) (turn.Outcome, error) {
+	if s.group == nil { // the others have left too
+		return turn.Outcome{}, nil
+	}
+	return s.conversation.PostMemberChanges(t, m.changes, turn.Outcome{}), nil
 }
 
 // removeMember removes a user from the state and the user's sockets from the topic, and publishes the remaining members.

@@ -304,6 +304,13 @@ func (s *callScene) testLeftGroup() {
 	if disconnected(aliceRoom)() {
 		s.t.Error("alice was disconnected when bob left the group")
 	}
+	await(s.t, "the group says that bob has left", func() bool {
+		var page struct{ Messages []protocol.Message }
+		s.callAs(carol, "GET", "/api/messages/group/"+id, nil, &page)
+		return slices.ContainsFunc(page.Messages, func(m protocol.Message) bool {
+			return m.Extra != nil && m.Extra.MemberChange == protocol.GroupMemberLeft
+		})
+	})
 }
 
 // testLostAccess takes away the access to a call in different ways. The server must disconnect the user
