@@ -19,6 +19,7 @@ import (
 var unrestored = []string{
 	// Records of what has happened
 	"audit_entry", "moderation_log", "member_join", "ended_name", "newcomer", "channel.private_periods", "channel.opened_at",
+	"channel.hidden_by",
 	// Bookkeeping
 	"actor_lease", "change_mark", "done_command", "untold_change", "snowflake",
 	"search_changed", "search_due", "search_segment", "search_shard",

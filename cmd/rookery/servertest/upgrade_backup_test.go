@@ -45,7 +45,8 @@ func TestUpgradeBacksUpFirst(t *testing.T) {
 	if archives, _ := filepath.Glob(backups + "/*/*.tar.zst"); len(archives) != 1 {
 		t.Errorf("got the backups %v, want one", archives)
 	}
-	restore := []string{"restore", "--data", t.TempDir(), "--database-url", pgtest.URL(t), backups}
+	empty := pgtest.Empty(t).Pool().Config().ConnString()
+	restore := []string{"restore", "--data", t.TempDir(), "--database-url", empty, backups}
 	out, err := exec.CommandContext(within(t), previousProgram(t), restore...).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "users 1, messages 1, files 1,") {
 		t.Errorf("the previous release can't restore it: %v\n%s", err, out)
