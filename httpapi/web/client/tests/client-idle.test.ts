@@ -20,6 +20,10 @@ test("a client repeats that its user is idle, and an unacknowledged report that 
     const report = client.call("presence.online", { idle }).catch(() => undefined); // the connection breaks first
     await new Promise((resolve) => setTimeout(resolve));
     assert.deepEqual(await nextSession(() => FakeSocket.last.breakConnection()), [{ idle }]);
+    // Otherwise the call would wait two minutes for an answer.
+    await new Promise((resolve) => setTimeout(resolve));
+    for (const { id } of FakeSocket.last.requests("presence.online"))
+      FakeSocket.last.receive({ id, err: { code: "forbidden", status: 403, message: "Refused" } });
     await report;
   }
   const reconnect = () => nextSession(() => FakeSocket.last.breakConnection());
