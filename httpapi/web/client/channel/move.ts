@@ -1,4 +1,4 @@
-import { openDialog } from "../parts/open";
+import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import type { Channel, MoveChannel } from "../sdk/types";
 import { categoriesIn, channelGroupsIn } from "../state/category";
@@ -7,7 +7,6 @@ import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import { isChannel, locate, type Movable, nextPlace, type Place } from "./place";
-import { SyncOffer } from "./sync-offer";
 
 /** Gets a sentence that says where an item is after a move. */
 type Announce = (sentence: string) => void;
@@ -38,7 +37,13 @@ export async function move(item: Movable, place: Place, announce?: Announce) {
   };
   const category = categoryToSyncWith(channelOf(id) ?? item, place);
   const sync = (includesView: boolean) => moveChannel({ syncPermissions: true, includesView });
-  if (category) openDialog(SyncOffer, { channel: item, category, sync, keep: moveChannel });
+  if (category)
+    openDialogOnDemand(async () => (await import("./sync-offer")).SyncOffer, {
+      channel: item,
+      category,
+      sync,
+      keep: moveChannel,
+    });
   else await moveChannel();
 }
 

@@ -16,7 +16,7 @@ import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
 import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
-import { type MenuProps, openDialog } from "../parts/open";
+import { type MenuProps, openDialog, openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import type { Message } from "../sdk/types";
 import { offerUndo } from "../settings/undo-offer";
@@ -35,7 +35,6 @@ import {
 } from "../state/thread-name";
 import { text } from "../text";
 import { confirmDelete } from "./delete-message";
-import { EditThread } from "./thread-edit";
 import { RemoveThread } from "./thread-remove";
 
 /** The menu of a post or thread. */
@@ -65,7 +64,10 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
         </MenuItem>
       )}
       {mayChange && (
-        <MenuItem icon={Pencil} onClick={() => openDialog(EditThread, { first })}>
+        <MenuItem
+          icon={Pencil}
+          onClick={() => openDialogOnDemand(async () => (await import("./thread-edit")).EditThread, { first })}
+        >
           {isPost ? text.forum.editPost : thread.name ? text.forum.renameThread : text.forum.nameThread}
         </MenuItem>
       )}

@@ -6,7 +6,7 @@ import { Button, IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
-import { openDialog, openMenu } from "../parts/open";
+import { openDialogOnDemand, openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import type { Message } from "../sdk/types";
@@ -26,7 +26,6 @@ import { MessageList } from "./message-list";
 import { PostAnswer } from "./post-answer";
 import { PostLabels } from "./tags";
 import * as css from "./thread.module.css";
-import { EditThread } from "./thread-edit";
 import { ThreadMenu } from "./thread-menu";
 import { useThreadStart } from "./thread-reading";
 import { ConnectionBar } from "./trouble";
@@ -149,7 +148,9 @@ function ThreadButton({ first, isPost }: PartProps) {
       label={hasMenu ? (isPost ? text.forum.postOptions : text.forum.threadOptions) : text.forum.nameThread}
       aria-haspopup={hasMenu && "menu"}
       onClick={({ currentTarget }) =>
-        hasMenu ? openMenu(ThreadMenu, currentTarget, { first }) : openDialog(EditThread, { first })
+        hasMenu
+          ? openMenu(ThreadMenu, currentTarget, { first })
+          : openDialogOnDemand(async () => (await import("./thread-edit")).EditThread, { first })
       }
     />
   );

@@ -3,7 +3,6 @@ import type { ComponentChildren } from "preact";
 import { openNewCategory } from "../channel/category-dialogs";
 import { openNewChannel } from "../channel/channel-menu";
 import { MarkReadItem, MuteItem } from "../channel/mark-items";
-import { ChangeNickname } from "../moderation/nickname";
 import { openConfirm } from "../parts/confirm";
 import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
@@ -83,7 +82,15 @@ export function CommunityMenu({
         </MenuItem>
       )}
       {mayInCommunity("CHANGE_NICKNAME", communityId) && (
-        <MenuItem icon={Pencil} onClick={() => openDialog(ChangeNickname, { communityId, userId: me.value?.id ?? "" })}>
+        <MenuItem
+          icon={Pencil}
+          onClick={() =>
+            openDialogOnDemand(async () => (await import("../moderation/nickname")).ChangeNickname, {
+              communityId,
+              userId: me.value?.id ?? "",
+            })
+          }
+        >
           {text.member.changeNickname}
         </MenuItem>
       )}

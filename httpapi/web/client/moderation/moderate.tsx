@@ -10,7 +10,6 @@ import { mayChangeRolesOf, outranks } from "../state/rank";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { ChangeNickname } from "./nickname";
 import type { Sanction } from "./sanction";
 
 interface Member {
@@ -41,7 +40,10 @@ export function ManageMemberItems(member: Member) {
         </MenuItem>
       )}
       {mayRename && (
-        <MenuItem icon={Pencil} onClick={() => openDialog(ChangeNickname, member)}>
+        <MenuItem
+          icon={Pencil}
+          onClick={() => openDialogOnDemand(async () => (await import("./nickname")).ChangeNickname, member)}
+        >
           {text.member.changeNickname}
         </MenuItem>
       )}

@@ -3,14 +3,13 @@ import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
-import { openDialog } from "../parts/open";
+import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useLoadEffect } from "../parts/use-load";
 import type { DirectGroup } from "../sdk/types";
 import { groupOf, leaveGroup, nameOfGroup, othersIn } from "../state/group";
 import { loadUser, nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { GroupEdit } from "./group-edit";
 import * as css from "./group-people.module.css";
 import { AddPeople } from "./new-message";
 import { SidePanel } from "./panel";
@@ -68,7 +67,13 @@ function MemberList({ group }: { group: DirectGroup }) {
       </ul>
       <footer>
         {group.isGroup && (
-          <Button icon={Pencil} wide onClick={() => openDialog(GroupEdit, { groupId: group.id })}>
+          <Button
+            icon={Pencil}
+            wide
+            onClick={() =>
+              openDialogOnDemand(async () => (await import("./group-edit")).GroupEdit, { groupId: group.id })
+            }
+          >
             {text.people.editGroup}
           </Button>
         )}
